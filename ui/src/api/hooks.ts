@@ -43,26 +43,26 @@ export function useCall<C extends Call>(
   options?: {
     enabled?: boolean;
     /** Keeps showing the previous reply while the next one loads. */
-    keep?: boolean;
+    keepPrevious?: boolean;
     /** Polling interval in milliseconds. */
-    every?: number;
+    pollMs?: number;
     /** Stops polling once this returns true for a reply. */
-    until?: (answer: ReplyOf<C>) => boolean;
+    pollUntil?: (answer: ReplyOf<C>) => boolean;
   },
 ) {
   return useQuery<ReplyOf<C>, UserError>({
     queryKey: [request.call, request],
     queryFn: () => call(request),
     enabled: options?.enabled ?? true,
-    placeholderData: options?.keep ? (before) => before : undefined,
+    placeholderData: options?.keepPrevious ? (before) => before : undefined,
     refetchInterval: (query) =>
-      query.state.data !== undefined && options?.until?.(query.state.data) ? false : options?.every,
+      query.state.data !== undefined && options?.pollUntil?.(query.state.data) ? false : options?.pollMs,
   });
 }
 
 /** Runs a call as a mutation. */
 export function useCallMutation<C extends Call>(onSuccess?: (reply: ReplyOf<C>) => void) {
-  return useMutation<ReplyOf<C>, UserError, C>({ mutationFn: (request) => call(request), onSuccess: onSuccess });
+  return useMutation<ReplyOf<C>, UserError, C>({ mutationFn: (request) => call(request), onSuccess });
 }
 
 /**

@@ -1,7 +1,7 @@
 // The Tauri IPC transport. This is the only file that imports @tauri-apps.
 
 import { invoke } from "@tauri-apps/api/core";
-import { listen as listenTo } from "@tauri-apps/api/event";
+import { listen } from "@tauri-apps/api/event";
 import { asUserError } from "./errors";
 import type { CoreEvent, Transport } from "./host";
 
@@ -14,7 +14,7 @@ export const tauriTransport: Transport = {
     }
   },
   listen(listener) {
-    const subscription = listenTo<CoreEvent>("sealroad", (event) => listener(event.payload));
+    const subscription = listen<CoreEvent>("sealroad", (event) => listener(event.payload));
     return () => {
       subscription.then((unlisten) => unlisten());
     };

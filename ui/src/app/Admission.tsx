@@ -15,7 +15,7 @@ export function Admission() {
   const session = useSession();
   // A firm registers as soon as it is admitted, so a profile on the ledger implies admission.
   const awaitingAdmission = session.shared && session.party_view === null;
-  const page = useCall({ call: "network" }, { enabled: awaitingAdmission, every: POLL_INTERVAL_MS });
+  const page = useCall({ call: "network" }, { enabled: awaitingAdmission, pollMs: POLL_INTERVAL_MS });
   if (!awaitingAdmission || !page.data || membershipStatus(page.data) !== "waiting") return null;
   const { party, name } = page.data;
   return (

@@ -77,7 +77,7 @@ function IdentitySwitcher(props: { busy: boolean; onSwitch(party: string): void 
   const at = session.shoes.findIndex((identity) => identity.party === session.party);
   return (
     <Select
-      className="sr-shoes"
+      className="sr-identity"
       size="xs"
       data={options}
       value={session.party}
@@ -109,7 +109,7 @@ function SampleBanner() {
   const [confirming, setConfirming] = useState(false);
   return (
     <section className="sr-sample" aria-label={t("sample.banner")} data-testid="sample-banner">
-      <span className="sr-sample-words">{t("sample.banner")}</span>
+      <span className="sr-sample-text">{t("sample.banner")}</span>
       <span className="sr-soft">{t("sample.act-as")}</span>
       <IdentitySwitcher
         busy={switchParty.isPending}

@@ -47,7 +47,7 @@ function DraftPage(props: { id: string }) {
   const draft = opened.current;
   const form = FORMS.find((f) => f.kind === draft?.kind);
   if (!draft || !form)
-    return <Empty more={<Button onClick={() => navigate([])}>{t("nav.home")}</Button>}>{t("forms.no-draft")}</Empty>;
+    return <Empty action={<Button onClick={() => navigate([])}>{t("nav.home")}</Button>}>{t("forms.no-draft")}</Empty>;
   return <FormPage key={draft.id} form={form} about={null} draft={draft.id} savedDraft={draft.form} />;
 }
 
@@ -64,8 +64,8 @@ function FormRoute(props: { kind: string; query: URLSearchParams }) {
       about={query.get("about")}
       draft={null}
       savedDraft={null}
-      said={query.get("said")}
-      confided={query.get("confided")}
+      prefill={query.get("said")}
+      privatePrefill={query.get("confided")}
       resubmits={query.get("again")}
       back={query.get("back")}
     />
@@ -127,7 +127,7 @@ function RouteSwitch(props: PagesProps & Route & { formKey: number }) {
     case "form":
       return (
         <div className="sr-page sr-page-narrow">
-          <WhenUnlocked instead={<LockedForm />}>
+          <WhenUnlocked fallback={<LockedForm />}>
             <FormRoute key={formKey} kind={id} query={query} />
           </WhenUnlocked>
         </div>
@@ -135,7 +135,7 @@ function RouteSwitch(props: PagesProps & Route & { formKey: number }) {
     case "draft":
       return (
         <div className="sr-page sr-page-narrow">
-          <WhenUnlocked instead={<LockedForm />}>
+          <WhenUnlocked fallback={<LockedForm />}>
             <DraftPage id={id} />
           </WhenUnlocked>
         </div>

@@ -20,19 +20,19 @@ interface Hit {
   key: string;
   kind: string;
   title: string;
-  under: string;
-  more: string;
+  number: string;
+  details: string;
   row: Row | null;
   href?: string;
   run?: () => void;
-  stays?: boolean;
+  keepOpen?: boolean;
 }
 
-const HIT_DEFAULTS = { under: "", more: "", row: null };
+const HIT_DEFAULTS = { number: "", details: "", row: null };
 
 /** Ranks commands that match by name above those that match only by synonym. */
 function nameMatchRank(command: Command, text: string): number {
-  return Number(matchesQuery({ words: command.words.filter((word) => !word.startsWith("search.also.")) }, text));
+  return Number(matchesQuery({ termKeys: command.termKeys.filter((word) => !word.startsWith("search.also.")) }, text));
 }
 
 function useHits(text: string, commands: Command[]) {
@@ -41,7 +41,7 @@ function useHits(text: string, commands: Command[]) {
   const [debouncedText] = useDebouncedValue(text.trim(), 80);
   const found = useCall(
     { call: "search", text: debouncedText, limit: 20 },
-    { enabled: debouncedText.length > 0, keep: true },
+    { enabled: debouncedText.length > 0, keepPrevious: true },
   );
   const matching = commands
     .filter((command) => matchesQuery(command, text))
@@ -56,12 +56,12 @@ function useHits(text: string, commands: Command[]) {
       href: subjectUrl(row.subject),
       kind: t(`types.${row.type}`, row.type),
       title: f.local(row.name) || row.number,
-      under: displayNumber(row),
-      more: [
+      number: displayNumber(row),
+      details: [
         row.code,
         row.bill_of_lading,
         row.reference,
-        f.own(f.local(row.place)),
+        f.localPart(f.local(row.place)),
         row.country && f.country(row.country),
       ]
         .filter(Boolean)
@@ -79,7 +79,7 @@ function useHits(text: string, commands: Command[]) {
       title: exact.slice(0, 16),
     });
   // Commands come first, so that late search results do not move the entry about to be chosen.
-  return { hits: [...commandHits, ...hits], found, slow: debouncedText };
+  return { hits: [...commandHits, ...hits], found, debouncedText };
 }
 
 /** Confirmation entries for deleting the sample; the safe choice comes first. */
@@ -87,7 +87,7 @@ function useLeaveConfirmation(leave: () => void, stay: () => void): Hit[] {
   const { t } = useTranslation();
   const kind = t("search.command");
   return [
-    { ...HIT_DEFAULTS, key: "stay", kind, title: t("search.stay"), run: stay, stays: true },
+    { ...HIT_DEFAULTS, key: "stay", kind, title: t("search.stay"), run: stay, keepOpen: true },
     { ...HIT_DEFAULTS, key: "leave-sure", kind, title: t("sample.leave-sure"), run: leave },
   ];
 }
@@ -108,9 +108,9 @@ function HitList(props: { hits: Hit[]; at: number; onEnter(hit: Hit): void }) {
           data-testid={`hit-${hit.key}`}
         >
           <span className="sr-soft">{hit.kind}</span>
-          <span className="sr-hit-words">
-            <strong>{hit.title}</strong> <span className="sr-whole">{hit.under}</span>
-            {hit.more && <small className="sr-soft sr-hit-more">{hit.more}</small>}
+          <span className="sr-hit-text">
+            <strong>{hit.title}</strong> <span className="sr-unbroken">{hit.number}</span>
+            {hit.details && <small className="sr-soft sr-hit-more">{hit.details}</small>}
           </span>
           <span className="sr-hit-states">{hit.row && <RowStates row={hit.row} />}</span>
         </div>
@@ -156,9 +156,9 @@ function PaletteFeedback(props: { commands: ReturnType<typeof useCommands>; read
     <>
       <ExportDialog exporter={commands.file} />
       {commands.error && <ErrorBanner error={commands.error} />}
-      {commands.said && (
+      {commands.message && (
         <p role="status" className="sr-read-as" data-testid="palette-said">
-          {commands.said}
+          {commands.message}
         </p>
       )}
       {readAs !== "words" && <p className="sr-soft sr-read-as">{t(`search.read-as.${readAs}`, "")}</p>}
@@ -190,7 +190,7 @@ export function Palette(props: PaletteProps) {
   const search = useHits(text, commands.all);
   const confirmationHits = useLeaveConfirmation(commands.leave, () => reset(""));
   const hits = leaving ? confirmationHits : search.hits;
-  const { found, slow: debouncedText } = search;
+  const { found, debouncedText } = search;
   const at = Math.max(
     0,
     hits.findIndex((hit) => hit.key === highlighted),
@@ -209,7 +209,7 @@ export function Palette(props: PaletteProps) {
     if (!hit) return;
     commands.forget();
     if (hit.href) window.location.hash = hit.href;
-    if (!hit.stays) props.onClose();
+    if (!hit.keepOpen) props.onClose();
     hit.run?.();
   };
   const press = (event: KeyboardEvent) => {

@@ -15,12 +15,12 @@ import { useSession } from "../shared/session";
 function ImportStatus() {
   const { t } = useTranslation();
   const f = useFormats();
-  const [{ started, over, finished }] = useImportState();
+  const [{ started, ended, finished }] = useImportState();
   const id = started?.import ?? "";
-  const running = started !== null && !over;
+  const running = started !== null && !ended;
   const progressQuery = useCall(
     { call: "import-progress", import: id },
-    { enabled: running, every: 1000, until: (progress) => progress.state !== "running" },
+    { enabled: running, pollMs: 1000, pollUntil: (progress) => progress.state !== "running" },
   );
   const now = progressQuery.data ?? started?.first;
   if (finished) {

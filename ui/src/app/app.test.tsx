@@ -140,7 +140,7 @@ describe("draft, review, sign", () => {
     expect(window.location.hash).toContain("draft=d1");
     expect(within(page).getByText("all good")).toBeVisible();
     expect(screen.getByTestId("fingerprint")).toHaveTextContent("1732 37d6 17bc 0519");
-    expect(screen.getByTestId("consequences")).toHaveTextContent("It stays for ever");
+    expect(screen.getByTestId("consequences")).toHaveTextContent("is permanent");
     await user.keyboard("s");
     expect(await screen.findByTestId("signing-waiting")).toBeVisible();
     expect(sessionStorage.getItem(UNSIGNED_STORAGE_KEY)).toContain("d1");

@@ -19,12 +19,12 @@ export interface Command {
   title: string;
   page: boolean;
   /** i18n keys of the terms that the command is found by. */
-  words: string[];
+  termKeys: string[];
   /** The link target. */
   href?: string;
-  /** Runs the command in place; if `stays` is set, the palette stays open to show the result. */
+  /** Runs the command in place; if `keepOpen` is set, the palette stays open to show the result. */
   run?: () => void;
-  stays?: boolean;
+  keepOpen?: boolean;
 }
 
 const IDEOGRAPH = /[\u3400-\u9fff]/;
@@ -35,8 +35,8 @@ function translationsOf(key: string): string[] {
 }
 
 /** Whether each query word is a prefix of one of the command's terms. Chinese has no spaces, so it matches anywhere. */
-export function matchesQuery(command: Pick<Command, "words">, query: string): boolean {
-  const texts = command.words.flatMap(translationsOf);
+export function matchesQuery(command: Pick<Command, "termKeys">, query: string): boolean {
+  const texts = command.termKeys.flatMap(translationsOf);
   const terms = texts.flatMap((text) => text.split(/[\s,/()（），、]+/));
   return query
     .toLowerCase()
@@ -56,14 +56,14 @@ function useAppearanceCommands(settings: Settings, language: string, change: (ne
       key: `language-${name}`,
       title: f.pair(t("settings.language"), t(`languages.own.${name}`)),
       page: false,
-      words: ["settings.language", `languages.${name}`, `languages.own.${name}`],
+      termKeys: ["settings.language", `languages.${name}`, `languages.own.${name}`],
       run: () => change({ ...settings, language: name }),
     })),
     ...schemes.map((name) => ({
       key: `scheme-${name}`,
       title: f.pair(t("settings.scheme"), t(`settings.${name}`)),
       page: false,
-      words: ["settings.scheme", `settings.${name}`, "search.also.scheme"],
+      termKeys: ["settings.scheme", `settings.${name}`, "search.also.scheme"],
       run: () => change({ ...settings, scheme: name }),
     })),
   ];
@@ -84,17 +84,17 @@ function useFileCommands() {
     key: `export-${as}`,
     title: f.pair(t("common.export"), t(`exports.${as}`)),
     page: false,
-    words: ["common.export", `exports.${as}`, "search.also.export", ...(as === "evidence" ? ["exports.proof"] : [])],
+    termKeys: ["common.export", `exports.${as}`, "search.also.export", ...(as === "evidence" ? ["exports.proof"] : [])],
     run: () => file.run(as),
-    stays: true,
+    keepOpen: true,
   }));
   commands.push({
     key: "backup",
     title: t("settings.backup"),
     page: false,
-    words: ["settings.backup", "search.also.backup"],
+    termKeys: ["settings.backup", "search.also.backup"],
     run: () => backup.mutate({ call: "backup" }),
-    stays: true,
+    keepOpen: true,
   });
   const message = backup.data
     ? t("settings.backed-up", { name: backup.data.path ?? backup.data.name, size: f.bytes(backup.data.size) })
@@ -103,7 +103,7 @@ function useFileCommands() {
     file.reset();
     backup.reset();
   };
-  return { commands, said: message ?? null, error: backup.error ?? file.error, forget, file };
+  return { commands, message: message ?? null, error: backup.error ?? file.error, forget, file };
 }
 
 /** Links to the forms that need no subject. */
@@ -140,7 +140,7 @@ export function useCommands(props: CommandsProps) {
   const leaveSample = useCallMutation<{ call: "leave-sample" }>(() => client.invalidateQueries());
   const network = useCall({ call: "network" }, { enabled: session.shared && props.open });
   const command = ({ key, labelKey, href, synonymKeys = [] }: PaletteLink): Command => {
-    return { key, title: t(labelKey), page: false, words: [labelKey, ...synonymKeys], href };
+    return { key, title: t(labelKey), page: false, termKeys: [labelKey, ...synonymKeys], href };
   };
   const page = (link: PaletteLink): Command => ({ ...command(link), page: true });
   const pages = NAV.map(({ name, path }) => page({ key: name, labelKey: `nav.${name}`, href: routeUrl(path) }));
@@ -151,12 +151,18 @@ export function useCommands(props: CommandsProps) {
   ];
   const commands = [...links.map(command), ...files.commands, ...appearance];
   if (session.sample) {
-    const leave = { key: "leave-sample", title: t("sample.leave"), page: false, words: ["sample.leave"], stays: true };
+    const leave = {
+      key: "leave-sample",
+      title: t("sample.leave"),
+      page: false,
+      termKeys: ["sample.leave"],
+      keepOpen: true,
+    };
     commands.push({ ...leave, run: props.onLeave });
   }
   return {
     all: [...pages, ...commands, ...lists],
-    said: files.said,
+    message: files.message,
     file: files.file,
     error: files.error ?? leaveSample.error,
     forget: files.forget,

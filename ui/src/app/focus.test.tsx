@@ -75,7 +75,7 @@ describe("keyboard focus", () => {
     await openFirstRow(user);
     screen.getByTestId("action-more").focus();
     await user.keyboard("{Enter}");
-    const refused = await screen.findByRole("menuitem", { name: /This recall does not stand/ });
+    const refused = await screen.findByRole("menuitem", { name: /This recall is not active/ });
     await user.keyboard("{ArrowDown}");
     expect(refused).toHaveFocus();
     await user.keyboard("k{Escape}");

@@ -167,10 +167,10 @@ describe("translations", () => {
     const needed = kinds.flatMap((kind) => [`kinds.${kind}`, `actions.${kind}`]);
     for (const form of FORMS) {
       for (const field of [...form.fields, ...(form.private ?? [])]) {
-        for (const inner of [field, ...(field.of ?? [])])
+        for (const inner of [field, ...(field.fields ?? [])])
           needed.push(
             `fields.${inner.path}`,
-            ...(inner.options ?? []).map((o) => `${inner.words ?? `values.${inner.path}`}.${o}`),
+            ...(inner.options ?? []).map((o) => `${inner.optionPrefix ?? `values.${inner.path}`}.${o}`),
           );
       }
     }

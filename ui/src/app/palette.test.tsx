@@ -19,7 +19,7 @@ async function openPalette(session: Session, hash = "#/") {
     if (text) await user.type(field, text);
   };
   const found = () => screen.queryAllByRole("option").map((hit) => hit.dataset.testid?.replace("hit-", ""));
-  return { user, door: transport, type, found };
+  return { user, transport, type, found };
 }
 
 describe("the command palette", () => {
@@ -53,7 +53,7 @@ describe("the command palette", () => {
   });
 
   it("changes the colour scheme", async () => {
-    const { user, door: transport, type } = await openPalette(READY);
+    const { user, transport, type } = await openPalette(READY);
     await type("dunkel");
     await user.keyboard("{Enter}");
     await waitFor(() => expect(requestsOf(transport, "change-settings").at(-1)?.settings.scheme).toBe("dark"));
@@ -68,11 +68,7 @@ describe("the command palette", () => {
   });
 
   it("exports the open subject", async () => {
-    const {
-      user,
-      door: transport,
-      type,
-    } = await openPalette(READY, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
+    const { user, transport, type } = await openPalette(READY, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
     transport.overrides.export = () => ({ name: "lot.json", path: "exports/lot.json", content: null, size: 4 });
     await type("evidence");
     await user.keyboard("{Enter}");
@@ -85,7 +81,7 @@ describe("the command palette", () => {
   });
 
   it("confirms before deleting the sample and defaults to staying", async () => {
-    const { user, door: transport, type, found } = await openPalette({ ...READY, sample: true });
+    const { user, transport, type, found } = await openPalette({ ...READY, sample: true });
     await type("leave");
     await user.keyboard("{Enter}");
     await waitFor(() => expect(found()).toEqual(["stay", "leave-sure"]));

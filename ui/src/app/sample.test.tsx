@@ -73,7 +73,7 @@ const PREPARED = { said: '{"number":"R1"}', confided: "{}" };
 
 it.each([
   ["with the thread's step if that is ours", OWN_PARTY, PREPARED],
-  ["without the thread's step if that is another firm's", BANK, {}],
+  ["without the tour step if that belongs to another company", BANK, {}],
 ])("opens the form from the subject's own page %s", async (_, actingParty, prepared) => {
   const kind = "marketplace.invoiced";
   const tourStep: HomeEntry = {

@@ -4,28 +4,28 @@ import { IconAlertTriangle } from "@tabler/icons-react";
 import { type ReactNode, useId } from "react";
 import { useHeadingFocus } from "./focus";
 
-export function PageHead(props: { title: ReactNode; under?: ReactNode; children?: ReactNode }) {
+export function PageHead(props: { title: ReactNode; subtitle?: ReactNode; children?: ReactNode }) {
   const heading = useHeadingFocus();
   return (
     <header className="sr-head">
-      <div className="sr-head-words">
+      <div className="sr-head-text">
         <h1 ref={heading} tabIndex={-1}>
           {props.title}
         </h1>
-        {props.under && <p className="sr-soft">{props.under}</p>}
+        {props.subtitle && <p className="sr-soft">{props.subtitle}</p>}
       </div>
       {props.children && <div className="sr-actions">{props.children}</div>}
     </header>
   );
 }
 
-export function Section(props: { title: string; aside?: ReactNode; children: ReactNode; id?: string }) {
+export function Section(props: { title: string; actions?: ReactNode; children: ReactNode; id?: string }) {
   const id = useId();
   return (
     <section className="sr-section" aria-labelledby={id} data-testid={props.id}>
       <div className="sr-section-head">
         <h2 id={id}>{props.title}</h2>
-        {props.aside}
+        {props.actions}
       </div>
       {props.children}
     </section>
@@ -68,11 +68,11 @@ export function Banner(props: {
 /** Dialog attributes that stop its header from becoming a second page banner landmark. */
 export const DIALOG_HEADER_ATTRIBUTES = { header: { role: "none" } };
 
-export function Empty(props: { children: ReactNode; more?: ReactNode }) {
+export function Empty(props: { children: ReactNode; action?: ReactNode }) {
   return (
     <div className="sr-empty">
       <p>{props.children}</p>
-      {props.more}
+      {props.action}
     </div>
   );
 }

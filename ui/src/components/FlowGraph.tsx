@@ -37,7 +37,7 @@ function layOutNodes(nodes: FlowNode[]) {
     });
   });
   const width = columns.length * BOX.width + Math.max(0, columns.length - 1) * BOX.gapX;
-  return { spots: positions, height, width: 2 * MARGIN + width };
+  return { positions, height, width: 2 * MARGIN + width };
 }
 
 /** Display width of a text; a Chinese character counts as two letters. */
@@ -155,7 +155,7 @@ function NodeBox(props: NodeBoxProps) {
 }
 
 export function FlowGraph(props: { label: string; nodes: FlowNode[]; edges: FlowEdge[]; onOpen(id: string): void }) {
-  const { spots: positions, width, height } = layOutNodes(props.nodes);
+  const { positions, width, height } = layOutNodes(props.nodes);
   const places = props.nodes.map((node) => positions.get(node.id) ?? { x: 0, y: 0 });
   const first = Math.max(
     0,

@@ -161,11 +161,11 @@ export function exportFormats(type: string, migrated = false): string[] {
 }
 
 /** The export menu: evidence, EPCIS, a W3C credential or the network's anchor. */
-export function ExportMenu(props: { subject?: string; record?: string; type: string; brought?: boolean }) {
+export function ExportMenu(props: { subject?: string; record?: string; type: string; migrated?: boolean }) {
   const { t } = useTranslation();
   const exporter = useExport(props);
   const { run, pending } = exporter;
-  const formats = exportFormats(props.type, props.brought);
+  const formats = exportFormats(props.type, props.migrated);
   return (
     <>
       {ORIGIN_PROOF_TYPES.includes(props.type) && (

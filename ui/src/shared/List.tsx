@@ -94,7 +94,7 @@ function renderCell(name: ColumnName, row: Row, f: Formats, narrow: boolean): Re
     case "other":
       return <span title={f.local(row[name])}>{f.local(row[name])}</span>;
     case "place":
-      return <span title={f.local(row.place)}>{f.own(f.local(row.place))}</span>;
+      return <span title={f.local(row.place)}>{f.localPart(f.local(row.place))}</span>;
     case "country":
       return row.country && <span>{f.country(row.country)}</span>;
     case "quantity":
@@ -321,7 +321,7 @@ export function SubjectList(props: SubjectListProps) {
         {props.tools}
         {first?.isError && <ErrorBanner error={first.error} onRetry={() => first.refetch()} />}
         {!result && !first?.isError && <LoadingSkeleton lines={10} label={t("common.loading")} />}
-        {isEmpty && <Empty more={props.emptyAction}>{props.empty}</Empty>}
+        {isEmpty && <Empty action={props.emptyAction}>{props.empty}</Empty>}
         {result && !isEmpty && result.total === 0 && <Empty>{t("lists.nothing")}</Empty>}
         {result && result.total > 0 && (
           <Table
@@ -343,7 +343,7 @@ export function SubjectList(props: SubjectListProps) {
         )}
       </div>
       {selected && (
-        <aside className="sr-beside" aria-label={t("lists.beside")} data-testid="beside">
+        <aside className="sr-side-panel" aria-label={t("lists.beside")} data-testid="beside">
           {props.renderDetail(selected)}
         </aside>
       )}

@@ -36,7 +36,7 @@ export function PriceTable(props: { prices: Prices; lines: PricedOrderLine[]; na
   const { currency, freight, lines } = props.prices;
   const money = (amount: number) => <span className="sr-num">{f.money({ amount, currency })}</span>;
   return (
-    <table className="sr-prices sr-prices-told" data-testid="prices">
+    <table className="sr-prices sr-prices-disclosed" data-testid="prices">
       <tbody>
         {lines.map((amount, n) => {
           const line = props.lines[n];
@@ -110,7 +110,7 @@ function PrivateFieldValue(props: { name: string; value: unknown; payload: Paylo
     return <span className="sr-num">{name === "weight" ? `${digits} kg` : digits}</span>;
   }
   const field = form?.private?.find((one) => one.path === name);
-  return <MemberValue name={name} value={value as JsonValue} names={names} kind={kind} field={field} of={body} />;
+  return <MemberValue name={name} value={value as JsonValue} names={names} kind={kind} field={field} parent={body} />;
 }
 
 /** Lists private fields with their labels. */

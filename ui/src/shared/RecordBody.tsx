@@ -62,7 +62,7 @@ export function SubjectLink(props: { id: string; names: SubjectNames }) {
     <a className="sr-link" href={subjectUrl(subject)} title={props.id}>
       {row?.type === "event" ? t(`epcis.types.${name}`, name) : name}
       {number && " "}
-      {number && <span className="sr-whole">{number}</span>}
+      {number && <span className="sr-unbroken">{number}</span>}
     </a>
   );
 }
@@ -185,7 +185,7 @@ interface MemberValueProps {
   /** The form field that produced the value, if any. */
   field: Field | undefined;
   /** The body that contains the value. */
-  of?: Body;
+  parent?: Body;
   /** The value's path in the record: `page.claims`. */
   path?: string;
 }
@@ -218,16 +218,18 @@ export function MemberValue(props: MemberValueProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { name, value, names, kind, field } = props;
   if (value === null || value === undefined) return null;
-  const Show = props.of && field?.own?.Display;
-  if (Show) return <Show value={value} of={props.of ?? {}} />;
-  const place = placeOfTime(name, props.of);
+  const Show = props.parent && field?.custom?.Display;
+  if (Show) return <Show value={value} body={props.parent ?? {}} />;
+  const place = placeOfTime(name, props.parent);
   if (typeof value === "string")
     return <TextValue name={name} text={value} names={names} kind={kind} day={field?.type === "day"} place={place} />;
-  if (name === "clause" && typeof value === "number") return <ClauseName index={value} parent={props.of} />;
+  if (name === "clause" && typeof value === "number") return <ClauseName index={value} parent={props.parent} />;
   if (typeof value === "number") return <span className="sr-num">{numberText(name, value, f)}</span>;
   if (typeof value === "boolean") {
     const option = field?.options?.[value ? 0 : 1];
-    return <>{t(option ? `${field?.words ?? `values.${name}`}.${option}` : value ? "common.yes" : "common.no")}</>;
+    return (
+      <>{t(option ? `${field?.optionPrefix ?? `values.${name}`}.${option}` : value ? "common.yes" : "common.no")}</>
+    );
   }
   if (Array.isArray(value)) return <ListValue {...props} list={value} />;
   if (hasKeys(value, "value", "scale", "unit"))
@@ -255,7 +257,7 @@ export function MemberValue(props: MemberValueProps): ReactNode {
     );
   if (isLocalText(value)) return <LocalValue text={value as LocalText} />;
   if (isPlace(value) && name !== "seat") return <PlaceText place={value as unknown as Place} f={f} />;
-  const fields = field?.type === "flow" ? LEG_FIELDS : (field?.of ?? []);
+  const fields = field?.type === "flow" ? LEG_FIELDS : (field?.fields ?? []);
   return <MemberList body={value} names={names} kind={kind} fields={fields} path={props.path} />;
 }
 
@@ -295,7 +297,7 @@ function ListValue(props: MemberValueProps & { list: JsonValue[] }) {
   const { t } = useTranslation();
   if (!props.list.length) return <>{t("common.none")}</>;
   return (
-    <ul className="sr-said-list">
+    <ul className="sr-value-list">
       {props.list.map((entry, n) => (
         <li key={n}>
           <MemberValue {...props} value={entry} />
@@ -318,10 +320,10 @@ export function MemberList(props: {
   fields: readonly Field[];
   path?: string;
   /** The complete body, including members shown elsewhere. */
-  whole?: Body;
+  fullBody?: Body;
 }) {
   const { t, i18n } = useTranslation();
-  const { body, fields, whole: fullBody = body } = props;
+  const { body, fields, fullBody = body } = props;
   // Members without a form field come first, and among them the subject references.
   const position = (name: string) => {
     const at = fields.findIndex((field) => field.path === name);
@@ -347,7 +349,7 @@ export function MemberList(props: {
             names={props.names}
             kind={props.kind}
             field={fields[position(name)]}
-            of={fullBody}
+            parent={fullBody}
             path={path(name)}
           />,
         ]),
@@ -377,7 +379,7 @@ export function RecordBody(props: {
   return (
     <MemberList
       body={Object.fromEntries(rest)}
-      whole={fullBody}
+      fullBody={fullBody}
       names={props.names}
       kind={kind}
       fields={form?.fields ?? []}
@@ -386,16 +388,19 @@ export function RecordBody(props: {
 }
 
 /** Lists a payload's members in form order and gives their labels. */
-export function useRecordMembers(): { of(payload: Payload): string[]; word(payload: Payload, name: string): string } {
+export function useRecordMembers(): {
+  namesOf(payload: Payload): string[];
+  label(payload: Payload, name: string): string;
+} {
   const { t } = useTranslation();
   const forms = useContext(FormsContext);
   return {
-    of(payload) {
+    namesOf(payload) {
       const fields = forms.find((form) => form.kind === kindOf(payload))?.fields ?? [];
       const position = (name: string) => fields.findIndex((field) => field.path === name);
       return Object.keys(bodyOf(payload)).sort((a, b) => position(a) - position(b));
     },
-    word: (payload, name) => t([`fields.${kindOf(payload)}.${name}`, `fields.${name}`], name),
+    label: (payload, name) => t([`fields.${kindOf(payload)}.${name}`, `fields.${name}`], name),
   };
 }
 
@@ -406,5 +411,5 @@ export function RecordMember(props: { payload: Payload; name: string; names: Sub
   const fields = useContext(FormsContext).find((form) => form.kind === kind)?.fields ?? [];
   const field = fields.find((one) => one.path === name);
   const body = bodyOf(payload);
-  return <MemberValue name={name} value={body[name]} names={names} kind={kind} field={field} of={body} />;
+  return <MemberValue name={name} value={body[name]} names={names} kind={kind} field={field} parent={body} />;
 }

@@ -188,7 +188,7 @@ export function ReviewScreen(props: ReviewProps) {
     <div className="sr-form" data-testid="review-screen">
       <PageHead
         title={t("review.title")}
-        under={t("review.lead", { name: f.local(session.party_view?.profile.name) })}
+        subtitle={t("review.lead", { name: f.local(session.party_view?.profile.name) })}
       />
       {review.problems.map((p) => (
         <Banner key={p.code + p.field} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />

@@ -135,7 +135,7 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
 interface StateChipProps {
   state: string;
   /** The subject type, since some states are worded differently per type. */
-  of?: string;
+  subjectType?: string;
   title?: string;
   id?: string;
   place?: string;
@@ -145,7 +145,7 @@ interface StateChipProps {
 
 export function StateChip(props: StateChipProps) {
   const { t } = useTranslation();
-  const { state, of: subjectType, place } = props;
+  const { state, subjectType, place } = props;
   const [tone, icon] = STATE_STYLES[`${subjectType}.${state}`] ?? STATE_STYLES[state] ?? ["draft", IconCircleDashed];
   return (
     <Chip
@@ -259,7 +259,10 @@ export function RowStates(props: { row: Row; brief?: boolean; place?: string }) 
     lateness(row),
     row.exceptions > reported && "exception",
   ].filter((state): state is string => !!state);
-  const extraChips = [...findings, ...more.map((state) => <StateChip key={state} state={state} of={row.type} />)];
+  const extraChips = [
+    ...findings,
+    ...more.map((state) => <StateChip key={state} state={state} subjectType={row.type} />),
+  ];
   const showPlace = extraChips.length === 0 && !props.brief && row.status === "at-place";
   const isCompany = (row.type === "party" || row.type === "partner") && row.status !== "archived";
   const state = isCompany ? (row.type === "party" ? "own-key" : "no-key") : currentStatus(row);
@@ -270,8 +273,8 @@ export function RowStates(props: { row: Row; brief?: boolean; place?: string }) 
       {!(state === "ok" && (hasProblem || row.pending)) && (
         <StateChip
           state={state}
-          of={row.type}
-          place={props.place ?? (showPlace ? f.own(f.local(row.place)) : undefined)}
+          subjectType={row.type}
+          place={props.place ?? (showPlace ? f.localPart(f.local(row.place)) : undefined)}
           hasProblem={hasProblem}
         />
       )}

@@ -21,11 +21,11 @@ export function TariffCode(props: { code: string }) {
   const hsCode = props.code.slice(0, 6);
   const found = useCall({ call: "tariff", text: hsCode, limit: 1 });
   const line = found.data?.find((one) => one.code === hsCode);
-  if (!line) return <span className="sr-whole">{formatTariffCode(props.code)}</span>;
+  if (!line) return <span className="sr-unbroken">{formatTariffCode(props.code)}</span>;
   const { name, rest } = describeTariffLine(line, f.language);
   return (
     <>
-      {name} <span className="sr-whole">({formatTariffCode(props.code)})</span>
+      {name} <span className="sr-unbroken">({formatTariffCode(props.code)})</span>
       {rest && (
         <small className="sr-soft sr-block" lang="en">
           {rest}

@@ -13,8 +13,8 @@ import { routeUrl } from "./route";
 import { useSession } from "./session";
 
 /** Renders its children only while the session is unlocked and can sign. */
-export function WhenUnlocked(props: { children: ReactNode; instead?: ReactNode }) {
-  return useSession().locked ? props.instead : props.children;
+export function WhenUnlocked(props: { children: ReactNode; fallback?: ReactNode }) {
+  return useSession().locked ? props.fallback : props.children;
 }
 
 /** Replaces a form while the ledger is locked. */
@@ -34,7 +34,7 @@ function UnlockForm(props: { onDone(): void }) {
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (passphrase) mutation.mutate({ call: "unlock", passphrase: passphrase });
+    if (passphrase) mutation.mutate({ call: "unlock", passphrase });
   };
   return (
     <form onSubmit={submit}>

@@ -38,9 +38,9 @@ describe("documents of records", () => {
     expect(coming.queryByRole("button")).toBeNull();
     const stuck = await findDocument(2);
     expect(stuck.getByText("4.7 KiB")).toBeVisible();
-    expect(stuck.getByText(/Last try: the desktop that has it cannot be reached/)).toBeVisible();
+    expect(stuck.getByText(/Last attempt: the computer that has it cannot be reached/)).toBeVisible();
     expect((await findDocument(3)).getByText("Duisburg Port Logistics: received")).toBeVisible();
-    expect((await findDocument(4)).getByText(/knows of it, has not fetched it yet/)).toBeVisible();
+    expect((await findDocument(4)).getByText(/notified, not downloaded yet/)).toBeVisible();
     expect(here.getByRole("link", { name: "Record" })).toHaveAttribute("href", `#/record/${M.OFFER}`);
   });
 
@@ -77,7 +77,7 @@ describe("documents of records", () => {
     const here = await findDocument(0);
     await user.click(here.getByRole("button", { name: /^Save/ }));
     await user.keyboard("/media/a/b.pdf{Enter}");
-    expect(await here.findByText(/exists already and is not written over/)).toBeVisible();
+    expect(await here.findByText(/already exists and will not be overwritten/)).toBeVisible();
     await user.keyboard("{Escape}");
     expect(here.queryByTestId("document-to")).toBeNull();
     expect(screen.getByTestId("desks-page")).toBeVisible();
@@ -105,7 +105,7 @@ describe("documents of records", () => {
     renderApp(fresh, `#/record/${M.SIGNED}`, {
       record: record({ text: '{"commits":[{"hash":"00","name":"document.1"}]}' }),
     });
-    expect(await screen.findByText(/what they are is not open to us/)).toBeVisible();
+    expect(await screen.findByText(/attachments that are not, or not yet, disclosed to us/)).toBeVisible();
     cleanup();
     renderApp(fresh, `#/record/${M.SHARED}`, { record: record({}) });
     await screen.findByTestId("record-page");
@@ -184,7 +184,7 @@ describe("attaching", () => {
     await screen.findByTestId("attached");
     await user.click(screen.getByTestId("review"));
     expect(
-      await screen.findByText(/Hafen cannot read documents: the card of its desktop has no reading key/),
+      await screen.findByText(/Hafen cannot read attachments: its connection card has no reading key/),
     ).toBeVisible();
   });
 

@@ -42,8 +42,8 @@ it("lists the disclosures of a proof of origin and offers verify.html", async ()
   await userEvent.click(await screen.findByRole("button", { name: "Proof of origin for my buyer" }));
   const dialog = await screen.findByTestId("export-dialog");
   for (const line of [
-    "Firms, with name and addressCixi Drivers",
-    "Firms, by identifier onlyRhine Home",
+    "Companies, with name and addressCixi Drivers",
+    "Companies, by identifier onlyRhine Home",
     "ProductL-100 Desk lamp",
     "ShipmentS-2 and 51 more",
     "Prices and amountsNot included",

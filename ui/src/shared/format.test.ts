@@ -3,7 +3,8 @@
 import { renderHook } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { i18next } from "../app/i18n";
-import { useFormats, zoneOf } from "./format";
+import { useFormats } from "./format";
+import { utcOffset } from "./zones";
 
 describe("places", () => {
   const read = async (language: string) => {
@@ -36,7 +37,7 @@ describe("times", () => {
     const f = renderHook(() => useFormats()).result.current;
     const iso = "2026-11-15T11:00:00.000Z";
     expect(f.when({ time: iso, zone: "+08:00" })).toMatch(/19:00 \(\+08:00\)$/);
-    const own = zoneOf(new Date(iso));
+    const own = utcOffset(new Date(iso));
     expect(f.zoned(iso)).toBe(`${f.time(iso)} (${own})`);
     // In the reader's own zone both formats agree.
     expect(f.zoned(iso)).toBe(f.when({ time: iso, zone: own }));

@@ -8,8 +8,6 @@ import { minorDigits } from "./money";
 import { findTradePlace } from "./places";
 import { asDateOnly, utcOffset } from "./zones";
 
-export { utcOffset as zoneOf };
-
 const LOCALES: Record<string, string> = { en: "en-GB", zh: "zh-CN", de: "de-DE" };
 
 /**
@@ -72,7 +70,7 @@ function placeFormats(language: string) {
   const town = (place: Place) =>
     findTradePlace(place.locode)?.name[language as "en"] ?? nameInUserScript(place.name, language);
   return {
-    own: (name: string) => nameInUserScript(name, language),
+    localPart: (name: string) => nameInUserScript(name, language),
     town,
     place(place: Place) {
       if (!place.locode) return place.name;
@@ -116,7 +114,7 @@ export interface Formats {
   /** A place's localised name if known, with its code and the name given in the record. */
   place(place: Place): string;
   /** The part of a Latin and Chinese double name that suits the user's language. */
-  own(name: string): string;
+  localPart(name: string): string;
   /** A place's shortest name: the town, if known. */
   town(place: Place): string;
   country(code: string): string;

@@ -29,7 +29,7 @@ export interface ImportState {
   /** `expected` is the number of rows that the user confirmed. */
   started: { import: string; first: ImportProgress; expected: number } | null;
   /** The import has ended. */
-  over: boolean;
+  ended: boolean;
   /** The outcome of an import that went as previewed, for the status line. */
   finished: { accepted: number; refused: number } | null;
 }
@@ -44,7 +44,7 @@ const INITIAL_STATE: ImportState = {
   failed: null,
   corrections: [],
   started: null,
-  over: false,
+  ended: false,
   finished: null,
 };
 
@@ -68,7 +68,7 @@ export function clearImport(): void {
 
 /** Clears an import whose result the user has seen, so that the page opens ready for the next file. */
 export function clearEndedImport(): void {
-  if (storedState.over) setStoredState(INITIAL_STATE);
+  if (storedState.ended) setStoredState(INITIAL_STATE);
 }
 
 /** The current party's import state and a function to update it. */

@@ -43,7 +43,7 @@ describe("a file dropped on Verify", () => {
   it("that is an anchor can be pinned", async () => {
     const transport = renderApp(READY, "#/verify");
     await drop("anchor.json", '{"form":"sealroad-anchor.1","genesis":{}}');
-    expect(await screen.findByTestId("verify-known-anchor")).toHaveTextContent("This is an anchor");
+    expect(await screen.findByTestId("verify-known-anchor")).toHaveTextContent("This is a network trust file");
     expect(requestsOf(transport, "verify")).toHaveLength(0);
     await userEvent.setup().click(screen.getByTestId("verify-pin"));
     expect(requestsOf(transport, "pin-network")).toHaveLength(1);
@@ -79,6 +79,6 @@ describe("a file dropped on Verify", () => {
     renderApp(READY, "#/verify", { verify: () => ({ ...VERDICT, recalls: [recall] }) });
     await drop("e.json", "{}");
     const banner = await screen.findByTestId("recall-banner");
-    expect(banner).toHaveTextContent("Serious riskWhat to do is not shown here.");
+    expect(banner).toHaveTextContent("Serious riskRecall instructions are not shown here.");
   });
 });

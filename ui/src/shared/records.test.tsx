@@ -84,7 +84,7 @@ describe("private fields", () => {
 
   it("are marked when undisclosed and omitted when absent", () => {
     const page = renderWithProviders(<PrivateFields entry={entry({ private_closed: ["prices"] })} names={{}} />);
-    expect(page).toHaveTextContent("still on its way from Jilin Textiles: Prices");
+    expect(page).toHaveTextContent("not yet received from Jilin Textiles: Prices");
     expect(renderWithProviders(<PrivateFields entry={ENTRY} names={{}} />)).toBeEmptyDOMElement();
   });
 });

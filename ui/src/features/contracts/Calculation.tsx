@@ -21,7 +21,7 @@ export function Calculation(props: { evaluation: ExplainedOutcome; share: number
         {t("contracts.reckoned")}
       </button>
       {open && (
-        <ol className="sr-reckoning" data-testid="reckoning">
+        <ol className="sr-calculation" data-testid="reckoning">
           {records.length > 0 && (
             <li>
               <span className="sr-soft">{t("contracts.rests-on")}</span>

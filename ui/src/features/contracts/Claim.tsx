@@ -32,7 +32,7 @@ function SettlementOffer(props: { claim: ContractClaimView; names: SubjectNames;
   const { claim, amount } = props;
   if (!claim.offer) return null;
   return (
-    <dl className="sr-beside-offer" data-testid="settlement">
+    <dl className="sr-side-panel-offer" data-testid="settlement">
       <div>
         <dt>{t("contracts.claimed")}</dt>
         <dd>{amount(claim.share)}</dd>

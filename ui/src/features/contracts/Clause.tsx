@@ -79,7 +79,7 @@ export function ClauseItem(props: ClauseProps) {
         <strong>{`${place + 1}. ${f.local(clause.title)}`}</strong>
         {state && <StateChip state={state} />}
       </div>
-      <p className="sr-clause-words">{f.local(clause.text)}</p>
+      <p className="sr-clause-text">{f.local(clause.text)}</p>
       {props.bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
       {props.bound && certified && <p className="sr-tight">{t("contracts.certified")}</p>}
       {without && (

@@ -15,22 +15,22 @@ export function ClauseText(props: { order: string; clause: Clause | null }) {
   last.current = props.clause ?? last.current;
   const clause = last.current;
   const request = { call: "contract-clause", order: props.order, clause: clause as Clause } as const;
-  const text = useCall(request, { enabled: clause !== null, keep: true });
+  const text = useCall(request, { enabled: clause !== null, keepPrevious: true });
   return (
-    <p className="sr-clause-words" aria-busy={text.isFetching}>
+    <p className="sr-clause-text" aria-busy={text.isFetching}>
       {text.data ? f.local(text.data) : t("common.loading")}
     </p>
   );
 }
 
 /** Read-only list of a record's clauses. */
-export function ClauseTextList(props: { value: JsonValue; of: Body }) {
+export function ClauseTextList(props: { value: JsonValue; body: Body }) {
   const clauses = props.value as unknown as Clause[];
   return (
     <ol className="sr-clause-list">
       {clauses.map((clause, n) => (
         <li key={n}>
-          <ClauseText order={String(props.of.order)} clause={clause} />
+          <ClauseText order={String(props.body.order)} clause={clause} />
         </li>
       ))}
     </ol>

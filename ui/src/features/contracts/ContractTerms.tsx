@@ -36,7 +36,7 @@ export function ContractTerms({ from: { detail }, children }: FormLayoutProps) {
       <ol className="sr-clause-list sr-above">
         {detail.view.clauses.map((clause, n) => (
           <li key={n}>
-            <p className="sr-clause-words">{f.local(clause.text)}</p>
+            <p className="sr-clause-text">{f.local(clause.text)}</p>
           </li>
         ))}
       </ol>

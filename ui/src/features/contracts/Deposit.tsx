@@ -57,7 +57,7 @@ function useProposal(values: FormValues, known: boolean) {
   };
   const range = { dragged: "detection", from: trade.detection, to: trade.detection } as const;
   const enabled = known && problems.length === 0;
-  const page = useCall({ call: "promise", trade, ...range }, { enabled: enabled, keep: true });
+  const page = useCall({ call: "promise", trade, ...range }, { enabled, keepPrevious: true });
   return { problems, proposal: page.data?.proposal };
 }
 

@@ -29,7 +29,7 @@ export function ContractsDetail(props: DetailProps) {
   const owing = bound && view.clauses.some((clause) => clause.claim || clause.now.outcome.share > 0);
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
-      <PageHead title={`${t("types.contract")} ${view.number}`} under={sides.join(" → ")} />
+      <PageHead title={`${t("types.contract")} ${view.number}`} subtitle={sides.join(" → ")} />
       <div className="sr-line sr-detail-states">
         <StateChip state={row.status} />
         {row.status !== view.stage && <StateChip state={view.stage} />}

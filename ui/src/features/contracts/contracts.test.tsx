@@ -50,7 +50,7 @@ describe("contract page", () => {
     expect(clause.queryByTestId("step-contracts.claimed")).toBeNull();
     fireEvent.click(clause.getByRole("button", { name: "Calculation" }));
     const steps = within(clause.getByTestId("reckoning"));
-    expect(await steps.findByText(/^Lot made/)).toBeTruthy();
+    expect(await steps.findByText(/^Lot created/)).toBeTruthy();
     expect(steps.getByText("5 started days late.")).toBeTruthy();
     expect(steps.getByText(/2.5% = 250 basis points/)).toBeTruthy();
   });
@@ -142,7 +142,7 @@ describe("offering a contract", () => {
     const row = within(await screen.findByTestId("clause-clauses.-0"));
     expect(await row.findByText("Sentence with 20.")).toBeTruthy();
     fireEvent.click(row.getByRole("checkbox"));
-    const share = within(await screen.findByTestId("clause-clauses.0")).getByLabelText(/For each started day/);
+    const share = within(await screen.findByTestId("clause-clauses.0")).getByLabelText(/Per day or part of a day/);
     fireEvent.change(share, { target: { value: "0.5" } });
     expect(await screen.findByText("Sentence with 50.")).toBeTruthy();
     fireEvent.click(screen.getByTestId("review"));

@@ -59,8 +59,8 @@ const offered: Form = {
     { path: "number", type: "text" },
     {
       path: "clauses",
-      type: "own",
-      own: { Input: ClausesField, parse: buildClauses, fill: draftsFromClauses, Display: ClauseTextList },
+      type: "custom",
+      custom: { Input: ClausesField, parse: buildClauses, fill: draftsFromClauses, Display: ClauseTextList },
     },
     { path: "dispute_days", type: "count" },
     { path: "law", type: "country" },
@@ -108,7 +108,7 @@ function targetedForm(kind: string, path: string, more: Partial<Form> = {}): For
     start: (from) => ({ [path]: actionsOfKind(kind, from)[0]?.target }),
     fixed: contractRef,
     ...more,
-    fields: [{ path, type: "own", own: targetField(kind) }, ...(more.fields ?? [])],
+    fields: [{ path, type: "custom", custom: targetField(kind) }, ...(more.fields ?? [])],
   };
 }
 

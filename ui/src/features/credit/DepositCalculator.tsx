@@ -38,7 +38,7 @@ function useDepositModel(numbers: Inputs, dragged: CurveParameter) {
   const { from, to } = RANGES[dragged];
   return useCall(
     { call: "promise", trade, dragged, from: toCoreUnits(dragged, from), to: toCoreUnits(dragged, to) },
-    { keep: true },
+    { keepPrevious: true },
   );
 }
 
@@ -139,7 +139,7 @@ function Chart(props: ChartProps) {
       onPointerMove={drag}
       data-testid="promise-chart"
     >
-      <polygon points={`${line} ${end},${BOX.top} ${x(from)},${BOX.top}`} className="sr-promise-kept" />
+      <polygon points={`${line} ${end},${BOX.top} ${x(from)},${BOX.top}`} className="sr-promise-honoured" />
       {[0, top / 2, top].map((amount) => (
         <g key={amount}>
           <line x1={BOX.left} x2={BOX.width - BOX.right} y1={y(amount)} y2={y(amount)} className="sr-promise-grid" />

@@ -19,7 +19,7 @@ function CreditFile(props: DetailProps & { view: CreditFileView }) {
   const { detail, view } = props;
   return (
     <>
-      <PageHead title={f.local(detail.row.name)} under={t("types.credit")} />
+      <PageHead title={f.local(detail.row.name)} subtitle={t("types.credit")} />
       <Actions detail={detail} />
       <div className="sr-detail-top">
         <Facts

@@ -71,11 +71,11 @@ export function Finance(props: DetailProps & { view: FinanceView }) {
     <>
       <PageHead
         title={`${t("types.finance")} ${view.number}`}
-        under={view.payer && t("credit.owed-by", { name: nameOf(idOf(view.payer), detail.names, f.language) })}
+        subtitle={view.payer && t("credit.owed-by", { name: nameOf(idOf(view.payer), detail.names, f.language) })}
       />
       <div className="sr-line sr-detail-states">
-        <StateChip state={view.stage} of="finance" />
-        {view.arrears > 0 && <StateChip state="late" of="finance" />}
+        <StateChip state={view.stage} subjectType="finance" />
+        {view.arrears > 0 && <StateChip state="late" subjectType="finance" />}
       </div>
       <Actions detail={detail} />
       <div className="sr-detail-top">

@@ -77,10 +77,10 @@ export function Guarantee(props: DetailProps & { view: GuaranteeView }) {
     <>
       <PageHead
         title={`${t("types.guarantee")} ${view.number}`}
-        under={t("credit.stands-in", { guarantor: name(view.guarantor), debtor: name(view.debtor) })}
+        subtitle={t("credit.stands-in", { guarantor: name(view.guarantor), debtor: name(view.debtor) })}
       />
       <div className="sr-line sr-detail-states">
-        <StateChip state={open && view.over ? "expired" : view.stage} of="guarantee" />
+        <StateChip state={open && view.over ? "expired" : view.stage} subjectType="guarantee" />
       </div>
       <Actions detail={detail} />
       <div className="sr-detail-top">

@@ -74,12 +74,12 @@ export function Inquiry(props: Props) {
     <>
       <PageHead
         title={`${t("types.inquiry")} ${view.number}`}
-        under={
+        subtitle={
           [view.by, view.about].includes(me ?? "") && t(subtitleKey, { by: name(view.by), about: name(view.about) })
         }
       />
       <div className="sr-line sr-detail-states">
-        <StateChip state={view.over ? "expired" : view.stage} of="inquiry" />
+        <StateChip state={view.over ? "expired" : view.stage} subjectType="inquiry" />
       </div>
       <Actions
         detail={detail}

@@ -39,7 +39,7 @@ function Advice(props: { report: CreditReport }) {
   if (!advice.length) return null;
   return (
     <Section title={t("credit.raise")} id="advice">
-      <ul className="sr-said-list">
+      <ul className="sr-value-list">
         {advice.map(([name, count]) => (
           <li key={name}>{t(`credit.advice.${name}`, { count })}</li>
         ))}
@@ -62,7 +62,7 @@ export function InquiryList(props: { file: CreditFileView; names: SubjectNames }
           <span>{t(`values.purpose.${one.purpose}`)}</span>
           <time dateTime={one.asked}>{f.day(one.asked)}</time>
           <a className="sr-link" href={subjectUrl(one.subject)}>
-            <StateChip state={one.over ? "expired" : one.stage} of="inquiry" />
+            <StateChip state={one.over ? "expired" : one.stage} subjectType="inquiry" />
           </a>
         </li>
       ))}
@@ -75,7 +75,7 @@ const asFile = (detail: Detail | undefined) => (detail?.view.type === "credit" ?
 export function OwnFile() {
   const { t } = useTranslation();
   const me = useSession().party ?? "";
-  const credit = useCall({ call: "credit", about: me }, { keep: true });
+  const credit = useCall({ call: "credit", about: me }, { keepPrevious: true });
   // The file does not exist before the first order or inquiry.
   const detail = useCall({ call: "open", subject: `credit:${me}:self` });
   const file = asFile(detail.data);

@@ -152,7 +152,9 @@ describe("own credit file", () => {
       throw { code: "unknown-subject", field: null, values: {}, retry: false };
     };
     renderApp(fresh, "#/credit", { credit: () => ({ ...PAGE, missing: 3 }), open: none });
-    expect(await screen.findByTestId("missing")).toHaveTextContent("3 files of other firms are not received");
+    expect(await screen.findByTestId("missing")).toHaveTextContent(
+      "3 credit files of other companies are not on this computer",
+    );
     expect(await screen.findByText("None in the last five years.")).toBeVisible();
   });
 });
@@ -184,7 +186,7 @@ describe("credit inquiry", () => {
   it.each([
     ["same", "The report matches our own records."],
     ["differs", "The report does not match our own records."],
-    ["other-block", "not made as of the block in which you asked"],
+    ["other-block", "not as of the block of your inquiry"],
     ["unsure", "It cannot be checked yet"],
   ] as const)("shows whether the report matches the records: %s", async (answer, text) => {
     const view = inquiry(ME, OTHER, RECORD);
@@ -198,7 +200,7 @@ describe("credit inquiry", () => {
 
   it("shows that the report has not arrived yet", async () => {
     renderApp(fresh, page(INQUIRY), { open: () => detail(INQUIRY, inquiry(ME, OTHER, RECORD), { id: RECORD }) });
-    expect(await screen.findByTestId("report")).toHaveTextContent("still on its way");
+    expect(await screen.findByTestId("report")).toHaveTextContent("has not arrived");
   });
 });
 
@@ -270,7 +272,7 @@ describe("guarantee", () => {
 
   it("shows the called and remaining amounts", async () => {
     renderApp(fresh, page(GUARANTEE), { open });
-    expect(await screen.findByTestId("cap")).toHaveTextContent("Up to 10%Called 3%Left 7%");
+    expect(await screen.findByTestId("cap")).toHaveTextContent("Limit10%Called 3%Left 7%");
     expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Owed");
   });
 
@@ -289,7 +291,7 @@ describe("deposit calculator", () => {
     const trade = request.call === "promise" ? request.trade : null;
     const deposit = (trade?.discount ?? 0) > 500_000 ? 1_200 : 0;
     const proposal = { keeps: deposit === 0, threshold: 280_000, deposit, explanation: { en: "Because." } };
-    return { proposal, curve, note: { en: "The founding paper prints other thresholds." } };
+    return { proposal, curve, note: { en: "Note on the original research paper" } };
   };
 
   it("recalculates the deposit when an input changes", async () => {
@@ -303,7 +305,10 @@ describe("deposit calculator", () => {
     );
     const last = requestsOf(transport, "promise").at(-1);
     expect([last?.dragged, last?.trade.discount, last?.trade.worth]).toEqual(["discount", 1_000_000, 3_000]);
-    expect(screen.getByRole("slider", { name: /Chance to trade again/ })).toHaveAttribute("aria-valuetext", "90%");
+    expect(screen.getByRole("slider", { name: /Probability of repeat business/ })).toHaveAttribute(
+      "aria-valuetext",
+      "90%",
+    );
     expect(screen.getByRole("img", { name: /A deposit of 1\.2/ })).toBeVisible();
     expect(await axeViolations()).toEqual([]);
   });

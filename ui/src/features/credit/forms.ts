@@ -73,7 +73,7 @@ const inquired: Form = {
 const answered: Form = {
   kind: "credit.answered",
   home: ["credit", "inquiries"],
-  fields: [{ path: "consent", type: "own", own: ANSWER }],
+  fields: [{ path: "consent", type: "custom", custom: ANSWER }],
   // The report is as of the inquiry's block, which the requester knows, so a more favourable one cannot be chosen.
   fixed: (from, values) => ({
     inquiry: subject(from),
@@ -91,7 +91,7 @@ const read: Form = {
 const offered: Form = {
   kind: "credit.guarantee-offered",
   home: ["credit", "guarantees"],
-  fields: [{ path: "debtor", type: "own", own: SIDE }, { path: "cap", type: "share" }, UNTIL, NUMBER],
+  fields: [{ path: "debtor", type: "custom", custom: SIDE }, { path: "cap", type: "share" }, UNTIL, NUMBER],
   start: (from) => ({ number: defaultNumber(), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
   fixed: (from, values) => {
     const contract = contractOf(from);
@@ -115,7 +115,7 @@ const accepted: Form = {
 const called: Form = {
   kind: "credit.guarantee-called",
   home: ["credit", "guarantees"],
-  fields: [{ path: "clause", type: "own", own: CLAIM }],
+  fields: [{ path: "clause", type: "custom", custom: CLAIM }],
   fixed: (from, values) => {
     const chosen = values.clause as Partial<Callable> | undefined;
     return { ...guarantee(from), met: chosen?.met, share: chosen?.share };
@@ -153,7 +153,7 @@ const financeOffered: Form = {
 const financeAccepted: Form = {
   kind: "credit.finance-accepted",
   home: ["credit", "finance"],
-  fields: [{ path: "offer", type: "own", own: OFFER }],
+  fields: [{ path: "offer", type: "custom", custom: OFFER }],
   fixed: (from, values) => {
     const view = from.detail?.view.type === "finance" ? from.detail.view : null;
     const offer = view?.offers.find((one) => one.record === values.offer);

@@ -22,7 +22,7 @@ const BUYERS: ExportBuyer[] = ["business", "consumer", "warehouse"];
 interface RegimeOptionProps {
   title: string;
   description: string;
-  under?: string;
+  subtitle?: string;
   /** Undefined if this regime is declared outside the app. */
   regime: Regime | undefined;
   recommended: boolean;
@@ -37,7 +37,7 @@ function RegimeOption(props: RegimeOptionProps) {
       <div>
         <strong>{props.title}</strong>
         <p className="sr-tight">{props.description}</p>
-        {props.under && <small className="sr-soft">{props.under}</small>}
+        {props.subtitle && <small className="sr-soft">{props.subtitle}</small>}
       </div>
       {regime ? (
         <Button
@@ -112,7 +112,7 @@ function ChinaExportRegimes({ draft, choose }: RegimeListProps) {
             key={mode.id}
             title={`${f.local(mode.name)} (${mode.code})`}
             description={f.local(mode.about)}
-            under={[
+            subtitle={[
               translateCitation(mode.source, f.language),
               list === true && t("customs.list-does"),
               list === false && t("customs.list-not"),
@@ -150,7 +150,7 @@ function RegimeChooser(props: { shipment: string }) {
   const { shipment } = props;
   const first = useCall({ call: "filing-draft", shipment, regime: null });
   const open = ({ body, private: privateFields }: FilingDraft) =>
-    openPrefilled("customs.filed", body as Body, { about: shipment, confided: privateFields as Body });
+    openPrefilled("customs.filed", body as Body, { about: shipment, privateValues: privateFields as Body });
   const draftMutation = useCallMutation<FilingDraftCall>(open);
   if (first.isError) return <ErrorBanner error={first.error} onRetry={() => first.refetch()} />;
   if (!first.data) return <LoadingSkeleton label={t("common.loading")} />;

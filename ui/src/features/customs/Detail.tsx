@@ -74,7 +74,10 @@ export function CustomsDetail(props: DetailProps) {
   const others = { ...detail, actions: actions.filter((action) => !decides || action.kind !== "customs.decided") };
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
-      <PageHead title={`${t("types.filing")} ${view.number}`} under={t(`values.regime.${view.declaration.regime}`)} />
+      <PageHead
+        title={`${t("types.filing")} ${view.number}`}
+        subtitle={t(`values.regime.${view.declaration.regime}`)}
+      />
       <div className="sr-line sr-detail-states">
         <RowStates row={row} />
         <SubjectLink id={view.owner} names={names} />

@@ -140,7 +140,7 @@ export function DocumentComparison(props: { file: CaseFile; findings: CaseFindin
   return (
     <>
       <div className="sr-trade-scroll">
-        <table className="sr-papers">
+        <table className="sr-comparison">
           <thead>
             <HeaderRow documents={documents} />
           </thead>

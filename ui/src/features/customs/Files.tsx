@@ -25,8 +25,8 @@ import { formatUnitFactors, parseUnitFactors, StatutoryUnitFields } from "./Unit
 const companyField = (path: string): Field => ({
   path,
   type: "group",
-  folds: true,
-  of: [
+  collapsible: true,
+  fields: [
     { path: "name", type: "text", optional: true },
     { path: "number", type: "text", optional: true },
   ],
@@ -38,7 +38,12 @@ const FIELDS: Field[] = [
   textField("border"),
   textField("port"),
   textField("leaves"),
-  { path: "transport", type: "select", options: ["rail", "truck", "vessel", "barge", "air"], words: "values.mode" },
+  {
+    path: "transport",
+    type: "select",
+    options: ["rail", "truck", "vessel", "barge", "air"],
+    optionPrefix: "values.mode",
+  },
   { path: "simplified", type: "yes-no", options: ["list", "full"], wide: true },
   ...["sender", "platform", "carrier", "agent", "producer"].map(companyField),
 ];
@@ -57,7 +62,7 @@ function toFormProblem(problem: UserError): UserError {
 function markRequired(fields: Field[], missed: UserError[], prefix = ""): Field[] {
   return fields.map((field) => {
     const path = `${prefix}${field.path}`;
-    if (field.of) return { ...field, of: markRequired(field.of, missed, `${path}.`) };
+    if (field.fields) return { ...field, fields: markRequired(field.fields, missed, `${path}.`) };
     return problemAt(missed, path, true) ? { ...field, optional: false } : field;
   });
 }

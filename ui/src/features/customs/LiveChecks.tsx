@@ -37,7 +37,7 @@ function useCheckInput(props: FormLayoutProps, landing: LandedCostOptions): Fili
 function useLedgerDraft(shipment: string | undefined, body: Body) {
   const regime = valueAt(body, "declaration.regime") as Regime | undefined;
   const ask = { call: "filing-draft", shipment: shipment ?? "", regime: regime ?? null } as const;
-  const draft = useCall(ask, { enabled: Boolean(shipment && regime), keep: true });
+  const draft = useCall(ask, { enabled: Boolean(shipment && regime), keepPrevious: true });
   return draft.data;
 }
 
@@ -97,7 +97,7 @@ export function LiveChecks(props: FormLayoutProps) {
   const [debouncedInput] = useDebouncedValue(useCheckInput(props, landing), 400);
   const checkQuery = useCall(
     { call: "customs-check", typed: debouncedInput, filing: null },
-    { enabled: debouncedInput !== null, keep: true },
+    { enabled: debouncedInput !== null, keepPrevious: true },
   );
   const customsCase = checkQuery.data?.[0];
   const ledgerDraft = useLedgerDraft(debouncedInput?.shipment, props.body);

@@ -61,7 +61,7 @@ export function CustomsPage(props: { tab: string }) {
   if (props.tab === "declare")
     return (
       <div className="sr-page sr-page-narrow" data-testid="declare">
-        <PageHead title={t("actions.customs.filed")} under={t("customs.declare-why")} />
+        <PageHead title={t("actions.customs.filed")} subtitle={t("customs.declare-why")} />
         <Declare shipment={query.get("shipment")} />
       </div>
     );

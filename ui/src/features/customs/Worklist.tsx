@@ -26,7 +26,7 @@ function CaseRow(props: { customsCase: CustomsCase }) {
           {row.number}
         </a>
         <small className="sr-soft sr-block">
-          {[f.local(row.owner), f.own(f.local(row.place))].filter(Boolean).join(" · ")}
+          {[f.local(row.owner), f.localPart(f.local(row.place))].filter(Boolean).join(" · ")}
         </small>
       </th>
       <td>

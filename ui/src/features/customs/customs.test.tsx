@@ -140,7 +140,7 @@ describe("officer's queue", () => {
 
   it("shows the empty state", async () => {
     renderApp(OFFICER, "#/customs/desk", { "customs-check": () => [] });
-    expect(await screen.findByText(/No case waits/)).toBeTruthy();
+    expect(await screen.findByText(/No cases await/)).toBeTruthy();
   });
 
   it("highlights mismatched cells and totals the risk points", async () => {

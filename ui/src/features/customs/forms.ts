@@ -29,8 +29,8 @@ const LINES: Field = {
   path: "lines",
   type: "list",
   minEntries: 1,
-  folds: true,
-  of: [
+  collapsible: true,
+  fields: [
     { path: "product", type: "subject", from: ["products"], units: true, wide: true },
     { path: "description", type: "long" },
     { path: "tariff", type: "hs" },
@@ -38,11 +38,11 @@ const LINES: Field = {
     { path: "quantity", type: "quantity" },
     { path: "net_grams", type: "grams" },
     { path: "gross_grams", type: "grams" },
-    { path: "procedures", type: "own", own: procedureCodesField },
+    { path: "procedures", type: "custom", custom: procedureCodesField },
     {
       path: "identifiers",
       type: "group",
-      of: ["merchant", "manufacturer", "standard"].map((path) => ({ path, type: "text", optional: true })),
+      fields: ["merchant", "manufacturer", "standard"].map((path) => ({ path, type: "text", optional: true })),
     },
     { path: "certificates", type: "subjects", from: ["certificates"], optional: true, empty: true },
   ],
@@ -52,12 +52,12 @@ const LINES: Field = {
 const declarationField = (chosen: Field[]): Field => ({
   path: "declaration",
   type: "group",
-  of: [
+  fields: [
     ...chosen,
     { path: "transport_document", type: "text" },
     { path: "packages", type: "count" },
     { path: "gross_grams", type: "grams" },
-    { path: "rules", type: "own", own: readOnlyField, wide: false },
+    { path: "rules", type: "custom", custom: readOnlyField, wide: false },
     LINES,
   ],
 });
@@ -70,16 +70,16 @@ const PERSON: Field[] = [
 ];
 const PRIVATE: Field[] = [
   { path: "values", type: "prices", priced: (body) => (body.declaration as Body | undefined)?.lines },
-  { path: "valuation", type: "own", own: valuationField, optional: true },
+  { path: "valuation", type: "custom", custom: valuationField, optional: true },
   {
     path: "persons",
     type: "group",
-    of: [
-      { path: "exporter", type: "group", of: PERSON, folds: true, wide: false },
-      { path: "consignee", type: "group", of: PERSON, folds: true, wide: false },
+    fields: [
+      { path: "exporter", type: "group", fields: PERSON, collapsible: true, wide: false },
+      { path: "consignee", type: "group", fields: PERSON, collapsible: true, wide: false },
       { path: "consumer", type: "yes-no", options: ["consumer", "firm"] },
       { path: "ioss", type: "text", optional: true },
-      { path: "euro", type: "own", own: exchangeRateField, optional: true, wide: false },
+      { path: "euro", type: "custom", custom: exchangeRateField, optional: true, wide: false },
     ],
   },
 ];
@@ -92,7 +92,7 @@ const filed: Form = {
     { path: "shipment", type: "subject", from: ["shipments"] },
     declarationField([
       { path: "regime", type: "select", options: REGIMES },
-      { path: "authority", type: "own", own: authorityField, optional: true, wide: false },
+      { path: "authority", type: "custom", custom: authorityField, optional: true, wide: false },
     ]),
   ],
   private: PRIVATE,
@@ -101,8 +101,8 @@ const filed: Form = {
 
 const AMENDED: Field[] = [
   declarationField([
-    { path: "regime", type: "own", own: readOnlyField, wide: false },
-    { path: "authority", type: "own", own: readOnlyField, optional: true, wide: false },
+    { path: "regime", type: "custom", custom: readOnlyField, wide: false },
+    { path: "authority", type: "custom", custom: readOnlyField, optional: true, wide: false },
   ]),
 ];
 
@@ -155,7 +155,7 @@ const supplied: Form = {
   home: HOME,
   documents: true,
   fields: [
-    { path: "request", type: "own", own: recordChoiceField(openRequests) },
+    { path: "request", type: "custom", custom: recordChoiceField(openRequests) },
     { path: "certificates", type: "subjects", from: ["certificates"], optional: true, empty: true },
   ],
   private: [{ path: "note", type: "long", optional: true }],
@@ -182,7 +182,7 @@ const appealed: Form = {
   kind: "customs.appealed",
   home: HOME,
   fields: [
-    { path: "decision", type: "own", own: recordChoiceField(appealableDecisions) },
+    { path: "decision", type: "custom", custom: recordChoiceField(appealableDecisions) },
     { path: "grounds", type: "local", wide: true },
   ],
   start: (from) => ({ decision: appealableDecisions(filingViewOf(from)).at(-1)?.record }),
@@ -193,7 +193,7 @@ const appealAnswered: Form = {
   kind: "customs.appeal-answered",
   home: HOME,
   fields: [
-    { path: "appeal", type: "own", own: recordChoiceField(openAppeals) },
+    { path: "appeal", type: "custom", custom: recordChoiceField(openAppeals) },
     { path: "upheld", type: "yes-no", options: ["upheld", "rejected"] },
     { path: "reason", type: "local", wide: true },
   ],

@@ -155,7 +155,7 @@ function TourCard(props: { entry: HomeEntry }) {
   const other = values.shoes && values.shoes !== session.party ? values.shoes : null;
   const start = () => (other ? step.mutate({ call: "step-into", party: other }) : form());
   return (
-    <aside className="sr-thread" data-testid="thread" aria-label={t("home.thread")}>
+    <aside className="sr-tour" data-testid="thread" aria-label={t("home.thread")}>
       <div>
         <span className="sr-soft">
           {t("home.thread")} · {t("home.thread-step", { place: values.place, of: values.of })}
@@ -218,7 +218,7 @@ export function HomePage() {
   const home = useCall({ call: "home" });
   return (
     <div className="sr-page">
-      <PageHead title={t("home.title")} under={f.local(session.party_view?.profile.name)}>
+      <PageHead title={t("home.title")} subtitle={f.local(session.party_view?.profile.name)}>
         {!session.locked && <ImportButton label={t("import.title")} id="home-import" />}
       </PageHead>
       {home.isError && <ErrorBanner error={home.error} onRetry={() => home.refetch()} />}

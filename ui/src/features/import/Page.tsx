@@ -72,12 +72,12 @@ function FilePicker(props: { as: string | null; onTypeChange(as: string | null):
 /** The running import. `confirmed` is true if the user has stayed on this page since confirming it. */
 function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirmed: boolean }) {
   const client = useQueryClient();
-  const { stand: state, change, other: reset } = props.controller;
+  const { state, change, reset } = props.controller;
   const { started } = state;
   if (!started) return null;
   const as = state.preview?.as ?? "";
   const end = (last: ImportProgress) => {
-    if (state.over) return;
+    if (state.ended) return;
     client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== "import-progress" });
     const { accepted, refused } = last.report;
     if (props.confirmed && last.state === "done" && accepted >= started.expected) {
@@ -85,7 +85,7 @@ function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirm
       change({ finished: { accepted, refused: affectedRows(refused).size } });
       navigate(resultListFor(as)[1]);
     } else {
-      change({ over: true, started: { ...started, first: last } });
+      change({ ended: true, started: { ...started, first: last } });
     }
   };
   return (
@@ -103,17 +103,17 @@ export function ImportPage() {
   const { t } = useTranslation();
   const [as, setAs] = useState<string | null>(null);
   const current = useImport(as);
-  const { stand: state, reading, start, other: reset } = current;
+  const { state, reading, start, reset } = current;
   const { file, preview, started, failed } = state;
   const confirmed = useRef(false);
   useEffect(() => clearEndedImport, []);
   return (
     <div className="sr-page">
-      <PageHead title={t("import.title")} under={file?.name ?? t("import.lead")} />
+      <PageHead title={t("import.title")} subtitle={file?.name ?? t("import.lead")} />
       <ActiveImport controller={current} confirmed={confirmed.current} />
-      {(!file || state.over) && (
-        <WhenUnlocked instead={<LockedForm />}>
-          <FilePicker as={as} onTypeChange={setAs} onFile={current.take} />
+      {(!file || state.ended) && (
+        <WhenUnlocked fallback={<LockedForm />}>
+          <FilePicker as={as} onTypeChange={setAs} onFile={current.openFile} />
         </WhenUnlocked>
       )}
       {file && !started && <ReadOptions state={state} busy={reading} onChange={current.reread} />}
@@ -139,7 +139,7 @@ export function ImportPage() {
           preview={preview}
           choices={state.choices}
           corrections={state.corrections}
-          onCorrectionsChange={current.mend}
+          onCorrectionsChange={current.correct}
           onChoose={current.choose}
           onMapping={current.map}
           busy={start.isPending || reading}

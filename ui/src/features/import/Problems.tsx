@@ -86,7 +86,7 @@ function ProblemRow(props: {
   const correctable = onCorrect && props.fields.some(([name]) => name === problem.field);
   const field = problem.field ? t(`import.fields.${problem.field}`, problem.field) : "";
   return (
-    <tr className={props.correction ? "sr-mended" : props.warning ? "sr-warning" : "sr-bad"}>
+    <tr className={props.correction ? "sr-corrected" : props.warning ? "sr-warning" : "sr-bad"}>
       <td className="sr-right">{problem.row > 0 && f.number(problem.row)}</td>
       <td>{problem.id}</td>
       <td>{field}</td>

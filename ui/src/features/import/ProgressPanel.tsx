@@ -11,7 +11,7 @@ import { routeUrl } from "../../shared/route";
 import { ImportProblems } from "./Problems";
 
 /** The list that shows each import type. Other companies' events appear in the ledger, not in a goods table. */
-const RESULT_LISTS: Record<string, [words: string, path: string[]]> = {
+const RESULT_LISTS: Record<string, [labelKey: string, path: string[]]> = {
   epcis: ["ledger", ["ledger"]],
   shipments: ["shipments", ["shipments"]],
   products: ["goods", ["goods", "products"]],
@@ -34,7 +34,7 @@ export function ImportProgressPanel(props: {
   const hasEnded = (state: string) => state !== "running";
   const progressQuery = useCall(
     { call: "import-progress", import: props.import },
-    { every: 500, until: (progress) => hasEnded(progress.state), enabled: !hasEnded(props.initialProgress.state) },
+    { pollMs: 500, pollUntil: (progress) => hasEnded(progress.state), enabled: !hasEnded(props.initialProgress.state) },
   );
   const current = progressQuery.data ?? props.initialProgress;
   const cancel = useCallMutation<{ call: "import-cancel"; import: string }>(() => progressQuery.refetch());

@@ -23,12 +23,12 @@ function ValuesGrid(props: {
   title: string;
   id: string;
   heads: string[];
-  more: number;
-  aside?: ReactNode;
+  hiddenRows: number;
+  actions?: ReactNode;
   children: ReactNode;
 }) {
   return (
-    <Section title={props.title} id={props.id} aside={props.aside}>
+    <Section title={props.title} id={props.id} actions={props.actions}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
       <div className="sr-grid-box" tabIndex={0} role="group" aria-label={props.title}>
         <table className="sr-grid sr-grid-values">
@@ -44,7 +44,7 @@ function ValuesGrid(props: {
           <tbody>{props.children}</tbody>
         </table>
       </div>
-      <OmittedCount count={props.more} />
+      <OmittedCount count={props.hiddenRows} />
     </Section>
   );
 }
@@ -64,8 +64,8 @@ export function Conflicts(props: { values: ImportValues; onChoose(choices: Impor
       title={t("import.conflicts-title")}
       id="import-conflicts"
       heads={["id", "field", "stored", "file"].map((name) => t(`import.head.${name}`))}
-      more={props.values.conflicts - rows.length}
-      aside={
+      hiddenRows={props.values.conflicts - rows.length}
+      actions={
         <Button size="xs" variant="default" onClick={() => props.onChoose({ overwrite_all: true })}>
           {t("import.overwrite-all")}
         </Button>
@@ -106,7 +106,7 @@ function ChangedRows(props: { rows: ImportRow[]; count: number }) {
       title={t("import.changed-title")}
       id="import-changed"
       heads={["row", "id", "changes"].map((name) => t(`import.head.${name}`))}
-      more={props.count - props.rows.length}
+      hiddenRows={props.count - props.rows.length}
     >
       {props.rows.map((row) => (
         <tr key={row.row}>
@@ -129,7 +129,7 @@ function NewRows(props: { rows: ImportRow[]; count: number; fields: ImportPrevie
       title={t("import.new-title")}
       id="import-new"
       heads={[t("import.head.row"), ...fields.map((field) => t(`import.fields.${field}`))]}
-      more={props.count - props.rows.length}
+      hiddenRows={props.count - props.rows.length}
     >
       {props.rows.map((row) => (
         <tr key={row.row}>

@@ -43,14 +43,14 @@ async function openPreview() {
   const transport = renderApp(READY, "#/import", { "import-preview": (request) => preview(request.options) });
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "s.csv"));
-  return { user, door: transport, button: await screen.findByTestId("import-start") };
+  return { user, transport, button: await screen.findByTestId("import-start") };
 }
 
 describe("import warnings", () => {
   it("become one question for rows without a mode", async () => {
-    const { user, door: transport, button } = await openPreview();
+    const { user, transport, button } = await openPreview();
     expect(button).toBeDisabled();
-    expect(screen.queryByText(/road was put in/)).toBeNull();
+    expect(screen.queryByText(/road was assumed/)).toBeNull();
     await user.click(screen.getByLabelText("Rail"));
     await waitFor(() => expect(button).toBeEnabled());
     expect(requestsOf(transport, "import-preview").at(-1)?.options?.formats).toEqual({ mode: "rail" });

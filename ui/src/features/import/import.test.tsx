@@ -48,7 +48,7 @@ async function uploadFile(hash: string, preview: ImportPreview) {
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "p.csv"));
   await screen.findByTestId("import-start");
-  return { user, door: transport };
+  return { user, transport };
 }
 
 async function correctCell(user: ReturnType<typeof userEvent.setup>, row: number, field: string) {
@@ -83,7 +83,7 @@ describe("an import", () => {
   });
 
   it("detects the file type regardless of the opening page", async () => {
-    const { door: transport } = await uploadFile("#/goods/lots", PREVIEW);
+    const { transport } = await uploadFile("#/goods/lots", PREVIEW);
     expect(requestsOf(transport, "import-preview")[0]?.as).toBeNull();
   });
 
@@ -91,7 +91,7 @@ describe("an import", () => {
     const notes = [{ code: "import.sheets-unread", value: "Towels", reason: "Not read: Towels." }];
     const sheets = ["Bedding", "Towels"].map((name) => ({ name, hidden: false }));
     const preview = { ...PREVIEW, sheets, sheet: "Bedding", header_row: 5, report: { ...PREVIEW.report, notes } };
-    const { user, door: transport } = await uploadFile("#/import", preview);
+    const { user, transport } = await uploadFile("#/import", preview);
     expect(screen.getByTestId("import-notes")).toHaveTextContent("Not read: Towels.");
     expect(screen.queryByLabelText("Encoding")).toBeNull();
     await user.selectOptions(screen.getByLabelText("Sheet"), "Towels");
@@ -100,7 +100,7 @@ describe("an import", () => {
   });
 
   it("rereads a text file with another encoding and header row", async () => {
-    const { user, door: transport } = await uploadFile("#/import", {
+    const { user, transport } = await uploadFile("#/import", {
       ...PREVIEW,
       encoding: "windows-1252",
       header_row: 1,
@@ -186,11 +186,11 @@ describe("import preview", () => {
     });
     const box = await screen.findByTestId("import-drop");
     await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "s.csv"));
-    return { user, door: transport, button: await screen.findByTestId("import-start") };
+    return { user, transport, button: await screen.findByTestId("import-start") };
   }
 
   it("shows new, changed and unchanged rows, then opens the list", async () => {
-    const { user, door: transport, button } = await open(false);
+    const { user, transport, button } = await open(false);
     expect(requestsOf(transport, "import-preview")[0]?.options).toMatchObject({ language: "en", eta_only: true });
     expect(screen.getByTestId("import-partners")).toHaveTextContent(/Shop \(Germany\) · Maker$/);
     expect(screen.getByTestId("import-unread")).toHaveTextContent("Price");
@@ -221,7 +221,7 @@ describe("import preview", () => {
   });
 
   it("keeps a manual edit unless the file's value is chosen", async () => {
-    const { user, door: transport } = await open(false);
+    const { user, transport } = await open(false);
     expect(screen.getByLabelText("Rail Co")).toBeChecked();
     expect(screen.getByTestId("import-changed")).not.toHaveTextContent("Rial Co");
     await user.click(screen.getByLabelText("Rial Co"));

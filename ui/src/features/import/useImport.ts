@@ -31,7 +31,7 @@ function usePreview() {
         file: file.content,
         as: mapping && preview ? preview.as : as,
         mapping,
-        options: { ...choices, ...table, corrections: corrections, language, eta_only: true },
+        options: { ...choices, ...table, corrections, language, eta_only: true },
       });
       if (request === latestRequest) change({ preview: result, sheets: result.sheets ?? [], failed: null });
     } catch (error) {
@@ -45,11 +45,11 @@ function usePreview() {
   useEffect(() => {
     if (languageChanged) reloadRef.current();
   }, [languageChanged]);
-  return { stand: state, change, read, mapping, refresh, reading: previewMutation.isPending };
+  return { state, change, read, mapping, refresh, reading: previewMutation.isPending };
 }
 
 export function useImport(as: string | null) {
-  const { stand: state, change, read, mapping, refresh, reading } = usePreview();
+  const { state, change, read, mapping, refresh, reading } = usePreview();
   const start = useCallMutation<Call & { call: "import-start" }>();
   const reset = () => {
     latestRequest++;
@@ -57,12 +57,12 @@ export function useImport(as: string | null) {
     start.reset();
   };
   return {
-    stand: state,
+    state,
     change,
     reading,
     start,
-    other: reset,
-    async take(chosen: File) {
+    reset,
+    async openFile(chosen: File) {
       const file = { name: chosen.name, content: await base64Of(chosen) };
       reset();
       await read({ file, as, choices: {}, preview: null, corrections: [] }, null);
@@ -72,7 +72,7 @@ export function useImport(as: string | null) {
     reread: ({ sheet, encoding, header_row }: ImportOptions) =>
       read({ choices: { sheet, encoding, header_row }, corrections: [] }, null),
     choose: (choices: ImportOptions) => read({ choices: { ...state.choices, ...choices } }, mapping),
-    mend: (corrections: CorrectedCell[]) => read({ corrections }, mapping, refresh),
+    correct: (corrections: CorrectedCell[]) => read({ corrections }, mapping, refresh),
     automatic: () => read({ as: null }, null),
     async begin(expected: number) {
       if (!state.preview) return;

@@ -71,7 +71,7 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
         {props.inUse && <StateChip state="in-use" />}
         {key.holder && <span className="sr-soft">{t(`values.holder.${key.holder}`)}</span>}
       </div>
-      <p className="sr-key-says">
+      <p className="sr-key-scope">
         {key.holder && <span>{kinds(key.kinds)}</span>}
         {key.since && <span className="sr-soft">{t("keyring.since", { time: f.day(key.since) })}</span>}
         {expiry && (
@@ -110,7 +110,7 @@ function KeyList(props: { page: Keys; mayGrant: boolean }) {
   return (
     <Section
       title={t("keyring.others")}
-      aside={
+      actions={
         props.mayGrant && (
           <Button size="sm" onClick={() => openForm("parties.mandate-granted")} data-testid="grant">
             {t("actions.parties.mandate-granted")}
@@ -174,13 +174,13 @@ function KeysOverview() {
   const session = useSession();
   const keys = useCall(
     { call: "keys" },
-    { every: POLL_INTERVAL_MS, until: (page) => page.root !== null && !page.pending.length },
+    { pollMs: POLL_INTERVAL_MS, pollUntil: (page) => page.root !== null && !page.pending.length },
   );
   const page = keys.data;
   const isRoot = page?.ours?.standing === "root" && !session.locked;
   return (
     <div className="sr-page sr-page-narrow" data-testid="keys-page">
-      <PageHead title={t("keyring.title")} under={f.local(session.party_view?.profile.name)} />
+      <PageHead title={t("keyring.title")} subtitle={f.local(session.party_view?.profile.name)} />
       {keys.isError && <ErrorBanner error={keys.error} onRetry={() => keys.refetch()} />}
       {keys.isPending && <LoadingSkeleton label={t("common.loading")} />}
       {page && (

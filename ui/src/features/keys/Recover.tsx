@@ -71,9 +71,9 @@ function useRecovery() {
     });
   };
   return {
-    typed: formInput,
-    tried: submitted,
-    ask: mutation,
+    formInput,
+    submitted,
+    mutation,
     problems: submitted ? assembled.problems : [],
     change,
     submit,
@@ -85,7 +85,7 @@ type Recovery = ReturnType<typeof useRecovery>;
 /** Input for the passphrase of the new key file, shown when one will be created. */
 function NewPassphrase(props: { recovery: Recovery }) {
   const { t } = useTranslation();
-  const { typed: formInput, tried: submitted, ask: mutation, change } = props.recovery;
+  const { formInput, submitted, mutation, change } = props.recovery;
   const tooShort = submitted && formInput.passphrase.length < MIN_PASSPHRASE_LENGTH;
   return (
     <PasswordInput
@@ -109,14 +109,14 @@ function NewPassphrase(props: { recovery: Recovery }) {
 function RecoverForm(props: { recovery: Recovery }) {
   const { t } = useTranslation();
   const { locked } = useSession();
-  const { typed: formInput, tried: submitted, ask: mutation, problems, change, submit } = props.recovery;
+  const { formInput, submitted, mutation, problems, change, submit } = props.recovery;
   const noReason = submitted && !formInput.reason.trim() && t("errors.required");
   return (
     <form onSubmit={submit} className="sr-recover">
       <RecoveryPhraseInput
         value={formInput.phrase}
         error={mutation.error?.field === "words" ? mutation.error : null}
-        onChange={(words) => change({ phrase: words })}
+        onChange={(phrase) => change({ phrase })}
       />
       <TextInput
         label={t("fields.reason")}
@@ -153,7 +153,7 @@ export function RecoverPage() {
   const { t } = useTranslation();
   const session = useSession();
   const recovery = useRecovery();
-  const { ask: mutation } = recovery;
+  const { mutation } = recovery;
   if (mutation.data) {
     return (
       <div className="sr-page sr-page-narrow">
@@ -170,7 +170,7 @@ export function RecoverPage() {
   }
   return (
     <div className="sr-page sr-page-narrow" data-testid="recover">
-      <PageHead title={t("keyring.recover")} under={t("keyring.recover-lead")} />
+      <PageHead title={t("keyring.recover")} subtitle={t("keyring.recover-lead")} />
       {mutation.isError && isFormLevelError(mutation.error) && <ErrorBanner error={mutation.error} />}
       <Banner tone="signed" title={t("keyring.recover-first")} id="recover-says">
         {t(session.locked ? "keyring.recover-locked" : "keyring.recover-open")}

@@ -27,14 +27,14 @@ export function RecoveryPhraseInput(props: { value: string; error: UserError | n
       inputContainer={(input) => (
         <>
           {input}
-          <span className="sr-soft sr-words-count" role="status" data-testid="words-count">
+          <span className="sr-soft sr-phrase-count" role="status" data-testid="words-count">
             {scanned
               ? t("keyring.words-scanned")
               : t("keyring.words-count", { value: countWords(props.value), of: PHRASE_WORD_COUNT })}
           </span>
         </>
       )}
-      classNames={{ input: "sr-words" }}
+      classNames={{ input: "sr-phrase" }}
       autoComplete="off"
       autoCapitalize="none"
       autoCorrect="off"

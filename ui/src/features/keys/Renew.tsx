@@ -44,7 +44,7 @@ function RenewForm(props: { line: KeyLine }) {
   }
   return (
     <form onSubmit={submit} data-testid="renew">
-      <PageHead title={t("keyring.renew-title", { label })} under={t("keyring.renew-why")} />
+      <PageHead title={t("keyring.renew-title", { label })} subtitle={t("keyring.renew-why")} />
       {mutation.isError && <ErrorBanner error={mutation.error} />}
       <div className="sr-recover">
         <Fields

@@ -140,7 +140,7 @@ describe("the recovery kit", () => {
     fireEvent.change(words, { target: { value: "1. hamster 2. diagram 3. private 4. duch" } });
     expect(screen.getByTestId("words-count")).toHaveTextContent("4 of 24 words");
     await user.click(screen.getByTestId("kit-try"));
-    expect(await screen.findByText(/Word 4 is not on the list: “duch”/)).toBeVisible();
+    expect(await screen.findByText(/Word 4 is not in the word list: “duch”/)).toBeVisible();
     expect(screen.getByTestId("words")).toHaveValue("1. hamster 2. diagram 3. private 4. duch");
     expect(screen.queryByTestId("kit-name")).toBeNull();
     transport.overrides["kit-try"] = () => ({ key: KIT.key, fingerprint: KIT.fingerprint, named: false });
@@ -173,7 +173,7 @@ describe("recovery with the kit", () => {
     const transport = renderApp(READY, `${PAGE}/recover`, { recover: refusal("keys.party-unseen", {}, null) });
     fireEvent.change(await screen.findByTestId("words"), { target: { value: words } });
     await user.click(screen.getByTestId("recover-review"));
-    expect(await screen.findByTestId("problem")).toHaveTextContent("what you typed stays");
+    expect(await screen.findByTestId("problem")).toHaveTextContent("your input is kept");
     expect(screen.getByTestId("words")).toHaveValue(words);
     transport.overrides.recover = () => ({
       review: "r9",
@@ -265,7 +265,7 @@ describe("keys on Home", () => {
         thread: null,
       }),
     });
-    expect(await screen.findByTestId("home-key-expiring")).toHaveTextContent("“Clerk 2” ends soon");
+    expect(await screen.findByTestId("home-key-expiring")).toHaveTextContent("“Clerk 2” expires soon");
     for (const code of [...codes, "kit-file", "key-waiting"])
       expect(within(screen.getByTestId(`home-${code}`)).getByRole("link")).toHaveAttribute("href", PAGE);
   });

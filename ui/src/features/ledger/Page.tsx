@@ -9,10 +9,11 @@ import { Empty, LoadingSkeleton, PageHead, Section } from "../../components/Bloc
 import { type Column, Table } from "../../components/Table";
 import { ErrorBanner } from "../../shared/ErrorBanner";
 import { parseInstant } from "../../shared/form/assemble";
-import { type Formats, shortId, useFormats, zoneOf } from "../../shared/format";
+import { type Formats, shortId, useFormats } from "../../shared/format";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { navigate, recordUrl, replaceRoute, useRoute } from "../../shared/route";
 import { RecordStateChip } from "../../shared/State";
+import { utcOffset } from "../../shared/zones";
 
 const PAGE_SIZE = 50;
 
@@ -59,7 +60,7 @@ function BlockTable(props: { selected: number | null; onSelect(height: number): 
   const { t } = useTranslation();
   const columns = useBlockColumns();
   const [below, setBelow] = useState<number | null>(null);
-  const blocks = useCall({ call: "blocks", below, limit: 200 }, { keep: true });
+  const blocks = useCall({ call: "blocks", below, limit: 200 }, { keepPrevious: true });
   if (blocks.isError) return <ErrorBanner error={blocks.error} onRetry={() => blocks.refetch()} />;
   if (!blocks.data) return <LoadingSkeleton label={t("common.loading")} />;
   const rows = blocks.data.blocks;
@@ -127,7 +128,7 @@ function RecordLine(props: { entry: TimelineEntry }) {
         <a className="sr-link" href={recordUrl(entry.id)}>
           {t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)}
         </a>{" "}
-        <span className="sr-soft sr-whole">{summariseReferences(entry, f)}</span>
+        <span className="sr-soft sr-unbroken">{summariseReferences(entry, f)}</span>
       </span>
       <span>{f.local(entry.party_name)}</span>
       <time className="sr-soft" title={f.stamp(entry.witnessed ?? entry.claimed)}>
@@ -139,7 +140,8 @@ function RecordLine(props: { entry: TimelineEntry }) {
 }
 
 /** Parses `2026-11-03` or `2026-11-03 14:02` in the local time zone into a ledger timestamp; null if invalid. */
-const parseLocalTime = (text: string): string | null => (text.trim() ? parseInstant(text, zoneOf(new Date())) : null);
+const parseLocalTime = (text: string): string | null =>
+  text.trim() ? parseInstant(text, utcOffset(new Date())) : null;
 
 function Pager(props: { offset: number; total: number; set(offset: number): void }) {
   const { t } = useTranslation();
@@ -203,7 +205,7 @@ function RangeFields(props: { range: TimeRange; set(range: TimeRange): void }) {
           {t("ledger.clear")}
         </Button>
       )}
-      <span className="sr-soft sr-range-zone">{t("ledger.zone", { zone: zoneOf(new Date()) })}</span>
+      <span className="sr-soft sr-range-zone">{t("ledger.zone", { zone: utcOffset(new Date()) })}</span>
     </div>
   );
 }
@@ -221,7 +223,7 @@ function RecordList(props: { height: number | null; onShowAll(): void }) {
     offset,
     limit: PAGE_SIZE,
   } as const;
-  const records = useCall(request, { keep: true });
+  const records = useCall(request, { keepPrevious: true });
   const total = records.data?.total ?? 0;
   const change = (next: TimeRange) => {
     setRange(next);
@@ -234,7 +236,7 @@ function RecordList(props: { height: number | null; onShowAll(): void }) {
   return (
     <Section
       title={title}
-      aside={
+      actions={
         props.height !== null && (
           <Button size="compact-xs" variant="subtle" onClick={props.onShowAll}>
             {t("ledger.show-all")}
@@ -263,7 +265,7 @@ export function LedgerPage() {
   const height = Number(route.query.get("block")) || null;
   return (
     <div className="sr-page">
-      <PageHead title={t("ledger.title")} under={t("ledger.lead")}>
+      <PageHead title={t("ledger.title")} subtitle={t("ledger.lead")}>
         <Button
           variant="default"
           size="sm"

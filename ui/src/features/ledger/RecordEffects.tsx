@@ -51,11 +51,11 @@ function useFormatChange(): (effects: SubjectEffect, what: string, value: unknow
       return t(`gist.${code}`, { count, share: f.share(count) });
     }
     const arrival = what === "status" && value === "at-place" && arrivalPlace(moved);
-    if (arrival) return t("states-at.at-place", { place: f.own(f.local(arrival)) });
+    if (arrival) return t("states-at.at-place", { place: f.localPart(f.local(arrival)) });
     if (what === "status") return t([`states.${row.type}.${value}`, `states.${value}`], String(value));
     if (what === "due" || what === "expected") return f.time(String(value));
     if (what === "quantity") return f.quantity(value as Quantity);
-    if (what === "place") return f.own(f.local(value as LocalText));
+    if (what === "place") return f.localPart(f.local(value as LocalText));
     if (typeof value === "boolean") return t(value ? "common.yes" : "common.no");
     return typeof value === "number" ? f.number(value) : String(value);
   };
@@ -159,7 +159,7 @@ function EffectList(props: { effects: SubjectEffect[] }) {
   const { t } = useTranslation();
   const describe = useDescribeEffect();
   return (
-    <ul className="sr-plain sr-moved">
+    <ul className="sr-plain sr-effects">
       {props.effects.map((moved) => (
         <li key={moved.row.subject} data-testid={`moved-${moved.row.type}`} data-took={moved.took}>
           <span className="sr-soft">{t(`types.${moved.row.type}`, moved.row.type)}</span>

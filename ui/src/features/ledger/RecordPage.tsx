@@ -109,8 +109,8 @@ function RecordContent(props: { record: RecordDetail }) {
   const isOwn = useSession().party === entry.party;
   return (
     <>
-      <PageHead title={t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)} under={f.local(entry.party_name)}>
-        <ExportMenu record={entry.id} type="record" brought={isOwn && "brought" in bodyOf(entry.payload)} />
+      <PageHead title={t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)} subtitle={f.local(entry.party_name)}>
+        <ExportMenu record={entry.id} type="record" migrated={isOwn && "brought" in bodyOf(entry.payload)} />
       </PageHead>
       <div className="sr-line sr-detail-states">
         <RecordStateChip entry={entry} />

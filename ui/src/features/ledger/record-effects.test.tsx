@@ -56,10 +56,10 @@ describe("effects of a record", () => {
     const transport = renderApp(READY, `#/record/${ENTRY.id}`, { consequences: () => CONSEQUENCES });
     const part = await screen.findByTestId("moved");
     const effectOf = (type: string) => within(part).getAllByTestId(`moved-${type}`)[0];
-    expect(effectOf("shipment")).toHaveTextContent("Under way → At Duisburg · Open exceptions: 1 → 0");
-    expect(effectOf("order")).toHaveTextContent("Not there yet → Arrived 5 days late");
-    expect(effectOf("contract")).toHaveTextContent("2.5% of the value owed, growing → 2.5% of the value owed");
-    expect(effectOf("invoice")).toHaveTextContent("New: Not answered");
+    expect(effectOf("shipment")).toHaveTextContent("In transit → At Duisburg · Open exceptions: 1 → 0");
+    expect(effectOf("order")).toHaveTextContent("Not arrived yet → Arrived 5 days late");
+    expect(effectOf("contract")).toHaveTextContent("2.5% of the value owed, still accruing → 2.5% of the value owed");
+    expect(effectOf("invoice")).toHaveTextContent("New: Awaiting response");
     expect(effectOf("credit")).toHaveTextContent("Counts towards the score");
     expect(within(part).getByTestId("answer")).toHaveTextContent("Noted, unchanged");
     const drawn = within(part).getByTestId("trace-flow");

@@ -21,17 +21,17 @@ import { ShipmentDeclarations } from "./Declarations";
 import { PackageList } from "./Packages";
 import { RouteMap, RouteStrip } from "./Route";
 
-function ExceptionBanner({ of, place }: { of: ExceptionView; place: Place | undefined }) {
+function ExceptionBanner({ exception, place }: { exception: ExceptionView; place: Place | undefined }) {
   const { t } = useTranslation();
   const f = useFormats();
   const zone = useZone(place);
-  const marks = of.packages.length > 0 && t("shipments.marked", { marks: of.packages.join(", ") });
+  const marks = exception.packages.length > 0 && t("shipments.marked", { marks: exception.packages.join(", ") });
   return (
-    <Banner tone="late" id="exception-banner" title={t(`values.code.${of.code}`)}>
-      {of.note}
+    <Banner tone="late" id="exception-banner" title={t(`values.code.${exception.code}`)}>
+      {exception.note}
       <div>
-        {[marks, place && f.town(place), f.when(of.at, zone)].filter(Boolean).join(" · ")}{" "}
-        <a className="sr-link" href={recordUrl(of.record)}>
+        {[marks, place && f.town(place), f.when(exception.at, zone)].filter(Boolean).join(" · ")}{" "}
+        <a className="sr-link" href={recordUrl(exception.record)}>
           {t("records.see-proof")}
         </a>
       </div>
@@ -102,7 +102,7 @@ function ShipmentProblems(props: { view: ShipmentView; row: Row; timeline: Timel
         </Banner>
       )}
       {view.exceptions.map(
-        (one) => !endedByDelivery(one) && <ExceptionBanner key={one.record} of={one} place={placeOf(one)} />,
+        (one) => !endedByDelivery(one) && <ExceptionBanner key={one.record} exception={one} place={placeOf(one)} />,
       )}
       <UnresolvedExceptions exceptions={view.exceptions.filter(endedByDelivery)} />
     </>
@@ -188,10 +188,10 @@ export function ShipmentDetail(props: DetailProps) {
   const title = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
-      <PageHead title={title} under={`${t("types.shipment")} ${row.number}`} />
+      <PageHead title={title} subtitle={`${t("types.shipment")} ${row.number}`} />
       <div className="sr-line sr-detail-states">
         <RowStates row={{ ...row, status: view.stage, recalled }} place={currentPlace} />
-        {view.filings.some((filing) => filing.held) && <StateChip state="held" of="shipment" />}
+        {view.filings.some((filing) => filing.held) && <StateChip state="held" subjectType="shipment" />}
       </div>
       <Actions
         detail={detail}
@@ -216,7 +216,7 @@ export function ShipmentDetail(props: DetailProps) {
         <Section
           title={t("shipments.packages", { count: view.packages.length })}
           id="packages"
-          aside={
+          actions={
             view.packages.length > 0 && (
               <a className="sr-link" href={routeUrl(["scan"], { shipment: view.subject })} data-testid="count-packages">
                 {t("shipments.scan")}

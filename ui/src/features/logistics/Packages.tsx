@@ -36,7 +36,7 @@ function ContentGroupView(props: { group: ContentGroup; names: SubjectNames }) {
   // Collapsing a single item would save no space.
   const shown = expanded || pieces.length <= MAX_ITEMS_SHOWN + 1 ? pieces : pieces.slice(0, MAX_ITEMS_SHOWN);
   const link = (c: Content) => (
-    <a key={c.subject} className="sr-link sr-whole" href={subjectUrl(c.subject)} title={c.subject}>
+    <a key={c.subject} className="sr-link sr-unbroken" href={subjectUrl(c.subject)} title={c.subject}>
       {number(c)}
     </a>
   );

@@ -85,13 +85,13 @@ describe("a delivered shipment", () => {
   it("shows the delivery in local time without warnings", async () => {
     renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const line = await screen.findByTestId("delivered-line");
-    expect(line).toHaveTextContent(/Delivered 15 Nov.*12:00 \(\+01:00\) in Duisburg · 3 days before it was promised/);
+    expect(line).toHaveTextContent(/Delivered 15 Nov.*12:00 \(\+01:00\) in Duisburg · 3 days early/);
     expect(screen.getByTestId("route-strip")).toHaveTextContent(DESTINATION_TIME);
     const entry = screen.getByTestId("entry-logistics.delivered");
     expect(entry).toHaveTextContent(DESTINATION_TIME);
     // The firm's own record on its own shipment needs no second source.
     expect(within(entry).queryByTestId("state-single-sourced")).toBeNull();
-    expect(screen.getByTestId("exception-unresolved")).toHaveTextContent("was not resolved");
+    expect(screen.getByTestId("exception-unresolved")).toHaveTextContent("unresolved");
     expect(screen.queryByTestId("exception-banner")).toBeNull();
     expect(screen.queryByTestId("state-exception")).toBeNull();
     expect(screen.getByTestId("state-recalled")).toBeVisible();
@@ -140,9 +140,7 @@ describe("a delivered shipment", () => {
     };
     renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: far });
     const entry = await screen.findByTestId("entry-logistics.delivered");
-    expect(within(entry).getByTestId("clock-gap")).toHaveTextContent(
-      "signed 5 days before the validators witnessed it",
-    );
+    expect(within(entry).getByTestId("clock-gap")).toHaveTextContent("signed 5 days before the validators recorded it");
   });
 });
 

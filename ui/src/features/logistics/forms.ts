@@ -94,7 +94,7 @@ function onlyOrder(detail: Detail): string | undefined {
 
 /** The order quantities not yet shipped. They name products; the packer chooses the lots. */
 function unshippedContents(from: FormContext): FormValues[] {
-  const view = from.beside?.view;
+  const view = from.related?.view;
   const sender = shipmentOf(from)?.consignor;
   if (view?.type !== "order" || !sender || idOf(sender) !== idOf(view.seller)) return [{}];
   const open = view.shipments.filter((one) => !one.counted);
@@ -103,7 +103,7 @@ function unshippedContents(from: FormContext): FormValues[] {
       subtractQuantity,
       ordered,
     );
-    const name = from.beside?.names[product]?.name;
+    const name = from.related?.names[product]?.name;
     return value > 0 ? [{ product: name, quantity: { text: decimalToInput(value, scale), unit } }] : [];
   });
   return contents.length ? contents : [{}];
@@ -129,12 +129,12 @@ const planForm: Form = {
     { path: "reference", type: "text", optional: true },
     { path: "carrier", type: "text", optional: true },
     { path: "conveyance", type: "text", optional: true },
-    { path: "more_containers", type: "words", optional: true, empty: false },
+    { path: "more_containers", type: "texts", optional: true, empty: false },
     {
       path: "cargo",
       type: "group",
       optional: true,
-      of: [{ path: "description", type: "text" }, PACKAGES, { path: "gross_grams", type: "grams", optional: true }],
+      fields: [{ path: "description", type: "text" }, PACKAGES, { path: "gross_grams", type: "grams", optional: true }],
     },
   ],
   start: (from) => ({
@@ -152,16 +152,16 @@ const packForm: Form = {
       path: "packages",
       type: "list",
       minEntries: 1,
-      of: [
+      fields: [
         { path: "mark", type: "text" },
-        { path: "kind", type: "select", options: ["CT", "PX", "CR", "BX", "BG", "RO"], words: "values.package" },
+        { path: "kind", type: "select", options: ["CT", "PX", "CR", "BX", "BG", "RO"], optionPrefix: "values.package" },
         { path: "gross_grams", type: "grams", optional: true },
         {
           path: "contents",
           type: "list",
           minEntries: 1,
-          of: [
-            { path: "subject", type: "subject", from: ["lots", "items"], units: true, wanted: "product" },
+          fields: [
+            { path: "subject", type: "subject", from: ["lots", "items"], units: true, searchFor: "product" },
             { path: "quantity", type: "quantity" },
             { path: "received_in", type: "subject", from: ["shipments"], optional: true },
           ],
@@ -171,7 +171,7 @@ const packForm: Form = {
     PLACE,
     AT,
   ],
-  beside: onlyOrder,
+  relatedSubject: onlyOrder,
   start: (from) => ({
     packages: [{ kind: "CT", contents: unshippedContents(from) }],
     place: lastPlace(shipmentOf(from)),
@@ -189,7 +189,7 @@ const departureForm: Form = {
     AT,
     MODE,
     { path: "conveyance", type: "text", optional: true },
-    { path: "seals", type: "words", optional: true },
+    { path: "seals", type: "texts", optional: true },
   ],
   start: (from) => ({
     place: lastPlace(shipmentOf(from)),
@@ -270,7 +270,7 @@ const raiseExceptionForm: Form = {
   home: HOME,
   fields: [
     { path: "code", type: "select", options: ["delay", "damage", "shortage", "seal", "temperature", "held", "other"] },
-    { path: "packages", type: "words", optional: true },
+    { path: "packages", type: "texts", optional: true },
     PLACE,
     AT,
     { path: "expected", type: "time", optional: true, endOfDay: true },

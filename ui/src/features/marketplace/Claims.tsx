@@ -48,7 +48,7 @@ function ClaimEvidence(props: { claim: Claim; view: ClaimView; names: SubjectNam
   const shown = parts.filter(([, value]) => value);
   if (!shown.length) return null;
   return (
-    <div className="sr-soft sr-borne-under">
+    <div className="sr-soft sr-assessment-note">
       {shown.map(([key, value]) => (
         <span key={key}>
           {t(key)} {value}
@@ -70,7 +70,7 @@ export function ClaimList(props: { claims: Claim[]; assessments: ClaimView[]; na
           if (!view) return null;
           const [tone, icon] = CLAIM_STYLES[view.standing];
           return (
-            <li key={n} className="sr-borne" data-testid={`claim-${view.standing}`}>
+            <li key={n} className="sr-assessment" data-testid={`claim-${view.standing}`}>
               <Chip tone={tone} icon={icon}>
                 {t(`market.claim.${view.standing}`)}
               </Chip>

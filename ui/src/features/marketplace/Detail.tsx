@@ -29,7 +29,7 @@ function CertificateDetail(props: DetailProps & { view: CertificateView }) {
   const [tone, icon] = VALIDITY_STYLES[view.validity];
   return (
     <div className="sr-detail" data-testid={`detail-${view.subject}`}>
-      <PageHead title={view.standard} under={`${t("types.certificate")} ${view.number}`} />
+      <PageHead title={view.standard} subtitle={`${t("types.certificate")} ${view.number}`} />
       <div className="sr-line sr-detail-states">
         <Chip tone={tone} icon={icon} id={`validity-${view.validity}`}>
           {t(`market.validity.${view.validity}`)}
@@ -78,7 +78,7 @@ function ReviewDetail(props: DetailProps & { view: ReviewView }) {
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead
         title={f.local(row.name) || t("types.review")}
-        under={
+        subtitle={
           <>
             {t("types.review")} · <SubjectLink id={view.listing} names={names} />
           </>

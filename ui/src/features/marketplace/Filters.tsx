@@ -46,7 +46,7 @@ function ChapterFilter(props: Pick<FilterSelectProps, "value" | "set">) {
   const [text, setText] = useState("");
   const [debounced] = useDebouncedValue(text, 150);
   const search = (query: string) => ({ call: "tariff", text: query, limit: 100 }) as const;
-  const found = useCall(search(debounced), { enabled: debounced.trim() !== "", keep: true });
+  const found = useCall(search(debounced), { enabled: debounced.trim() !== "", keepPrevious: true });
   const chosen = useCall(search(props.value ?? ""), { enabled: props.value !== undefined });
   const lines = [...(chosen.data ?? []).slice(0, 1), ...(found.data ?? [])];
   const chapters = new Map(lines.map((line) => [line.code.slice(0, 2), f.local(line.chapter)]));

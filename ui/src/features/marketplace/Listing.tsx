@@ -109,7 +109,7 @@ export function ListingDetail(props: DetailProps & { view: ListingView }) {
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead
         title={f.local(view.name) || view.number}
-        under={[page.brand, view.number].filter(Boolean).join(" · ")}
+        subtitle={[page.brand, view.number].filter(Boolean).join(" · ")}
       />
       <div className="sr-line sr-detail-states">
         <RowStates row={row} />

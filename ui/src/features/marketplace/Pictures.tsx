@@ -34,7 +34,7 @@ export function ListingPicture(props: ListingPictureProps) {
   const { hash, seller, alt: shows } = props;
   const found = useCall(
     { call: "picture", hash, seller },
-    { every: RETRY_INTERVAL_MS, until: (answer) => answer.address !== null },
+    { pollMs: RETRY_INTERVAL_MS, pollUntil: (answer) => answer.address !== null },
   );
   const address = found.data?.address;
   if (address) return <img className="sr-picture" src={address} alt={shows} />;

@@ -23,15 +23,15 @@ const OPERATOR_FIELDS: Field[] = [
 const PAGE_FIELD: Field = {
   path: "page",
   type: "group",
-  of: [
+  fields: [
     { path: "origin", type: "country" },
     { path: "brand", type: "text", optional: true },
     { path: "text", type: "local", optional: true, wide: true },
-    { path: "pictures", type: "own", own: picturesField },
+    { path: "pictures", type: "custom", custom: picturesField },
     {
       path: "claims",
       type: "list",
-      of: [
+      fields: [
         { path: "about", type: "select", options: CLAIM_TOPICS },
         { path: "evidence", type: "subject", from: ["certificates", "lots"], optional: true, wide: true },
         { path: "text", type: "local", wide: true },
@@ -40,20 +40,20 @@ const PAGE_FIELD: Field = {
     {
       path: "materials",
       type: "list",
-      of: [
+      fields: [
         { path: "name", type: "local" },
         { path: "percent", type: "count" },
       ],
     },
     { path: "warnings", type: "local", optional: true, wide: true },
-    { path: "manufacturer", type: "group", optional: true, of: OPERATOR_FIELDS },
-    { path: "responsible", type: "group", optional: true, of: OPERATOR_FIELDS },
+    { path: "manufacturer", type: "group", optional: true, fields: OPERATOR_FIELDS },
+    { path: "responsible", type: "group", optional: true, fields: OPERATOR_FIELDS },
     { path: "gross_grams", type: "grams", optional: true },
     { path: "brand_owner", type: "text", optional: true },
     {
       path: "identifiers",
       type: "group",
-      of: [
+      fields: [
         { path: "manufacturer", type: "text", optional: true },
         { path: "merchant", type: "text", optional: true },
         { path: "standard", type: "text", optional: true },
@@ -125,7 +125,7 @@ const certificateForm: Form = {
     { path: "valid_from", type: "day" },
     { path: "valid_until", type: "day" },
     { path: "about", type: "many", options: CLAIM_TOPICS, optional: true, wide: true },
-    { path: "document", type: "own", own: documentField, optional: true },
+    { path: "document", type: "custom", custom: documentField, optional: true },
   ],
   start: (from) => ({ scope: defaultScope(from), valid_from: nowInput().text.slice(0, 10) }),
   // The holder is the owner's key in the scope's subject ids.
@@ -152,7 +152,7 @@ const reviewForm: Form = {
   fields: [
     { path: "listing", type: "subject", from: ["listings"], when: (from) => !subjectOf(from, "listing") },
     { path: "order", type: "subject", from: ["orders"], when: (from) => !subjectOf(from, "order") },
-    { path: "stars", type: "own", own: starsField },
+    { path: "stars", type: "custom", custom: starsField },
     { path: "text", type: "local", wide: true },
   ],
   start: (from) => ({ listing: purchasedListing(from) }),

@@ -134,7 +134,7 @@ describe("listing page", () => {
       picture: ({ hash }) => ({ address: hash === HASH ? address : null }),
     });
     expect(await screen.findByRole("img", { name: "A blue mug" })).toHaveAttribute("src", address);
-    expect(await screen.findByText(/The picture has not come yet/)).toBeVisible();
+    expect(await screen.findByText(/The picture has not arrived/)).toBeVisible();
     expect(screen.getByText("Its bottom")).toBeVisible();
     expect(requestsOf(transport, "picture")[0]).toEqual({ call: "picture", hash: HASH, seller: ME });
   });
@@ -159,7 +159,7 @@ describe("listing search", () => {
 
   it("has no violations (axe)", async () => {
     renderApp(READY, "#/market/certificates", { list: () => ({ rows: [], total: 0, chips: { all: 0 } }) });
-    await screen.findByText(/There are no certificates yet/);
+    await screen.findByText(/No certificates yet/);
     expect(await axeViolations()).toEqual([]);
   });
 });

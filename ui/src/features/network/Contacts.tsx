@@ -20,10 +20,10 @@ function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
   const [shown, setShown] = useState(false);
   const { page, card } = props;
   return (
-    <section className="sr-card sr-desk-card" aria-label={t("desks.own")}>
+    <section className="sr-card sr-exchange-card" aria-label={t("desks.own")}>
       <strong>{t("desks.own")}</strong>
       <p className="sr-soft sr-tight">{t("desks.own-why")}</p>
-      <p className="sr-mono sr-desk-code" data-testid="own-card">
+      <p className="sr-mono sr-exchange-code" data-testid="own-card">
         {card}
       </p>
       <p className="sr-soft sr-tight">
@@ -75,7 +75,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
   };
   const errorText = mutation.isError ? errorMessage(t, mutation.error) : undefined;
   return (
-    <section className="sr-card sr-desk-card" aria-label={t("desks.listen")}>
+    <section className="sr-card sr-exchange-card" aria-label={t("desks.listen")}>
       <strong>{t("desks.listen")}</strong>
       <p className="sr-soft sr-tight" data-testid="listening">
         {listening ? t("desks.listen-on", { address: listening }) : t("desks.listen-off")}
@@ -96,7 +96,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
           </div>
         </>
       ) : (
-        <form className="sr-desk-form" onSubmit={start} noValidate>
+        <form className="sr-exchange-form" onSubmit={start} noValidate>
           <TextInput
             label={t("desks.port")}
             description={t("desks.port-hint")}
@@ -132,16 +132,16 @@ function AddContactForm(props: { page: DirectExchangeOverview }) {
     if (card.trim()) mutation.mutate({ call: "desk-meet", card: card.trim() });
   };
   return (
-    <section className="sr-card sr-desk-card" aria-label={t("desks.meet")}>
+    <section className="sr-card sr-exchange-card" aria-label={t("desks.meet")}>
       <strong>{t("desks.meet")}</strong>
       <p className="sr-soft sr-tight">{t("desks.meet-why")}</p>
-      <form className="sr-desk-form" onSubmit={send} noValidate>
+      <form className="sr-exchange-form" onSubmit={send} noValidate>
         <TextInput
           label={t("desks.meet-card")}
           placeholder="sealroad-desk:…"
           autoComplete="off"
           spellCheck={false}
-          className="sr-desk-wide"
+          className="sr-exchange-wide"
           value={card}
           error={mutation.isError ? errorMessage(t, mutation.error) : undefined}
           onChange={(event) => {
@@ -183,7 +183,7 @@ function RemoveContactButton(props: { contact: ContactLine; name: string }) {
     );
   }
   return (
-    <div className="sr-desk-sure">
+    <div className="sr-exchange-confirm">
       <p className="sr-tight">{t("desks.forget-why")}</p>
       {mutation.isError && <ErrorBanner error={mutation.error} />}
       <div className="sr-actions">
@@ -272,7 +272,7 @@ export function ContactsSection(props: { page: DirectExchangeOverview }) {
       <Section title={t("desks.desktops")} id="desktops">
         <ContactTable contacts={page.desks} />
       </Section>
-      <div className="sr-desk-own">
+      <div className="sr-exchange-own">
         <div className="sr-stack">
           <AddContactForm page={page} />
           <ListenerSettings page={page} />

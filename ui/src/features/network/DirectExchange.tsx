@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from "react";
 import { useTranslation } from "react-i18next";
-import type { DirectExchangeOverview as Page } from "../../api/generated";
+import type { DirectExchangeOverview } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
 import { DocumentList } from "../../shared/Documents";
@@ -32,7 +32,7 @@ function useScrollToSection(section: string | null, ready: boolean) {
   return containerRef;
 }
 
-function ExchangeSections(props: { page: Page }) {
+function ExchangeSections(props: { page: DirectExchangeOverview }) {
   const { t } = useTranslation();
   const { page } = props;
   const offers = page.waiting.filter((line) => line.to_answer);
@@ -72,14 +72,14 @@ function ExchangeSections(props: { page: Page }) {
 
 export function DirectExchangeScreen(props: { section: string | null }) {
   const { t } = useTranslation();
-  const page = useCall({ call: "desks" }, { every: POLL_INTERVAL_MS });
+  const page = useCall({ call: "desks" }, { pollMs: POLL_INTERVAL_MS });
   const containerRef = useScrollToSection(props.section, page.data !== undefined);
   return (
     <div className="sr-page sr-page-wide" data-testid="desks-page">
-      <a className="sr-link sr-desk-up" href={routeUrl(["network"])} data-testid="desks-up">
+      <a className="sr-link sr-exchange-up" href={routeUrl(["network"])} data-testid="desks-up">
         {t("network.title")}
       </a>
-      <PageHead title={t("desks.title")} under={t("desks.lead")} />
+      <PageHead title={t("desks.title")} subtitle={t("desks.lead")} />
       {page.isError && <ErrorBanner error={page.error} onRetry={() => page.refetch()} />}
       {page.isPending && <LoadingSkeleton label={t("common.loading")} />}
       <div ref={containerRef}>{page.data && <ExchangeSections page={page.data} />}</div>

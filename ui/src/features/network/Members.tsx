@@ -109,7 +109,7 @@ export function MembersSection(props: { page: NetworkPage }) {
     <Section
       title={t("network.members")}
       id="members"
-      aside={
+      actions={
         showActions && (
           <Button
             size="compact-sm"
@@ -133,7 +133,7 @@ export function MembersSection(props: { page: NetworkPage }) {
                 <th scope="col">{t("network.votes")}</th>
                 {showActions && (
                   <th scope="col">
-                    <span className="sr-unseen">{t("network.steps")}</span>
+                    <span className="sr-visually-hidden">{t("network.steps")}</span>
                   </th>
                 )}
               </tr>

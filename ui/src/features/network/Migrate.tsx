@@ -5,7 +5,7 @@ import { Button, Checkbox, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
-import type { MigrationLine, MigrationResult, MigrationPreview as Page } from "../../api/generated";
+import type { MigrationLine, MigrationPreview, MigrationResult } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { Banner, Empty, PageHead, Section } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/ErrorBanner";
@@ -51,7 +51,7 @@ function MigrationRow(props: MigrationRowProps) {
   );
 }
 
-function GoodsSelection(props: { page: Page; busy: boolean; onMigrate(subjects: string[]): void }) {
+function GoodsSelection(props: { page: MigrationPreview; busy: boolean; onMigrate(subjects: string[]): void }) {
   const { t } = useTranslation();
   const { page } = props;
   const ready = page.lines.filter((line) => line.state === "ready").map((line) => line.row.subject);
@@ -69,7 +69,7 @@ function GoodsSelection(props: { page: Page; busy: boolean; onMigrate(subjects: 
         <table className="sr-net-table">
           <thead>
             <tr>
-              <th scope="col" className="sr-bring-box">
+              <th scope="col" className="sr-migrate-box">
                 <Checkbox
                   checked={ready.length > 0 && chosen.length === ready.length}
                   indeterminate={chosen.length > 0 && chosen.length < ready.length}
@@ -139,7 +139,7 @@ function MigrationSummary(props: { result: MigrationResult }) {
 function MigrationSteps() {
   const { t } = useTranslation();
   const [folder, setFolder] = useState("");
-  const [page, setPage] = useState<Page | null>(null);
+  const [page, setPage] = useState<MigrationPreview | null>(null);
   const preview = useCallMutation<{ call: "bring-look"; folder: string }>(setPage);
   const migrate = useCallMutation<{ call: "bring"; folder: string; subjects: string[] }>((done) => setPage(done.page));
   const submit = (event: FormEvent) => {
@@ -150,7 +150,7 @@ function MigrationSteps() {
   const refused = preview.error?.field === "folder" ? errorMessage(t, preview.error) : null;
   return (
     <>
-      <form onSubmit={submit} className="sr-bring-from" data-testid="bring-from">
+      <form onSubmit={submit} className="sr-migrate-from" data-testid="bring-from">
         <TextInput
           label={t("bring.folder")}
           description={t("bring.folder-why")}
@@ -190,11 +190,11 @@ export function MigratePage() {
   const { t } = useTranslation();
   return (
     <div className="sr-page sr-page-wide" data-testid="bring-page">
-      <a className="sr-link sr-desk-up" href={routeUrl(["network"])}>
+      <a className="sr-link sr-exchange-up" href={routeUrl(["network"])}>
         {t("network.title")}
       </a>
       <PageHead title={t("bring.title")} />
-      <p className="sr-soft sr-bring-lead">{t("bring.lead")}</p>
+      <p className="sr-soft sr-migrate-lead">{t("bring.lead")}</p>
       <WhenUnlocked>
         <MigrationSteps />
       </WhenUnlocked>

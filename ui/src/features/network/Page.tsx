@@ -172,7 +172,7 @@ function NetworkContent(props: { page: Page; onInvite(): void }) {
   });
   return (
     <>
-      <PageHead title={t("network.title")} under={page.name}>
+      <PageHead title={t("network.title")} subtitle={page.name}>
         {isAlliance && (
           <Button
             size="sm"
@@ -223,7 +223,7 @@ function NetworkContent(props: { page: Page; onInvite(): void }) {
 export function NetworkPage() {
   const { t } = useTranslation();
   const { query } = useRoute();
-  const page = useCall({ call: "network" }, { every: POLL_INTERVAL_MS });
+  const page = useCall({ call: "network" }, { pollMs: POLL_INTERVAL_MS });
   const inviting = query.get("invite") !== null;
   return (
     <div className="sr-page sr-page-wide" data-testid="network-page">

@@ -84,9 +84,9 @@ function PendingRecordCard(props: { line: PendingRecordLine }) {
   const kind = titles.kind(line.payload);
   const signer = line.mine ? t("desks.by-us") : t("desks.by", { name: f.local(line.name) });
   return (
-    <article className="sr-card sr-desk-card" aria-label={kind} data-testid={`waiting-${line.id}`}>
-      <div className="sr-desk-head">
-        <div className="sr-desk-words">
+    <article className="sr-card sr-exchange-card" aria-label={kind} data-testid={`waiting-${line.id}`}>
+      <div className="sr-exchange-head">
+        <div className="sr-exchange-text">
           <strong>{kind}</strong>
           <span>
             {isOnLedger(line.subject) ? (
@@ -112,7 +112,7 @@ function PendingRecordCard(props: { line: PendingRecordLine }) {
           {t("desks.not-kept", { why: errorMessage(t, line.not_kept) })}
         </p>
       )}
-      <div className="sr-desk-foot">
+      <div className="sr-exchange-foot">
         <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
           {t("records.says")}
         </button>

@@ -30,8 +30,8 @@ function useComparisonRows(choice: ConflictLine): ComparisonRow[] {
   const both = (read: (line: PendingRecordLine) => string) => ({ ours: read(ours), theirs: read(theirs) });
   const kinds = both((line) => titles.kind(line.payload));
   const about = both((line) => titles.subject(line.subject));
-  const ourFields = members.of(ours.payload);
-  const theirFields = members.of(theirs.payload);
+  const ourFields = members.namesOf(ours.payload);
+  const theirFields = members.namesOf(theirs.payload);
   const fieldRows = [...ourFields, ...theirFields.filter((name) => !ourFields.includes(name))].map((name) => {
     const cell = (line: PendingRecordLine) =>
       name in bodyOf(line.payload) ? (
@@ -42,7 +42,7 @@ function useComparisonRows(choice: ConflictLine): ComparisonRow[] {
     const texts = both((line) => JSON.stringify(bodyOf(line.payload)[name] ?? null));
     return {
       key: name,
-      label: members.word((ourFields.includes(name) ? ours : theirs).payload, name),
+      label: members.label((ourFields.includes(name) ? ours : theirs).payload, name),
       ours: cell(ours),
       theirs: cell(theirs),
       differs: texts.ours !== texts.theirs,
@@ -66,7 +66,7 @@ function ComparisonTable(props: { choice: ConflictLine }) {
   const pairs = useComparisonRows(props.choice);
   return (
     <div className="sr-net-scroll">
-      <table className="sr-net-table sr-desk-pairs">
+      <table className="sr-net-table sr-exchange-pairs">
         <thead>
           <tr>
             <td />
@@ -78,13 +78,13 @@ function ComparisonTable(props: { choice: ConflictLine }) {
           {pairs.map((pair) => (
             <tr
               key={pair.key}
-              className={pair.differs ? "sr-desk-differs" : undefined}
+              className={pair.differs ? "sr-exchange-differs" : undefined}
               data-testid={`pair-${pair.key}`}
             >
               <th scope="row">
                 {pair.label}
                 {pair.differs && (
-                  <span className="sr-desk-mark">
+                  <span className="sr-exchange-mark">
                     <IconArrowsDiff size={13} aria-hidden="true" /> {t("desks.differs")}
                   </span>
                 )}
@@ -121,11 +121,11 @@ function ConflictCard(props: ConflictCardProps) {
     { key: "keep-ours", theirs: false },
   ];
   return (
-    <article className="sr-card sr-desk-card" aria-label={about} data-testid={`choice-${choice.theirs.id}`}>
+    <article className="sr-card sr-exchange-card" aria-label={about} data-testid={`choice-${choice.theirs.id}`}>
       <strong>{about}</strong>
       <ComparisonTable choice={choice} />
       {mutation.isError && <ErrorBanner error={mutation.error} />}
-      <div className="sr-desk-ways">
+      <div className="sr-exchange-ways">
         {options.map(({ key, theirs }) => (
           <div key={key}>
             <Button

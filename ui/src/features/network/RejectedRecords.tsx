@@ -35,7 +35,7 @@ function DismissButton(props: { line: RejectedRecordLine; title: string }) {
     );
   }
   return (
-    <fieldset className="sr-desk-sure" aria-label={t("desks.let-go")}>
+    <fieldset className="sr-exchange-confirm" aria-label={t("desks.let-go")}>
       <p className="sr-tight">{t("desks.let-go-why", { what: title })}</p>
       {mutation.isError && <ErrorBanner error={mutation.error} />}
       <div className="sr-actions">
@@ -74,13 +74,13 @@ function RejectedRecordCard(props: { line: RejectedRecordLine }) {
       about: line.subject.subject,
       again: line.id,
       back: DIRECT_EXCHANGE_ROUTE,
-      confided: privateValues,
+      privateValues,
     });
   };
   return (
-    <article className="sr-card sr-desk-card" aria-label={title} data-testid={`aside-${line.id}`}>
-      <div className="sr-desk-head">
-        <div className="sr-desk-words">
+    <article className="sr-card sr-exchange-card" aria-label={title} data-testid={`aside-${line.id}`}>
+      <div className="sr-exchange-head">
+        <div className="sr-exchange-text">
           <strong>{titles.kind(line.payload)}</strong>
           <span>
             {isOnLedger(line.subject) ? (
@@ -95,7 +95,7 @@ function RejectedRecordCard(props: { line: RejectedRecordLine }) {
         </time>
       </div>
       <p className="sr-warn">{errorMessage(t, line.why)}</p>
-      <div className="sr-desk-foot">
+      <div className="sr-exchange-foot">
         {line.instead && (
           <a className="sr-link" href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>
             {t("desks.instead")}

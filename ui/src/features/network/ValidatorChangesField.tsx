@@ -95,7 +95,7 @@ function ValidatorFileButton(props: ChangeLineProps) {
           variant="default"
           size="xs"
           leftSection={<IconFileImport size={14} />}
-          className="sr-net-seat"
+          className="sr-net-validator"
         >
           {t("network.seat-file")}
         </Button>

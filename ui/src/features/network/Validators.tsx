@@ -92,7 +92,7 @@ export function ValidatorsSection(props: { page: NetworkPage; showActions: boole
               <th scope="col">{t("network.offences")}</th>
               {showActions && (
                 <th scope="col">
-                  <span className="sr-unseen">{t("network.steps")}</span>
+                  <span className="sr-visually-hidden">{t("network.steps")}</span>
                 </th>
               )}
             </tr>

@@ -38,7 +38,7 @@ describe("pending records", () => {
     renderApp(fresh, PAGE);
     const card = await screen.findByTestId(`waiting-${M.REFUSED_BY_PEER}`);
     expect(within(card).getByTestId("not-kept")).toHaveTextContent(
-      "does not take it: Custody is on offer. Wait for the answer, or withdraw the offer.",
+      "refused it: A handover is pending. Wait for the response, or withdraw it.",
     );
     expect(screen.getAllByTestId("not-kept")).toHaveLength(1);
   });
@@ -50,7 +50,7 @@ describe("pending records", () => {
     expect(card).not.toHaveTextContent("Number of packages");
     await user.click(within(card).getByRole("button", { name: "Details" }));
     expect(card).toHaveTextContent(/Number of packages\s*40/);
-    expect(within(card).getByRole("link", { name: "See the record" })).toHaveAttribute("href", `#/record/${M.SHARED}`);
+    expect(within(card).getByRole("link", { name: "View record" })).toHaveAttribute("href", `#/record/${M.SHARED}`);
   });
 
   it("refetches on a session event", async () => {
@@ -65,8 +65,8 @@ describe("pending records", () => {
 
   it("shows the empty state", async () => {
     renderApp(fresh, PAGE, withPage({}));
-    expect(await screen.findByTestId("desk-waiting")).toHaveTextContent("Nothing waits");
-    expect(screen.getByTestId("desktops")).toHaveTextContent("No desktop was introduced yet.");
+    expect(await screen.findByTestId("desk-waiting")).toHaveTextContent("Nothing is awaiting confirmation");
+    expect(screen.getByTestId("desktops")).toHaveTextContent("No connections yet.");
     for (const part of ["desk-offers", "desk-choices", "desk-aside"]) expect(screen.queryByTestId(part)).toBeNull();
   });
 });
@@ -170,7 +170,7 @@ describe("conflicting records", () => {
   });
 
   it.each([
-    ["take-theirs", true, "Theirs stands."],
+    ["take-theirs", true, "Theirs applies."],
     ["keep-ours", false, "Yours stays."],
   ])("are resolved by %s, with a confirmation", async (button, theirs, message) => {
     const user = userEvent.setup();
@@ -189,7 +189,7 @@ describe("conflicting records", () => {
       },
     });
     await user.click(await screen.findByTestId(`take-theirs-${M.PEER_CONFLICTING}`));
-    expect(await screen.findByTestId("problem")).toHaveTextContent("There is nothing to choose any more");
+    expect(await screen.findByTestId("problem")).toHaveTextContent("This conflict has already been resolved");
   });
 
   it("mark differing kinds and one-sided fields", async () => {
@@ -205,7 +205,7 @@ describe("a rejected record", () => {
   it("shows the reason and links to its replacement", async () => {
     renderApp(fresh, PAGE);
     const card = await screen.findByTestId(`aside-${M.REJECTED_ID}`);
-    expect(card).toHaveTextContent("Somebody has changed it since you looked.");
+    expect(card).toHaveTextContent("This was changed after you opened it.");
     expect(within(card).getByTestId(`instead-${M.REJECTED_ID}`)).toHaveAttribute(
       "href",
       `#/record/${M.REPLACEMENT_ID}`,
@@ -258,7 +258,7 @@ describe("a rejected record", () => {
     await user.type(await screen.findByTestId("field-remark"), "x");
     await user.click(await screen.findByTestId("discard"));
     const sure = screen.getByTestId("discard-sure");
-    expect(sure).toHaveTextContent("let the record that was set aside go");
+    expect(sure).toHaveTextContent("discard the draft and the rejected record");
     expect(requestsOf(transport, "aside-done")).toEqual([]);
     await user.click(sure);
     await waitFor(() =>
@@ -271,7 +271,7 @@ describe("a rejected record", () => {
     const user = userEvent.setup();
     const transport = renderApp(fresh, PAGE, { "aside-done": () => M.EMPTY_EXCHANGE_PAGE });
     await user.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
-    expect(screen.getByTestId(`aside-${M.REJECTED_ID}`)).toHaveTextContent("will not be shown any more");
+    expect(screen.getByTestId(`aside-${M.REJECTED_ID}`)).toHaveTextContent("will no longer be shown");
     await user.click(screen.getByRole("button", { name: "No, keep it" }));
     expect(requestsOf(transport, "aside-done")).toEqual([]);
     await user.click(screen.getByTestId(`let-go-${M.REJECTED_ID}`));
@@ -288,7 +288,9 @@ describe("contacts", () => {
     const first = await screen.findByTestId(`desk-${near}`);
     expect(first).toHaveTextContent("4 seconds ago");
     expect(within(first).getByTestId("state-heard")).toBeVisible();
-    expect(screen.getByTestId(`desk-${silent}`)).toHaveTextContent(/no address: it reaches us.*never.*Not heard yet/);
+    expect(screen.getByTestId(`desk-${silent}`)).toHaveTextContent(
+      /no address: it connects to us.*never.*No contact yet/,
+    );
     const last = screen.getByTestId(`desk-${far}`);
     expect(within(last).getByTestId("state-unreached")).toBeVisible();
     expect(last).toHaveTextContent("Last attempt: could not be reached");
@@ -301,7 +303,7 @@ describe("contacts", () => {
     };
     renderApp(fresh, PAGE, withPage({ desks: [unknownPeer] }));
     expect(await screen.findByTestId(`desk-${unknownPeer.node}`)).toHaveTextContent(
-      "The other desktop does not know ours.",
+      "The other computer has not added this connection.",
     );
   });
 
@@ -316,7 +318,7 @@ describe("contacts", () => {
     await user.click(field);
     await user.paste(` ${M.CONTACT_CARD}\n`);
     await user.keyboard("{Enter}");
-    expect(await screen.findByTestId("met")).toHaveTextContent("Duisburg Port Logistics is known here now.");
+    expect(await screen.findByTestId("met")).toHaveTextContent("Duisburg Port Logistics was added.");
     expect(requestsOf(transport, "desk-meet")).toEqual([{ call: "desk-meet", card: M.CONTACT_CARD }]);
     expect(field).toHaveValue("");
   });
@@ -329,7 +331,7 @@ describe("contacts", () => {
       },
     });
     await user.type(await screen.findByTestId("meet-card"), "hello{Enter}");
-    expect(await screen.findByText(/This is no card of a desktop/)).toBeVisible();
+    expect(await screen.findByText(/This is not a connection card/)).toBeVisible();
     expect(screen.getByTestId("meet-card")).toHaveValue("hello");
   });
 
@@ -376,7 +378,7 @@ describe("listening for peers", () => {
     const transport = renderApp(fresh, PAGE, { "desk-listen": () => ({ ...M.EXCHANGE_PAGE, listening: null }) });
     expect(await screen.findByTestId("listening")).toHaveTextContent("10.0.4.11:52311");
     await user.click(screen.getByTestId("listen-stop"));
-    await waitFor(() => expect(screen.getByTestId("listening")).toHaveTextContent("Now it only asks the others."));
+    await waitFor(() => expect(screen.getByTestId("listening")).toHaveTextContent("Outgoing connections only."));
     expect(requestsOf(transport, "desk-listen")).toEqual([{ call: "desk-listen", port: null }]);
   });
 
@@ -390,17 +392,17 @@ describe("listening for peers", () => {
       },
     });
     await user.type(await screen.findByTestId("listen-port"), "80{Enter}");
-    expect(await screen.findByText(/Port 80 cannot be listened on: permission denied/)).toBeVisible();
+    expect(await screen.findByText(/Port 80 cannot be opened: permission denied/)).toBeVisible();
   });
 });
 
 describe("links to the page", () => {
   it.each([
-    ["desk-offers", 1, "An offer of custody came straight", "waiting"],
-    ["desk-offers", 3, "3 offers of custody came straight", "waiting"],
-    ["desk-statements", 2, "2 records entered for you came straight", "waiting"],
-    ["desk-choices", 1, "A record of yours and one of another firm cannot both stand", "choices"],
-    ["aside", 2, "2 signed records were set aside", "aside"],
+    ["desk-offers", 1, "A handover was received by direct exchange", "waiting"],
+    ["desk-offers", 3, "3 handovers were received by direct exchange", "waiting"],
+    ["desk-statements", 2, "2 records entered on your behalf were received", "waiting"],
+    ["desk-choices", 1, "One of your records conflicts with another company's", "choices"],
+    ["aside", 2, "2 signed records were rejected", "aside"],
   ])("lead from Home: %s, %i", async (code, count, message, at) => {
     const user = userEvent.setup();
     const entry = { code, subject: null, row: null, draft: null, time: null, values: { count: `${count}` }, names: {} };
@@ -427,7 +429,7 @@ describe("links to the page", () => {
     expect(screen.queryByTestId("desks-open")).toBeNull();
     cleanup();
     renderApp({ ...fresh, validators: [1, 1], shared: false }, PAGE, withPage({ card: null }));
-    expect(await screen.findByText(/One firm keeps this ledger alone/)).toBeVisible();
+    expect(await screen.findByText(/This is a single-company ledger/)).toBeVisible();
     expect(screen.queryByTestId("desktops")).toBeNull();
   });
 });

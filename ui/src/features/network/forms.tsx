@@ -92,15 +92,15 @@ export const forms: Form[] = [
     kind: "alliance.validators-proposed",
     standalone: "operators",
     home: ["network"],
-    fields: [{ path: "changes", type: "own", own: changesField }, reasonField],
+    fields: [{ path: "changes", type: "custom", custom: changesField }, reasonField],
     start: () => ({ changes: [{ what: "add", weight: "1" }] }),
   },
   {
     kind: "alliance.validators-voted",
     home: ["network"],
     fields: [
-      { path: "proposal", type: "own", own: proposalField },
-      { path: "approve", type: "own", own: approveField },
+      { path: "proposal", type: "custom", custom: proposalField },
+      { path: "approve", type: "custom", custom: approveField },
     ],
   },
 ];

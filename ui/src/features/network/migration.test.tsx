@@ -46,7 +46,7 @@ describe("migration from a solo ledger", () => {
       record: () => ({ entry: { ...ENTRY, payload }, text: "{}", subjects: [], proof: [], documents: [] }),
     });
     const provenance = await screen.findByTestId("first-recorded");
-    expect(provenance).toHaveTextContent("the firm's own word, unless you check its evidence");
+    expect(provenance).toHaveTextContent("self-declared, unless you check the company's evidence");
     expect(provenance).toHaveTextContent(PROVENANCE.evidence);
     await userEvent.click(screen.getByTestId("export"));
     await userEvent.click(await screen.findByTestId("export-first-evidence"));

@@ -57,17 +57,17 @@ describe("network page", () => {
     const lines = within(await screen.findByTestId("refusals")).getAllByRole("listitem");
     expect(lines.map((line) => line.textContent)).toEqual([
       "We refused Rhein Customs Brokers once: sent a forged certificate of a block",
-      "We refused Rhein Customs Brokers 12 times: sent more than agreed",
+      "We refused Rhein Customs Brokers 12 times: exceeded the size limit",
       "Rhein Customs Brokers refused us or failed 31 times: could not be reached",
       "Rhein Customs Brokers refused us or failed 2 times: net.of-tomorrow",
-      "Unknown source, 3 times: came without a certificate",
+      "Unknown source, 3 times: presented no certificate",
     ]);
   });
 
   it("shows followed subjects and sync progress", async () => {
     const following = { subjects: 12, waiting: 3, good_until: "2026-12-20T08:00:00.000Z" };
     renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, following, catching_up: ALLIANCE.height + 5 }) });
-    expect(await screen.findByTestId("network-kept")).toHaveTextContent("12 things with all their records");
+    expect(await screen.findByTestId("network-kept")).toHaveTextContent("12 objects with all their records");
     expect(screen.getByTestId("network-kept")).toHaveTextContent("3 still being fetched");
     expect(screen.getByTestId("network-catching-up")).toHaveTextContent("of 48,125");
   });
@@ -107,7 +107,7 @@ describe("network page", () => {
 
   it("explains a solo ledger", async () => {
     renderApp({ ...fresh, validators: [1, 1], shared: false }, PAGE, { network: () => SOLO });
-    expect(await screen.findByTestId("alone")).toHaveTextContent("you alone decide what is confirmed");
+    expect(await screen.findByTestId("alone")).toHaveTextContent("you alone decide what is recorded");
     expect(screen.getByTestId("alone")).toHaveTextContent("start Sealroad with another folder");
     expect(screen.queryByTestId("margin")).toBeNull();
   });
@@ -123,12 +123,12 @@ describe("operator forms", () => {
     await user.click(await screen.findByTestId(`admit-${NEWCOMER}`));
     expect(await screen.findByTestId("field-party")).toHaveValue(NEWCOMER);
     expect(screen.getByTestId("member-whom")).toHaveTextContent("more than a third of the weight admits");
-    await user.type(screen.getByTestId("field-reason"), "Known to us.");
+    await user.type(screen.getByTestId("field-reason"), "Recognised");
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
     expect(reviewedPayload(transport)).toEqual({
       kind: "alliance.member-voted.1",
-      body: { party: NEWCOMER, standing: "admitted", reason: "Known to us." },
+      body: { party: NEWCOMER, standing: "admitted", reason: "Recognised" },
     });
   });
 
@@ -159,7 +159,7 @@ describe("operator forms", () => {
     await user.click(await screen.findByTestId("propose-replace"));
     await user.type(await screen.findByTestId("field-changes.0.next"), NEWCOMER);
     await user.type(screen.getByTestId("field-reason"), "New machine.");
-    expect(await screen.findByText(/This key belongs to another firm/)).toBeVisible();
+    expect(await screen.findByText(/This key belongs to another company/)).toBeVisible();
     expect(screen.getByTestId("field-changes.0.next")).toHaveAttribute("aria-invalid", "true");
     transport.overrides.check = () => ({ problems: [] });
     await user.click(screen.getByTestId("review"));
@@ -214,7 +214,7 @@ describe("invitation", () => {
     await screen.findByTestId("invite-open");
     await user.keyboard("i");
     expect(await screen.findByTestId("qr")).toBeVisible();
-    expect(screen.getByTestId("invite")).toHaveTextContent("by 31 Oct 2026");
+    expect(screen.getByTestId("invite")).toHaveTextContent("until 31 Oct 2026");
     await user.click(screen.getByTestId("invite-save"));
     expect(saved).toEqual(["blob:invitation"]);
     expect(screen.getByTestId("invite")).toHaveTextContent("Saved as invitation.json");
@@ -240,7 +240,7 @@ describe("invitation", () => {
     const shown = await screen.findByTestId("invitation");
     expect(shown).toHaveTextContent("Changchun–Duisburg lane");
     expect(shown).toHaveTextContent("Duisburg Port Logistics");
-    expect(shown).toHaveTextContent("What you sign is seen by all members");
+    expect(shown).toHaveTextContent("Records you sign are visible to all members");
     await user.click(screen.getByTestId("join-go"));
     await user.type(await screen.findByTestId("field-name"), "Wolle & Faden");
     await user.type(screen.getByTestId("field-country"), "Germany (DE)");
@@ -339,7 +339,7 @@ describe("mandate expiry", () => {
     const view = READY.party_view;
     renderApp({ ...fresh, party_view: view && { ...view, mandates } }, "#/settings");
     const warnings = await screen.findAllByTestId("key-ends");
-    expect(warnings.map((w) => w.textContent)).toEqual([expect.stringContaining("“soon” may speak until")]);
+    expect(warnings.map((w) => w.textContent)).toEqual([expect.stringContaining("“soon” may sign until")]);
     expect(warnings[0]).toHaveTextContent("in 12 days");
     expect(warnings[0]).toHaveTextContent("Nobody is locked out");
   });

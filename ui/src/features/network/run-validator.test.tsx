@@ -18,7 +18,7 @@ describe("solo ledger", () => {
     const transport = renderApp(soloSession, PAGE, { network: () => SOLO });
     await user.click(await screen.findByTestId("open-ledger"));
     const form = screen.getByTestId("open-form");
-    expect(form).toHaveTextContent("Only firms that you admit can write.");
+    expect(form).toHaveTextContent("Only companies that you admit can write.");
     expect(form).toHaveTextContent("This cannot be undone.");
     expect(screen.getByTestId("open-do")).toBeDisabled();
     expect(await axeViolations()).toEqual([]);

@@ -110,7 +110,7 @@ function InvoiceItem(props: { detail: Detail; invoice: InvoiceView }) {
     <li>
       <SubjectLink id={invoice.subject} names={detail.names} />
       <StateChip state={invoice.standing} />
-      {invoice.overdue && <StateChip state="late" of="invoice" />}
+      {invoice.overdue && <StateChip state="late" subjectType="invoice" />}
       {invoice.standing !== "settled" && (
         <span className="sr-soft">{t("orders.due", { time: f.zoned(invoice.due) })}</span>
       )}

@@ -65,7 +65,7 @@ export function InvoicePage(props: DetailProps & { view: InvoiceView }) {
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead
         title={`${t("types.invoice")} ${view.number}`}
-        under={t("orders.invoice-between", { seller: name(view.seller), buyer: name(idOf(view.buyer)) })}
+        subtitle={t("orders.invoice-between", { seller: name(view.seller), buyer: name(idOf(view.buyer)) })}
       />
       <div className="sr-line sr-detail-states">
         <RowStates row={row} />

@@ -23,7 +23,7 @@ export interface LineQuantities {
   /** The shipment that was counted. */
   shipment?: string;
   /** The shipment was counted before, and this count replaces that one. */
-  again?: boolean;
+  isRecount?: boolean;
   rows: QuantityRow[];
 }
 
@@ -93,12 +93,12 @@ function QuantityTable(props: CustomFieldProps & { members: readonly string[]; r
   return (
     <fieldset className="sr-list-field" data-testid={`field-${path}`}>
       <legend>{count.shipment ? t("orders.came-with", { number: shortId(count.shipment) }) : props.label}</legend>
-      {count.again && <p className="sr-soft sr-tight">{t("orders.count-again")}</p>}
+      {count.isRecount && <p className="sr-soft sr-tight">{t("orders.count-again")}</p>}
       <table className="sr-prices">
         <thead>
           <tr>
             <td />
-            <th scope="col">{count.again ? t("orders.counted-before") : props.referenceLabel}</th>
+            <th scope="col">{count.isRecount ? t("orders.counted-before") : props.referenceLabel}</th>
             {members.map((member) => (
               <th key={member} scope="col">
                 {columnLabel(member)}

@@ -123,7 +123,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
     <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
       <PageHead
         title={`${t("types.order")} ${view.number}`}
-        under={t(`orders.${role}`, { name: nameOf(other, detail.names, f.language), buyer, seller })}
+        subtitle={t(`orders.${role}`, { name: nameOf(other, detail.names, f.language), buyer, seller })}
       />
       <div className="sr-line sr-detail-states">
         <RowStates row={detail.row} />

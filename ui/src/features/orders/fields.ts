@@ -8,7 +8,7 @@ export const LINES: Field = {
   path: "lines",
   type: "list",
   minEntries: 1,
-  of: [
+  fields: [
     { path: "product", type: "subject", from: ["products"], units: true },
     { path: "quantity", type: "quantity" },
   ],
@@ -17,7 +17,7 @@ export const LINES: Field = {
 export const DELIVERY: Field = {
   path: "delivery",
   type: "group",
-  of: [
+  fields: [
     { path: "incoterm", type: "select", options: INCOTERMS },
     { path: "place", type: "place" },
     { path: "by", type: "time", endOfDay: true },
@@ -27,7 +27,7 @@ export const DELIVERY: Field = {
 export const PERIODS: Field = {
   path: "periods",
   type: "group",
-  of: [
+  fields: [
     { path: "payment", type: "count" },
     { path: "withdrawal", type: "count" },
   ],

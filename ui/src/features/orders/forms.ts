@@ -12,7 +12,7 @@ import { AT, DELIVERY, LINES, PERIODS, PRICES } from "./fields";
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
 import { answerField, changeField, initialAnswer, initialChange } from "./OrderChange";
 import { fieldCommitment, generateNumber, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./prefill";
-import { forms as settling } from "./settlementForms";
+import { settlementForms } from "./settlementForms";
 import { TermsFormLayout } from "./Terms";
 
 const HOME = ["orders"];
@@ -140,14 +140,14 @@ const confirmOrderForm: Form = {
 const offerChangeForm: Form = {
   kind: "marketplace.change-offered",
   home: HOME,
-  fields: [{ path: "change", type: "own", own: changeField }],
+  fields: [{ path: "change", type: "custom", custom: changeField }],
   private: [{ ...PRICES, priced: (body) => (body.change as Body | undefined)?.lines }, NOTE],
-  beside: (detail) => orderOf({ detail })?.contract,
+  relatedSubject: (detail) => orderOf({ detail })?.contract,
   start(from) {
     const view = orderOf(from);
     const prices = pricesOf(from.detail, view) as unknown as Body | undefined;
     if (!view) return {};
-    const contract = from.beside?.view;
+    const contract = from.related?.view;
     const weighs = contract?.type === "contract" && contract.clauses.some(({ clause }) => isProportional(clause));
     return {
       change: initialChange(view),
@@ -167,7 +167,7 @@ const offerChangeForm: Form = {
 const answerChangeForm: Form = {
   kind: "marketplace.change-answered",
   home: HOME,
-  fields: [{ path: "agreed", type: "own", own: answerField, optional: true }],
+  fields: [{ path: "agreed", type: "custom", custom: answerField, optional: true }],
   start(from) {
     const view = orderOf(from);
     return { agreed: view ? initialAnswer(view, from.me) : undefined };
@@ -178,7 +178,7 @@ const answerChangeForm: Form = {
 /** The shipment to count: the chosen one, else an arrived one, else one in transit, else the last. */
 function shipmentToCount(from: FormContext) {
   const shipments = orderOf(from)?.shipments ?? [];
-  const chosen = shipments.find((one) => one.subject === from.said?.shipment);
+  const chosen = shipments.find((one) => one.subject === from.prefill?.shipment);
   const open = shipments.filter((one) => !one.counted);
   return chosen ?? open.find((one) => one.arrived) ?? open[0] ?? shipments.at(-1);
 }
@@ -194,12 +194,12 @@ function initialReceipt(from: FormContext): LineQuantities {
     const amounts = [amountText(known), shipment?.counted ? amountText(line.rejected) : ""];
     return { product: line.product, unit: line.ordered.unit, known, amounts };
   });
-  return { shipment: shipment?.subject, again: shipment?.counted, rows };
+  return { shipment: shipment?.subject, isRecount: shipment?.counted, rows };
 }
 
 /** On a recount, the previous quantities of the products being counted. */
 function previousCounts(from: FormContext, quantities: LineQuantities): Body[] | undefined {
-  if (!quantities.again) return undefined;
+  if (!quantities.isRecount) return undefined;
   return countedProducts(quantities).map((product) => {
     const line = orderOf(from)?.lines.find((one) => one.product === product);
     const rejected = line && quantityToNumber(line.rejected) > 0 ? line.rejected : undefined;
@@ -210,7 +210,7 @@ function previousCounts(from: FormContext, quantities: LineQuantities): Body[] |
 const receiptForm: Form = {
   kind: "marketplace.received",
   home: HOME,
-  fields: [{ path: "lines", type: "own", own: receiptField }, AT],
+  fields: [{ path: "lines", type: "custom", custom: receiptField }, AT],
   private: [NOTE],
   start: (from) => ({ lines: initialReceipt(from), at: nowInput() }),
   fixed(from, values) {
@@ -230,5 +230,5 @@ export const forms: Form[] = [
   offerChangeForm,
   answerChangeForm,
   receiptForm,
-  ...settling,
+  ...settlementForms,
 ];

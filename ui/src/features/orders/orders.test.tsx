@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Call, Detail, OrderView } from "../../api/generated";
-import { zoneOf } from "../../shared/format";
+import { utcOffset } from "../../shared/zones";
 import type { MockTransport } from "../../test/mock-core";
 import { ME, READY } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
@@ -36,8 +36,8 @@ describe("order page", () => {
     const actions = allowed("marketplace.change-offered", "marketplace.received");
     renderApp(READY, page(M.ORDER), withDetail(M.order({}, { owed, actions })));
     const turn = await screen.findByTestId("turn");
-    expect(turn.children[0]).toHaveTextContent("Your turn: Count the goods");
-    expect(turn.children[1]).toHaveTextContent("Rhine Home’s turn: Confirm that the money came");
+    expect(turn.children[0]).toHaveTextContent("Action required: Record goods receipt");
+    expect(turn.children[1]).toHaveTextContent("Rhine Home’s turn: Confirm payment received");
     expect(screen.getByTestId("action-marketplace.received")).toHaveAttribute("data-variant", "filled");
     expect(await axeViolations()).toEqual([]);
   });
@@ -298,7 +298,7 @@ describe("accepting an order:", () => {
     });
     await reviewForm(transport);
     const consequences = screen.getByTestId("consequences");
-    expect(consequences).toHaveTextContent(`(${zoneOf(new Date(by))})`);
+    expect(consequences).toHaveTextContent(`(${utcOffset(new Date(by))})`);
     expect(consequences).not.toHaveTextContent(by);
   });
 
@@ -324,7 +324,7 @@ describe("answering a change", () => {
 
   it("withdraws our own proposal", async () => {
     const transport = renderApp(READY, form("change-answered"), withDetail(M.order({ change: { ...change, by: ME } })));
-    expect(await screen.findByText(/You take your proposal back/)).toBeVisible();
+    expect(await screen.findByText(/You withdraw your proposal/)).toBeVisible();
     expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(9) });
   });
 });
@@ -357,7 +357,7 @@ describe("invoice page", () => {
     const detail = M.invoice({ lender, payments: [paid] });
     const names = { ...detail.names, [lender]: M.namedRow(`party:${lender}:self`, "party", "Harbour Bank") };
     renderApp(READY, page(M.INVOICE), withDetail({ ...detail, names, timeline: [...detail.timeline, payment] }));
-    expect(await screen.findByTestId("invoice-amount")).toHaveTextContent(/1,000.00.*600.00 left to pay/);
+    expect(await screen.findByTestId("invoice-amount")).toHaveTextContent(/1,000.00.*600.00 outstanding/);
     expect(screen.getByTestId("pledged")).toHaveTextContent("pay Harbour Bank, not the seller");
     await waitFor(() => expect(screen.getByTestId("payments")).toHaveTextContent("Not confirmed yet"));
     expect(await axeViolations()).toEqual([]);

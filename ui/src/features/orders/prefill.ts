@@ -60,8 +60,8 @@ export function proRataPrice(
  * Amounts due under the contract that are deducted from an invoice: the buyer's deposits and the seller's penalties.
  * The invoice PDF lists the same.
  */
-function contractDeductions({ detail, beside }: FormContext): number {
-  const [contract, value] = [beside?.view, orderValue(detail)];
+function contractDeductions({ detail, related }: FormContext): number {
+  const [contract, value] = [related?.view, orderValue(detail)];
   if (contract?.type !== "contract" || !value) return 0;
   const deductible = contract.clauses.filter(
     ({ clause, debtor }) => "due" in clause.when === (debtor === contract.buyer),

@@ -41,7 +41,7 @@ const invoiceForm: Form = {
     { path: "due", type: "time", endOfDay: true },
   ],
   private: [AMOUNT, PRINTED_NOTE],
-  beside: (detail) => orderOf({ detail })?.contract,
+  relatedSubject: (detail) => orderOf({ detail })?.contract,
   start(from) {
     const view = orderOf(from);
     return {
@@ -113,7 +113,7 @@ const requestReturnForm: Form = {
   home: ORDERS_PATH,
   fields: [
     { path: "reason", type: "select", options: ["withdrawal", "defect", "wrong", "description", "recall"] },
-    { path: "lines", type: "own", own: returnField },
+    { path: "lines", type: "custom", custom: returnField },
   ],
   private: [NOTE],
   start(from) {
@@ -166,7 +166,7 @@ const answerReturnForm: Form = {
   home: ORDERS_PATH,
   fields: [
     returnRequestField(),
-    { path: "agreed", ...YES_NO, words: "values.may-return", when: (from) => !isBuyer(from) },
+    { path: "agreed", ...YES_NO, optionPrefix: "values.may-return", when: (from) => !isBuyer(from) },
   ],
   private: [NOTE],
   start: (from) => ({ request: firstReturnId(from) }),
@@ -217,7 +217,7 @@ const answerRefundForm: Form = {
   Layout: ReturnFormLayout,
 };
 
-export const forms: Form[] = [
+export const settlementForms: Form[] = [
   invoiceForm,
   answerInvoiceForm,
   paymentForm,

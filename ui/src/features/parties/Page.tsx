@@ -22,7 +22,7 @@ export function PartiesPage() {
   const { t } = useTranslation();
   return (
     <div className="sr-page sr-page-list">
-      <PageHead title={t("parties.title")} under={t("parties.lead")}>
+      <PageHead title={t("parties.title")} subtitle={t("parties.lead")}>
         <WhenUnlocked>
           <Button size="sm" onClick={() => openForm(ADD_PARTNER_KIND)} data-testid="new">
             {t(`actions.${ADD_PARTNER_KIND}`)}
@@ -57,7 +57,7 @@ export function PartyDetail(props: DetailProps) {
   const listed = view.mandates.some((mandate) => mandate.key === view.party);
   return (
     <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
-      <PageHead title={f.local(profile.name)} under={t(`types.${view.type}`)} />
+      <PageHead title={f.local(profile.name)} subtitle={t(`types.${view.type}`)} />
       {(detail.row.pending || detail.row.status === "archived") && (
         <div className="sr-line sr-detail-states">
           <RowStates row={detail.row} />

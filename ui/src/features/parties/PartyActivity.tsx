@@ -17,12 +17,12 @@ function ShortList(props: { title: string; rows: Row[]; total: number; id: strin
   if (!props.total) return null;
   const count = <span className="sr-count">{f.number(props.total)}</span>;
   return (
-    <Section title={props.title} aside={count} id={props.id}>
+    <Section title={props.title} actions={count} id={props.id}>
       <ul className="sr-plain">
         {props.rows.map((row) => (
           <li key={row.subject} className="sr-line">
             <a className="sr-link" href={subjectUrl(row.subject)}>
-              {f.local(row.name)} <span className="sr-whole">{row.number}</span>
+              {f.local(row.name)} <span className="sr-unbroken">{row.number}</span>
             </a>
             <RowStates row={row} brief />
           </li>

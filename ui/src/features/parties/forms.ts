@@ -17,7 +17,7 @@ export const PROFILE: Field[] = [
   {
     path: "identifiers",
     type: "list",
-    of: [
+    fields: [
       { path: "scheme", type: "select", options: SCHEMES },
       { path: "value", type: "text" },
     ],
@@ -33,7 +33,7 @@ const updateProfileForm: Form = {
   kind: "parties.updated",
   home: ["parties"],
   routine: true,
-  fields: [{ path: "profile", type: "group", of: PROFILE }],
+  fields: [{ path: "profile", type: "group", fields: PROFILE }],
   start: (from) => ({ profile: profileOf(from) }),
 };
 
@@ -44,7 +44,7 @@ const partnerForm: Form = {
   creates: "partner",
   fields: [
     { path: "number", type: "text" },
-    { path: "profile", type: "group", of: PROFILE },
+    { path: "profile", type: "group", fields: PROFILE },
   ],
   start: () => ({ profile: { identifiers: [] } }),
 };
@@ -68,7 +68,7 @@ const grantMandateForm: Form = {
     {
       path: "kinds",
       type: "many",
-      words: "mandates",
+      optionPrefix: "mandates",
       options: ["*", "logistics.*", "logistics.arrived", "logistics.departed", "logistics.packed", "supply-chain.*"],
     },
     { path: "until", type: "time", optional: true, endOfDay: true },

@@ -148,7 +148,7 @@ function ScanCounter(props: { count: number; total: number | null; undo: (() => 
   );
 }
 
-export function ScanPage(props: { first: string | null; shipment: string | null; sounds: boolean }) {
+export function ScanPage(props: { initialCode: string | null; shipment: string | null; sounds: boolean }) {
   const { t } = useTranslation();
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
@@ -163,9 +163,9 @@ export function ScanPage(props: { first: string | null; shipment: string | null;
   };
   const started = useRef(false);
   useEffect(() => {
-    if (started.current || !props.first) return;
+    if (started.current || !props.initialCode) return;
     started.current = true;
-    handleScan(props.first);
+    handleScan(props.initialCode);
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();

@@ -11,7 +11,7 @@ export const scan = {
     scan: ({ query, settings }) =>
       createElement(ScanPage, {
         key: query.get("code") ?? "",
-        first: query.get("code"),
+        initialCode: query.get("code"),
         shipment: query.get("shipment"),
         sounds: settings.sounds,
       }),

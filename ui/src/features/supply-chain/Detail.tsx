@@ -69,7 +69,7 @@ function ProductFacts(props: { view: ProductView; names: SubjectNames }) {
 /** The current place of goods that are in a shipment. */
 function useCurrentPlace(row: Row): string | null {
   const f = useFormats();
-  return row.shipment && f.own(f.local(row.place));
+  return row.shipment && f.localPart(f.local(row.place));
 }
 
 function LotFacts(props: { view: LotView; row: Row; names: SubjectNames }) {
@@ -86,7 +86,7 @@ function LotFacts(props: { view: LotView; row: Row; names: SubjectNames }) {
         [t("fields.origin"), view.origin && `${f.country(view.origin)} (${view.origin})`],
         [t("goods.now"), currentPlace],
         [t("goods.went-with"), row.shipment && <SubjectLink key="s" id={row.shipment} names={names} />],
-        [t("goods.made-at"), f.own(f.place(view.place))],
+        [t("goods.made-at"), f.localPart(f.place(view.place))],
         [
           t("goods.made-on"),
           <time key="t" title={view.at.time}>
@@ -116,7 +116,7 @@ function ItemFacts(props: { view: SerialView; row: Row; names: SubjectNames }) {
         [t("fields.lot"), <SubjectLink key="l" id={view.lot} names={names} />],
         [t("goods.now"), currentPlace],
         [t("fields.shipment"), view.shipment && <SubjectLink key="s" id={view.shipment} names={names} />],
-        [t("goods.made-at"), f.own(f.place(view.place))],
+        [t("goods.made-at"), f.localPart(f.place(view.place))],
         [t("goods.made-on"), <LocalTime key="at" time={view.at} place={view.place} />],
         [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={names} />],
       ]}
@@ -144,7 +144,7 @@ export function GoodsDetail(props: DetailProps) {
   const isDuplicated = view.type === "item" && view.claims > 1;
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
-      <PageHead title={f.local(row.name) || row.number} under={`${t(`types.${view.type}`)} ${row.number}`} />
+      <PageHead title={f.local(row.name) || row.number} subtitle={`${t(`types.${view.type}`)} ${row.number}`} />
       <div className="sr-line sr-detail-states">
         <RowStates row={row} />
       </div>

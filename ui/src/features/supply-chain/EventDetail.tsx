@@ -173,7 +173,7 @@ export function EventDetail(props: DetailProps) {
   const title = view.biz_step ? term("steps", view.biz_step) : term("types", view.event_type);
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
-      <PageHead title={title} under={`${t("types.event")} · ${term("types", view.event_type)}`} />
+      <PageHead title={title} subtitle={`${t("types.event")} · ${term("types", view.event_type)}`} />
       <Actions detail={props.detail} />
       <div className="sr-detail-top">
         {view.declares_error && <Banner tone="late" title={t("epcis.error")} id="event-error" />}

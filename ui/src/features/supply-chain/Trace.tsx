@@ -114,7 +114,7 @@ export function TraceView(props: { subject: string; full: boolean }) {
     />
   );
   return (
-    <Section title={t("goods.trace")} aside={modeSwitch} id="trace">
+    <Section title={t("goods.trace")} actions={modeSwitch} id="trace">
       {trace.isError && <ErrorBanner error={trace.error} />}
       {trace.isPending && <LoadingSkeleton lines={4} label={t("common.loading")} />}
       {trace.data && <TraceContent trace={trace.data} subject={props.subject} mode={mode} />}

@@ -65,11 +65,11 @@ const productForm: Form = {
       path: "unit",
       type: "select",
       options: ["H87", "KGM", "GRM", "TNE", "MTR", "MTK", "MTQ", "LTR", "PR", "SET"],
-      words: "units",
+      optionPrefix: "units",
     },
     { path: "net_grams", type: "grams", optional: true },
     { path: "gtin", type: "text", optional: true },
-    { path: "hs", type: "hs", optional: true, longer: "tariff" },
+    { path: "hs", type: "hs", optional: true, nationalPath: "tariff" },
     { path: "description", type: "local", optional: true, wide: true },
   ],
   start: () => ({ unit: "H87" }),
@@ -100,7 +100,7 @@ const serialForm: Form = {
   kind: "supply-chain.serial-made",
   home: ["goods", "items"],
   fields: [
-    { path: "serial", type: "own", own: serialNumberField, wide: false },
+    { path: "serial", type: "custom", custom: serialNumberField, wide: false },
     { path: "lot", type: "subject", from: ["lots"] },
     { path: "product", type: "subject", from: ["products"] },
     { path: "gtin", type: "text", optional: true },
@@ -124,7 +124,7 @@ const processingForm: Form = {
       path: "inputs",
       type: "list",
       minEntries: 1,
-      of: [
+      fields: [
         { path: "lot", type: "subject", from: ["lots"], units: true },
         { path: "quantity", type: "quantity" },
         { path: "received_in", type: "subject", from: ["shipments"], optional: true },
@@ -134,7 +134,7 @@ const processingForm: Form = {
       path: "outputs",
       type: "list",
       minEntries: 1,
-      of: [
+      fields: [
         { path: "number", type: "text" },
         { path: "product", type: "subject", from: ["products"], units: true },
         { path: "quantity", type: "quantity" },
@@ -168,7 +168,7 @@ const inspectionForm: Form = {
     { path: "inspector", type: "who", optional: true },
     { path: "contract", type: "subject", from: ["contracts"], optional: true },
     { path: "note", type: "long", optional: true },
-    { path: "certificate", type: "group", optional: true, of: CERTIFICATE },
+    { path: "certificate", type: "group", optional: true, fields: CERTIFICATE },
   ],
   start: ({ detail }) => ({
     [detail?.view.type === "contract" ? "contract" : "about"]: detail?.row.subject,

@@ -307,7 +307,7 @@ export function VerifyPage(props: { code: string | null }) {
   };
   return (
     <div className="sr-page sr-page-narrow">
-      <PageHead title={t("check.title")} under={t("check.lead")} />
+      <PageHead title={t("check.title")} subtitle={t("check.lead")} />
       <FileDrop
         id="verify-drop"
         title={t("check.drop")}

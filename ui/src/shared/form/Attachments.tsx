@@ -67,13 +67,13 @@ function useAttachmentUpload(attachments: AttachedFile[], set: (next: AttachedFi
     // If this fails, the file is cleaned up after the next start.
     call({ call: "document-detach", id: removed.id }).catch(() => undefined);
   };
-  return { took: uploadState, take: upload, letGo: detach };
+  return { uploadState, upload, detach };
 }
 
 export function AttachmentsField(props: { attachments: AttachedFile[]; set(next: AttachedFile[]): void }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { took: uploadState, take: upload, letGo: detach } = useAttachmentUpload(props.attachments, props.set);
+  const { uploadState, upload, detach } = useAttachmentUpload(props.attachments, props.set);
   const exchange = useCall({ call: "desks" });
   // A solo ledger has no peer to send a document to.
   if (!exchange.data || exchange.data.card === null) return null;

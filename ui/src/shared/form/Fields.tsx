@@ -39,9 +39,9 @@ export interface FieldsProps {
   detail: Detail | null;
   me: string;
   /** The record body assembled so far. Price fields take their lines from it. */
-  said?: Body;
+  body?: Body;
   /** Show valid, prefilled fields as read-only text. */
-  folds?: boolean;
+  collapsible?: boolean;
   set(values: FormValues): void;
 }
 
@@ -73,7 +73,7 @@ function CountryField(c: FieldControl) {
 function ChoiceField(props: { c: FieldControl; field: Field }) {
   const { t } = useTranslation();
   const { c, field } = props;
-  const keyPrefix = field.words ?? `values.${field.path}`;
+  const keyPrefix = field.optionPrefix ?? `values.${field.path}`;
   const data = (field.options ?? []).map((value) => ({ value, label: t(`${keyPrefix}.${value}`) }));
   const inputProps = {
     label: c.label,
@@ -158,8 +158,8 @@ function ListField(props: FieldsProps & { field: Field; path: string; label: str
         <div key={n} className="sr-list-entry">
           <Fields
             {...props}
-            folds={field.folds}
-            fields={field.of ?? []}
+            collapsible={field.collapsible}
+            fields={field.fields ?? []}
             values={entry}
             prefix={`${path}.${n}.`}
             set={(next) => update(list.map((e, m) => (m === n ? next : e)))}
@@ -207,8 +207,8 @@ function GroupField(props: FieldsProps & { field: Field; path: string; label: st
       {(current || !field.optional) && (
         <Fields
           {...props}
-          folds={field.folds}
-          fields={field.of ?? []}
+          collapsible={field.collapsible}
+          fields={field.fields ?? []}
           values={current ?? {}}
           prefix={`${path}.`}
           set={update}
@@ -245,14 +245,14 @@ function FieldInput(props: FieldsProps & { field: Field }) {
     const set = (value: unknown) => props.set({ ...props.values, [field.path]: value });
     const c = { label, path, required: !field.optional, error: undefined, value: props.values[field.path], set };
     const names = props.detail?.names ?? {};
-    return <PricesField c={c} lines={pricedLines(field, props.said ?? {})} names={names} problems={props.problems} />;
+    return <PricesField c={c} lines={pricedLines(field, props.body ?? {})} names={names} problems={props.problems} />;
   }
-  if (field.own) {
+  if (field.custom) {
     const nestedProblems = props.problems.filter((p) => p.field === path || p.field?.startsWith(`${path}.`));
     const update = (value: unknown) => props.set({ ...props.values, [field.path]: value });
     const value = props.values[field.path];
     return (
-      <field.own.Input
+      <field.custom.Input
         label={label}
         path={path}
         problems={nestedProblems}
@@ -275,7 +275,7 @@ function FieldInput(props: FieldsProps & { field: Field }) {
     ? [...Object.values(props.detail.names), props.detail.row].filter((row) => row !== undefined)
     : [];
   const among = { from: field.from ?? (["lots"] as const), known };
-  const wanted = props.values[field.wanted ?? ""] as LocalText | undefined;
+  const wanted = props.values[field.searchFor ?? ""] as LocalText | undefined;
   switch (field.type) {
     case "local":
       return <LocalTextField {...c} long={field.wide} abroad={field.abroad} />;
@@ -294,7 +294,7 @@ function FieldInput(props: FieldsProps & { field: Field }) {
     case "money":
       return <MoneyField {...c} />;
     case "subject":
-      return <SubjectField {...c} {...among} wanted={wanted} onPick={(row) => selectSubject(props, row)} />;
+      return <SubjectField {...c} {...among} searchFor={wanted} onPick={(row) => selectSubject(props, row)} />;
     case "subjects":
       return <SubjectsField {...c} {...among} />;
     case "record":
@@ -318,7 +318,7 @@ export function Fields(props: FieldsProps) {
   const hints = useContext(FieldHintsContext);
   const { facts, open, unfold, containerRef } = useFolding(props);
   const isWide = (field: Field) =>
-    field.wide ?? ["list", "group", "flow", "long", "subjects", "parties", "prices", "own"].includes(field.type);
+    field.wide ?? ["list", "group", "flow", "long", "subjects", "parties", "prices", "custom"].includes(field.type);
   return (
     <div className="sr-fields" ref={containerRef}>
       {facts.length > 0 && <FoldedFields facts={facts} prefix={props.prefix} unfold={unfold} />}

@@ -21,7 +21,7 @@ function useFacts({ kind, detail }: FieldsProps): (field: Field, value: JsonValu
   const { t } = useTranslation();
   const facts = (field: Field, value: JsonValue | undefined): Fact[] => {
     if (value === undefined || (Array.isArray(value) && !value.length)) return [];
-    if (field.type === "group") return (field.of ?? []).flatMap((one) => facts(one, (value as Body)[one.path]));
+    if (field.type === "group") return (field.fields ?? []).flatMap((one) => facts(one, (value as Body)[one.path]));
     const rendered = (
       <MemberValue name={field.path} value={value} names={detail?.names ?? {}} kind={kind} field={field} />
     );
@@ -47,7 +47,7 @@ export function useFolding(props: FieldsProps): FoldingState {
   // A field once shown as an input stays one, so nothing collapses while the user types.
   const everOpen = useRef(new Set<string>());
   const facts: Fact[] = [];
-  if (props.folds && !unfolded)
+  if (props.collapsible && !unfolded)
     for (const field of fields) {
       const path = `${prefix}${field.path}`;
       const assembled = assemble([field], values, prefix);

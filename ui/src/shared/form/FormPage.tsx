@@ -37,9 +37,9 @@ export interface FormPageProps {
   draft: string | null;
   savedDraft: unknown;
   /** A prefilled body, as JSON text. */
-  said?: string | null;
+  prefill?: string | null;
   /** Prefilled private fields, as JSON text. */
-  confided?: string | null;
+  privatePrefill?: string | null;
   resubmits?: string | null;
   back?: string | null;
 }
@@ -64,7 +64,7 @@ export function FormPage(props: FormPageProps) {
   if (about && detail.isError && !unknown) return <ErrorBanner error={detail.error} onRetry={() => detail.refetch()} />;
   if ((about && !detail.data && !unknown) || related === undefined)
     return <LoadingSkeleton label={t("common.loading")} />;
-  const start = { detail: detail.data ?? null, beside: related, me: session.party ?? "", said: origin.fixed };
+  const start = { detail: detail.data ?? null, related, me: session.party ?? "", prefill: origin.fixed };
   // A resubmission starts from the rejected record's values only, without defaults.
   const defaults = origin.again ? {} : props.form.start?.(start);
   const initialValues = savedDraft?.values ?? mergePrefill(props.form, defaults, prefill?.values);
@@ -86,8 +86,9 @@ export function FormPage(props: FormPageProps) {
 /** Merges prefilled values over the form's defaults. */
 function mergePrefill(form: Form, defaults: FormValues = {}, prefill: FormValues = {}): FormValues {
   const merged = { ...defaults, ...prefill };
-  for (const { path, own } of form.fields)
-    if (own?.merge && path in defaults && path in prefill) merged[path] = own.merge(defaults[path], prefill[path]);
+  for (const { path, custom } of form.fields)
+    if (custom?.merge && path in defaults && path in prefill)
+      merged[path] = custom.merge(defaults[path], prefill[path]);
   return merged;
 }
 
@@ -99,10 +100,10 @@ function withApplicableFields(form: Form, start: FormContext): Form {
 }
 
 function parsePrefill(props: FormPageProps): { values: FormValues; fixed: Body; hidden: Body } | null {
-  if (!props.said) return null;
+  if (!props.prefill) return null;
   try {
-    const body = JSON.parse(props.said) as Body;
-    const privateBody = JSON.parse(props.confided ?? "{}") as Body;
+    const body = JSON.parse(props.prefill) as Body;
+    const privateBody = JSON.parse(props.privatePrefill ?? "{}") as Body;
     const { fields, private: privateFields = [] } = props.form;
     const values = { ...fill(fields, body), ...fill(privateFields, privateBody, body) };
     return { values, fixed: uncoveredMembers(fields, body), hidden: uncoveredMembers(privateFields, privateBody) };
@@ -128,8 +129,8 @@ const NO_PROBLEMS: CheckResult = { problems: [] };
 function useRuleCheck(record: AssembledRecord | null): CheckResult {
   const [debounced] = useDebouncedValue(record, 400);
   // Keep polling, since a disclosed price may arrive while the form is open.
-  const until = (checked: CheckResult) => !checked.problems.some((problem) => problem.retry);
-  const options = { enabled: debounced !== null, keep: true, every: 2_000, until };
+  const pollUntil = (checked: CheckResult) => !checked.problems.some((problem) => problem.retry);
+  const options = { enabled: debounced !== null, keepPrevious: true, pollMs: 2_000, pollUntil };
   const check = useCall({ call: "check", ...(debounced ?? EMPTY_RECORD) }, options);
   return (debounced && record && check.data) || NO_PROBLEMS;
 }
@@ -165,7 +166,7 @@ function useReview(save: () => Promise<void>) {
       setBusy(false);
     }
   };
-  return { review, setReview, busy, failed, ask: requestReview, forgive: () => setFailed(null) };
+  return { review, setReview, busy, failed, requestReview, clearError: () => setFailed(null) };
 }
 
 /** The route to open when the form is done. */
@@ -197,7 +198,7 @@ function useAssembledRecord(form: Form, values: FormValues, start: FormContext, 
     const problems = [...result.problems, ...privatePart.problems];
     const privateBody = { ...privatePart.body, ...hidden };
     const record = problems.length ? null : { payload: payload(form.kind, body), private: privateBody };
-    return { body, confided: privateBody, problems, said: record };
+    return { body, privateBody, problems, record };
   }, [form, values, start, fixed, hidden]);
 }
 
@@ -218,19 +219,14 @@ function FormBody(props: FormBodyProps) {
   const [submitted, setSubmitted] = useState(false);
   const [attached, setAttached] = useState(props.attached);
   const draft = useDraft(form.kind, draftMetadata(about, origin, attached), props.draft, values, dirty);
-  const {
-    body,
-    confided: privateBody,
-    problems: parseErrors,
-    said: record,
-  } = useAssembledRecord(form, values, start, origin);
+  const { body, privateBody, problems: parseErrors, record } = useAssembledRecord(form, values, start, origin);
   const checked = useRuleCheck(record);
   const problems = [
     ...(submitted ? parseErrors : parseErrors.filter((p) => p.code !== "required")),
     ...checked.problems,
   ];
 
-  const { review, setReview, busy, failed, ask: requestReview, forgive: clearError } = useReview(draft.save);
+  const { review, setReview, busy, failed, requestReview, clearError } = useReview(draft.save);
   const formRef = useStepFocus(review ? null : form.kind);
   const after = exitTarget(props);
   const signAtOnce = useSignWithoutReview(props, draft);
@@ -268,7 +264,7 @@ function FormBody(props: FormBodyProps) {
   const unshownError = problems.some((one) => one.code === failed?.code) ? null : failed;
   return (
     <div className="sr-form" ref={formRef} data-testid={`form-${form.kind}`}>
-      <PageHead title={nameOf(step ?? form.kind)} under={t(`forms.why.${step ?? form.kind}`, "")} />
+      <PageHead title={nameOf(step ?? form.kind)} subtitle={t(`forms.why.${step ?? form.kind}`, "")} />
       {start.detail ? (
         <SubjectHeading row={start.detail.row} />
       ) : (
@@ -307,7 +303,7 @@ interface AllFieldsProps extends Pick<FieldsProps, "values" | "problems" | "set"
 
 function AllFields({ form, start, values, problems, body, privateBody, checked, set }: AllFieldsProps) {
   const Layout = form.Layout ?? DefaultLayout;
-  const shared = { kind: form.kind, values, problems, detail: start.detail, me: start.me, said: body, set };
+  const shared = { kind: form.kind, values, problems, detail: start.detail, me: start.me, body, set };
   return (
     <>
       <Layout body={body} privateBody={privateBody} from={start}>
@@ -341,7 +337,7 @@ function PrefilledSubject(props: { kind: string; members: Body | undefined }) {
   const entries = Object.entries(props.members ?? {}).map(([name, value]): [string, ReactNode] => {
     const subject = typeof value === "string" && /^[a-z]+:did:key:/.test(value);
     return [
-      members.word(prefilled, name),
+      members.label(prefilled, name),
       subject ? shortId(value) : <RecordMember key={name} payload={prefilled} name={name} names={{}} />,
     ];
   });
@@ -400,9 +396,9 @@ function isShownByField(problem: UserError, rootFields: Field[]): boolean {
   for (let at = 0; at < path.length; at += 1) {
     const field = fields.find((f) => f.path === path[at]);
     if (!field) return false;
-    if (!field.of) return true;
+    if (!field.fields) return true;
     if (at === path.length - 1) return true;
-    fields = field.of;
+    fields = field.fields;
     if (field.type === "list") at += 1;
   }
   return true;

@@ -27,7 +27,7 @@ export function PlaceField(c: FieldControl) {
   const displayText = current ? f.place(current) : "";
   const [active, setActive] = useState(false);
   const [text] = useDebouncedValue((current?.locode ? f.town(current) : displayText).trim(), 120);
-  const found = useCall({ call: "places", text, limit: 12 }, { enabled: active && text !== "", keep: true });
+  const found = useCall({ call: "places", text, limit: 12 }, { enabled: active && text !== "", keepPrevious: true });
   const matches = new Map((displayText ? (found.data ?? []) : []).map((match) => [f.place(match.place), match]));
   const change = (next: string) => {
     const place = matches.get(next)?.place;

@@ -37,7 +37,7 @@ export function TariffField(c: FieldControl) {
   const national = /^\d{7,}$/.test(digits);
   const found = useCall(
     { call: "tariff", text: national ? digits.slice(0, 6) : debounced, limit: 100 },
-    { enabled: debounced !== "", keep: true },
+    { enabled: debounced !== "", keepPrevious: true },
   );
   // Goods need a six-digit code, so headings are not offered.
   const lines = debounced ? (found.data ?? []).filter((line) => line.code.length === 6) : [];

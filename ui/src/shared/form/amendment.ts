@@ -29,13 +29,13 @@ function applyEdits(fields: Field[], newest: Body, opened: FormValues, values: F
 }
 
 /** The new lifecycle status, if the form was opened only to set it. */
-const newStatus = ({ said: prefill }: FormContext): string | undefined =>
+const newStatus = ({ prefill }: FormContext): string | undefined =>
   prefill?.lifecycle && !prefill.revision ? String(prefill.lifecycle) : undefined;
 
 export function amendmentForm(createForm: Form, kind: string): Form {
   const details = createForm.fields.filter((field) => !IMMUTABLE_FIELDS.includes(field.path));
   const fields: Field[] = [
-    { path: "details", type: "group", of: details, when: (from) => !newStatus(from) },
+    { path: "details", type: "group", fields: details, when: (from) => !newStatus(from) },
     { path: "reason", type: "text", optional: true },
   ];
   return {

@@ -71,7 +71,7 @@ describe("assemble", () => {
     { path: "maker", type: "who", optional: true },
     { path: "net_grams", type: "grams", optional: true },
     { path: "roles", type: "many", options: ["manufacturer", "exporter"] },
-    { path: "inputs", type: "list", minEntries: 1, of: [{ path: "quantity", type: "quantity" }] },
+    { path: "inputs", type: "list", minEntries: 1, fields: [{ path: "quantity", type: "quantity" }] },
   ];
 
   it("omits empty fields and sorts selections", () => {
@@ -144,19 +144,19 @@ describe("assemble", () => {
       { path: "valid_until", type: "day" },
       { path: "gross_grams", type: "grams" },
       { path: "quantity", type: "quantity" },
-      { path: "seals", type: "words" },
+      { path: "seals", type: "texts" },
       { path: "about", type: "subjects" },
       { path: "record", type: "record" },
       { path: "legs", type: "flow" },
       {
         path: "packages",
         type: "list",
-        of: [
+        fields: [
           { path: "mark", type: "text" },
-          { path: "contents", type: "list", of: [{ path: "quantity", type: "quantity" }] },
+          { path: "contents", type: "list", fields: [{ path: "quantity", type: "quantity" }] },
         ],
       },
-      { path: "contact", type: "group", of: [{ path: "name", type: "text" }] },
+      { path: "contact", type: "group", fields: [{ path: "name", type: "text" }] },
     ];
     const body = {
       due: "2026-11-03T06:02:00.000Z",

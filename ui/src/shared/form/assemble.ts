@@ -128,7 +128,9 @@ function parseHsCode(field: Field, value: unknown): ParsedField {
   if (!text) return {};
   const digits = text.normalize("NFKC").replace(/[\s.]/g, "");
   if (!/^\d+$/.test(digits)) return { value: text };
-  return field.longer && digits.length > 6 ? { value: digits.slice(0, 6), longer: digits } : { value: digits };
+  return field.nationalPath && digits.length > 6
+    ? { value: digits.slice(0, 6), nationalCode: digits }
+    : { value: digits };
 }
 
 function parseDay(field: Field, value: unknown): ParsedField {
@@ -158,7 +160,7 @@ function parseStringList(field: Field, value: unknown): ParsedField {
 
 function parseList(field: Field, value: unknown, path: string): ParsedField {
   const input = (value ?? []) as FormValues[];
-  const parts = input.map((entry, n) => assemble(field.of ?? [], entry, `${path}.${n}.`));
+  const parts = input.map((entry, n) => assemble(field.fields ?? [], entry, `${path}.${n}.`));
   const inner = parts.flatMap((part) => part.problems);
   if (parts.length < (field.minEntries ?? 0)) return { problem: "required" };
   return { value: parts.map((part) => part.body) as JsonValue, inner };
@@ -166,7 +168,7 @@ function parseList(field: Field, value: unknown, path: string): ParsedField {
 
 function parseGroup(field: Field, value: unknown, path: string): ParsedField {
   if (field.optional && !value) return {};
-  const part = assemble(field.of ?? [], (value ?? {}) as FormValues, `${path}.`);
+  const part = assemble(field.fields ?? [], (value ?? {}) as FormValues, `${path}.`);
   return { value: part.body as JsonValue, inner: part.problems };
 }
 
@@ -243,7 +245,7 @@ function parseField(field: Field, value: unknown, path: string): ParsedField {
     case "parties":
     case "subjects":
       return parseSelection(field, value);
-    case "words":
+    case "texts":
       return parseStringList(field, value);
     case "list":
       return parseList(field, value, path);
@@ -251,8 +253,8 @@ function parseField(field: Field, value: unknown, path: string): ParsedField {
       return parseGroup(field, value, path);
     case "flow":
       return parseRoute(value, path);
-    case "own":
-      return field.own?.parse(value, path) ?? {};
+    case "custom":
+      return field.custom?.parse(value, path) ?? {};
     case "place":
       return value ? { value: value as JsonValue } : {};
     default: {
@@ -287,7 +289,7 @@ function collectFields(fields: Field[], prefix: string, parse: (field: Field, pa
     const problem = parsed.problem ?? (parsed.value === undefined && !field.optional ? "required" : undefined);
     if (problem) problems.push({ code: problem, field: path, values: parsed.values ?? {}, retry: false });
     if (parsed.value !== undefined) body[field.path] = parsed.value;
-    if (field.longer && parsed.longer) body[field.longer] = parsed.longer;
+    if (field.nationalPath && parsed.nationalCode) body[field.nationalPath] = parsed.nationalCode;
   }
   return { body, problems };
 }

@@ -51,8 +51,8 @@ function fieldValue(field: Field, value: JsonValue): unknown {
       const who = value as unknown as PartyRef;
       return "party" in who ? who.party : who.partner;
     }
-    case "own":
-      return field.own?.fill(value);
+    case "custom":
+      return field.custom?.fill(value);
     case "hs":
       return formatTariffCode(String(value));
     case "count":
@@ -67,12 +67,12 @@ function fieldValue(field: Field, value: JsonValue): unknown {
       return toMoneyInput(value as unknown as Money);
     case "quantity":
       return quantityInput(value);
-    case "words":
+    case "texts":
       return Array.isArray(value) ? value.join(", ") : "";
     case "list":
-      return (value as Body[]).map((entry) => fill(field.of ?? [], entry));
+      return (value as Body[]).map((entry) => fill(field.fields ?? [], entry));
     case "group":
-      return fill(field.of ?? [], value as Body);
+      return fill(field.fields ?? [], value as Body);
     case "flow":
       return legsToStops(value as unknown as Leg[]);
     default:
@@ -84,7 +84,7 @@ function fieldValue(field: Field, value: JsonValue): unknown {
 export function fill(fields: Field[], body: Body, publicBody: Body = body): FormValues {
   const values: FormValues = {};
   for (const field of fields) {
-    const value = (field.longer && body[field.longer]) ?? body[field.path];
+    const value = (field.nationalPath && body[field.nationalPath]) ?? body[field.path];
     if (value === undefined || value === null) continue;
     const prices = field.type === "prices" && toPricesInput(value as unknown as Prices, pricedLines(field, publicBody));
     values[field.path] = prices || fieldValue(field, value);

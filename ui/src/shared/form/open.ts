@@ -9,7 +9,7 @@ export const formPage = (kind: string, about?: string): string => routeUrl(["for
 export const openForm = (kind: string, about?: string): void => navigate(["form", kind], { about });
 /** Opens a form prefilled with members of the body. */
 export const openPrefilled = (kind: string, body: Body, options: PrefillOptions = {}): void => {
-  const { confided: privateValues, ...rest } = options;
+  const { privateValues, ...rest } = options;
   navigate(["form", kind], {
     ...rest,
     said: JSON.stringify(body),
@@ -35,7 +35,7 @@ export interface PrefillOptions {
   /** The subject that the form is about. */
   about?: string;
   /** Prefilled private fields. */
-  confided?: Body;
+  privateValues?: Body;
   /** The rejected record that this one resubmits. */
   again?: string;
   /** The URL to return to after signing. */

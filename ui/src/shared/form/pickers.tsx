@@ -119,9 +119,9 @@ function useSubjectSearch(from: readonly Table[], text: string): Row[] {
       offset: 0,
       limit: 30,
     }) as const;
-  const a = useCall(listRequest(from[0]), { keep: true });
-  const b = useCall(listRequest(from[1]), { keep: true, enabled: from.length > 1 });
-  const c = useCall(listRequest(from[2]), { keep: true, enabled: from.length > 2 });
+  const a = useCall(listRequest(from[0]), { keepPrevious: true });
+  const b = useCall(listRequest(from[1]), { keepPrevious: true, enabled: from.length > 1 });
+  const c = useCall(listRequest(from[2]), { keepPrevious: true, enabled: from.length > 2 });
   const rows = [a, b, c].slice(0, from.length).flatMap((result) => result.data?.rows ?? []);
   return rows.filter((row) => row.status !== "archived");
 }
@@ -154,7 +154,7 @@ interface SubjectControl extends FieldControl {
   /** Called with the whole row, instead of `set` with its subject. */
   onPick?(row: Row | null): void;
   /** The name of the goods to look for, shown as the placeholder. */
-  wanted?: LocalText;
+  searchFor?: LocalText;
 }
 
 export function SubjectField(c: SubjectControl & { placeholder?: string }) {
@@ -180,7 +180,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
       onSearchChange={setText}
       filter={({ options }) => options}
       limit={40}
-      placeholder={c.placeholder ?? f.local(c.wanted)}
+      placeholder={c.placeholder ?? f.local(c.searchFor)}
       onChange={(next) => {
         const row = next ? all.get(next) : null;
         if (c.onPick && row !== undefined) c.onPick(row);

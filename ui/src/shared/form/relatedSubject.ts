@@ -14,7 +14,7 @@ export function useRelatedSubject(
   detail: Detail | undefined,
   isNewForm: boolean,
 ): Detail | null | undefined {
-  const subject = (isNewForm && detail && form.beside?.(detail)) || null;
+  const subject = (isNewForm && detail && form.relatedSubject?.(detail)) || null;
   const query = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== null });
   // Wait for a fresh reply rather than start from the cache. Later refetches must not unmount the form.
   const loaded = useRef(false);

@@ -31,11 +31,11 @@ export type FieldType =
   | "money"
   | "prices"
   | "hs"
-  | "words"
+  | "texts"
   | "group"
   | "list"
   | "flow"
-  | "own";
+  | "custom";
 
 /** The result of parsing one field: its value for the record, or an error code. */
 export interface ParsedField {
@@ -44,8 +44,8 @@ export interface ParsedField {
   /** Parameters of the error message. */
   values?: UserError["values"];
   inner?: UserError[];
-  /** The value of the field's `longer` member. */
-  longer?: string;
+  /** The value of the member at `nationalPath`. */
+  nationalCode?: string;
 }
 
 export interface CustomFieldProps {
@@ -68,7 +68,7 @@ export interface CustomField {
   /** Merges the default value with a prefilled one, where both are needed. */
   merge?(fresh: unknown, prefilled: unknown): unknown;
   /** Renders the value in a record, where the generic rendering would be unclear. */
-  Display?: ComponentType<{ value: JsonValue; of: Body }>;
+  Display?: ComponentType<{ value: JsonValue; body: Body }>;
 }
 
 export interface Field {
@@ -82,19 +82,19 @@ export interface Field {
   /** `select`, `many`: the values, in the order the record requires. `yes-no`: the two option names, yes first. */
   options?: readonly string[];
   /** `select`, `many`: the i18n key prefix of the options, if not `values.<path>`. */
-  words?: string;
+  optionPrefix?: string;
   /** `subject`, `subjects`: the tables to search. */
   from?: readonly Table[];
-  /** `subjects`, `words`: whether no entries give an empty list rather than an omitted member. */
+  /** `subjects`, `texts`: whether no entries give an empty list rather than an omitted member. */
   empty?: boolean;
   /** `time`: the time is a deadline, so a date alone means the end of that day. */
   endOfDay?: boolean;
   /** `subject`: selecting a subject sets the unit of the sibling quantity field. */
   units?: boolean;
   /** `subject`: the sibling value with the localised name of the goods to look for. It is not part of the record. */
-  wanted?: string;
+  searchFor?: string;
   /** `hs`: the member that stores a code with national digits; the field's own member stores the first six. */
-  longer?: string;
+  nationalPath?: string;
   /** `local`: the text is read abroad, so the English input is always shown as well. */
   abroad?: boolean;
   /** `who`: only parties with a key of their own. */
@@ -102,13 +102,13 @@ export interface Field {
   /** `record`: lists the records of the subject's timeline that can be selected. */
   candidates?: (detail: Detail, me: string) => Array<{ id: string; kind: string; note: string }>;
   /** `list`, `group`: the nested fields. */
-  of?: Field[];
-  /** `own`: the custom field's implementation. */
-  own?: CustomField;
+  fields?: Field[];
+  /** `custom`: the custom field's implementation. */
+  custom?: CustomField;
   /** `prices`: the priced lines, if they are not the body's `lines`. Without lines there is nothing to price. */
   priced?(body: Body): JsonValue | undefined;
   /** `list`, `group`: show valid, prefilled nested fields as text until the user edits them. */
-  folds?: boolean;
+  collapsible?: boolean;
   /** `list`: the minimum number of entries. */
   minEntries?: number;
   /** Span the form's full width. The default depends on the type. */
@@ -116,7 +116,8 @@ export interface Field {
 }
 
 /** The body members that a field sets. */
-export const membersOf = (field: Field): string[] => (field.longer ? [field.path, field.longer] : [field.path]);
+export const membersOf = (field: Field): string[] =>
+  field.nationalPath ? [field.path, field.nationalPath] : [field.path];
 
 /** A form's input values by path. They must be JSON-serialisable, because drafts store them. */
 export type FormValues = { [path: string]: unknown };
@@ -124,11 +125,11 @@ export type FormValues = { [path: string]: unknown };
 export interface FormContext {
   detail: Detail | null;
   /** The subject that `Form.relatedSubject` names, if visible to us. Only available in `start`. */
-  beside?: Detail | null;
+  related?: Detail | null;
   /** did:key of the party that signs. */
   me: string;
   /** Prefilled members that no field shows. */
-  said?: Body;
+  prefill?: Body;
 }
 
 /** Props of a form's layout component, which wraps the fields and sees their current values. */
@@ -155,7 +156,7 @@ export interface Form {
   /** Private fields, disclosed only to the record's readers. Their paths must not also occur in `fields`. */
   private?: Field[];
   /** A second subject that supplies initial values, such as a shipment's order. */
-  beside?(detail: Detail): string | null | undefined;
+  relatedSubject?(detail: Detail): string | null | undefined;
   /** The initial values, including private fields. */
   start?(from: FormContext): FormValues;
   /** Adjusts the values after a change, where one field depends on others. */

@@ -184,7 +184,7 @@ const quorumCases: readonly Tampering[] = [
   ["votes of the new set for its own coming", (v) => certify(v, 0, secondSet)],
   ["two thirds of the weight and no more", (v) => certify(v, 0, [firstSet[0], firstSet[2]] as TestValidator[])],
   ["many votes of little weight", (v) => certify(v, 0, firstSet.slice(1))],
-  ["a stranger's vote beside enough", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })])],
+  ["an unknown validator's vote beside a quorum", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })])],
   ["a vote of the next set beside enough", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ d: 1 })])],
   ["a false vote beside enough", (v) => corruptSignature(rows(member(changeAt(v, 0), "commit"), "signatures")[2] as Obj)],
   ["a certificate of another round than signed", (v) => (member(changeAt(v, 0), "commit").round = 1)],
@@ -387,10 +387,10 @@ describe("random changes of the set", () => {
           const expected = enough(voters) ? null : "quorum";
           expect(verifyEvidence(bytesOf(tampered), {}).report.first_failed, `ledger ${i}, change ${at}`).toBe(expected);
         }
-        const told = structuredClone(evidence);
-        rows(told, "sets").splice(at, 1);
-        if (rows(told, "sets").length === 0) withoutSets(told);
-        expect(verifyEvidence(bytesOf(told), {}).report.first_failed, `ledger ${i} without ${at}`).toBe("quorum");
+        const tampered = structuredClone(evidence);
+        rows(tampered, "sets").splice(at, 1);
+        if (rows(tampered, "sets").length === 0) withoutSets(tampered);
+        expect(verifyEvidence(bytesOf(tampered), {}).report.first_failed, `ledger ${i} without ${at}`).toBe("quorum");
       }
     }
     expect(changes).toBeGreaterThan(80);

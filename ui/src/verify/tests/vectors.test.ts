@@ -164,13 +164,13 @@ test("commit", () => {
 });
 
 describe("votes", () => {
-  type Said = { bytes: string; vote?: PlainJson; proposal?: PlainJson };
+  type SignedMessage = { bytes: string; vote?: PlainJson; proposal?: PlainJson };
   type Votes = {
     double_votes: { document: PlainJson; error: string | null; name: string }[];
     key: string;
     network: string;
   };
-  const { double_votes, key, network, signed } = loadJson<Votes & { signed: Said[] }>("votes.json");
+  const { double_votes, key, network, signed } = loadJson<Votes & { signed: SignedMessage[] }>("votes.json");
 
   test.each(signed.map((one) => [one.bytes, one.vote ?? one.proposal ?? null] as const))("signed: %s", (text, message) => {
     expect(readVote(toJson(message), network, "vote")).toMatchObject({ key, signed: toHex(utf8(text)), isSigned: true });
@@ -275,18 +275,18 @@ describe("evidence", () => {
   });
 
   /** A test file, given as a patch to the valid one or as text. */
-  type Told = {
+  type EvidenceCase = {
     name: string;
     text?: string;
     patch?: Operation[];
     anchor: string | null;
     not_before?: number | null;
   };
-  type Lie = Told & { first_failed: string };
-  type Truth = Told & { verdict: string; not_proved: string[] };
-  const loadCases = (file: string) => loadJson<{ good: string; lies: Lie[]; truths?: Truth[] }>(file);
+  type ForgedCase = EvidenceCase & { first_failed: string };
+  type ValidCase = EvidenceCase & { verdict: string; not_proved: string[] };
+  const loadCases = (file: string) => loadJson<{ good: string; lies: ForgedCase[]; truths?: ValidCase[] }>(file);
 
-  function reportOn(good: string, { anchor: named, not_before, patch, text }: Told) {
+  function reportOn(good: string, { anchor: named, not_before, patch, text }: EvidenceCase) {
     const expected = named === null ? undefined : readAnchor(readVector(named));
     const modified = text === undefined ? bytesOf(applyPatch(plainOf(readVector(good)), patch ?? [])) : utf8(text);
     return verifyEvidence(modified, { expected, notBefore: not_before ?? undefined }).report;

@@ -57,11 +57,11 @@ test.each<readonly [string, string, Obj]>([
   ["vote-signature", "the second in another network", proof(precommitA, vote("precommit", { block: blockB }, voter, blockB))],
   [
     "vote-signature",
-    "the first signed by a stranger",
+    "the first signed by another key",
     proof({ ...vote("precommit", {}, otherSigner), key: voter.did }, precommitB),
   ],
   ["vote-signature", "both under another name", proof({ ...precommitA, key: otherSigner.did }, { ...precommitB, key: otherSigner.did })],
-  ["vote-signature", "a prevote told as a precommit", proof({ ...vote("prevote"), kind: "precommit" }, precommitB)],
+  ["vote-signature", "a prevote presented as a precommit", proof({ ...vote("prevote"), kind: "precommit" }, precommitB)],
   ["form", "an unknown kind", proof({ ...precommitA, kind: "vote" }, { ...precommitB, kind: "vote" })],
   ["form", "another form", proof(precommitA, precommitB, { form: "sealroad-double-vote.2" })],
   ["type", "a proposal for nothing", proof(vote("proposal"), vote("proposal", { block: null }))],
