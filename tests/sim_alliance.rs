@@ -1,6 +1,6 @@
 //! Runs an alliance in one thread: real node drivers on real folders, with a simulated network and clock.
 
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use ledger::{
     Clock as GenesisClock, Genesis, Hash, Profile, PublicKey, Record, SecretKey, Time, Validator, ValidatorSet,
 };

@@ -24,7 +24,7 @@ pub struct Alliance {
 fn cli_command() -> Result<Command> {
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop")).with_file_name("sealroad");
     if !program.exists() {
-        let why = "is missing: `cargo build --package app --bin sealroad`, or test the whole workspace";
+        let why = "is missing: `cargo build --package sealroad`, or test the whole workspace";
         return Err(format!("{} {why}", program.display()).into());
     }
     let mut command = Command::new(program);

@@ -1,6 +1,6 @@
 //! Test harness that runs real validators, each with its own data folder and threads, over HTTPS on loopback.
 
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::transport::{Address, Limits};
 use node::{Clock, DataFolder, Invitation, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};

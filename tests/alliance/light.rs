@@ -2,7 +2,7 @@
 //! never rolls back.
 
 use crate::common::{Alliance, POLL_INTERVAL, RunningNode};
-use app::cli::bench::traffic::PER_SHIPMENT;
+use bench::traffic::PER_SHIPMENT;
 use ledger::{Checkpoint, Record, RecordDraft, SecretKey, Subject, Time, Trust, Trusted, Verdict};
 use node::transport::Limits;
 use node::{Clock, DataFolder, Halt, Network, NetworkConfig, Node, Options, Outcome, SimulatedClock, SystemClock};

@@ -15,7 +15,7 @@ mod rule_sets;
 mod solo_repair;
 mod sqlite_pages;
 
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use common::{Alliance, POLL_INTERVAL};
 use ledger::{Hash, Trust, Verdict};
 use node::{Clock, SystemClock};

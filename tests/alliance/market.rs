@@ -1,7 +1,7 @@
 //! Tests that a light node syncs its own party's subjects first, then the listings of all sellers.
 
 use crate::preproposal::{confirm_batches, prepare_validators};
-use app::cli::bench::traffic::FIRMS;
+use bench::traffic::FIRMS;
 use ledger::light::page::{OFFERS, Offer};
 use ledger::{Anchor, Record, SecretKey, Subject, Trusted};
 use node::SimulatedClock;

@@ -2,7 +2,7 @@
 //! alone, and also without it.
 
 use crate::common::Folder;
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use ledger::Record;
 use node::sans_io::PeerMessage;
 use node::{DataFolder, Node};

@@ -2,7 +2,7 @@
 
 use crate::common::{Folder, vote_key};
 use crate::rebuild::{delete_database, dump_table};
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, Record, Validator, ValidatorSet};
 use node::{Clock, DataFolder, Halt, Node, RepairFailure, RepairReport, SystemClock};
 use rusqlite::{Connection, params};

@@ -2,7 +2,7 @@
 
 use crate::byzantine_peer::PeerStats;
 use crate::proxy::Proxy;
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use ledger::{
     Anchor, Clock as GenesisClock, Genesis, Hash, Party, Profile, Record, RecordDraft, SecretKey, Subject, Trusted,
     Validator, ValidatorSet,

@@ -1,6 +1,6 @@
 //! Fixtures shared by the crash tests and their child process: the genesis and a record generator.
 
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Hash, Party, Profile, Record, SecretKey, Time, Validator, ValidatorSet};
 use node::{Clock, DataFolder, Node, NodeError, Outcome, Receipt, SystemClock};
 use std::path::Path;

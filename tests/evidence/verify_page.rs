@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use app::cli::bench::traffic::Traffic;
+use bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, SecretKey, Validator, ValidatorSet};
 use node::{Clock, DataFolder, Node, SystemClock};
 use serde_json::Value;

@@ -34,7 +34,7 @@ def imported():
     """What the program says of the same file."""
     program = Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")) / "debug/sealroad"
     if not program.exists():
-        raise AssertionError(f"{program} is missing: cargo build -p app --bin sealroad")
+        raise AssertionError(f"{program} is missing: cargo build -p sealroad")
     sheet = Path(os.environ["SEALROAD_CORPUS"]) / SHEET
     with tempfile.TemporaryDirectory() as data:
         words = [program, "--lang", "en", "--data", data, "import", sheet, "--as", "shipments", "--dry-run", "--json"]

@@ -12,7 +12,7 @@ mod quiescence;
 mod seeds;
 mod two_signatures;
 
-use app::cli::sim::{Plan, SimReport, run};
+use sim::{Plan, SimReport, run};
 
 /// Reads a number from an environment variable.
 fn env_number(name: &str) -> Option<u64> {

@@ -2,7 +2,7 @@
 //! check must fire every time.
 
 use crate::simulate;
-use app::cli::sim::{Mutant, Plan, Scenario, SimReport};
+use sim::{Mutant, Plan, Scenario, SimReport};
 
 /// Asserts that one fault too many violates `rule`, with four validators and with seven. In these seeds no faulty
 /// validator is voted out first.

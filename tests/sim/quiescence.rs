@@ -1,7 +1,7 @@
 //! Tests that validators go idle when there is no work, whatever faults came before.
 
 use crate::{describe_failure, simulate};
-use app::cli::sim::{Plan, Scenario};
+use sim::{Plan, Scenario};
 
 fn assert_goes_idle(scenario: Scenario) {
     for seed in 0..6 {

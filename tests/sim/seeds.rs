@@ -1,7 +1,7 @@
 //! Tests that a range of simulation seeds violates no invariant and that each seed is deterministic.
 
 use crate::{describe_failure, env_number, is_long_run, simulate};
-use app::cli::sim::{Plan, Scenario, SimReport};
+use sim::{Plan, Scenario, SimReport};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 

@@ -2,12 +2,12 @@
 //! half of the validators. Ed25519 lets a key holder do this; only the standard signing procedure is deterministic.
 
 use crate::{describe_failure, simulate};
-use app::cli::bench::traffic::Traffic;
-use app::cli::sim::{Plan, Scenario, genesis, run_with};
+use bench::traffic::Traffic;
 use curve25519_dalek::EdwardsPoint;
 use curve25519_dalek::Scalar;
 use ledger::{Hash, Record};
 use sha2::{Digest, Sha512};
+use sim::{Plan, Scenario, genesis, run_with};
 
 /// Signs as in RFC 8032, but with a fixed nonce instead of the one derived from key and message.
 fn sign_with_other_nonce(seed: &[u8; 32], public: &[u8; 32], message: &[u8]) -> [u8; 64] {

@@ -17,13 +17,13 @@ use systems::{Access, AccessSet, Alliance, BlockContext, Payload, State, Violati
 const VALIDITY_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
 
 /// A record's private fields by name, visible only to their readers.
-pub(crate) type PrivateValues = BTreeMap<String, Value>;
+pub type PrivateValues = BTreeMap<String, Value>;
 
 /// Name, salt and value of each private field of an unsigned record.
-pub(crate) type SaltedFields = Vec<(String, Hash, Value)>;
+pub type SaltedFields = Vec<(String, Hash, Value)>;
 
 /// Drafts records that will be submitted in order; each draft accounts for the effects of earlier ones.
-pub(crate) struct Composer<'a> {
+pub struct Composer<'a> {
     alliance: Alliance,
     clock: &'a dyn Clock,
     node: &'a Node,
@@ -39,7 +39,7 @@ impl<'a> Composer<'a> {
     }
 
     /// A composer on a node that has no workspace.
-    pub(crate) fn for_node(node: &'a Node, clock: &'a dyn Clock) -> Self {
+    pub fn for_node(node: &'a Node, clock: &'a dyn Clock) -> Self {
         let genesis = node.genesis();
         Self {
             alliance: Alliance {
@@ -89,7 +89,7 @@ impl<'a> Composer<'a> {
 
     /// Drafts the record of `payload` by `party` at `claimed`, with commitments to its private fields. Also returns
     /// their salts and values.
-    pub(crate) fn draft_with_private(
+    pub fn draft_with_private(
         &mut self,
         party: &Party,
         payload: &Payload,

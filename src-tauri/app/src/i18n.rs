@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
 /// A supported language.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Language {
     /// English.
     #[default]
@@ -28,7 +28,7 @@ impl Language {
     }
 
     /// Returns the language tag used in calls.
-    pub(crate) const fn tag(self) -> &'static str {
+    pub const fn tag(self) -> &'static str {
         match self {
             Self::En => "en",
             Self::Zh => "zh",
@@ -37,7 +37,7 @@ impl Language {
     }
 
     /// Overrides the settings and the environment for this process (`--lang`).
-    pub(crate) fn set_override(self) {
+    pub fn set_override(self) {
         // The first override wins.
         let _chosen = LANGUAGE_OVERRIDE.set(self);
     }

@@ -3,12 +3,11 @@
 //! Every front end (the desktop window, a browser on `sealroad serve`, the CLI) sends a [`call::Call`] and gets the
 //! reply documented there. Sockets and SQL belong to `node`, not to this crate.
 
-mod alliance;
+pub mod alliance;
 mod amendment;
-mod business;
+pub mod business;
 pub mod call;
-pub mod cli;
-mod compose;
+pub mod compose;
 mod confirmations;
 mod contracts_reply;
 mod credit_reply;
@@ -23,19 +22,20 @@ mod drafts;
 pub mod error;
 mod export;
 mod export_reply;
+pub mod files;
 pub mod fuzzing;
 mod gazetteer;
 mod goods_reply;
 mod home;
-mod i18n;
-mod import;
+pub mod i18n;
+pub mod import;
 mod import_reply;
-mod keys;
+pub mod keys;
 mod keys_reply;
 mod ledger_pages;
 mod market_reply;
 mod migrate;
-mod names;
+pub mod names;
 mod network_reply;
 mod offline_evidence;
 mod package_marks;
@@ -48,20 +48,20 @@ mod record_reply;
 mod repair;
 mod replies;
 mod reply;
-mod sample;
+pub mod sample;
 mod scan;
 mod search;
 mod session;
-mod settings;
-mod sign;
+pub mod settings;
+pub mod sign;
 mod spelling;
-mod storage;
+pub mod storage;
 pub mod tariff;
 mod timeline;
 mod trace;
 mod upgrade;
-mod verify;
-mod workspace;
+pub mod verify;
+pub mod workspace;
 
 #[cfg(test)]
 mod bindings_tests;
@@ -156,7 +156,7 @@ impl App {
     }
 
     /// Like [`App::open`], with node options for an alliance ledger.
-    pub(crate) fn open_with(options: Options, node_options: NodeOptions) -> Result<Self, UserError> {
+    pub fn open_with(options: Options, node_options: NodeOptions) -> Result<Self, UserError> {
         Self::open_or(options, node_options, Err)
     }
 
@@ -207,7 +207,7 @@ impl App {
     }
 
     /// The open workspace.
-    pub(crate) fn workspace(&self) -> Result<Arc<Workspace>, UserError> {
+    pub fn workspace(&self) -> Result<Arc<Workspace>, UserError> {
         match &*self.stage.read().unwrap_or_else(PoisonError::into_inner) {
             Stage::Ready(workspace) => {
                 workspace.sync_clock();

@@ -12,7 +12,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
 
 /// A name in any language: English, else Chinese, else German.
-pub(crate) fn any_language(name: &LocalText) -> &str {
+pub fn any_language(name: &LocalText) -> &str {
     name.en
         .as_deref()
         .or(name.zh.as_deref())
@@ -21,7 +21,7 @@ pub(crate) fn any_language(name: &LocalText) -> &str {
 }
 
 /// A name in this language, else in any.
-pub(crate) fn in_language(name: &LocalText, language: Language) -> &str {
+pub fn in_language(name: &LocalText, language: Language) -> &str {
     let wanted = match language {
         Language::En => &name.en,
         Language::Zh => &name.zh,
@@ -62,7 +62,7 @@ pub(crate) fn refresh<'a>(
 }
 
 /// The name of a party; empty if it is not registered here.
-pub(crate) fn party_name(workspace: &Workspace, party: &Party) -> Result<LocalText, UserError> {
+pub fn party_name(workspace: &Workspace, party: &Party) -> Result<LocalText, UserError> {
     Ok(row(workspace, &Subject::party(party))?.name)
 }
 

@@ -4,12 +4,12 @@
 //! guided tour.
 
 mod script;
-mod story;
+pub mod story;
 mod tour;
 
-pub(crate) use script::ScriptResolver;
-pub(crate) use story::{MINUTE, Step, midnight, root_key_names, story};
-pub(crate) use tour::next_step;
+pub use script::ScriptResolver;
+pub use story::{MINUTE, Step, midnight, root_key_names, story};
+pub use tour::next_step;
 
 use crate::Listeners;
 use crate::business;
@@ -25,7 +25,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The sample's keys protect nothing, but the keystore requires a passphrase.
-pub(crate) const PASSPHRASE: &str = "sample company";
+pub const PASSPHRASE: &str = "sample company";
 
 /// Local store namespace of the sample's [`LoadState`].
 const STORE_NAMESPACE: &str = "story";
@@ -117,6 +117,6 @@ fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[S
 }
 
 /// The serialised item whose journey the demo proves.
-pub(crate) fn demo_item(workspace: &Workspace) -> Result<Subject, UserError> {
+pub fn demo_item(workspace: &Workspace) -> Result<Subject, UserError> {
     script_resolver(workspace, workspace.clock.now(), BTreeMap::new()).subject(&story()?.travelled)
 }

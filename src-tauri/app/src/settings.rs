@@ -112,18 +112,18 @@ pub(crate) fn unpin(app: &App, network: &str) -> Result<Vec<PinnedNetwork>, User
 }
 
 /// Reads an anchor file.
-pub(crate) fn parse_anchor(bytes: &[u8]) -> Result<Anchor, UserError> {
+pub fn parse_anchor(bytes: &[u8]) -> Result<Anchor, UserError> {
     Anchor::parse(bytes).map_err(|error| UserError::new(ErrorCode::NotAnAnchor).at("anchor").with("what", error))
 }
 
 /// Decodes a base64 field (RFC 4648, section 4).
-pub(crate) fn decode_base64(text: &str, field: &str) -> Result<Vec<u8>, UserError> {
+pub fn decode_base64(text: &str, field: &str) -> Result<Vec<u8>, UserError> {
     STANDARD
         .decode(text)
         .map_err(|_| UserError::new(ErrorCode::NotBase64).at(field))
 }
 
 /// Encodes bytes as base64.
-pub(crate) fn encode_base64(bytes: &[u8]) -> String {
+pub fn encode_base64(bytes: &[u8]) -> String {
     STANDARD.encode(bytes)
 }

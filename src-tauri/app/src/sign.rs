@@ -442,7 +442,7 @@ pub(crate) fn created_subjects(payload: &Payload, party: &ledger::Party) -> Vec<
 }
 
 /// The subjects that a payload writes when `party` submits it.
-pub(crate) fn written_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
+pub fn written_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
     payload
         .access_set(party)
         .map(|access_set| access_set.subjects())

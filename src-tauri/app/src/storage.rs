@@ -61,13 +61,13 @@ pub(crate) fn fsck(app: &App) -> Result<Fsck, UserError> {
 }
 
 /// Checks the integrity of a ledger that is not open.
-pub(crate) fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck, UserError> {
+pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck, UserError> {
     Ok(fsck_report(node::fsck(folder)?, node::fsck_keys(folder, passphrase)))
 }
 
 /// Finds the ledger's folder: the data folder itself, else the sample's. A folder with only leftover files of a ledger
 /// also counts.
-pub(crate) fn find_ledger_folder(data: &Path) -> Option<PathBuf> {
+pub fn find_ledger_folder(data: &Path) -> Option<PathBuf> {
     let holds = |folder: &PathBuf, names: &[&str]| names.iter().any(|name| folder.join(name).exists());
     let (own, sample) = (data.to_path_buf(), data.join(session::SAMPLE));
     let folders = [own.clone(), sample.clone(), own, sample];

@@ -152,7 +152,7 @@ fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<J
 }
 
 /// Builds the view of the contract that a file is about, as of its newest block.
-pub(crate) fn contract(evidence: &Evidence) -> Option<ContractView> {
+pub fn contract(evidence: &Evidence) -> Option<ContractView> {
     let about = &evidence.about;
     let lookup = |subject: &Subject| subject_state(evidence, subject).map(Arc::new);
     let shown = evidence.subjects.iter().find(|shown| shown.subject == *about)?;
@@ -178,14 +178,14 @@ pub(crate) fn contract(evidence: &Evidence) -> Option<ContractView> {
 }
 
 /// Parses the evidence only if it passed every check; otherwise none of it can be trusted.
-pub(crate) fn verified_evidence(report: &Report, bytes: &[u8]) -> Option<Evidence> {
+pub fn verified_evidence(report: &Report, bytes: &[u8]) -> Option<Evidence> {
     let verdict = report.verdict();
     let passed = matches!(verdict, ledger::Verdict::Accepted | ledger::Verdict::Consistent);
     passed.then(|| Evidence::parse(bytes).ok()).flatten()
 }
 
 /// The report as `sealroad verify --json` prints it.
-pub(crate) fn report_json(report: &Report) -> Result<Value, UserError> {
+pub fn report_json(report: &Report) -> Result<Value, UserError> {
     serde_json::to_value(report).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
@@ -306,7 +306,7 @@ fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
 
 /// Returns the open recalls on any goods in the file (the subject and its origins), each with the affected goods.
 /// States and bodies are read as untyped JSON, so that neither an unknown form nor an omitted record hides a recall.
-pub(crate) fn recalls(evidence: &Evidence) -> Vec<(RecallView, Vec<&str>)> {
+pub fn recalls(evidence: &Evidence) -> Vec<(RecallView, Vec<&str>)> {
     let mut found: BTreeMap<&str, (RecallView, Vec<&str>)> = BTreeMap::new();
     for shown in &evidence.subjects {
         let Some((_, state)) = &shown.present else { continue };

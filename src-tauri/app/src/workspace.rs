@@ -19,8 +19,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 pub(crate) const VOTE_KEY: &str = "vote";
 
 /// An open ledger with its keystore, local store and caches.
-pub(crate) struct Workspace {
-    pub(crate) node: Arc<Node>,
+pub struct Workspace {
+    /// The node that stores the ledger.
+    pub node: Arc<Node>,
     /// The ledger's folder.
     pub(crate) path: PathBuf,
     pub(crate) local_store: Arc<LocalStore>,
@@ -283,7 +284,7 @@ impl Workspace {
     }
 
     /// Whether this is an alliance ledger.
-    pub(crate) fn is_alliance(&self) -> bool {
+    pub fn is_alliance(&self) -> bool {
         matches!(self.kind, LedgerKind::Alliance { .. })
     }
 
@@ -353,7 +354,7 @@ impl Workspace {
     }
 
     /// Whether the passphrase has not been given: reading works, signing does not.
-    pub(crate) fn is_locked(&self) -> bool {
+    pub fn is_locked(&self) -> bool {
         self.keys().is_none()
     }
 

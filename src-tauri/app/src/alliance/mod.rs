@@ -1,8 +1,8 @@
 //! Alliance ledgers, which several firms operate together: creating, joining and opening one, and reporting its status.
 
 mod background;
-pub(crate) mod page;
-pub(crate) mod setup;
+pub mod page;
+pub mod setup;
 pub(crate) mod validator_setup;
 mod validator_watch;
 
@@ -45,11 +45,11 @@ const VALIDATOR_IO_THREADS: usize = 2;
 
 /// Options for running a node on an alliance ledger.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct NodeOptions {
+pub struct NodeOptions {
     /// Overrides the listening port of the validator file; 0 picks a free one.
-    pub(crate) port: Option<u16>,
+    pub port: Option<u16>,
     /// Whether the table and search indexes are maintained.
-    pub(crate) views: bool,
+    pub views: bool,
 }
 
 impl Default for NodeOptions {
@@ -150,7 +150,7 @@ fn ensure_listening(
 /// Recreates the lost ledger of a folder that still has its invitation and keys; the blocks are then fetched from
 /// peers. Our party comes from the local store, or else from the keystore if it can be unlocked. Returns false if
 /// nothing was lost or too little is left.
-pub(crate) fn recreate_lost_ledger(
+pub fn recreate_lost_ledger(
     folder: &DataFolder,
     local_store: &LocalStore,
     lock: Option<&KeyLock>,
@@ -185,7 +185,7 @@ pub(crate) fn recreate_lost_ledger(
 }
 
 /// Whether the folder belongs to a full node rather than a light node.
-pub(crate) fn is_full_node(folder: &DataFolder, local_store: &LocalStore) -> Result<bool, UserError> {
+pub fn is_full_node(folder: &DataFolder, local_store: &LocalStore) -> Result<bool, UserError> {
     Ok(read_validator_file(folder.path())?.is_some() || local_store.get(NAMESPACE, FULL_NODE)? == Some(json!(true)))
 }
 
@@ -253,12 +253,12 @@ pub(crate) fn read_validator_file(folder: &Path) -> Result<Option<ValidatorDescr
 }
 
 /// Parses a validator file.
-pub(crate) fn parse_validator_file(bytes: &[u8]) -> Result<ValidatorDescriptor, UserError> {
+pub fn parse_validator_file(bytes: &[u8]) -> Result<ValidatorDescriptor, UserError> {
     serde_json::from_slice(bytes).map_err(|error| UserError::new(ErrorCode::NotASeat).with("what", error))
 }
 
 /// Saves a validator's descriptor for the next start and for invitations, replacing any with the same vote key.
-pub(crate) fn save_validator(folder: &Path, descriptor: ValidatorDescriptor) -> Result<(), UserError> {
+pub fn save_validator(folder: &Path, descriptor: ValidatorDescriptor) -> Result<(), UserError> {
     let mut invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
     upsert_validator(&mut invitation.seats, descriptor);
     Ok(invitation.save(folder)?)

@@ -26,7 +26,7 @@ use systems::{Payload, State};
 const MAX_MEMBERS: u32 = 500;
 
 /// The network page: validators, members, sync progress and peers.
-pub(crate) fn network(app: &App) -> Result<NetworkPage, UserError> {
+pub fn network(app: &App) -> Result<NetworkPage, UserError> {
     let workspace = app.workspace()?;
     let genesis = workspace.node.genesis();
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);

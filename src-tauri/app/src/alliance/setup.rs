@@ -17,7 +17,7 @@ use systems::parties::records::{Profile, Role};
 use systems::shared::goods::LocalText;
 
 /// A profile with only the required fields.
-pub(crate) fn minimal_profile(name: &str, country: &str, role: Role) -> Profile {
+pub fn minimal_profile(name: &str, country: &str, role: Role) -> Profile {
     Profile {
         name: LocalText::in_all_languages(name),
         country: country.to_owned(),
@@ -35,7 +35,7 @@ fn open_or_create_keystore(folder: &DataFolder, lock: &KeyLock) -> Result<Keysto
 }
 
 /// Generates any missing validator keys, and writes and returns the validator's descriptor.
-pub(crate) fn create_validator(
+pub fn create_validator(
     folder: &DataFolder,
     lock: &KeyLock,
     name: &str,
@@ -67,17 +67,17 @@ pub(crate) fn create_validator_with(
     // A firm that recovered with new keys keeps the identifier of its first key.
     let party = super::stored_party(local_store)?.unwrap_or_else(|| keys.party(root));
     let descriptor = ValidatorDescriptor::new(name.to_owned(), party, vote, node, addresses);
-    crate::cli::write_file(&folder.join(VALIDATOR_FILE), descriptor_json(&descriptor)?.as_bytes())?;
+    crate::files::write_file(&folder.join(VALIDATOR_FILE), descriptor_json(&descriptor)?.as_bytes())?;
     Ok(descriptor)
 }
 
 /// Serialises a descriptor as a validator file.
-pub(crate) fn descriptor_json(descriptor: &ValidatorDescriptor) -> Result<String, UserError> {
+pub fn descriptor_json(descriptor: &ValidatorDescriptor) -> Result<String, UserError> {
     serde_json::to_string_pretty(descriptor).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
 /// Creates the genesis and invitation of a network whose validators have equal weight.
-pub(crate) fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) -> Result<Invitation, UserError> {
+pub fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) -> Result<Invitation, UserError> {
     let bad = |what: String| UserError::new(ErrorCode::BadFounding).with("what", what);
     let validator = |descriptor: &ValidatorDescriptor| Validator {
         key: descriptor.vote,
@@ -94,7 +94,7 @@ pub(crate) fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) 
 
 /// The identity under which a network is joined.
 #[derive(Clone, Copy)]
-pub(crate) enum JoinAs<'a> {
+pub enum JoinAs<'a> {
     /// The firm named by the keystore, or else by its root key. A new firm registers with this profile once it is
     /// admitted.
     New(&'a Profile),
@@ -106,7 +106,7 @@ pub(crate) enum JoinAs<'a> {
 /// folder with a validator file or a vote key becomes a full node, any other a light node. A vote key from elsewhere,
 /// such as a keystore copy after a disk failure, may have signed before, so it signs nothing until peers have reported
 /// the ledger's height.
-pub(crate) fn join(
+pub fn join(
     folder: &DataFolder,
     local_store: &LocalStore,
     lock: &KeyLock,

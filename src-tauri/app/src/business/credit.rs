@@ -2,10 +2,10 @@
 
 mod cache;
 pub(crate) mod pdf;
-pub(crate) mod report;
+pub mod report;
 mod sign_preview;
 
-pub(crate) use cache::CreditFileCache;
+pub use cache::CreditFileCache;
 pub(crate) use report::{credit_page, deposit_model, derived_private_fields};
 pub(crate) use sign_preview::signing_effects;
 

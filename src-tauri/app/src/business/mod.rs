@@ -1,7 +1,7 @@
 //! Use cases of each business system: available actions, awaited answers, home page notes and system-specific calls.
 
 pub(crate) mod contracts;
-pub(crate) mod credit;
+pub mod credit;
 pub(crate) mod customs;
 pub(crate) mod marketplace;
 pub(crate) mod orders;

@@ -26,7 +26,7 @@ mod rows;
 mod run;
 mod shipment;
 mod table;
-pub(crate) mod template;
+pub mod template;
 mod values;
 mod vocabulary;
 mod years;

@@ -25,7 +25,7 @@ pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile, UserErro
 }
 
 /// The template as XLSX.
-pub(crate) fn bytes(kind: &str, language: Language) -> Result<Vec<u8>, UserError> {
+pub fn bytes(kind: &str, language: Language) -> Result<Vec<u8>, UserError> {
     let sheet =
         SheetKind::from_name(kind).ok_or_else(|| UserError::new(ErrorCode::ImportKind).at("as").with("value", kind))?;
     workbook(sheet, language).map_err(|error| UserError::new(ErrorCode::ImportDamaged).with("what", error))

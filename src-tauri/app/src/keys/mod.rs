@@ -1,7 +1,7 @@
 //! Manages a firm's keys: mandates and their expiry, the printed recovery kit, and recovery after a loss.
 
 pub(crate) mod kit;
-pub(crate) mod phrase;
+pub mod phrase;
 pub(crate) mod recover;
 mod recovery_sheet;
 

@@ -7,16 +7,16 @@ use ledger::{Hash, Party};
 use zeroize::Zeroizing;
 
 /// Number of words in a phrase.
-pub(crate) const WORD_COUNT: usize = 24;
+pub const WORD_COUNT: usize = 24;
 /// Prefix of the QR code's text.
 const QR_PREFIX: &str = "sealroad-kit.1";
 
 /// A parsed recovery phrase.
-pub(crate) struct RecoveryPhrase {
+pub struct RecoveryPhrase {
     /// The seed of its key.
     pub(crate) seed: Zeroizing<[u8; 32]>,
     /// Network and firm, where the text of the QR code was given.
-    pub(crate) owner: KitOwner,
+    pub owner: KitOwner,
 }
 
 /// The network and firm that a kit belongs to, if known.
@@ -35,7 +35,7 @@ pub(crate) fn qr_text(network: &Hash, party: &Party, words: &[&str]) -> Zeroizin
 }
 
 /// Parses a typed, pasted or scanned phrase, ignoring the printed numbers before the words.
-pub(crate) fn parse(text: &str) -> Result<RecoveryPhrase, UserError> {
+pub fn parse(text: &str) -> Result<RecoveryPhrase, UserError> {
     let lower = Zeroizing::new(text.trim().to_owned());
     let (owner, rest) = match lower.strip_prefix(QR_PREFIX) {
         Some(rest) => parse_owner(rest)?,

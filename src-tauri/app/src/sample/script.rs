@@ -20,7 +20,7 @@ fn bad_sample_error(what: &str) -> UserError {
 }
 
 /// Resolves placeholders against the story's parties and earlier records.
-pub(crate) struct ScriptResolver<'a> {
+pub struct ScriptResolver<'a> {
     node: &'a Node,
     /// Midnight of the day on which the story was loaded.
     today: Time,
@@ -30,7 +30,8 @@ pub(crate) struct ScriptResolver<'a> {
 }
 
 impl<'a> ScriptResolver<'a> {
-    pub(crate) const fn new(
+    /// Creates a resolver for a story whose times count from `today`.
+    pub const fn new(
         node: &'a Node,
         today: Time,
         parties: BTreeMap<&'static str, Party>,
@@ -48,16 +49,18 @@ impl<'a> ScriptResolver<'a> {
         &self.records
     }
 
-    pub(crate) fn party(&self, name: &str) -> Result<Party, UserError> {
+    /// The party with this name in the story.
+    pub fn party(&self, name: &str) -> Result<Party, UserError> {
         self.parties.get(name).copied().ok_or_else(|| bad_sample_error(name))
     }
 
-    pub(crate) fn subject(&self, text: &str) -> Result<Subject, UserError> {
+    /// Parses a subject, resolving the names of parties in it.
+    pub fn subject(&self, text: &str) -> Result<Subject, UserError> {
         self.resolve_text(text)?.parse().map_err(|_| bad_sample_error(text))
     }
 
     /// The time of a step; `now` if it has no scripted time.
-    pub(crate) fn step_time(&self, step: &Step, now: Time) -> Result<Time, UserError> {
+    pub fn step_time(&self, step: &Step, now: Time) -> Result<Time, UserError> {
         match step.at.as_str() {
             "" => Ok(now),
             at => resolve_time(at, &step.zone, self.today),
@@ -65,7 +68,7 @@ impl<'a> ScriptResolver<'a> {
     }
 
     /// Builds a step's payload and private fields.
-    pub(crate) fn build_payload(&self, step: &Step, at: Time) -> Result<(Payload, PrivateValues), UserError> {
+    pub fn build_payload(&self, step: &Step, at: Time) -> Result<(Payload, PrivateValues), UserError> {
         let body = self.resolve_value(&step.body, at, &step.zone)?;
         let payload = serde_json::from_value(json!({ "kind": step.say, "body": body })).map_err(|error| {
             UserError::new(ErrorCode::BadSample)
@@ -78,7 +81,7 @@ impl<'a> ScriptResolver<'a> {
     }
 
     /// Registers the record of a named step, so that later steps can refer to it.
-    pub(crate) fn register_record(&mut self, step: &Step, record: &Record) {
+    pub fn register_record(&mut self, step: &Step, record: &Record) {
         let Some(name) = &step.name else { return };
         let hashes = record.commits().iter();
         let hashes = hashes.map(|one| (format!("{name}.{}", one.name), one.hash));

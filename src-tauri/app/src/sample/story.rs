@@ -9,16 +9,17 @@ use serde_json::Value;
 use std::fmt;
 use std::sync::LazyLock;
 
-pub(crate) const MINUTE: i64 = 60_000;
+/// One minute in milliseconds.
+pub const MINUTE: i64 = 60_000;
 const DAY: i64 = 24 * 60 * MINUTE;
 
 /// A step of the story.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Step {
+pub struct Step {
     /// Message code of the step in the guided tour.
     #[serde(default)]
-    pub(crate) code: String,
+    pub code: String,
     /// In the tour, the subject whose history shows whether the step was taken.
     #[serde(default)]
     pub(super) about: String,
@@ -26,14 +27,14 @@ pub(crate) struct Step {
     #[serde(default)]
     pub(super) from: Option<String>,
     /// Name of the signing key.
-    pub(crate) r#as: String,
+    pub r#as: String,
     /// Day offset from the day of loading and local time, as in `-3 18:00`; empty for now.
     #[serde(default)]
     pub(super) at: String,
     /// UTC offset of the local time.
     pub(super) zone: String,
     /// Record kind.
-    pub(crate) say: String,
+    pub say: String,
     /// Body with the placeholders that [`ScriptResolver`](super::script::ScriptResolver) fills in.
     pub(super) body: Value,
     /// Private fields by name, with the same placeholders.
@@ -44,19 +45,20 @@ pub(crate) struct Step {
     pub(super) name: Option<String>,
     /// Signed while no validator is reachable: two firms exchange this step and adjacent `apart` steps directly.
     #[serde(default)]
-    pub(crate) apart: bool,
+    pub apart: bool,
     /// Types of the subjects that this record must change, regardless of their owner.
     #[serde(default)]
-    pub(crate) moves: Vec<String>,
+    pub moves: Vec<String>,
 }
 
 impl Step {
     /// Whether the step has no scripted time and happens now.
-    pub(crate) const fn is_today(&self) -> bool {
+    pub const fn is_today(&self) -> bool {
         self.at.is_empty()
     }
 
-    pub(crate) fn is_on_day_of(&self, other: &Self) -> bool {
+    /// Whether both steps happen on the same day of the story.
+    pub fn is_on_day_of(&self, other: &Self) -> bool {
         self.at.split(' ').next() == other.at.split(' ').next()
     }
 }
@@ -70,7 +72,7 @@ impl fmt::Display for Step {
 /// The whole story.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Story {
+pub struct Story {
     /// Name of the network.
     pub(super) network: String,
     /// The serialised item whose journey the demo proves.
@@ -79,15 +81,15 @@ pub(crate) struct Story {
     pub(super) parties: Vec<String>,
     /// The steps up to yesterday, in chronological order.
     #[serde(skip)]
-    pub(crate) steps: Vec<Step>,
+    pub steps: Vec<Step>,
     /// Today's steps, which form the guided tour.
     #[serde(skip)]
-    pub(crate) thread: Vec<Step>,
+    pub thread: Vec<Step>,
 }
 
 impl Story {
     /// One minute before the first step.
-    pub(crate) fn start_time(&self, today: Time) -> Result<Time, UserError> {
+    pub fn start_time(&self, today: Time) -> Result<Time, UserError> {
         let first = self.steps.first().map(|step| resolve_time(&step.at, &step.zone, today));
         Ok(first.unwrap_or(Ok(today))?.plus_millis(-MINUTE))
     }
@@ -118,20 +120,22 @@ fn parse_json<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_str(text).map_err(|error| error.to_string())
 }
 
-pub(crate) fn story() -> Result<&'static Story, UserError> {
+/// The sample story, parsed on first use.
+pub fn story() -> Result<&'static Story, UserError> {
     STORY
         .as_ref()
         .map_err(|what| UserError::new(ErrorCode::BadSample).with("what", what))
 }
 
 /// Names of the parties' root keys. The first is the initial identity and runs the validator.
-pub(crate) fn root_key_names() -> Vec<&'static str> {
+pub fn root_key_names() -> Vec<&'static str> {
     story()
         .map(|story| story.parties.iter().map(String::as_str).collect())
         .unwrap_or_default()
 }
 
-pub(crate) fn midnight(now: Time) -> Time {
+/// The start of the UTC day that contains `now`.
+pub fn midnight(now: Time) -> Time {
     now.plus_millis(-now.millis().rem_euclid(DAY))
 }
 

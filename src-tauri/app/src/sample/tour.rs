@@ -12,15 +12,15 @@ use systems::{Payload, State};
 const MAX_RECORDS_SCANNED: u32 = 1_000;
 
 /// A step of the guided tour for the user to take.
-pub(crate) struct TourStep {
+pub struct TourStep {
     /// Message code of the step.
     pub(crate) code: &'static str,
     /// The party that takes the step.
-    pub(crate) party: Party,
+    pub party: Party,
     /// The step's payload, if taken now.
-    pub(crate) payload: Payload,
+    pub payload: Payload,
     /// The step's private fields.
-    pub(crate) private: PrivateValues,
+    pub private: PrivateValues,
     /// The subject to start from.
     pub(crate) from: Subject,
     /// Position in the tour, from 1.
@@ -30,7 +30,7 @@ pub(crate) struct TourStep {
 }
 
 /// The next tour step; `None` outside the sample or once the tour is complete.
-pub(crate) fn next_step(workspace: &Workspace) -> Result<Option<TourStep>, UserError> {
+pub fn next_step(workspace: &Workspace) -> Result<Option<TourStep>, UserError> {
     if !workspace.is_sample() {
         return Ok(None);
     }

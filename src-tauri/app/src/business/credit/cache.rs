@@ -24,11 +24,11 @@ const MAX_PREFETCHED: usize = 64;
 
 /// The credit files loaded since the ledger was opened.
 #[derive(Default)]
-pub(crate) struct CreditFileCache(Mutex<BTreeMap<Party, Arc<CreditFile>>>);
+pub struct CreditFileCache(Mutex<BTreeMap<Party, Arc<CreditFile>>>);
 
 impl CreditFileCache {
     /// Creates a cache that updates long files on every commit, so that the first access is as fast as later ones.
-    pub(crate) fn subscribed_to(node: &Arc<Node>) -> Arc<Self> {
+    pub fn subscribed_to(node: &Arc<Node>) -> Arc<Self> {
         let files = Arc::new(Self::default());
         let (cache, weak) = (Arc::clone(&files), Arc::downgrade(node));
         node.on_commit(Box::new(move |committed: &CommitEvent| {

@@ -108,7 +108,7 @@ fn inquiry_target(workspace: &Workspace, inquiry: &Subject) -> Result<(Party, As
 
 /// A complete report for a third party. It cannot be retracted, so this fails while dependencies are missing; they are
 /// requested in batches.
-pub(crate) fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditReport, UserError> {
+pub fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditReport, UserError> {
     let (report, mut missing) = calculate(workspace, party, as_of)?;
     let count = u32::try_from(missing.len()).unwrap_or(u32::MAX);
     missing.truncate(MAX_FOLLOWED_FILES as usize);

@@ -1,0 +1,87 @@
+//! `sealroad bench`: runs benchmarks and prints the results. Compare ratios within one run; absolute figures depend on
+//! the machine.
+
+pub mod traffic;
+
+mod cross_system;
+mod desktop;
+mod import;
+mod large_ledger;
+mod light;
+mod light_server;
+mod market;
+mod measure;
+mod network;
+mod pacer;
+mod solo;
+mod validator;
+mod workload;
+
+use app::UserError;
+use serde_json::Value;
+use workload::Workload;
+
+/// Selects a benchmark and its size.
+#[derive(Clone, Debug, clap::Args)]
+pub struct BenchArgs {
+    /// The benchmark: solo, start, search, market, rooms, verify, import, network, desktop, light, answers.
+    pub what: String,
+    /// How many records.
+    #[arg(long, default_value_t = 200_000)]
+    pub records: usize,
+    /// network, desktop: number of validators, each in its own process.
+    #[arg(long, default_value_t = 4)]
+    pub validators: usize,
+    /// network: seconds at full rate.
+    #[arg(long, default_value_t = 120)]
+    pub seconds: u64,
+    /// network: further seconds at half that rate.
+    #[arg(long, default_value_t = 0)]
+    pub soak: u64,
+    /// solo, network: use the records of whole trades across all systems, not only shipments.
+    #[arg(long)]
+    pub rooms: bool,
+    /// light, answers: how many blocks the chain has.
+    #[arg(long, default_value_t = 1_000_000)]
+    pub blocks: u64,
+    /// Internal: data folder of a benchmark validator.
+    #[arg(long, hide = true)]
+    pub folder: Option<std::path::PathBuf>,
+    /// Internal: index of a benchmark validator.
+    #[arg(long, hide = true, default_value_t = 0)]
+    pub seat: usize,
+    /// Print JSON on one line.
+    #[arg(long)]
+    pub json: bool,
+}
+
+/// Runs one benchmark and returns the JSON that `--json` prints.
+///
+/// # Errors
+/// The benchmark cannot run. Missing a target is not an error.
+pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
+    let (records, mix) = (bench.records, Workload::from_flag(bench.rooms));
+    match bench.what.as_str() {
+        "network" => network::run(bench.validators, bench.seconds, bench.soak, mix),
+        "desktop" => desktop::run(bench.validators),
+        "light" => light::run(bench.blocks),
+        "answers" => light_server::run(bench.blocks),
+        "solo" => solo::run(records, mix),
+        "start" => large_ledger::start(records),
+        "search" => large_ledger::search(records),
+        "market" => market::run(records),
+        "rooms" => cross_system::run(),
+        "verify" => large_ledger::verify(records),
+        "import" => import::run(records),
+        other => Err(UserError::new("bench.unknown").with("value", other)),
+    }
+}
+
+/// Runs one validator of a benchmark network.
+///
+/// # Errors
+/// Its folder is invalid, or it cannot listen.
+pub fn run_validator(bench: &BenchArgs) -> Result<u8, UserError> {
+    let folder = bench.folder.as_deref().unwrap_or_else(|| std::path::Path::new("."));
+    validator::run(folder, bench.seat).map(|()| 0)
+}

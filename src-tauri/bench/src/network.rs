@@ -1,0 +1,483 @@
+//! Benchmarks the consensus throughput of validator processes over HTTPS, against the machine's baseline.
+
+use super::measure::{process_cpu_ms, quantile, rounded};
+use super::pacer::Pacer;
+use super::solo::{scratch_path, verify_sample};
+use super::traffic::Traffic;
+use super::workload::{RECORDS_PER_REQUEST, Workload, count_kinds, encode_request, split_requests};
+use app::UserError;
+use ledger::{Clock as GenesisClock, Genesis, Hash, Profile, Record, SecretKey, Validator, ValidatorSet};
+use node::transport::{
+    Address, Limits, Path as Asked, PeerRequest, PeerService, Reply, Role, Transport, TransportConfig,
+};
+use node::{Clock, DataFolder, Invitation, Node, Options, SystemClock, ValidatorDescriptor};
+use serde_json::{Value, json};
+use std::io::{BufRead, BufReader};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::process::{Child, ChildStdin, Command, Stdio};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+/// Maximum records in flight across all clients.
+const MAX_IN_FLIGHT: u64 = 16_000;
+/// How long a throttled client sleeps before it retries.
+const THROTTLE_SLEEP: Duration = Duration::from_millis(4);
+/// The first part of the run is not counted: connections, caches, the first blocks.
+const WARM_UP: Duration = Duration::from_secs(2);
+/// The highest rate, in records per second, for which records are signed in advance.
+const MAX_RECORDS_PER_S: usize = 14_000;
+/// Number of records used to measure the baseline.
+const BASELINE_RECORDS: usize = 50_000;
+/// Number of single records whose latency is measured afterwards.
+pub(super) const LATENCY_SAMPLES: usize = 200;
+/// The benchmark aborts after this long without progress.
+pub(super) const STALL_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Derives a throwaway key from its purpose and the validator's index.
+fn derive_key(purpose: &str, index: usize) -> SecretKey {
+    SecretKey::from_seed(Hash::of(format!("sealroad-bench {purpose} {index}").as_bytes()).as_bytes())
+}
+
+/// The vote key of the validator with this index.
+pub fn vote_key(index: usize) -> SecretKey {
+    derive_key("vote", index)
+}
+
+/// The node key of the validator with this index.
+pub fn node_key(index: usize) -> SecretKey {
+    derive_key("node", index)
+}
+
+/// Production limits, except for request rates raised to what the benchmark needs.
+pub fn limits() -> Limits {
+    let mut limits = Limits::default();
+    for row in &mut limits.routes {
+        if matches!(row.path, Asked::Records | Asked::RecordStatus) {
+            (row.per_minute, row.burst) = (1_000_000, 10_000);
+        }
+    }
+    limits
+}
+
+pub(super) fn bench_error(what: impl std::fmt::Display) -> UserError {
+    UserError::new("bench.broken").with("what", what)
+}
+
+/// A validator's process and its last reported record count.
+struct ValidatorProcess {
+    child: Child,
+    input: Option<ChildStdin>,
+    records: Arc<AtomicU64>,
+}
+
+impl ValidatorProcess {
+    fn start(folder: &Path, index: usize) -> Result<Self, UserError> {
+        let own = std::env::current_exe().map_err(bench_error)?;
+        let mut child = Command::new(own)
+            .args(["bench", "validator", "--seat", &index.to_string(), "--folder"])
+            .arg(folder)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .map_err(bench_error)?;
+        let (input, output) = (child.stdin.take(), child.stdout.take());
+        let records = Arc::new(AtomicU64::new(u64::MAX));
+        let reported = Arc::clone(&records);
+        std::thread::spawn(move || {
+            let lines = output.into_iter().flat_map(|output| BufReader::new(output).lines());
+            for line in lines.map_while(Result::ok) {
+                let count: Option<u64> = serde_json::from_str::<Value>(&line)
+                    .ok()
+                    .and_then(|line| line.get("records")?.as_u64());
+                if let Some(count) = count {
+                    reported.store(count, Ordering::Relaxed);
+                }
+            }
+        });
+        Ok(Self { child, input, records })
+    }
+
+    /// Closes its input, and waits until it has closed its ledger.
+    fn stop(mut self) -> Result<(), UserError> {
+        drop(self.input.take());
+        let ended = self.child.wait().map_err(bench_error)?;
+        if ended.success() {
+            Ok(())
+        } else {
+            Err(bench_error(ended))
+        }
+    }
+}
+
+impl Drop for ValidatorProcess {
+    fn drop(&mut self) {
+        drop(self.input.take());
+        let _ended = self.child.kill();
+        let _waited = self.child.wait();
+    }
+}
+
+/// A benchmark network of validator processes on this machine.
+pub(super) struct BenchNetwork {
+    path: PathBuf,
+    pub(super) genesis: Genesis,
+    descriptors: Vec<ValidatorDescriptor>,
+    processes: Vec<ValidatorProcess>,
+}
+
+/// The request handler of a client, which serves nothing.
+struct NullHandler;
+
+impl PeerService for NullHandler {
+    fn role(&self, _peer: &ledger::PublicKey) -> Role {
+        Role::Unknown
+    }
+
+    fn handle(&self, _from: ledger::PublicKey, _ask: PeerRequest) -> Reply {
+        Reply::refused(404, "net.not-served", "a client serves nothing")
+    }
+}
+
+fn free_ports(count: usize) -> Result<Vec<SocketAddr>, UserError> {
+    let listeners = (0..count).map(|_| TcpListener::bind((Ipv4Addr::LOCALHOST, 0)));
+    let listeners = listeners.collect::<Result<Vec<_>, _>>().map_err(bench_error)?;
+    let addresses = listeners.iter().map(TcpListener::local_addr);
+    addresses.collect::<Result<_, _>>().map_err(bench_error)
+}
+
+impl BenchNetwork {
+    pub(super) fn start(path: &Path, validators: usize) -> Result<Self, UserError> {
+        let now = SystemClock.now();
+        let parties = Traffic::new(Hash::of(b""), now, 1)?.operators(validators);
+        let set = parties.iter().enumerate().map(|(index, party)| Validator {
+            key: vote_key(index).public(),
+            party: *party,
+            weight: 1,
+        });
+        let set = ValidatorSet::new(set.collect()).map_err(bench_error)?;
+        let genesis = Genesis::new(
+            "Bench",
+            Profile::Alliance,
+            GenesisClock::System,
+            now,
+            node::random()?,
+            set,
+        );
+        let genesis = genesis.map_err(bench_error)?;
+        let descriptors = free_ports(validators)?.into_iter().zip(&parties).enumerate();
+        let descriptors: Vec<ValidatorDescriptor> = descriptors
+            .map(|(index, (address, party))| {
+                let (vote, node) = (vote_key(index).public(), node_key(index).public());
+                ValidatorDescriptor::new(format!("V{index}"), *party, vote, node, vec![Address::from(address)])
+            })
+            .collect();
+        let invitation = Invitation::new(genesis.clone(), descriptors.clone());
+        let mut running = Vec::with_capacity(validators);
+        for index in 0..validators {
+            let folder = path.join(format!("validator-{index}"));
+            Node::prepare(&DataFolder::open(&folder)?, &genesis)?;
+            invitation.save(&folder)?;
+            running.push(ValidatorProcess::start(&folder, index)?);
+        }
+        Ok(Self {
+            path: path.to_path_buf(),
+            genesis,
+            descriptors,
+            processes: running,
+        })
+    }
+
+    /// The invitation for a joining node.
+    pub(super) fn invitation(&self) -> Invitation {
+        Invitation::new(self.genesis.clone(), self.descriptors.clone())
+    }
+
+    /// Records that all validators have committed.
+    fn committed(&self) -> u64 {
+        let reported = self.processes.iter().map(|one| one.records.load(Ordering::Relaxed));
+        reported
+            .map(|records| if records == u64::MAX { 0 } else { records })
+            .min()
+            .unwrap_or(0)
+    }
+
+    fn cpu_ms(&self) -> f64 {
+        self.processes.iter().map(|one| process_cpu_ms(one.child.id())).sum()
+    }
+
+    fn client(&self) -> Result<Transport, UserError> {
+        let config = TransportConfig {
+            key: Arc::new(SecretKey::from_seed(&node::random()?)),
+            network: self.genesis.network(),
+            listen: None,
+            workers: 1,
+            limits: limits(),
+        };
+        let net = Transport::start(config, Arc::new(NullHandler))?;
+        for descriptor in &self.descriptors {
+            net.book()
+                .invite(descriptor.node, &descriptor.addresses, Instant::now())
+                .map_err(bench_error)?;
+        }
+        Ok(net)
+    }
+
+    /// Submits records to a validator, retrying while it is busy or not yet listening.
+    fn submit(&self, net: &Transport, index: usize, body: &bytes::Bytes) -> Result<(), UserError> {
+        let started = Instant::now();
+        let to = self
+            .descriptors
+            .get(index % self.descriptors.len())
+            .ok_or_else(|| bench_error(index))?
+            .node;
+        loop {
+            match net.request_blocking(to, Asked::Records, "", body.clone()) {
+                Ok(_) => return Ok(()),
+                Err(error) if error.is_transient() && started.elapsed() < STALL_TIMEOUT => {
+                    std::thread::sleep(Duration::from_millis(5));
+                }
+                Err(error) => return Err(bench_error(error)),
+            }
+        }
+    }
+
+    /// Submits each batch after the previous one is committed everywhere. Returns the total of committed records.
+    pub(super) fn submit_sequentially(&self, batches: &[Vec<Record>], mut committed: u64) -> Result<u64, UserError> {
+        let client = self.client()?;
+        for batch in batches {
+            committed += batch.len() as u64;
+            self.submit(&client, 0, &encode_request(batch))?;
+            self.wait_for(committed)?;
+        }
+        client.stop();
+        Ok(committed)
+    }
+
+    fn wait_for(&self, records: u64) -> Result<(), UserError> {
+        let (mut moved, mut at) = (Instant::now(), 0);
+        while self.committed() < records {
+            if self.committed() != at {
+                (moved, at) = (Instant::now(), self.committed());
+            }
+            if moved.elapsed() > STALL_TIMEOUT {
+                return Err(bench_error(format!(
+                    "{at} of {records} records are committed, and nothing moves"
+                )));
+            }
+            std::thread::sleep(Duration::from_millis(2));
+        }
+        Ok(())
+    }
+}
+
+/// The throughput measured after the warm-up.
+struct Throughput {
+    per_s: f64,
+    cpu_ms: f64,
+    records: u64,
+}
+
+/// Runs one client per validator for `time`; `rate` limits their combined rate.
+fn generate_load(
+    network: &BenchNetwork,
+    batches: &[bytes::Bytes],
+    from: &AtomicUsize,
+    time: Duration,
+    rate: Option<f64>,
+) -> Result<Throughput, UserError> {
+    let (before, started) = (network.committed(), Instant::now());
+    let pacer = Pacer::new(before, started);
+    let first = from.load(Ordering::Relaxed);
+    let over = AtomicBool::new(false);
+    let failed = Mutex::new(None);
+    let counted = std::thread::scope(|scope| {
+        for index in 0..network.descriptors.len() {
+            let (over, failed, pacer) = (&over, &failed, &pacer);
+            scope.spawn(move || {
+                let sent = run_client(network, index, batches, from, over, &|sent: usize| {
+                    let sent_here = ((sent - first) * RECORDS_PER_REQUEST) as u64;
+                    let done = pacer.smoothed(network.committed(), Instant::now());
+                    let in_flight = sent_here.saturating_sub(done - before);
+                    let early = rate.is_some_and(|rate| sent_here as f64 > started.elapsed().as_secs_f64() * rate);
+                    in_flight >= MAX_IN_FLIGHT || early
+                });
+                if let Err(error) = sent {
+                    failed
+                        .lock()
+                        .unwrap_or_else(PoisonError::into_inner)
+                        .get_or_insert(error);
+                }
+            });
+        }
+        std::thread::sleep(WARM_UP);
+        let (start, cpu, at) = (Instant::now(), network.cpu_ms(), network.committed());
+        std::thread::sleep(time);
+        let counted = Throughput {
+            per_s: (network.committed() - at) as f64 / start.elapsed().as_secs_f64(),
+            cpu_ms: network.cpu_ms() - cpu,
+            records: network.committed() - at,
+        };
+        over.store(true, Ordering::Relaxed);
+        counted
+    });
+    match failed.into_inner().unwrap_or_else(PoisonError::into_inner) {
+        Some(error) => Err(error),
+        None => Ok(counted),
+    }
+}
+
+fn run_client(
+    network: &BenchNetwork,
+    index: usize,
+    batches: &[bytes::Bytes],
+    from: &AtomicUsize,
+    over: &AtomicBool,
+    is_throttled: &dyn Fn(usize) -> bool,
+) -> Result<(), UserError> {
+    let net = network.client()?;
+    while !over.load(Ordering::Relaxed) {
+        if is_throttled(from.load(Ordering::Relaxed)) {
+            std::thread::sleep(THROTTLE_SLEEP);
+            continue;
+        }
+        let Some(batch) = batches.get(from.fetch_add(1, Ordering::Relaxed)) else {
+            return Err(bench_error("fewer records were signed beforehand than are committed"));
+        };
+        network.submit(&net, index, batch)?;
+    }
+    net.stop();
+    Ok(())
+}
+
+/// Sorted milliseconds from submitting a single record until it is reported in a block.
+fn measure_latency(network: &BenchNetwork, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
+    let net = network.client()?;
+    let mut latencies = Vec::with_capacity(LATENCY_SAMPLES);
+    for record in records.into_iter().take(LATENCY_SAMPLES) {
+        let index = latencies.len() % network.descriptors.len();
+        let to = network.descriptors.get(index).ok_or_else(|| bench_error(index))?.node;
+        let id = bytes::Bytes::copy_from_slice(record.id().as_bytes());
+        let start = Instant::now();
+        network.submit(&net, index, &encode_request(std::slice::from_ref(&record)))?;
+        loop {
+            let reply = net
+                .request_blocking(to, Asked::RecordStatus, "", id.clone())
+                .map_err(bench_error)?;
+            let places: Vec<Option<(u64, u32)>> = serde_json::from_slice(&reply).map_err(bench_error)?;
+            if places.first().is_some_and(Option::is_some) {
+                break;
+            }
+            if start.elapsed() > STALL_TIMEOUT {
+                return Err(bench_error("a lone record is not confirmed"));
+            }
+            std::thread::sleep(Duration::from_millis(1));
+        }
+        latencies.push(start.elapsed().as_secs_f64() * 1000.0);
+    }
+    net.stop();
+    latencies.sort_by(f64::total_cmp);
+    Ok(latencies)
+}
+
+/// Runs `validators` validators for `seconds` at full rate, then for `soak` seconds at half that rate.
+pub fn run(validators: usize, seconds: u64, soak: u64, workload: Workload) -> Result<Value, UserError> {
+    let path = scratch_path("network")?;
+    let outcome = measure(&path, validators, (seconds, soak), workload);
+    // Best-effort cleanup: a failure does not affect the result.
+    let _ignored = std::fs::remove_dir_all(&path);
+    outcome
+}
+
+fn measure(
+    path: &Path,
+    validators: usize,
+    (seconds, soak): (u64, u64),
+    workload: Workload,
+) -> Result<Value, UserError> {
+    let network = BenchNetwork::start(path, validators)?;
+    let mut traffic = Traffic::new(network.genesis.network(), SystemClock.now(), 1)?;
+    let mut founding = traffic.alliance_setup_records(validators)?;
+    founding.extend(workload.setup_records(&mut traffic, validators)?);
+    let expected = network.submit_sequentially(&founding, 0)?;
+    let whole = usize::try_from(seconds + soak / 2 + 2).unwrap_or(usize::MAX);
+    let batches = workload.sign(&traffic, MAX_RECORDS_PER_S.saturating_mul(whole), encode_request)?;
+    let sample = split_requests(&batches[..batches.len().min(BASELINE_RECORDS.div_ceil(RECORDS_PER_REQUEST))]);
+    let bound = node::measure_baseline(&path.join("bound"), &sample)?;
+    let next = AtomicUsize::new(0);
+    let full = generate_load(&network, &batches, &next, Duration::from_secs(seconds), None)?;
+    let soaked = match soak {
+        0 => None,
+        soak => {
+            let rate = full.per_s / 2.0;
+            Some(generate_load(
+                &network,
+                &batches,
+                &next,
+                Duration::from_secs(soak),
+                Some(rate),
+            )?)
+        }
+    };
+    let sent = next.load(Ordering::Relaxed).min(batches.len());
+    network.wait_for(expected + (sent * RECORDS_PER_REQUEST) as u64)?;
+    let latencies = measure_latency(&network, workload.batch(&mut traffic, batches.len())?)?;
+    let again = node::measure_baseline(&path.join("bound-after"), &sample)?;
+    let bound_per_s = bound.per_s.max(again.per_s) / validators as f64;
+    let committed = (sent * RECORDS_PER_REQUEST).min(sample.len());
+    let checked = stop_and_check(network, &sample[..committed])?;
+    Ok(json!({
+        "validators": validators,
+        "seconds": seconds,
+        "mix": workload.name(),
+        "kinds": count_kinds(&sample),
+        "records": full.records,
+        "committed_per_s": rounded(full.per_s),
+        "bound_per_s": rounded(bound_per_s),
+        "bound_ratio": rounded(full.per_s / bound_per_s),
+        "bound_parts": {
+            "verify_per_s": rounded(bound.verify_per_s.max(again.verify_per_s)),
+            "insert_per_s": rounded(bound.insert_per_s.max(again.insert_per_s)),
+        },
+        "cpu_ms_per_record": rounded(full.cpu_ms / (full.records.max(1)) as f64),
+        "soak_per_s": soaked.as_ref().map(|soaked| rounded(soaked.per_s)),
+        "soak_cpu_ms_per_record": soaked.as_ref().map(|soaked| rounded(soaked.cpu_ms / (soaked.records.max(1)) as f64)),
+        "p50_ms": rounded(quantile(&latencies, 0.5)),
+        "p99_ms": rounded(quantile(&latencies, 0.99)),
+        "checked": checked,
+    }))
+}
+
+/// Stops all validators and checks their stored ledgers.
+fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, UserError> {
+    let (path, count) = (network.path.clone(), network.descriptors.len());
+    for running in network.processes {
+        running.stop()?;
+    }
+    let (mut clean, mut roots, mut heights) = (true, Vec::new(), Vec::new());
+    let mut verified = 0;
+    for index in 0..count {
+        let folder = path.join(format!("validator-{index}"));
+        let report = node::fsck(&folder)?;
+        clean &= report.clean;
+        if index == 0 {
+            let folder = DataFolder::open(&folder)?;
+            let options = Options {
+                views: false,
+                ..Options::new(None, Arc::new(SystemClock))
+            };
+            let node = Node::open_with(&folder, options)?;
+            verified = verify_sample(&node, sample)?;
+        }
+        heights.push(report.height);
+        roots.push(report.root);
+    }
+    let low = heights.iter().min();
+    Ok(json!({
+        "fsck_clean": clean,
+        "heights": heights,
+        "roots_equal": roots.windows(2).all(|pair| pair[0] == pair[1]) && low == heights.iter().max(),
+        "verified_by_evidence": verified,
+    }))
+}

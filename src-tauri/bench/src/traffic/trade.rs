@@ -1,0 +1,272 @@
+//! Generates whole trades across all systems, from listing to paid invoice, with contract, guarantee and customs
+//! clearance. Each record names all its subscribers.
+
+use super::{FIRMS, PER_SHIPMENT, Traffic, amount, bad_record_error, payload, places};
+use app::UserError;
+use ledger::{Commitment, Hash, Party, Profile, Record, Subject, Validator, ValidatorSet};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use systems::{AccessSet, Alliance, BlockContext, Payload, State, Violation};
+
+/// Records per trade: those of its shipment plus those of the other systems.
+pub const PER_TRADE: usize = PER_SHIPMENT + 18;
+
+const DAY: i64 = 24 * 60 * 60 * 1000;
+
+/// The states of a trade's subjects during signing, which determine the subscribers of the next record.
+pub(super) struct TradeStates {
+    alliance: Alliance,
+    states: BTreeMap<Subject, State>,
+}
+
+impl TradeStates {
+    /// Assumes a ledger governed by one firm; no system in a trade depends on which.
+    fn new(governor: Validator) -> Result<Self, UserError> {
+        Ok(Self {
+            alliance: Alliance {
+                profile: Profile::Solo,
+                rules: systems::RuleSet::NEWEST,
+                validators: ValidatorSet::new(vec![governor]).map_err(bad_record_error)?,
+            },
+            states: BTreeMap::new(),
+        })
+    }
+
+    /// A record's access set, including its subscribers.
+    pub(super) fn access_set(&self, party: &Party, payload: &Payload) -> Result<AccessSet, Violation> {
+        payload.access_set_with_subscribers(party, |subject| Some(self.states.get(subject)?.subscribers().to_vec()))
+    }
+
+    /// Applies a record as a node would. Credit files have no subscribers and are skipped.
+    pub(super) fn apply(&mut self, record: &Record, payload: &Payload) {
+        let at = BlockContext {
+            height: 1,
+            time: record.claimed(),
+            alliance: &self.alliance,
+        };
+        for subject in record.subjects().iter().filter(|one| !systems::is_sink(one)) {
+            let state = systems::apply(self.states.get(subject), subject, record, payload, &at);
+            self.states.insert(subject.clone(), state);
+        }
+    }
+}
+
+impl Traffic {
+    /// One trade per firm, so that each sells, buys, clears customs and guarantees once. The trades are interleaved
+    /// step by step: an overfull block takes each firm's first records, and this order keeps their dependencies intact.
+    ///
+    /// # Errors
+    /// See [`Traffic::new`].
+    pub fn trades(&mut self, number: usize) -> Result<Vec<Record>, UserError> {
+        // Vary the pairing of seller and buyer.
+        let offset = 1 + number % (FIRMS - 3);
+        let trades = (0..FIRMS).map(|firm_index| self.trade(number * FIRMS + firm_index, firm_index, offset));
+        let trades = trades.collect::<Result<Vec<_>, _>>()?;
+        let step = |step: usize| trades.iter().filter_map(move |trade| trade.get(step)).cloned();
+        Ok((0..PER_TRADE).flat_map(step).collect())
+    }
+
+    /// The records of one trade in order. The buyer's index is the seller's plus `offset` (1 to 13); the next firm acts
+    /// as customs and the one after it as guarantor. The goods arrive a day late.
+    ///
+    /// # Errors
+    /// See [`Traffic::new`].
+    pub fn trade(&mut self, number: usize, seller: usize, offset: usize) -> Result<Vec<Record>, UserError> {
+        let first = &self.firms[0];
+        self.trade_states = Some(TradeStates::new(Validator {
+            key: first.key.public(),
+            party: first.party,
+            weight: 1,
+        })?);
+        let [buyer, customs, guarantor] = [0, 1, 2].map(|further| (seller + offset + further) % FIRMS);
+        let trade = Trade {
+            traffic: self,
+            number,
+            seller,
+            buyer,
+            customs,
+            guarantor,
+            records: Vec::with_capacity(PER_TRADE),
+        };
+        let records = trade.sign_all();
+        self.trade_states = None;
+        records
+    }
+}
+
+/// A trade being signed: the indices of its participants and the records so far.
+struct Trade<'a> {
+    traffic: &'a mut Traffic,
+    number: usize,
+    seller: usize,
+    buyer: usize,
+    customs: usize,
+    guarantor: usize,
+    records: Vec<Record>,
+}
+
+impl Trade<'_> {
+    fn sign_all(mut self) -> Result<Vec<Record>, UserError> {
+        let (number, sides) = (self.number, [self.seller, self.buyer]);
+        self.records.extend(self.traffic.list(self.seller, number)?);
+        self.agree_order()?;
+        self.conclude_contract()?;
+        let (product, order) = (self.owned_subject("product", self.seller, "P"), self.order());
+        self.records
+            .extend(self.traffic.pack(number, sides, &product, Some(&order))?);
+        self.clear_customs()?;
+        self.records.extend(self.traffic.transport(number, self.seller)?);
+        self.settle()?;
+        Ok(self.records)
+    }
+
+    fn party(&self, firm_index: usize) -> Party {
+        self.traffic.firms[firm_index].party
+    }
+
+    /// A subject of this trade that belongs to a firm.
+    fn owned_subject(&self, subject_type: &str, firm_index: usize, letter: &str) -> String {
+        format!("{subject_type}:{}:{letter}-{}", self.party(firm_index), self.number)
+    }
+
+    fn order(&self) -> String {
+        self.owned_subject("order", self.buyer, "O")
+    }
+
+    /// Signs a record with at most one private field and returns its id.
+    fn sign(
+        &mut self,
+        firm_index: usize,
+        kind: &str,
+        body: Value,
+        private: Option<(&str, Value)>,
+    ) -> Result<Hash, UserError> {
+        let salt = Hash::of(format!("{kind} {}", self.number).as_bytes());
+        let commits = private.iter().map(|(name, value)| Commitment::to(name, value, &salt));
+        let commits = commits.collect::<Result<_, _>>().map_err(bad_record_error)?;
+        let record = self
+            .traffic
+            .sign_with_commitments(firm_index, &payload(kind, body)?, commits)?;
+        let id = record.id();
+        self.records.push(record);
+        Ok(id)
+    }
+
+    /// The commitment to the last record's private field.
+    fn last_commitment(&self) -> Option<Hash> {
+        let commits = self.records.last().map(Record::commits)?;
+        commits.first().map(|commitment| commitment.hash)
+    }
+
+    fn lines(&self) -> Value {
+        json!([{"product": self.owned_subject("product", self.seller, "P"), "quantity": amount()}])
+    }
+
+    /// Enquiry, quotation, order and acceptance.
+    fn agree_order(&mut self) -> Result<(), UserError> {
+        let (seller, buyer, start) = (self.seller, self.buyer, self.traffic.start);
+        let (order, number, lines) = (self.order(), format!("O-{}", self.number), self.lines());
+        let [_, _, duisburg] = places();
+        let delivery = json!({"incoterm": "DAP", "place": duisburg, "by": start.plus_millis(-DAY)});
+        let periods = json!({"payment": 30, "withdrawal": 0});
+        let enquired = json!({"number": number, "seller": self.party(seller), "lines": lines, "delivery": delivery});
+        let note = json!("For our spring catalogue. Could the zips be white?");
+        self.sign(buyer, "marketplace.enquired.1", enquired, Some(("note", note)))?;
+        let quoted = json!({"order": order, "lines": lines, "delivery": delivery, "periods": periods, "until": start.plus_millis(7 * DAY)});
+        let prices = json!({"currency": "EUR", "freight": 38_640, "lines": [864_000]});
+        let quotation = self.sign(seller, "marketplace.quoted.1", quoted, Some(("prices", prices)))?;
+        let prices = self.last_commitment();
+        let ordered = json!({"number": number, "seller": self.party(seller), "lines": lines, "delivery": delivery, "periods": periods, "quotation": quotation});
+        let offer = self.sign(buyer, "marketplace.ordered.1", ordered, None)?;
+        let accepted = json!({"order": order, "offer": offer, "prices": prices});
+        self.sign(seller, "marketplace.accepted.1", accepted, None).map(|_| ())
+    }
+
+    /// The contract, and a third firm's guarantee for the seller.
+    fn conclude_contract(&mut self) -> Result<(), UserError> {
+        let (seller, buyer, start) = (self.seller, self.buyer, self.traffic.start);
+        let (order, contract) = (self.order(), self.owned_subject("contract", seller, "K"));
+        let [debtor, creditor] = [seller, buyer].map(|firm_index| self.party(firm_index));
+        let [_, _, duisburg] = places();
+        let clauses = json!([
+            {"when": {"late": {"grace": 0, "held_apart": true}}, "owes": {"per-day": {"share": 50, "cap": 500}}},
+            {"when": {"short": {}}, "owes": {"in-proportion": {"times": 10_000, "cap": 2_000}}},
+        ]);
+        let offered = json!({"number": format!("K-{}", self.number), "order": order, "buyer": creditor, "seller": debtor, "lines": self.lines(),
+            "place": duisburg, "incoterm": "DAP", "by": start.plus_millis(-DAY), "clauses": clauses, "dispute_days": 14, "law": "DE", "forum": "Arbitration in Hamburg"});
+        self.sign(seller, "contracts.offered.1", offered, None)?;
+        let accepted = json!({"contract": contract, "order": order});
+        self.sign(buyer, "contracts.accepted.1", accepted, None)?;
+        let offered = json!({"number": format!("G-{}", self.number), "contract": contract, "debtor": debtor, "creditor": creditor, "cap": 500,
+            "until": start.plus_millis(60 * DAY)});
+        self.sign(self.guarantor, "credit.guarantee-offered.1", offered, None)?;
+        let accepted = json!({"guarantee": self.owned_subject("guarantee", self.guarantor, "G"), "contract": contract});
+        self.sign(buyer, "credit.guarantee-accepted.1", accepted, None)
+            .map(|_| ())
+    }
+
+    /// The buyer declares the goods, and customs releases them.
+    fn clear_customs(&mut self) -> Result<(), UserError> {
+        let line = json!({"product": self.owned_subject("product", self.seller, "P"), "tariff": "6302310090", "description": "Duvet covers of cotton sateen, 220 × 240 cm",
+            "origin": "CN", "quantity": amount(), "net_grams": 696_000, "gross_grams": 712_000, "procedures": [], "identifiers": {}, "certificates": []});
+        let declaration = json!({"regime": "eu-h1", "authority": self.party(self.customs), "transport_document": format!("CIM {}", self.number),
+            "packages": 1, "gross_grams": 712_000, "lines": [line], "rules": "eu-2026-11-01"});
+        let filed = json!({"number": format!("F-{}", self.number), "shipment": self.owned_subject("shipment", self.seller, "S"), "declaration": declaration});
+        let values = json!({"currency": "EUR", "freight": 38_640, "lines": [864_000]});
+        let filed = self.sign(self.buyer, "customs.filed.1", filed, Some(("values", values)))?;
+        let decided = json!({"filing": self.owned_subject("filing", self.buyer, "F"), "declaration": filed, "decision": "release",
+            "basis": "Regulation (EU) No 952/2013, Article 194", "reason": {"en": "Papers complete."}, "at_fault": false, "at": self.traffic.event_time()});
+        self.sign(self.customs, "customs.decided.1", decided, None).map(|_| ())
+    }
+
+    /// Receipt, invoice, payment and release of the guarantee.
+    fn settle(&mut self) -> Result<(), UserError> {
+        let (seller, buyer, at) = (self.seller, self.buyer, self.traffic.event_time());
+        let (order, invoice) = (self.order(), self.owned_subject("invoice", seller, "I"));
+        let money = || Some(("amount", json!({"amount": 902_640, "currency": "EUR"})));
+        let counted = json!([{"product": self.owned_subject("product", seller, "P"), "received": amount()}]);
+        let received = json!({"order": order, "shipment": self.owned_subject("shipment", seller, "S"), "lines": counted, "at": at});
+        self.sign(buyer, "marketplace.received.1", received, None)?;
+        let due = self.traffic.start.plus_millis(60 * DAY);
+        let invoiced = json!({"number": format!("I-{}", self.number), "order": order, "due": due});
+        self.sign(seller, "marketplace.invoiced.1", invoiced, money())?;
+        let answered = json!({"invoice": invoice, "owed": true, "amount": self.last_commitment()});
+        self.sign(buyer, "marketplace.invoice-answered.1", answered, None)?;
+        let paid = json!({"invoice": invoice, "at": at});
+        let payment = self.sign(buyer, "marketplace.paid.1", paid, money())?;
+        let confirmed = json!({"invoice": invoice, "payment": payment, "whole": true, "at": at});
+        self.sign(seller, "marketplace.payment-confirmed.1", confirmed, None)?;
+        let released = json!({"guarantee": self.owned_subject("guarantee", self.guarantor, "G")});
+        self.sign(buyer, "credit.guarantee-released.1", released, None)
+            .map(|_| ())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::solo::{create_ledger, ensure_confirmed, set_up_firms};
+    use crate::workload::{RECORDS_PER_REQUEST, Workload};
+    use app::files::TempFolder;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn trades_are_confirmed_and_arrival_reaches_five_systems() {
+        let folder = TempFolder::create().unwrap();
+        let bench = create_ledger(&folder.0).unwrap();
+        let mut traffic = set_up_firms(&bench.node, Workload::Trades).unwrap();
+        let records = traffic.trades(0).unwrap();
+        assert_eq!(records.len(), RECORDS_PER_REQUEST);
+        for step in records.chunks(FIRMS) {
+            let firms: BTreeSet<&Party> = step.iter().map(Record::party).collect();
+            assert_eq!(firms.len(), FIRMS, "{}", step[0].kind());
+        }
+        let mut newest = records.iter().rev();
+        let arrived = newest.find(|record| record.kind().as_str() == "logistics.arrived.1");
+        let moved = arrived.unwrap().subjects().iter();
+        let moved: BTreeSet<&str> = moved.filter_map(|subject| subject.as_str().split(':').next()).collect();
+        let subject_types = ["contract", "credit", "filing", "order", "shipment"];
+        assert_eq!(moved, BTreeSet::from(subject_types));
+        ensure_confirmed(bench.node.submit(records).unwrap()).unwrap();
+    }
+}

@@ -1,0 +1,110 @@
+//! Benchmark workloads: shipments only, or whole trades across all systems. Records are signed in advance on all cores.
+
+use super::network::bench_error;
+use super::traffic::{FIRMS, PER_SHIPMENT, PER_TRADE, Traffic};
+use app::UserError;
+use bytes::Bytes;
+use ledger::Record;
+use std::collections::BTreeSet;
+use std::num::NonZeroUsize;
+
+/// Records per request. A request holds whole shipments or trades, since their records depend on each other.
+pub const RECORDS_PER_REQUEST: usize = FIRMS * PER_TRADE;
+/// Shipments per request.
+const SHIPMENTS_PER_REQUEST: usize = RECORDS_PER_REQUEST / PER_SHIPMENT;
+
+/// The kinds of record that a benchmark submits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Workload {
+    /// Shipment events that propagate to no other subject.
+    Shipments,
+    /// Whole trades, with records of all systems.
+    Trades,
+}
+
+impl Workload {
+    /// The workload that the `--rooms` flag selects.
+    pub const fn from_flag(whole_trades: bool) -> Self {
+        if whole_trades { Self::Trades } else { Self::Shipments }
+    }
+
+    /// The workload's name in the JSON result.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Shipments => "shipments",
+            Self::Trades => "rooms",
+        }
+    }
+
+    /// The setup records needed besides firms and products, on a ledger that `operators` firms govern.
+    pub fn setup_records(self, traffic: &mut Traffic, operators: usize) -> Result<Option<Vec<Record>>, UserError> {
+        match self {
+            Self::Shipments => Ok(None),
+            Self::Trades => traffic.appoint_authorities(operators).map(Some),
+        }
+    }
+
+    /// The records of one request.
+    pub fn batch(self, traffic: &mut Traffic, number: usize) -> Result<Vec<Record>, UserError> {
+        match self {
+            Self::Shipments => {
+                let first = number * SHIPMENTS_PER_REQUEST;
+                let shipments = (first..first + SHIPMENTS_PER_REQUEST).map(|shipment| traffic.shipment(shipment));
+                Ok(shipments.collect::<Result<Vec<_>, _>>()?.concat())
+            }
+            Self::Trades => traffic.trades(number),
+        }
+    }
+
+    /// Signs at least `records` records in full batches and converts each batch with `form`.
+    pub fn sign<T: Send>(
+        self,
+        traffic: &Traffic,
+        records: usize,
+        form: impl Fn(&[Record]) -> T + Sync,
+    ) -> Result<Vec<T>, UserError> {
+        let batches = records.div_ceil(RECORDS_PER_REQUEST);
+        let cores = std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
+        let sign = |core: usize| -> Result<Vec<T>, UserError> {
+            let mut traffic = traffic.restarted()?;
+            let own = (core..batches).step_by(cores);
+            own.map(|number| Ok(form(&self.batch(&mut traffic, number)?))).collect()
+        };
+        let sign = &sign;
+        let signed = std::thread::scope(|scope| {
+            let signing: Vec<_> = (0..cores).map(|core| scope.spawn(move || sign(core))).collect();
+            let signed = signing.into_iter().map(|one| one.join());
+            let signed = signed.map(|one| one.unwrap_or_else(|_| Err(bench_error("signing stopped"))));
+            signed.collect::<Result<Vec<_>, _>>()
+        })?;
+        let mut signed: Vec<_> = signed.into_iter().map(Vec::into_iter).collect();
+        let in_turn = (0..batches).filter_map(|number| signed.get_mut(number % cores)?.next());
+        Ok(in_turn.collect())
+    }
+}
+
+/// Encodes records as a newline-separated request body.
+pub fn encode_request(records: &[Record]) -> Bytes {
+    let lines: Vec<&[u8]> = records.iter().map(Record::bytes).collect();
+    Bytes::from(lines.join(&b'\n'))
+}
+
+/// Encodes each record separately.
+pub fn encode_each(records: &[Record]) -> Vec<Vec<u8>> {
+    records.iter().map(|record| record.bytes().to_vec()).collect()
+}
+
+/// Splits request bodies into single records, as [`encode_each`] returns them.
+pub fn split_requests(requests: &[Bytes]) -> Vec<Vec<u8>> {
+    let lines = requests.iter().flat_map(|request| request.split(|byte| *byte == b'\n'));
+    lines.map(<[u8]>::to_vec).collect()
+}
+
+/// The number of distinct record kinds in the first request.
+pub fn count_kinds(signed: &[Vec<u8>]) -> usize {
+    let first = signed
+        .iter()
+        .take(RECORDS_PER_REQUEST)
+        .filter_map(|bytes| Record::parse(bytes).ok());
+    first.map(|record| record.kind().clone()).collect::<BTreeSet<_>>().len()
+}

@@ -1,0 +1,259 @@
+//! The CLI's client for a ledger: it calls the application in process, or over HTTP if a running instance has the
+//! folder open.
+
+use super::CliContext;
+use crate::output::errln;
+use app::UserError;
+use app::alliance;
+use app::{App, Options};
+use node::{DataFolder, Invitation, KeyLock};
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use std::io::{IsTerminal as _, Write as _};
+use std::path::Path;
+use std::time::Duration;
+
+/// A ledger created from the CLI stores its passphrase in this file, readable only by its owner, like a server's host
+/// key: access to the folder gives access to the keys. The desktop UI never does this.
+const PASSPHRASE_FILE: &str = "terminal-passphrase";
+/// Minimum passphrase length, as `set-up` enforces it.
+const MIN_PASSPHRASE_CHARS: usize = 8;
+/// Timeout for the liveness probe of a running instance.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+/// Environment variable with the passphrase.
+const PASSPHRASE_ENV: &str = "SEALROAD_PASSPHRASE";
+
+/// Makes API calls, locally or to a running instance.
+pub(super) enum Client {
+    /// The folder is open in this process.
+    Local(Box<App>),
+    /// A running instance has the folder open.
+    Remote {
+        /// Its address.
+        url: String,
+        /// Its token.
+        token: String,
+    },
+}
+
+impl Client {
+    /// Opens the folder, or finds the instance that uses it.
+    pub(super) fn open(context: &CliContext) -> Result<Self, UserError> {
+        let folder = context.folder()?;
+        match App::open(Options {
+            data: Some(folder.clone()),
+        }) {
+            Ok(app) => Ok(Self::Local(Box::new(app))),
+            Err(error) if error.code == "node.in-use" => match DataFolder::running_instance(&folder) {
+                Some((url, token)) => {
+                    // Probe with a timeout to detect a hung instance. Real calls have none, since their duration is
+                    // unbounded.
+                    let _session = call_remote(&url, &token, &json!({ "call": "session" }), Some(PROBE_TIMEOUT))?;
+                    Ok(Self::Remote { url, token })
+                }
+                None => Err(error),
+            },
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Makes one call and deserialises the reply.
+    pub(super) fn call<T: DeserializeOwned>(&self, request: Value) -> Result<T, UserError> {
+        let reply = match self {
+            Self::Local(app) => app.call(request),
+            Self::Remote { url, token } => call_remote(url, token, &request, None)?,
+        };
+        let bad = |error: serde_json::Error| UserError::new("bad-reply").with("what", error);
+        match reply {
+            Ok(reply) => serde_json::from_value(reply).map_err(bad),
+            Err(error) => Err(serde_json::from_value(error).map_err(bad)?),
+        }
+    }
+
+    /// Unlocks the ledger, or creates it if there is none and `create` is set. Returns true if it was created with a
+    /// generated passphrase stored in the folder.
+    pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool, UserError> {
+        let session: Value = self.call(json!({ "call": "session" }))?;
+        let folder = context.folder()?;
+        match session.get("stage").and_then(Value::as_str) {
+            Some("first-run") if create => self.create_ledger(context, &folder),
+            Some("first-run") => Err(UserError::new("first-run")),
+            Some("locked") => {
+                let passphrase = obtain_passphrase(context, &folder)?;
+                self.call::<Value>(json!({ "call": "unlock", "passphrase": passphrase }))
+                    .map(|_| false)
+            }
+            _ => Ok(false),
+        }
+    }
+
+    /// Makes sure that there is a ledger to read; its keys may stay locked.
+    pub(super) fn ensure_readable(&self) -> Result<(), UserError> {
+        let session: Value = self.call(json!({ "call": "session" }))?;
+        if session.get("stage").and_then(Value::as_str) == Some("first-run") {
+            return Err(UserError::new("first-run"));
+        }
+        Ok(())
+    }
+
+    /// Creates a ledger with a placeholder profile, which can be changed later.
+    fn create_ledger(&self, context: &CliContext, folder: &Path) -> Result<bool, UserError> {
+        let supplied = supplied_passphrase(context)?;
+        let is_generated = supplied.is_none();
+        let passphrase = supplied.map_or_else(|| load_or_generate_passphrase(&folder.join(PASSPHRASE_FILE)), Ok)?;
+        let profile = json!({
+            "name": { "en": "My firm", "zh": "我的公司", "de": "Meine Firma" },
+            "country": "CN",
+            "identifiers": [],
+            "roles": ["exporter"],
+        });
+        self.call::<Value>(json!({ "call": "set-up", "profile": profile, "passphrase": passphrase }))
+            .map(|_| is_generated)
+    }
+}
+
+/// Unlocks without prompting, if the passphrase is available.
+pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<(), UserError> {
+    let known = known_passphrase(context, app.folder().path())?;
+    let session = app.call(json!({ "call": "session" })).unwrap_or_default();
+    if let (Some(passphrase), Some("locked")) = (known, session.get("stage").and_then(Value::as_str)) {
+        let unlocked = app.call(json!({ "call": "unlock", "passphrase": passphrase }));
+        unlocked.map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new("locked")))?;
+    }
+    Ok(())
+}
+
+/// The passphrase, if it was supplied or is stored in the folder.
+fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String>, UserError> {
+    let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
+    Ok(supplied_passphrase(context)?
+        .or_else(stored)
+        .map(|text| text.trim().to_owned()))
+}
+
+/// Recreates a lost ledger from its remaining invitation and keys, so that it can sync from the other nodes.
+pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<(), UserError> {
+    let path = context.folder()?;
+    if path.join("ledger.db").exists() || !path.exists() {
+        return Ok(());
+    }
+    // Opening also completes an interrupted restore, which may supply the invitation.
+    let folder = DataFolder::open(&path)?;
+    if Invitation::load(&path)?.is_none() {
+        return Ok(());
+    }
+    let lock = known_passphrase(context, &path)?.map(KeyLock::Passphrase);
+    if alliance::recreate_lost_ledger(&folder, &node::LocalStore::open(&folder)?, lock.as_ref())? {
+        errln!("{}", context.translate("terminal.refounded", &[]));
+    }
+    Ok(())
+}
+
+/// The passphrase from `--passphrase-file`, else from the environment.
+pub(super) fn supplied_passphrase(context: &CliContext) -> Result<Option<String>, UserError> {
+    let Some(path) = &context.passphrase_file else {
+        return Ok(std::env::var(PASSPHRASE_ENV).ok());
+    };
+    let text = std::fs::read_to_string(path).map_err(|error| UserError::file(path, &error))?;
+    Ok(Some(text.trim_end_matches(['\r', '\n']).to_owned()))
+}
+
+/// The lock for new keys in a folder: the supplied passphrase, else one stored next to them.
+pub(super) fn new_key_lock(context: &CliContext, folder: &Path) -> Result<KeyLock, UserError> {
+    Ok(KeyLock::Passphrase(new_passphrase(context, folder)?))
+}
+
+/// Like [`new_key_lock`], but returns the passphrase. Prints the location of a newly generated one.
+pub(super) fn new_passphrase(context: &CliContext, folder: &Path) -> Result<String, UserError> {
+    if let Some(passphrase) = supplied_passphrase(context)? {
+        return Ok(passphrase);
+    }
+    let path = folder.join(PASSPHRASE_FILE);
+    let is_new = !path.exists();
+    let passphrase = load_or_generate_passphrase(&path)?;
+    if is_new {
+        let path = path.display().to_string();
+        errln!("{}", context.translate("terminal.passphrase-kept", &[("path", &path)]));
+    }
+    Ok(passphrase)
+}
+
+/// The passphrase as supplied, else from the CLI's passphrase file, else from a prompt.
+fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String, UserError> {
+    if let Some(passphrase) = supplied_passphrase(context)? {
+        return Ok(passphrase);
+    }
+    if let Ok(stored) = std::fs::read_to_string(folder.join(PASSPHRASE_FILE)) {
+        return Ok(stored.trim().to_owned());
+    }
+    if !std::io::stdin().is_terminal() {
+        return Err(UserError::new("locked"));
+    }
+    // Read the input even if the prompt cannot be shown.
+    let _ignored = write!(std::io::stderr(), "{} ", context.translate("terminal.passphrase", &[]));
+    let failed = |error: std::io::Error| UserError::new("file-error").with("path", "stdin").with("what", error);
+    std::io::stderr().flush().map_err(failed)?;
+    let mut line = String::new();
+    std::io::stdin().read_line(&mut line).map_err(failed)?;
+    Ok(line.trim_end_matches(['\r', '\n']).to_owned())
+}
+
+/// Reads the passphrase file left by an interrupted set-up, or generates and stores a new passphrase.
+fn load_or_generate_passphrase(path: &Path) -> Result<String, UserError> {
+    let failed = |error: std::io::Error| UserError::file(path, &error);
+    match std::fs::read_to_string(path) {
+        Ok(stored) if stored.trim().chars().count() >= MIN_PASSPHRASE_CHARS => return Ok(stored.trim().to_owned()),
+        // The file is truncated, so nothing was ever sealed with it.
+        Ok(_) => std::fs::remove_file(path).map_err(failed)?,
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
+        Err(error) => return Err(failed(error)),
+    }
+    let passphrase = hex::encode(node::random::<16>()?);
+    let mut options = std::fs::OpenOptions::new();
+    options.write(true).create_new(true);
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::OpenOptionsExt as _;
+        options.mode(0o600);
+    }
+    let written = options.open(path).and_then(|mut file| {
+        file.write_all(passphrase.as_bytes())?;
+        file.sync_all()
+    });
+    written.map_err(failed)?;
+    Ok(passphrase)
+}
+
+/// Sends a call to a running instance over its loopback address.
+fn call_remote(
+    url: &str,
+    token: &str,
+    request: &Value,
+    timeout: Option<Duration>,
+) -> Result<Result<Value, Value>, UserError> {
+    let failed = |error: reqwest::Error| UserError::new("instance-silent").with("what", error);
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .map_err(|error| UserError::new("no-thread").with("what", error))?;
+    runtime.block_on(async {
+        // Building a client needs the node's crypto provider, even without TLS.
+        node::transport::install_crypto_provider();
+        let mut builder = reqwest::Client::builder().no_proxy();
+        if let Some(timeout) = timeout {
+            builder = builder.timeout(timeout);
+        }
+        let client = builder.build().map_err(failed)?;
+        let address = format!("{}/call", url.trim_end_matches('/'));
+        let answer = client
+            .post(address)
+            .header(super::serve::TOKEN_HEADER, token)
+            .json(request)
+            .send()
+            .await
+            .map_err(failed)?;
+        let good = answer.status().is_success();
+        let value: Value = answer.json().await.map_err(failed)?;
+        Ok(if good { Ok(value) } else { Err(value) })
+    })
+}

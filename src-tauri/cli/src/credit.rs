@@ -1,0 +1,98 @@
+//! `sealroad credit score | rank`: prints a firm's credit score, or ranks parties by their mutual ratings.
+
+use super::{CliContext, maintenance, print_json, read_file};
+use crate::output::{errln, outln};
+use app::UserError;
+use app::call::{CreditPage, CreditReport, CreditRole};
+use app::names;
+use clap::Subcommand;
+use ledger::Party;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+use systems::contracts::records::Side;
+use systems::credit::rank;
+
+/// Credit subcommands.
+#[derive(Debug, Subcommand)]
+pub(super) enum CreditCommand {
+    /// The credit score of a firm, with a reason for every point.
+    Score {
+        /// did:key of the firm.
+        party: Party,
+        /// Print JSON: score, model, as_of and parts, for the role with adverse findings, else for the better one.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Rank parties by how far others trust them, best first: CSV `party,score` from 1 (trusted) to -1 (distrusted).
+    Rank {
+        /// Ratings as CSV without a header: `source,target,rating,time`, ratings from -10 to 10.
+        file: PathBuf,
+    },
+}
+
+/// Runs a credit subcommand.
+pub(super) fn run(context: &CliContext, command: &CreditCommand) -> Result<u8, UserError> {
+    match command {
+        CreditCommand::Score { party, json } => print_score(context, party, *json),
+        CreditCommand::Rank { file } => print_ranking(file),
+    }
+}
+
+fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let page: CreditPage = client.call(json!({ "call": "credit", "about": party.to_string() }))?;
+    if page.missing > 0 {
+        let count = page.missing.to_string();
+        errln!("{}", context.translate("terminal.credit-missing", &[("count", &count)]));
+    }
+    if as_json {
+        return print_json(&stable_json(context, &page.report)).map(|()| 0);
+    }
+    print_role(context, "terminal.credit-merchant", &page.report.merchant);
+    print_role(context, "terminal.credit-buyer", &page.report.buyer);
+    let height = page.report.height.to_string();
+    let values = [("height", height.as_str()), ("time", page.report.time.as_str())];
+    outln!("{}", context.translate("terminal.credit-as-of", &values));
+    Ok(0)
+}
+
+/// The stable JSON format that scripts rely on.
+fn stable_json(context: &CliContext, report: &CreditReport) -> Value {
+    let role = match report.overall {
+        Side::Seller => &report.merchant,
+        Side::Buyer => &report.buyer,
+    };
+    let parts = role.score.parts.iter().map(|part| {
+        let reason = names::in_language(&part.reason, context.language);
+        json!({ "points": part.points, "reason": reason, "records": part.records })
+    });
+    let (score, model) = (role.score.score, &role.score.model);
+    json!({ "score": score, "model": model, "as_of": report.height, "parts": parts.collect::<Vec<_>>() })
+}
+
+fn print_role(context: &CliContext, code: &str, role: &CreditRole) {
+    outln!(
+        "{}",
+        context.translate(code, &[("points", &role.score.score.to_string())])
+    );
+    for part in &role.score.parts {
+        let reason = names::in_language(&part.reason, context.language);
+        outln!("  {:>5}  {reason}", part.points);
+    }
+}
+
+/// The output has a header row: scripts that read by name need it, and those that read by position see only an extra
+/// party called `party`.
+fn print_ranking(file: &Path) -> Result<u8, UserError> {
+    let bytes = read_file(file)?;
+    let text = String::from_utf8_lossy(&bytes);
+    let ratings = rank::read(&text).map_err(|bad| UserError::new("ratings-line").with("line", bad.line))?;
+    let mut table = "party,score".to_owned();
+    for (party, score) in rank::rank(&ratings) {
+        let (sign, size) = (if score < 0 { "-" } else { "" }, score.unsigned_abs());
+        table.push_str(&format!("\n{party},{sign}{}.{:06}", size / 1_000_000, size % 1_000_000));
+    }
+    outln!("{table}");
+    Ok(0)
+}

@@ -1,0 +1,250 @@
+//! `sealroad customs check | tariff` and `sealroad ceb export`: checks trade documents before filing, looks up tariff
+//! codes, and writes China Customs messages.
+
+use super::governance::{list, text};
+use super::{CliContext, maintenance, print_json, read_file, write_file};
+use crate::output::{errln, outln};
+use app::UserError;
+use app::{names, settings, tariff};
+use clap::{Args, Subcommand};
+use serde::Serialize;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+use systems::customs::formats::{self, FormatError};
+use systems::customs::trade_documents::Papers;
+use systems::customs::{checks, checks::Finding};
+
+/// Maximum number of tariff lines shown.
+const MAX_TARIFF_LINES: usize = 20;
+
+/// Customs subcommands.
+#[derive(Debug, Subcommand)]
+pub(super) enum CustomsCommand {
+    /// Check customs documents for inconsistencies: exit 0 none, 1 some, 2 unreadable.
+    Check {
+        /// Files, of one consignment or many; or a declaration on the ledger: `filing:did:key:…:NUMBER`.
+        #[arg(required = true, value_name = "FILE|ID")]
+        papers: Vec<PathBuf>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Find a tariff code by product name, or look up a code: exit 0 found, 1 not.
+    Tariff {
+        /// The name of the goods, in English, Chinese or German; or the beginning of a number.
+        #[arg(required = true)]
+        words: Vec<String>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+}
+
+/// Subcommands for documents in the format of China Customs.
+#[derive(Debug, Subcommand)]
+pub(super) enum CebCommand {
+    /// Write order, waybill and declaration of a filing for the customs client, which signs them: exit 0 all, 1 something is missing.
+    Export(CebExportArgs),
+}
+
+/// `sealroad ceb export`.
+#[derive(Debug, Args)]
+pub(super) struct CebExportArgs {
+    /// The declaration: `filing:did:key:…:NUMBER`.
+    id: String,
+    /// Folder to write to.
+    #[arg(long, value_name = "DIR")]
+    out: PathBuf,
+    /// Details that only the customs client needs: offices, port, codes. Defaults to those used last.
+    #[arg(long, value_name = "FILE")]
+    particulars: Option<PathBuf>,
+}
+
+/// A finding, in the stable format that scripts rely on.
+#[derive(Serialize)]
+struct FindingOutput {
+    check: String,
+    field: String,
+    records: Vec<String>,
+    reason: String,
+    /// The consignment's order or declaration number; for a format error, the file name.
+    of: String,
+}
+
+/// Runs a customs subcommand.
+pub(super) fn run(context: &CliContext, command: &CustomsCommand) -> Result<u8, UserError> {
+    match command {
+        CustomsCommand::Check {
+            papers: documents,
+            json,
+        } => check(context, documents, *json),
+        CustomsCommand::Tariff { words: query, json } => look_up_tariff(context, &query.join(" "), *json),
+    }
+}
+
+fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u8, UserError> {
+    let filing = match documents {
+        [one] => one.to_str().filter(|id| id.starts_with("filing:")),
+        _ => None,
+    };
+    let findings = match filing {
+        Some(id) => check_filing(context, id)?,
+        None => check_files(context, documents)?,
+    };
+    if as_json {
+        print_json(&json!({ "findings": findings }))?;
+    } else {
+        for found in &findings {
+            outln!("{}  {}: {}", found.of, found.field, found.reason);
+        }
+        if findings.is_empty() {
+            outln!("{}", context.translate("terminal.customs-clean", &[]));
+        }
+    }
+    Ok(u8::from(!findings.is_empty()))
+}
+
+/// The inconsistencies between a declaration and the ledger, as the officer's screen shows them.
+fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let cases: Vec<Value> = client.call(json!({ "call": "customs-check", "typed": null, "filing": id }))?;
+    let findings = cases.iter().flat_map(|case| list(case, "findings"));
+    let found = findings.map(|finding| FindingOutput {
+        check: text(finding, "check"),
+        field: text(finding, "field"),
+        records: list(finding, "records")
+            .filter_map(Value::as_str)
+            .map(str::to_owned)
+            .collect(),
+        reason: finding
+            .get("reason")
+            .map(|reason| text(reason, context.language.tag()))
+            .unwrap_or_default(),
+        of: id.to_owned(),
+    });
+    Ok(found.collect())
+}
+
+fn check_files(context: &CliContext, paths: &[PathBuf]) -> Result<Vec<FindingOutput>, UserError> {
+    let files = paths
+        .iter()
+        .map(|path| Ok((path.display().to_string(), read_file(path)?)));
+    let files = files.collect::<Result<Vec<(String, Vec<u8>)>, UserError>>()?;
+    let named: Vec<(&str, &[u8])> = files
+        .iter()
+        .map(|(name, bytes)| (name.as_str(), bytes.as_slice()))
+        .collect();
+    let reading = formats::read(&named)?;
+    let mut found = Vec::new();
+    for documents in &reading.consignments {
+        let findings = checks::check(documents).into_iter();
+        found.extend(findings.map(|finding| contradiction_finding(context, documents, finding)));
+    }
+    for deviation in reading.deviations {
+        if deviation.rule == "format.reply" {
+            // A customs reply has nothing to compare, which is not a defect of the file.
+            errln!("{}", UserError::from(deviation).message(context.language));
+        } else {
+            found.push(format_finding(context, deviation));
+        }
+    }
+    Ok(found)
+}
+
+fn contradiction_finding(context: &CliContext, documents: &Papers, finding: Finding) -> FindingOutput {
+    let declared = documents.declaration.as_ref();
+    let declared = declared.and_then(|declaration| declaration.order.as_ref().or(declaration.number.as_ref()));
+    let ordered = || documents.orders.first().and_then(|order| order.number.as_ref());
+    let carried = || documents.waybill.as_ref().and_then(|waybill| waybill.number.as_ref());
+    FindingOutput {
+        check: finding.check.to_owned(),
+        records: finding.records.iter().map(ToString::to_string).collect(),
+        reason: names::in_language(&finding.reason, context.language).to_owned(),
+        of: declared.or_else(ordered).or_else(carried).cloned().unwrap_or_default(),
+        field: finding.field,
+    }
+}
+
+/// A finding for a file that customs would reject as malformed.
+fn format_finding(context: &CliContext, deviation: FormatError) -> FindingOutput {
+    let error = UserError::from(deviation);
+    FindingOutput {
+        check: "form".to_owned(),
+        field: error.field.clone().unwrap_or_default(),
+        records: Vec::new(),
+        reason: error.message(context.language),
+        of: error.values.get("file").cloned().unwrap_or_default(),
+    }
+}
+
+fn look_up_tariff(context: &CliContext, query: &str, as_json: bool) -> Result<u8, UserError> {
+    let lines = tariff::search(query, context.language, MAX_TARIFF_LINES);
+    if as_json {
+        print_json(&lines)?;
+    } else {
+        for line in &lines {
+            let heading = names::in_language(&line.heading, context.language);
+            let inside = line.subheading.as_ref();
+            let inside = inside.map(|name| format!(": {}", names::in_language(name, context.language)));
+            outln!("{}  {heading}{}", line.code, inside.unwrap_or_default());
+        }
+        if lines.is_empty() {
+            outln!("{}", context.translate("terminal.tariff-none", &[]));
+        }
+    }
+    Ok(u8::from(lines.is_empty()))
+}
+
+/// Runs `sealroad ceb export`.
+pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8, UserError> {
+    let CebCommand::Export(export) = command;
+    let provided = export.particulars.as_deref().map(read_particulars).transpose()?;
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let call = json!({ "call": "ceb-export", "filing": export.id, "particulars": provided });
+    let exported: Value = client.call(call)?;
+    std::fs::create_dir_all(&export.out).map_err(|error| UserError::file(&export.out, &error))?;
+    let put = |name: &str, content: &[u8]| {
+        let path = export.out.join(name);
+        write_file(&path, content)?;
+        let path = path.display().to_string();
+        outln!("{}", context.translate("terminal.written", &[("path", &path)]));
+        Ok::<(), UserError>(())
+    };
+    for file in list(&exported, "files") {
+        put(
+            &text(file, "name"),
+            &settings::decode_base64(&text(file, "content"), "content")?,
+        )?;
+    }
+    let mut problems = list(&exported, "problems").peekable();
+    if problems.peek().is_none() {
+        return Ok(0);
+    }
+    for problem in problems {
+        let problem: UserError = serde_json::from_value(problem.clone()).map_err(bad_reply_error)?;
+        let field = problem.field.as_deref().unwrap_or_default();
+        errln!("{field}: {}", problem.message(context.language));
+    }
+    if provided.is_none() {
+        // Write a template prefilled with the known values.
+        let known = serde_json::to_vec_pretty(&exported.get("particulars")).map_err(bad_reply_error)?;
+        put("particulars.json", &known)?;
+        errln!("{}", context.translate("terminal.ceb-particulars", &[]));
+    }
+    Ok(1)
+}
+
+fn read_particulars(path: &Path) -> Result<Value, UserError> {
+    let bad = |error: serde_json::Error| {
+        UserError::new("file-error")
+            .with("path", path.display())
+            .with("what", error)
+    };
+    serde_json::from_slice(&read_file(path)?).map_err(bad)
+}
+
+fn bad_reply_error(error: serde_json::Error) -> UserError {
+    UserError::new("bad-reply").with("what", error)
+}

@@ -1,0 +1,92 @@
+//! `sealroad documents`: lists the documents attached to records with their download status, and saves readable copies.
+
+use super::client::{self, Client};
+use super::governance::{list, text};
+use super::network::AsJson;
+use super::{CliContext, maintenance, print_json};
+use crate::output::outln;
+use app::UserError;
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+use std::path::PathBuf;
+
+/// Document subcommands.
+#[derive(Debug, Subcommand)]
+pub(super) enum DocumentsCommand {
+    /// List the documents attached to records, newest first: your own and those that other firms disclosed to you.
+    List(AsJson),
+    /// Save a readable copy of a document; never overwrites a file.
+    Save(SaveArgs),
+}
+
+/// Arguments of `documents save`.
+#[derive(Debug, Args)]
+pub(super) struct SaveArgs {
+    /// The record that the document is attached to.
+    record: String,
+    /// The document's name in that record: `document.1`.
+    place: String,
+    /// File or folder to write; defaults to the downloads folder.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Runs a document subcommand.
+pub(super) fn run(context: &CliContext, command: &DocumentsCommand) -> Result<u8, UserError> {
+    match command {
+        DocumentsCommand::List(AsJson { json }) => print_list(context, *json),
+        DocumentsCommand::Save(save) => save_copy(context, save),
+    }
+}
+
+fn print_list(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let page: Value = client.call(json!({ "call": "documents" }))?;
+    if as_json {
+        return print_json(&page).map(|()| 0);
+    }
+    let mut any = false;
+    for line in list(&page, "documents") {
+        any = true;
+        let (have, of) = (number(line, "have"), number(line, "of"));
+        let status = match text(line, "standing").as_str() {
+            "here" => context.translate("terminal.document-here", &[]),
+            "coming" => context.translate("terminal.document-coming", &[("have", &have), ("of", &of)]),
+            _ => context.translate("terminal.document-awaited", &[]),
+        };
+        let (record, place, name) = (text(line, "record"), text(line, "place"), text(line, "name"));
+        outln!("{record} {place}  {name}  {}  {status}", number(line, "size"));
+    }
+    if !any {
+        outln!("{}", context.translate("terminal.documents-none", &[]));
+    }
+    Ok(0)
+}
+
+fn number(line: &Value, name: &str) -> String {
+    line.get(name).and_then(Value::as_u64).unwrap_or_default().to_string()
+}
+
+fn save_copy(context: &CliContext, save: &SaveArgs) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    if let Client::Local(app) = &client {
+        client::unlock_if_known(context, app)?;
+    }
+    let out = save.out.as_deref().map(std::path::absolute).transpose();
+    let out = out.map_err(|error| UserError::new("file-error").with("path", "").with("what", error))?;
+    let call = json!({ "call": "document-save", "record": save.record, "place": save.place, "to": out });
+    let saved: Value = client.call(call)?;
+    if save.json {
+        return print_json(&saved).map(|()| 0);
+    }
+    outln!(
+        "{}",
+        context.translate("terminal.written", &[("path", &text(&saved, "path"))])
+    );
+    Ok(0)
+}

@@ -1,0 +1,357 @@
+//! `sealroad status` and the governance commands: votes on members, validators and rule sets.
+
+use super::client::Client;
+use super::{CliContext, maintenance, print_json, read_file};
+use crate::output::outln;
+use app::UserError;
+use app::alliance;
+use clap::Args;
+use serde_json::{Map, Value, json};
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+
+/// How long to wait for a record to be confirmed.
+pub(super) const DECISION_TIMEOUT: Duration = Duration::from_secs(10);
+/// Polling interval while waiting.
+pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// Arguments of a vote on a party.
+#[derive(Debug, Args)]
+pub(super) struct MemberVoteArgs {
+    /// did:key of the party.
+    party: String,
+    /// The reason; visible to all members.
+    #[arg(long)]
+    reason: String,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Arguments that propose a validator set change or vote on one.
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("what").required(true).multiple(true))]
+pub(super) struct ValidatorChangeArgs {
+    /// Add the validator in this validator file, with the weight given, else 1; repeatable. Its address is saved as by
+    /// `network know`.
+    #[arg(long, value_name = "SEAT.json", group = "what")]
+    add: Vec<PathBuf>,
+    /// Remove the validator with this vote key; repeatable.
+    #[arg(long, value_name = "KEY", group = "what")]
+    remove: Vec<String>,
+    /// KEY=W changes a validator's weight; W alone is the weight of those added; repeatable.
+    #[arg(long, value_name = "KEY=W", group = "what")]
+    weight: Vec<String>,
+    /// Vote on this proposal.
+    #[arg(long, num_args = 2, value_names = ["PROPOSAL", "yes|no"], conflicts_with_all = ["add", "remove", "weight"], group = "what")]
+    vote: Vec<String>,
+    /// The reason; visible to all members.
+    #[arg(long, default_value = "")]
+    reason: String,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Prints our own party.
+pub(super) fn print_party(context: &CliContext) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let session: Value = client.call(json!({ "call": "session" }))?;
+    outln!("{}", text(&session, "party"));
+    Ok(0)
+}
+
+/// Prints the ledger's height, its validators and which of them are reachable.
+pub(super) fn status(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let page: Value = client.call(json!({ "call": "network" }))?;
+    if json {
+        print_json(&page)?;
+    } else {
+        print_status(context, &page);
+    }
+    Ok(0)
+}
+
+/// Approves the newest rule set for our validator and prints the upgrade's progress.
+pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let page: Value = client.call(json!({ "call": "approve-rules" }))?;
+    match json {
+        true => print_json(&page["rules"])?,
+        false => print_rules(context, &page),
+    }
+    Ok(0)
+}
+
+fn print_rules(context: &CliContext, page: &Value) {
+    // A node that still runs the first release has no rule sets to report.
+    let Some(rules) = page.get("rules") else { return };
+    let (current, newest) = (text(rules, "current"), text(rules, "newest"));
+    let code = match (current == newest, rules["approved"] == true) {
+        (true, _) => "terminal.rules-current",
+        (false, true) => "terminal.rules-approved",
+        (false, false) => "terminal.rules-available",
+    };
+    outln!(
+        "{}",
+        context.translate(code, &[("current", &current), ("newest", &newest)])
+    );
+}
+
+pub(super) fn text(value: &Value, name: &str) -> String {
+    match value.get(name) {
+        Some(Value::String(text)) => text.clone(),
+        Some(Value::Null) | None => String::new(),
+        Some(other) => other.to_string(),
+    }
+}
+
+pub(super) fn list<'a>(value: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> {
+    value.get(name).and_then(Value::as_array).into_iter().flatten()
+}
+
+/// A name in the CLI's language, falling back to any other.
+fn localized_name(context: &CliContext, value: &Value) -> String {
+    let names = value.get("name");
+    let in_language = |language: &str| names.and_then(|names| names.get(language)).and_then(Value::as_str);
+    let preferred = match context.language {
+        app::Language::En => "en",
+        app::Language::Zh => "zh",
+        app::Language::De => "de",
+    };
+    let mut known = [preferred, "en", "zh", "de"].into_iter().filter_map(in_language);
+    known.next().unwrap_or_default().to_owned()
+}
+
+fn print_status(context: &CliContext, page: &Value) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
+    print_message(
+        "terminal.status",
+        &[
+            ("name", &text(page, "name")),
+            ("height", &text(page, "height")),
+            ("time", &text(page, "time")),
+            ("unsent", &text(page, "unsent")),
+        ],
+    );
+    match page.get("catching_up") {
+        Some(of) => print_message(
+            "terminal.status-catching-up",
+            &[("height", &text(page, "height")), ("of", &of.to_string())],
+        ),
+        None if page.get("height") == Some(&json!(0)) => print_message("terminal.status-no-block", &[]),
+        None => {}
+    }
+    if let Some(halt) = page.get("halted").and_then(Value::as_str) {
+        outln!("{}", context.translate(halt, &[]));
+    }
+    let quorum = page.get("quorum").cloned().unwrap_or_default();
+    print_message(
+        "terminal.status-quorum",
+        &[
+            ("weight", &text(&quorum, "weight")),
+            ("of", &text(&quorum, "of")),
+            ("needed", &text(&quorum, "needed")),
+        ],
+    );
+    for validator in list(page, "validators") {
+        let agreed = validator.get("agreed").and_then(Value::as_bool).unwrap_or(false);
+        outln!(
+            "  {} {}  {}  {}",
+            if agreed { "✓" } else { "–" },
+            localized_name(context, validator),
+            text(validator, "weight"),
+            text(validator, "key")
+        );
+    }
+    for proposal in list(page, "proposals") {
+        let (yes, no) = (text(proposal, "yes_weight"), text(proposal, "no_weight"));
+        let values = [
+            ("id", &*text(proposal, "id")),
+            ("reason", &text(proposal, "reason")),
+            ("yes", &yes),
+            ("no", &no),
+        ];
+        print_message("terminal.status-proposal", &values);
+    }
+    print_rules(context, page);
+    print_members(context, page);
+    for peer in list(page, "peers") {
+        print_peer(context, peer);
+    }
+}
+
+fn print_members(context: &CliContext, page: &Value) {
+    if let Some(pending) = page.get("pending").and_then(Value::as_array) {
+        let count = pending.len().to_string();
+        outln!("{}", context.translate("terminal.status-pending", &[("count", &count)]));
+    }
+    for member in list(page, "members") {
+        let code = match text(member, "standing").as_str() {
+            "admitted" => "terminal.member-admitted",
+            "suspended" => "terminal.member-suspended",
+            "authority" => "terminal.member-authority",
+            _ => "terminal.member-proposed",
+        };
+        outln!(
+            "  {}  {}  {}",
+            context.translate(code, &[]),
+            localized_name(context, member),
+            text(member, "party")
+        );
+    }
+}
+
+fn print_peer(context: &CliContext, peer: &Value) {
+    let seen = peer.get("seen").and_then(Value::as_u64);
+    let seen = seen.map_or_else(
+        || context.translate("terminal.peer-unseen", &[]),
+        |seconds| context.translate("terminal.peer-seen", &[("seconds", &seconds.to_string())]),
+    );
+    let refusals = ["refused_by_us", "refused_by_them"].map(|side| match peer.get(side).and_then(Value::as_object) {
+        Some(codes) if !codes.is_empty() => format!("  {side}: {}", format_counts(codes)),
+        _ => String::new(),
+    });
+    outln!(
+        "  {}  {}  {seen}{}",
+        text(peer, "name"),
+        text(peer, "key"),
+        refusals.concat()
+    );
+}
+
+fn format_counts(codes: &Map<String, Value>) -> String {
+    let each: Vec<String> = codes.iter().map(|(code, times)| format!("{code} {times}")).collect();
+    each.join(", ")
+}
+
+/// Votes on a party's membership and prints the vote's status.
+pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, membership: &str) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let body = json!({ "party": member.party, "standing": membership, "reason": member.reason });
+    let receipt = submit(&client, json!({ "kind": "alliance.member-voted.1", "body": body }))?;
+    if member.json {
+        print_json(&receipt)?;
+    } else {
+        print_receipt(context, &receipt);
+    }
+    Ok(0)
+}
+
+pub(super) fn print_receipt(context: &CliContext, receipt: &Value) {
+    let code = if text(receipt, "status") == "confirmed" {
+        "terminal.vote-confirmed"
+    } else {
+        "terminal.vote-signed"
+    };
+    outln!("{}", context.translate(code, &[("record", &text(receipt, "record"))]));
+}
+
+/// Proposes a validator set change, or votes on a proposal.
+pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeArgs) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let payload = match change.vote.as_slice() {
+        [proposal, choice] => {
+            let approve = match choice.as_str() {
+                "yes" => true,
+                "no" => false,
+                _ => {
+                    return Err(UserError::new("unknown-choice")
+                        .with("value", choice)
+                        .with("expected", "yes, no"));
+                }
+            };
+            json!({ "kind": "alliance.validators-voted.1", "body": { "proposal": proposal, "approve": approve } })
+        }
+        _ => {
+            let changes = build_changes(&client, change)?;
+            json!({ "kind": "alliance.validators-proposed.1", "body": { "changes": changes, "reason": change.reason } })
+        }
+    };
+    let receipt = submit(&client, payload)?;
+    if change.json {
+        print_json(&receipt)?;
+    } else {
+        print_receipt(context, &receipt);
+    }
+    Ok(0)
+}
+
+fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Value>, UserError> {
+    let page: Value = client.call(json!({ "call": "network" }))?;
+    let operator = |key: &str| -> Result<Value, UserError> {
+        let found = list(&page, "validators").find(|validator| text(validator, "key") == key);
+        let party = found.and_then(|validator| validator.get("party")).cloned();
+        party.ok_or_else(|| UserError::new("alliance.validator-unknown").with("value", key))
+    };
+    let bad = |text: &str| UserError::new("bad-weight").with("value", text);
+    let number = |text: &str| text.parse::<u64>().map_err(|_| bad(text));
+    let mut changes = Vec::new();
+    let mut added = 1;
+    for text in &change.weight {
+        match text.split_once('=') {
+            None => added = number(text)?,
+            Some((key, weight)) => {
+                changes.push(json!({ "key": key, "party": operator(key)?, "weight": number(weight)? }));
+            }
+        }
+    }
+    for path in &change.add {
+        let descriptor = alliance::parse_validator_file(&read_file(path)?)?;
+        let location =
+            json!({ "addresses": descriptor.addresses, "name": descriptor.name, "node": descriptor.node.to_string() });
+        changes.push(json!({
+            "key": descriptor.vote.to_string(), "party": descriptor.party.to_string(), "weight": added, "seat": location,
+        }));
+    }
+    for key in &change.remove {
+        changes.push(json!({ "key": key, "party": operator(key)?, "weight": 0 }));
+    }
+    changes.sort_by_key(|change| text(change, "key"));
+    Ok(changes)
+}
+
+/// Reviews and signs a payload and waits briefly for confirmation. Returns the record id and its status.
+pub(super) fn submit(client: &Client, payload: Value) -> Result<Value, UserError> {
+    let until = Instant::now() + DECISION_TIMEOUT;
+    // An operator registers automatically when its validator first joins the others; it cannot vote before that.
+    while Instant::now() < until && client.call::<Value>(json!({ "call": "session" }))?["party_view"].is_null() {
+        std::thread::sleep(POLL_INTERVAL);
+    }
+    let review: Value = client.call(json!({ "call": "review", "payloads": [payload] }))?;
+    sign_review(client, &review)
+}
+
+/// Signs a review unless it has problems, and waits briefly for confirmation.
+pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value, UserError> {
+    if let Some(problem) = list(review, "problems").next() {
+        let problem = serde_json::from_value(problem.clone());
+        return Err(problem.map_err(|error| UserError::new("bad-reply").with("what", error))?);
+    }
+    let signed: Value = client.call(json!({ "call": "sign", "review": text(review, "review"), "draft": null }))?;
+    let first = |place: &str| {
+        signed
+            .pointer(place)
+            .and_then(Value::as_str)
+            .unwrap_or_default()
+            .to_owned()
+    };
+    let (record, mut status) = (first("/records/0/0"), first("/records/0/1"));
+    let until = Instant::now() + DECISION_TIMEOUT;
+    while status != "confirmed" && Instant::now() < until {
+        std::thread::sleep(POLL_INTERVAL);
+        let detail: Value = client.call(json!({ "call": "record", "id": record }))?;
+        status = detail
+            .pointer("/entry/status")
+            .and_then(Value::as_str)
+            .unwrap_or_default()
+            .to_owned();
+    }
+    Ok(json!({ "record": record, "status": status }))
+}

@@ -1,0 +1,314 @@
+//! `sealroad import | template | export`: imports and exports files.
+
+use super::client::Client;
+use super::{CliContext, TempFolder, print_json, read_file, write_file};
+use crate::output::{errln, outln};
+use app::UserError;
+use app::call::ImportOptions;
+use app::{settings, storage};
+use clap::Args;
+use serde_json::{Value, json};
+use std::path::PathBuf;
+use std::time::Duration;
+
+/// Polling interval for the progress of a running import.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+
+/// `sealroad import`.
+#[derive(Debug, Args)]
+pub(super) struct ImportArgs {
+    /// The file to import.
+    file: PathBuf,
+    /// The kind of data in the file.
+    #[arg(long = "as", value_parser = ["epcis", "shipments", "products"])]
+    kind: String,
+    /// Column mapping: {"columns":{header:field},"defaults":{field:value}}.
+    #[arg(long, value_name = "FILE")]
+    mapping: Option<PathBuf>,
+    /// The sheet of a workbook; defaults to the first visible one with the required columns.
+    #[arg(long, value_name = "NAME")]
+    sheet: Option<String>,
+    /// The encoding of a CSV file, such as utf-8, gbk, big5, windows-1252, windows-1250; detected by default.
+    #[arg(long, value_name = "NAME")]
+    encoding: Option<String>,
+    /// The row on which the header starts; detected by default.
+    #[arg(long, value_name = "ROW")]
+    header_row: Option<u32>,
+    /// The decimal mark of ambiguous numbers: point or comma; for one column FIELD=point.
+    #[arg(long, value_name = "[FIELD=]MARK")]
+    decimal: Vec<String>,
+    /// The order of ambiguous dates: dmy, mdy or ymd; for one column FIELD=dmy.
+    #[arg(long, value_name = "[FIELD=]ORDER")]
+    date_order: Vec<String>,
+    /// The mode of transport of new shipments whose row states none; defaults to road, with a warning.
+    #[arg(long, value_parser = ["rail", "sea", "air", "road", "barge"])]
+    mode: Option<String>,
+    /// Import hidden and filtered rows too.
+    #[arg(long)]
+    hidden_rows: bool,
+    /// Use the file's values even where they replace a manual correction.
+    #[arg(long)]
+    overwrite: bool,
+    /// Sign nothing, only report.
+    #[arg(long)]
+    dry_run: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+impl ImportArgs {
+    fn options(&self) -> ImportOptions {
+        let formats = [("numbers", &self.decimal), ("dates", &self.date_order)];
+        let formats = formats.into_iter().flat_map(|(all, values)| {
+            values.iter().map(move |one| {
+                let (field, format) = one.split_once('=').unwrap_or((all, one));
+                (field.to_owned(), format.to_owned())
+            })
+        });
+        let mode = self.mode.clone().map(|mode| ("mode".to_owned(), mode));
+        ImportOptions {
+            sheet: self.sheet.clone(),
+            encoding: self.encoding.clone(),
+            header_row: self.header_row,
+            formats: Some(formats.chain(mode).collect()),
+            hidden_rows: Some(self.hidden_rows),
+            overwrite_all: Some(self.overwrite),
+            ..ImportOptions::default()
+        }
+    }
+}
+
+/// `sealroad template`.
+#[derive(Debug, Args)]
+pub(super) struct TemplateArgs {
+    /// The kind of data that the workbook is for.
+    #[arg(long = "as", value_parser = ["shipments", "products"])]
+    kind: String,
+    /// XLSX file to write.
+    #[arg(long, value_name = "FILE")]
+    out: PathBuf,
+}
+
+/// Writes an empty workbook to fill in and import; needs no ledger.
+pub(super) fn template(context: &CliContext, template: &TemplateArgs) -> Result<u8, UserError> {
+    write_file(
+        &template.out,
+        &app::import::template::bytes(&template.kind, context.language)?,
+    )?;
+    let path = template.out.display().to_string();
+    outln!("{}", context.translate("terminal.written", &[("path", &path)]));
+    Ok(0)
+}
+
+/// `sealroad export`.
+#[derive(Debug, Args)]
+pub(super) struct ExportArgs {
+    /// The subject to export.
+    #[arg(long, value_name = "ID")]
+    subject: Option<String>,
+    /// A single record to export instead.
+    #[arg(long, value_name = "ID", conflicts_with = "subject")]
+    record: Option<String>,
+    /// The format; defaults to evidence. The anchor covers the whole network and needs neither subject nor record.
+    /// `credential` is a W3C Verifiable Credential; `vc` is the same for a subject, and the signed record itself for a
+    /// record.
+    #[arg(long = "as", value_parser = ["evidence", "epcis", "credential", "vc", "customs-data", "anchor"])]
+    kind: Option<String>,
+    /// Export the network's anchor instead.
+    #[arg(long, conflicts_with_all = ["subject", "record"])]
+    anchor: bool,
+    /// File to write.
+    #[arg(long, value_name = "FILE")]
+    out: PathBuf,
+}
+
+/// Imports a file. A dry run in a folder without a ledger uses a temporary one and creates none.
+pub(super) fn import(context: &CliContext, import: &ImportArgs) -> Result<u8, UserError> {
+    if !import.dry_run || storage::find_ledger_folder(&context.folder()?).is_some() {
+        return import_into(context, import, true);
+    }
+    let temporary = TempFolder::create()?;
+    let temp_context = CliContext {
+        language: context.language,
+        data: Some(temporary.0.clone()),
+        passphrase_file: None,
+    };
+    import_into(&temp_context, import, false)
+}
+
+fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) -> Result<u8, UserError> {
+    let bytes = read_file(&import.file)?;
+    let mapping: Option<Value> = match &import.mapping {
+        Some(path) => {
+            let bad = |error: serde_json::Error| UserError::new("import.bad-mapping").with("what", error);
+            Some(serde_json::from_slice(&read_file(path)?).map_err(bad)?)
+        }
+        None => None,
+    };
+    let client = Client::open(context)?;
+    if client.ensure_ready(context, true)? && is_permanent {
+        let folder = context.folder()?.display().to_string();
+        errln!("{}", context.translate("terminal.founded", &[("folder", &folder)]));
+    }
+    let name = import
+        .file
+        .file_name()
+        .map(|name| name.to_string_lossy().into_owned())
+        .unwrap_or_default();
+    let preview: Value = client.call(json!({
+        "call": "import-preview",
+        "name": name,
+        "file": settings::encode_base64(&bytes),
+        "as": import.kind,
+        "mapping": mapping,
+        "options": import.options(),
+    }))?;
+    let mut report = preview.get("report").cloned().unwrap_or_default();
+    if !import.dry_run {
+        let id = preview.get("import").and_then(Value::as_str).unwrap_or_default();
+        report = run_import(&client, id)?;
+    }
+    if import.json {
+        print_json(&report)?;
+    } else {
+        print_report(context, &report);
+    }
+    if !import.dry_run {
+        ensure_not_halted(&client)?;
+    }
+    let refused = report.get("refused").and_then(Value::as_array).map_or(0, Vec::len);
+    let accepted = report.get("accepted").and_then(Value::as_u64).unwrap_or_default();
+    Ok(match (refused, accepted) {
+        (0, _) => 0,
+        (_, 0) if document_unreadable(&report) => 2,
+        _ => 1,
+    })
+}
+
+/// Fails if the ledger is halted, because the signed records are then still in the outbox.
+fn ensure_not_halted(client: &Client) -> Result<(), UserError> {
+    let session: Value = client.call(json!({ "call": "session" }))?;
+    match session.get("halted").and_then(Value::as_str) {
+        Some(halt) => Err(UserError::new("import.unconfirmed").with("halt", halt)),
+        None => Ok(()),
+    }
+}
+
+/// The file itself is at fault, not its rows.
+fn document_unreadable(report: &Value) -> bool {
+    let refused = report.get("refused").and_then(Value::as_array);
+    refused.is_some_and(|list| {
+        list.iter()
+            .all(|problem| problem.get("row").and_then(Value::as_u64) == Some(0))
+    })
+}
+
+fn run_import(client: &Client, id: &str) -> Result<Value, UserError> {
+    client.call::<Value>(json!({ "call": "import-start", "import": id, "mapping": null, "mended": [] }))?;
+    loop {
+        let progress: Value = client.call(json!({ "call": "import-progress", "import": id }))?;
+        match progress.get("state").and_then(Value::as_str) {
+            Some("running") => std::thread::sleep(POLL_INTERVAL),
+            Some("failed") => {
+                let error = progress.get("error").cloned().unwrap_or_default();
+                return Err(serde_json::from_value(error).unwrap_or_else(|_| UserError::new("import.failed")));
+            }
+            _ => return Ok(progress.get("report").cloned().unwrap_or_default()),
+        }
+    }
+}
+
+fn print_report(context: &CliContext, report: &Value) {
+    let number = |name: &str| report.get(name).map(ToString::to_string).unwrap_or_default();
+    if let Some(when) = report.get("already_imported").and_then(Value::as_str) {
+        outln!("{}", context.translate("terminal.already-imported", &[("time", when)]));
+    }
+    let count = |name: &str| {
+        report
+            .get(name)
+            .and_then(Value::as_array)
+            .map_or(0, Vec::len)
+            .to_string()
+    };
+    let values = [
+        ("rows", number("rows")),
+        ("accepted", number("accepted")),
+        ("refused", count("refused")),
+        ("doubtful", count("doubtful")),
+    ];
+    let values: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
+    outln!("{}", context.translate("terminal.imported", &values));
+    for note in report.get("notes").and_then(Value::as_array).into_iter().flatten() {
+        outln!("{}", note.get("reason").and_then(Value::as_str).unwrap_or_default());
+    }
+    for list in ["refused", "doubtful"] {
+        for problem in report.get(list).and_then(Value::as_array).into_iter().flatten() {
+            let text = |name: &str| problem.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
+            let row = problem.get("row").map(ToString::to_string).unwrap_or_default();
+            outln!(
+                "  {row}\t{}\t{}\t{}\t{}",
+                text("id"),
+                text("field"),
+                text("value"),
+                text("reason")
+            );
+        }
+    }
+}
+
+/// Resolves the export format from the arguments, rejecting contradictory ones.
+fn export_format(export: &ExportArgs) -> Result<&str, UserError> {
+    let about = export.subject.is_some() || export.record.is_some();
+    match (export.kind.as_deref(), export.anchor) {
+        (None | Some("anchor"), true) | (Some("anchor"), false) if !about => Ok("anchor"),
+        (_, true) | (Some("anchor"), false) => Err(UserError::new("export-anchor-alone")),
+        (..) if !about => Err(UserError::new("export-one").at("subject")),
+        (kind, false) => Ok(kind.unwrap_or("evidence")),
+    }
+}
+
+/// Exports a subject, a record or the anchor to a file.
+pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8, UserError> {
+    let kind = export_format(export)?;
+    let folder = export.out.parent().filter(|folder| !folder.as_os_str().is_empty());
+    if let Some(folder) = folder.filter(|folder| !folder.is_dir()) {
+        return Err(UserError::new("folder-missing").with("path", folder.display()));
+    }
+    let (client, _copy) = super::maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let exported: Value = client.call(json!({
+        "call": "export",
+        "subject": export.subject,
+        "record": export.record,
+        "as": kind,
+    }))?;
+    let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
+    write_file(&export.out, &settings::decode_base64(content, "content")?)?;
+    outln!(
+        "{}",
+        context.translate("terminal.written", &[("path", &export.out.display().to_string())])
+    );
+    Ok(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Arguments, Command};
+    use clap::Parser as _;
+    use serde_json::json;
+
+    #[test]
+    fn format_flags_apply_to_all_columns_or_one() {
+        let line = "sealroad import a.csv --as shipments --decimal point --decimal weight=comma --date-order mdy --mode rail --overwrite";
+        let Command::Import(import) = Arguments::parse_from(line.split(' ')).command else {
+            panic!("not an import");
+        };
+        let options = import.options();
+        assert_eq!(
+            json!(options.formats),
+            json!({ "numbers": "point", "weight": "comma", "dates": "mdy", "mode": "rail" })
+        );
+        assert_eq!((options.overwrite_all, options.hidden_rows), (Some(true), Some(false)));
+    }
+}

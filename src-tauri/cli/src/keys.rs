@@ -1,0 +1,332 @@
+//! `sealroad keys`: manages signing authority, the printed recovery kit, and recovery with it.
+
+use super::client::{self, Client};
+use super::governance::{self, text};
+use super::network::AsJson;
+use super::{CliContext, keys_output as told, maintenance, print_json, read_file};
+use crate::output::errln;
+use app::UserError;
+use app::keys::phrase;
+use app::settings;
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+use std::io::{BufRead as _, IsTerminal as _, Read as _};
+use std::path::PathBuf;
+use std::time::Instant;
+use zeroize::Zeroizing;
+
+/// Maximum bytes read for a recovery phrase: 24 words of eight letters with separators, or the text of a QR code.
+const MAX_PHRASE_BYTES: u64 = 4096;
+
+/// Key subcommands.
+#[derive(Debug, Subcommand)]
+pub(super) enum KeysCommand {
+    /// Show the firm's authorised keys, its current recovery kit, and this installation's key.
+    Show(AsJson),
+    /// Manage the printed recovery kit.
+    Kit {
+        #[command(subcommand)]
+        command: KitCommand,
+    },
+    /// Recover with the printed kit, whose words are read from standard input: a new root key is created here and
+    /// replaces the old one.
+    Recover(RecoverArgs),
+    /// Join an existing firm from this machine: creates a key and shows it, so that it can be granted a mandate.
+    Join {
+        /// The network's invitation.
+        file: PathBuf,
+        /// did:key of the firm.
+        #[arg(long)]
+        party: String,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Authorise another key to sign for the firm from the next block on.
+    Grant(GrantArgs),
+    /// Revoke the mandate of a key from the next block on.
+    Revoke {
+        /// did:key.
+        key: String,
+        #[command(flatten)]
+        why: RevocationArgs,
+    },
+    /// Replace the current root key with a new key of this installation.
+    ReplaceRoot(RevocationArgs),
+}
+
+/// Recovery kit subcommands.
+#[derive(Debug, Subcommand)]
+pub(super) enum KitCommand {
+    /// Create a kit and write its recovery sheet, the only copy of its secret.
+    Make {
+        /// File or folder to write; defaults to the downloads folder.
+        #[arg(long, value_name = "FILE")]
+        out: Option<PathBuf>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Check that the words typed on standard input match the kit.
+    Try(AsJson),
+    /// Activate the kit last created here, once it has been checked; it replaces the previous one.
+    Name(AsJson),
+    /// Delete the file of the recovery sheet.
+    Forget(AsJson),
+}
+
+/// Arguments of `keys recover`.
+#[derive(Debug, Args)]
+pub(super) struct RecoverArgs {
+    #[command(flatten)]
+    why: RevocationArgs,
+    /// Join the network of this invitation first, if there is no ledger yet.
+    #[arg(long, value_name = "FILE")]
+    invitation: Option<PathBuf>,
+    /// did:key of the firm; the kit's QR code also contains it.
+    #[arg(long)]
+    party: Option<String>,
+    /// Confirm that this restored ledger signed nothing after its backup was made.
+    #[arg(long)]
+    nothing_later: bool,
+}
+
+/// The reason for ending a key, and since when it may be compromised.
+#[derive(Debug, Args)]
+pub(super) struct RevocationArgs {
+    /// The reason; visible to all members.
+    #[arg(long)]
+    reason: String,
+    /// The key may have been compromised since this time (2026-11-22T02:00:00.000Z); records it signed since then are
+    /// flagged.
+    #[arg(long, value_name = "TIME")]
+    suspected_since: Option<String>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Arguments of `keys grant`.
+#[derive(Debug, Args)]
+pub(super) struct GrantArgs {
+    /// did:key.
+    key: String,
+    /// A label such as "Clerk 2" or "Scanner gate 4"; it is public, so use no personal names.
+    #[arg(long)]
+    label: String,
+    /// Permitted record kinds: `*`, `logistics.*`, `logistics.departed`; repeatable.
+    #[arg(long, required = true)]
+    kind: Vec<String>,
+    /// A machine's key, not a person's.
+    #[arg(long)]
+    device: bool,
+    /// Expiry time (2027-11-22T00:00:00.000Z); by default valid until revoked.
+    #[arg(long, value_name = "TIME")]
+    until: Option<String>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Runs a key subcommand.
+pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8, UserError> {
+    match command {
+        KeysCommand::Show(AsJson { json }) => show(context, json),
+        KeysCommand::Kit { command } => run_kit(context, &command),
+        KeysCommand::Recover(recover) => run_recover(context, &recover),
+        KeysCommand::Join { file, party, json } => join(context, &file, &party, json),
+        KeysCommand::Grant(grant) => {
+            let mut kinds = grant.kind.clone();
+            kinds.sort();
+            kinds.dedup();
+            let holder = if grant.device { "device" } else { "clerk" };
+            let body = json!({ "key": grant.key, "label": grant.label, "holder": holder, "kinds": kinds });
+            submit(
+                context,
+                "parties.mandate-granted.1",
+                with_optional_member(body, "until", grant.until.as_deref()),
+                grant.json,
+            )
+        }
+        KeysCommand::Revoke { key, why } => submit(
+            context,
+            "parties.mandate-revoked.1",
+            revocation_body(&key, &why),
+            why.json,
+        ),
+        KeysCommand::ReplaceRoot(why) => {
+            let client = open_unlocked(context)?;
+            let next: Value = client.call(json!({ "call": "next-root" }))?;
+            let body = revocation_body(&text(&next, "key"), &why);
+            drop(client);
+            submit(context, "parties.root-replaced.1", body, why.json)
+        }
+    }
+}
+
+fn with_optional_member(mut body: Value, name: &str, value: Option<&str>) -> Value {
+    if let (Some(value), Some(members)) = (value, body.as_object_mut()) {
+        members.insert(name.to_owned(), json!(value));
+    }
+    body
+}
+
+fn revocation_body(key: &str, why: &RevocationArgs) -> Value {
+    let body = json!({ "key": key, "reason": why.reason });
+    with_optional_member(body, "suspected_since", why.suspected_since.as_deref())
+}
+
+fn open_unlocked(context: &CliContext) -> Result<Client, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    Ok(client)
+}
+
+fn submit(context: &CliContext, kind: &str, body: Value, as_json: bool) -> Result<u8, UserError> {
+    let client = open_unlocked(context)?;
+    let receipt = governance::submit(&client, json!({ "kind": kind, "body": body }))?;
+    print_receipt(context, &receipt, as_json)
+}
+
+fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8, UserError> {
+    if as_json {
+        print_json(receipt)?;
+    } else {
+        governance::print_receipt(context, receipt);
+    }
+    Ok(0)
+}
+
+fn print_output(value: &Value, as_json: bool, print_text: impl FnOnce(&Value)) -> Result<u8, UserError> {
+    if as_json {
+        print_json(value)?;
+    } else {
+        print_text(value);
+    }
+    Ok(0)
+}
+
+fn show(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    if let Client::Local(app) = &client {
+        client::unlock_if_known(context, app)?;
+    }
+    let page: Value = client.call(json!({ "call": "keys" }))?;
+    print_output(&page, as_json, |page| told::print_keys(context, page))
+}
+
+fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> {
+    let client = open_unlocked(context)?;
+    match command {
+        KitCommand::Make { out, json } => {
+            let out = out.as_deref().map(std::path::absolute).transpose();
+            let out = out.map_err(|error| UserError::new("file-error").with("path", "").with("what", error))?;
+            let language = context.language.tag();
+            let created: Value = client.call(json!({ "call": "kit-make", "to": out, "language": language }))?;
+            print_output(&created, *json, |created| told::print_kit_created(context, created))
+        }
+        KitCommand::Try(AsJson { json }) => {
+            let recovery_phrase = read_phrase(context)?;
+            let tried: Value = client.call(json!({ "call": "kit-try", "words": *recovery_phrase }))?;
+            print_output(&tried, *json, |tried| told::print_kit_verified(context, tried))
+        }
+        KitCommand::Name(AsJson { json }) => {
+            let page: Value = client.call(json!({ "call": "keys" }))?;
+            let key = page
+                .pointer("/new_kit/key")
+                .ok_or_else(|| UserError::new("keys.no-new-kit"))?;
+            let body = json!({ "key": key });
+            let receipt = governance::submit(&client, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
+            print_receipt(context, &receipt, *json)
+        }
+        KitCommand::Forget(AsJson { json }) => {
+            let page: Value = client.call(json!({ "call": "kit-forget" }))?;
+            print_output(&page, *json, |page| told::print_keys(context, page))
+        }
+    }
+}
+
+/// Reads the recovery phrase from standard input, over any number of lines.
+fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
+    let failed = |error: std::io::Error| UserError::new("file-error").with("path", "stdin").with("what", error);
+    let mut typed = Zeroizing::new(String::with_capacity(MAX_PHRASE_BYTES as usize));
+    let stdin = std::io::stdin();
+    if !stdin.is_terminal() {
+        stdin
+            .lock()
+            .take(MAX_PHRASE_BYTES)
+            .read_to_string(&mut typed)
+            .map_err(failed)?;
+        return Ok(typed);
+    }
+    errln!("{}", context.translate("terminal.kit-type", &[]));
+    while typed.split_whitespace().count() < phrase::WORD_COUNT && (typed.len() as u64) < MAX_PHRASE_BYTES {
+        let before = typed.len();
+        stdin.lock().read_line(&mut typed).map_err(failed)?;
+        if typed[before..].trim().is_empty() {
+            break;
+        }
+    }
+    Ok(typed)
+}
+
+fn join(context: &CliContext, file: &std::path::Path, party: &str, as_json: bool) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    join_with_invitation(context, &client, file, party)?;
+    let page: Value = client.call(json!({ "call": "keys" }))?;
+    print_output(&page, as_json, |page| told::print_own_key_with_qr(context, page))
+}
+
+fn join_with_invitation(
+    context: &CliContext,
+    client: &Client,
+    file: &std::path::Path,
+    party: &str,
+) -> Result<(), UserError> {
+    let folder = context.folder()?;
+    let passphrase = client::new_passphrase(context, &folder)?;
+    let invitation = settings::encode_base64(&read_file(file)?);
+    client.call::<Value>(
+        json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase }),
+    )?;
+    Ok(())
+}
+
+fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8, UserError> {
+    let recovery_phrase = read_phrase(context)?;
+    let read = phrase::parse(&recovery_phrase)?;
+    let client = Client::open(context)?;
+    let session: Value = client.call(json!({ "call": "session" }))?;
+    if text(&session, "stage") == "first-run" {
+        let file = recover.invitation.as_ref().ok_or_else(|| UserError::new("first-run"))?;
+        let of = read.owner.map(|(_, party)| party.to_string());
+        let party = recover
+            .party
+            .clone()
+            .or(of)
+            .ok_or_else(|| UserError::new("keys.which-firm"))?;
+        join_with_invitation(context, &client, file, &party)?;
+    } else if let Client::Local(app) = &client {
+        match client::unlock_if_known(context, app) {
+            // Recovery then creates new keys.
+            Err(error) if ["node.wrong-passphrase", "node.no-keys"].contains(&error.code.as_str()) => {}
+            other => other?,
+        }
+    }
+    // A light node must first sync its own firm's records.
+    let until = Instant::now() + governance::DECISION_TIMEOUT;
+    while Instant::now() < until && client.call::<Value>(json!({ "call": "keys" }))?["root"].is_null() {
+        std::thread::sleep(governance::POLL_INTERVAL);
+    }
+    let passphrase = client::new_passphrase(context, &context.folder()?)?;
+    let review: Value = client.call(json!({
+        "call": "recover", "words": *recovery_phrase, "reason": recover.why.reason,
+        "suspected_since": recover.why.suspected_since, "passphrase": passphrase,
+    }))?;
+    if recover.nothing_later {
+        client.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
+    }
+    let receipt = governance::sign_review(&client, &review)?;
+    print_receipt(context, &receipt, recover.why.json)
+}

@@ -1,0 +1,136 @@
+//! Formats the text output of `sealroad keys`.
+
+use super::CliContext;
+use super::governance::{list, text};
+use crate::output::outln;
+use qrcode::QrCode;
+use qrcode::render::unicode;
+use serde_json::Value;
+
+/// Prints all keys of the firm.
+pub(super) fn print_keys(context: &CliContext, page: &Value) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
+    match page.get("root").filter(|root| !root.is_null()) {
+        Some(root) => print_message(
+            "terminal.keys-root",
+            &[
+                ("fingerprint", &text(root, "fingerprint")),
+                ("since", &text(root, "since")),
+                ("key", &text(root, "key")),
+            ],
+        ),
+        None => print_message("keys.party-unseen", &[]),
+    }
+    print_kits(context, page);
+    for key in list(page, "keys") {
+        let status = match text(key, "standing").as_str() {
+            "in-force" => "terminal.keys-in-force",
+            "expiring" => "terminal.keys-expiring",
+            "expired" => "terminal.keys-expired",
+            _ => "terminal.keys-revoked",
+        };
+        let (until, revoked) = (text(key, "until"), text(key, "revoked"));
+        let status = context.translate(status, &[("until", &until), ("revoked", &revoked)]);
+        let kinds: Vec<&str> = list(key, "kinds").filter_map(Value::as_str).collect();
+        outln!(
+            "  {}  {}  {status}  {}",
+            text(key, "label"),
+            kinds.join(","),
+            text(key, "key")
+        );
+        let since = text(key, "suspected_since");
+        if !since.is_empty() {
+            print_message("terminal.keys-suspected", &[("since", &since)]);
+        }
+        if is_doubtful(key) {
+            print_message("terminal.keys-doubtful", &[("key", &text(key, "key"))]);
+        }
+    }
+    for pending in list(page, "pending") {
+        let values = [("kind", &*text(pending, "kind")), ("record", &text(pending, "record"))];
+        print_message("terminal.keys-pending", &values);
+    }
+    print_own_key(context, page);
+}
+
+/// Whether it may have been issued with a stolen root key.
+fn is_doubtful(line: &Value) -> bool {
+    line.get("doubtful").and_then(Value::as_bool).unwrap_or(false)
+}
+
+fn print_kits(context: &CliContext, page: &Value) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
+    for (place, untried, tried) in [
+        ("kit", "terminal.kit-untried", "terminal.kit-stands"),
+        ("new_kit", "terminal.kit-new-untried", "terminal.kit-new"),
+    ] {
+        let Some(kit) = page.get(place).filter(|kit| !kit.is_null()) else {
+            if place == "kit" {
+                print_message("terminal.kit-none", &[]);
+            }
+            continue;
+        };
+        let when = text(kit, "tried");
+        let code = if when.is_empty() { untried } else { tried };
+        let values = [
+            ("fingerprint", &*text(kit, "fingerprint")),
+            ("named", &text(kit, "named")),
+            ("tried", &when),
+        ];
+        print_message(code, &values);
+        if is_doubtful(kit) {
+            print_message("terminal.kit-doubtful", &[]);
+        }
+        let file = text(kit, "file");
+        if !file.is_empty() {
+            print_message("terminal.kit-file", &[("path", &file)]);
+        }
+    }
+}
+
+fn print_own_key(context: &CliContext, page: &Value) {
+    let Some(own_key) = page.get("ours").filter(|own_key| !own_key.is_null()) else {
+        return;
+    };
+    let code = match text(own_key, "standing").as_str() {
+        "root" => "terminal.keys-ours-root",
+        "granted" => "terminal.keys-ours-granted",
+        "ended" => "terminal.keys-ours-ended",
+        _ => "terminal.keys-ours-waiting",
+    };
+    let values = [
+        ("fingerprint", &*text(own_key, "fingerprint")),
+        ("key", &text(own_key, "key")),
+    ];
+    outln!("{}", context.translate(code, &values));
+}
+
+/// Prints this installation's key as text and as a QR code, for the person who grants its mandate.
+pub(super) fn print_own_key_with_qr(context: &CliContext, page: &Value) {
+    let key = page.get("ours").map(|own_key| text(own_key, "key")).unwrap_or_default();
+    if let Ok(code) = QrCode::new(&key) {
+        outln!("{}", code.render::<unicode::Dense1x2>().build());
+    }
+    print_own_key(context, page);
+}
+
+/// Prints the file and fingerprint of a new kit.
+pub(super) fn print_kit_created(context: &CliContext, created: &Value) {
+    let path = created.get("file").map(|file| text(file, "path")).unwrap_or_default();
+    let values = [("path", &*path), ("fingerprint", &text(created, "fingerprint"))];
+    outln!("{}", context.translate("terminal.kit-made", &values));
+}
+
+/// Prints that the recovery phrase is correct.
+pub(super) fn print_kit_verified(context: &CliContext, tried: &Value) {
+    let named = tried.get("named").and_then(Value::as_bool).unwrap_or(false);
+    let code = if named {
+        "terminal.kit-good"
+    } else {
+        "terminal.kit-good-new"
+    };
+    outln!(
+        "{}",
+        context.translate(code, &[("fingerprint", &text(tried, "fingerprint"))])
+    );
+}

@@ -1,0 +1,308 @@
+//! The `sealroad` command line. Command syntax and exit codes are stable, because scripts rely on them.
+
+mod client;
+mod contract;
+mod credit;
+mod customs;
+mod demo;
+mod documents;
+mod governance;
+mod import_export;
+mod keys;
+mod keys_output;
+mod maintenance;
+mod migrate;
+mod network;
+mod output;
+mod record_effects;
+mod repair;
+mod serve;
+mod story;
+mod validator;
+mod verify;
+
+use crate::output::{errln, outln};
+use app::UserError;
+use app::alliance::NodeOptions;
+use app::files::{TempFolder, read_file, read_up_to, write_file};
+use app::i18n::{self, Language};
+use clap::{Parser, Subcommand};
+use serde::Serialize;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+/// Origin, tracking and proof for trade between China and Europe.
+#[derive(Debug, Parser)]
+#[command(name = "sealroad", version, about)]
+struct Arguments {
+    /// Language of messages; defaults to that of the environment.
+    #[arg(long, global = true, value_enum)]
+    lang: Option<LanguageArg>,
+    /// The ledger's folder; it need not exist.
+    #[arg(long, global = true, value_name = "DIR")]
+    data: Option<PathBuf>,
+    /// File with the passphrase of the keys; defaults to SEALROAD_PASSPHRASE.
+    #[arg(long, global = true, value_name = "FILE")]
+    passphrase_file: Option<PathBuf>,
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+enum LanguageArg {
+    /// English.
+    En,
+    /// Simplified Chinese.
+    Zh,
+    /// German.
+    De,
+}
+
+impl From<LanguageArg> for Language {
+    fn from(language: LanguageArg) -> Self {
+        match language {
+            LanguageArg::En => Self::En,
+            LanguageArg::Zh => Self::Zh,
+            LanguageArg::De => Self::De,
+        }
+    }
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Create a sample network, run the whole journey, and write evidence.json and anchor.json.
+    Demo {
+        /// Output folder.
+        #[arg(long, value_name = "DIR")]
+        out: PathBuf,
+        /// Print the journey step by step.
+        #[arg(long)]
+        play: bool,
+    },
+    /// Serve the user interface to a browser on this machine; prints one JSON line {url, token}.
+    Serve {
+        /// Port; 0 for any.
+        #[arg(long, default_value_t = 0)]
+        port: u16,
+    },
+    /// Check an evidence file: exit 0 accepted, 3 consistent, 1 refused, 2 unreadable.
+    Verify {
+        /// The evidence file.
+        file: PathBuf,
+        /// Trust file (anchor) of the network that the evidence must belong to.
+        #[arg(long, value_name = "FILE")]
+        anchor: Option<PathBuf>,
+        /// Refuse evidence older than this height.
+        #[arg(long, value_name = "HEIGHT")]
+        not_before: Option<u64>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Check the integrity of all stored data: exit 0 clean, 1 faults found, 2 cannot be checked.
+    Fsck {
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Repair what `fsck` finds, from intact local data and other validators: exit 0 clean, 1 faults remain, 2 cannot
+    /// be attempted.
+    Repair {
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Import a file: exit 0 all rows good, 1 some refused, 2 unreadable.
+    Import(import_export::ImportArgs),
+    /// Write an empty workbook to fill in and import.
+    Template(import_export::TemplateArgs),
+    /// Export a file to share.
+    Export(import_export::ExportArgs),
+    /// Create or join a network, list its validators, and vote.
+    Network {
+        #[command(subcommand)]
+        command: network::NetworkCommand,
+    },
+    /// List the documents attached to records, or save a readable copy.
+    Documents {
+        #[command(subcommand)]
+        command: documents::DocumentsCommand,
+    },
+    /// Evaluate contracts.
+    Contract {
+        #[command(subcommand)]
+        command: contract::ContractCommand,
+    },
+    /// Show the effects of a record across all systems.
+    Moved(record_effects::EffectsArgs),
+    /// Assess the creditworthiness of firms.
+    Credit {
+        #[command(subcommand)]
+        command: credit::CreditCommand,
+    },
+    /// Check trade documents for inconsistencies and look up tariff codes.
+    Customs {
+        #[command(subcommand)]
+        command: customs::CustomsCommand,
+    },
+    /// Work with documents in the format of China Customs.
+    Ceb {
+        #[command(subcommand)]
+        command: customs::CebCommand,
+    },
+    /// Manage the firm's keys: signing authority, the printed recovery kit, and recovery after a loss.
+    Keys {
+        #[command(subcommand)]
+        command: keys::KeysCommand,
+    },
+    /// Run a validator in the foreground; prints one JSON line {url, party, node, listen, height} when it is ready.
+    Validator {
+        /// Port for the other nodes, instead of the one in its validator file; 0 for any.
+        #[arg(long)]
+        port: Option<u16>,
+        /// Also maintain tables and the search index, for use in a browser.
+        #[arg(long)]
+        views: bool,
+        /// For a validator that lost its votes: confirm that it signed nothing later than what the others have.
+        #[arg(long)]
+        nothing_later: bool,
+    },
+    /// Show the ledger's height, its validators and which of them are reachable.
+    Status {
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Write a backup and verify it.
+    Backup {
+        /// Folder to write, which must not exist; defaults to one in `backups` of the data folder.
+        #[arg(long, value_name = "DIR")]
+        out: Option<PathBuf>,
+    },
+    /// Restore a backup into a folder that has no ledger.
+    Restore {
+        /// The backup's folder.
+        folder: PathBuf,
+        /// Confirm that this ledger signed nothing after the backup was made; otherwise it is read-only.
+        #[arg(long)]
+        nothing_later: bool,
+    },
+    /// Run one trade through all systems on a fresh alliance of four validators: exit 0 if every record had its
+    /// expected effects.
+    Story {
+        /// Save the result in this folder: each validator's ledger, evidence.json of the contract, and anchor.json.
+        #[arg(long, value_name = "DIR")]
+        out: Option<PathBuf>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Simulate a network whose validators, clocks and links fail: exit 0 when nothing was found, 1 otherwise.
+    Sim(sim::SimArgs),
+    /// Run a benchmark.
+    Bench(bench::BenchArgs),
+}
+
+/// The global options that every command receives.
+pub(crate) struct CliContext {
+    /// Language of messages.
+    pub(crate) language: Language,
+    /// `--data`, if given.
+    pub(crate) data: Option<PathBuf>,
+    /// `--passphrase-file`, if given.
+    pub(crate) passphrase_file: Option<PathBuf>,
+}
+
+impl CliContext {
+    /// Translates a message code.
+    pub(crate) fn translate(&self, code: &str, values: &[(&str, &str)]) -> String {
+        i18n::translate(self.language, code, values)
+    }
+
+    /// The data folder.
+    pub(crate) fn folder(&self) -> Result<PathBuf, UserError> {
+        self.data.clone().map_or_else(app::default_folder, Ok)
+    }
+}
+
+/// Runs the command line of this process.
+#[must_use]
+pub fn run() -> ExitCode {
+    let arguments = Arguments::parse();
+    let chosen = arguments.lang.map(Language::from);
+    if let Some(language) = chosen {
+        language.set_override();
+    }
+    let language = chosen.unwrap_or_else(Language::from_environment);
+    let context = CliContext {
+        language,
+        data: arguments.data,
+        passphrase_file: arguments.passphrase_file,
+    };
+    let outcome = match arguments.command {
+        Command::Demo { out, play } => demo::run(&context, &out, play),
+        Command::Serve { port } => serve::serve(&context, port),
+        Command::Verify {
+            file,
+            anchor,
+            not_before,
+            json,
+        } => verify::run(&context, &file, anchor.as_deref(), not_before, json),
+        Command::Fsck { json } => maintenance::fsck(&context, json),
+        Command::Repair { json } => repair::run(&context, json),
+        Command::Import(import) => import_export::import(&context, &import),
+        Command::Template(template) => import_export::template(&context, &template),
+        Command::Export(export) => import_export::export(&context, &export),
+        Command::Network { command } => network::run(&context, command),
+        Command::Documents { command } => documents::run(&context, &command),
+        Command::Contract { command } => contract::run(&context, &command),
+        Command::Moved(args) => record_effects::run(&context, &args),
+        Command::Credit { command } => credit::run(&context, &command),
+        Command::Customs { command } => customs::run(&context, &command),
+        Command::Ceb { command } => customs::run_ceb(&context, &command),
+        Command::Keys { command } => keys::run(&context, command),
+        Command::Validator {
+            port,
+            views,
+            nothing_later,
+        } => validator::run(&context, NodeOptions { port, views }, nothing_later),
+        Command::Status { json } => governance::status(&context, json),
+        Command::Backup { out } => maintenance::backup(&context, out.as_deref()),
+        Command::Restore { folder, nothing_later } => maintenance::restore(&context, &folder, nothing_later),
+        Command::Story { out, json } => story::run(&context, out.as_deref(), json),
+        Command::Sim(simulation) => run_sim(&simulation),
+        Command::Bench(bench) if bench.what == "validator" => bench::run_validator(&bench),
+        Command::Bench(bench) => bench::run(&bench)
+            .and_then(|report| print_report(&report, bench.json))
+            .map(|()| 0),
+    };
+    match outcome.and_then(|code| output::check_written().map(|()| code)) {
+        Ok(code) => ExitCode::from(code),
+        Err(error) => {
+            errln!("sealroad: {}", error.message(context.language));
+            ExitCode::from(2)
+        }
+    }
+}
+
+/// Prints a value as one line of JSON.
+pub(crate) fn print_json(value: &impl Serialize) -> Result<(), UserError> {
+    let text = serde_json::to_string(value).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    outln!("{text}");
+    Ok(())
+}
+
+fn run_sim(args: &sim::SimArgs) -> Result<u8, UserError> {
+    let report = sim::run(&args.plan())?;
+    print_report(&report, args.json)?;
+    Ok(u8::from(!report.ok))
+}
+
+/// Prints a report as JSON, on one line or indented.
+fn print_report(report: &impl Serialize, one_line: bool) -> Result<(), UserError> {
+    if one_line {
+        return print_json(report);
+    }
+    outln!("{:#}", serde_json::to_value(report).unwrap_or_default());
+    Ok(())
+}

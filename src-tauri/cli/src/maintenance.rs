@@ -1,0 +1,269 @@
+//! `sealroad fsck | network id | backup | restore`: ledger maintenance commands.
+
+use super::client::{self, Client};
+use super::{CliContext, print_json, read_file};
+use crate::output::{errln, outln};
+use app::UserError;
+use app::{sample, storage};
+use node::{DataFolder, Invitation};
+use serde_json::{Value, json};
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+/// The passphrase file of a ledger created from the CLI (see `client`).
+const PASSPHRASE_FILE: &str = "terminal-passphrase";
+/// The advice message for each damaged or missing file.
+const FSCK_ADVICE: [(&str, &str); 6] = [
+    ("ledger.db", "terminal.fsck-do.ledger.db"),
+    ("votes.db", "terminal.fsck-do.votes.db"),
+    ("keys.sealed", "terminal.fsck-do.keys.sealed"),
+    ("desk.db", "terminal.fsck-do.desk.db"),
+    ("views.db", "terminal.fsck-do.views.db"),
+    ("documents", "terminal.fsck-do.documents"),
+];
+
+/// Checks all stored data, even if parts are damaged or missing.
+pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let folder = context.folder()?;
+    let report = if DataFolder::running_instance(&folder).is_some() {
+        Client::open(context)?.call::<Value>(json!({ "call": "fsck" }))
+    } else {
+        fsck_closed(context, &folder)
+    };
+    let report = report.map_err(|error| match error.code.as_str() {
+        "first-run" => no_ledger_error(&folder),
+        _ => error,
+    })?;
+    let clean = report.get("clean").and_then(Value::as_bool).unwrap_or(false);
+    if json {
+        print_json(&report)?;
+    } else {
+        print_fsck_report(context, &report, clean);
+    }
+    Ok(u8::from(!clean))
+}
+
+fn no_ledger_error(folder: &Path) -> UserError {
+    UserError::new("node.no-ledger").with("folder", folder.display())
+}
+
+fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value, UserError> {
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
+    let passphrase = if place == folder {
+        let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
+        client::supplied_passphrase(context)?.or_else(stored)
+    } else {
+        Some(sample::PASSPHRASE.to_owned())
+    };
+    let passphrase = passphrase.as_deref().map(str::trim);
+    let report = if is_read_only(&place) {
+        let copy = FolderCopy::create(context, &place)?;
+        storage::fsck_closed(&copy.0, passphrase)
+    } else {
+        // The lock prevents concurrent writes.
+        let _lock = DataFolder::open(folder)?;
+        storage::fsck_closed(&place, passphrase)
+    };
+    serde_json::to_value(report?).map_err(|error| UserError::new("bad-reply").with("what", error))
+}
+
+/// Opens a client for an existing ledger, without creating one. A read-only folder is opened through a temporary copy.
+pub(super) fn open_existing(context: &CliContext) -> Result<(Client, Option<FolderCopy>), UserError> {
+    let folder = context.folder()?;
+    ensure_ledger_exists(&folder)?;
+    if !is_read_only(&folder) {
+        return Ok((Client::open(context)?, None));
+    }
+    let copy = FolderCopy::create(context, &folder)?;
+    let data = Some(copy.0.clone());
+    let copy_context = CliContext {
+        language: context.language,
+        data,
+        passphrase_file: context.passphrase_file.clone(),
+    };
+    Ok((Client::open(&copy_context)?, Some(copy)))
+}
+
+fn ensure_ledger_exists(folder: &Path) -> Result<(), UserError> {
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
+    if place.join("ledger.db").exists() {
+        Ok(())
+    } else {
+        Err(UserError::new("ledger-missing").with("folder", place.display()))
+    }
+}
+
+/// Whether a folder is read-only, in which case no other process can change it either.
+fn is_read_only(folder: &Path) -> bool {
+    let lock = folder.join("lock");
+    let opened = std::fs::OpenOptions::new()
+        .write(true)
+        .create(true)
+        .truncate(false)
+        .open(lock);
+    opened.is_err_and(|error| {
+        matches!(
+            error.kind(),
+            ErrorKind::ReadOnlyFilesystem | ErrorKind::PermissionDenied
+        )
+    })
+}
+
+/// A temporary copy of a read-only data folder, private to this user and deleted on drop.
+pub(super) struct FolderCopy(PathBuf);
+
+impl FolderCopy {
+    fn create(context: &CliContext, folder: &Path) -> Result<Self, UserError> {
+        let name = format!("sealroad-{}", hex::encode(node::random::<8>()?));
+        let copy = Self(std::env::temp_dir().join(name));
+        let mut builder = std::fs::DirBuilder::new();
+        #[cfg(unix)]
+        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+        builder
+            .create(&copy.0)
+            .map_err(|error| UserError::file(&copy.0, &error))?;
+        errln!(
+            "{}",
+            context.translate("terminal.read-only", &[("folder", &folder.display().to_string())])
+        );
+        copy_all(folder, &copy.0)?;
+        Ok(copy)
+    }
+}
+
+impl Drop for FolderCopy {
+    fn drop(&mut self) {
+        // On failure the operating system cleans up its temporary folder.
+        let _left = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+/// Recursively copies the files needed to read a ledger.
+fn copy_all(from: &Path, to: &Path) -> Result<(), UserError> {
+    let failed = |error: std::io::Error| UserError::file(from, &error);
+    for entry in std::fs::read_dir(from).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        let (name, path) = (entry.file_name(), entry.path());
+        if ["lock", "backups", PASSPHRASE_FILE].iter().any(|other| name == *other) {
+            continue;
+        }
+        let target = to.join(&name);
+        if path.is_dir() {
+            std::fs::create_dir(&target).map_err(|error| UserError::file(&target, &error))?;
+            copy_all(&path, &target)?;
+        } else {
+            let bytes = std::fs::File::open(&path).map_err(|error| UserError::file(&path, &error))?;
+            let copied = std::fs::File::create(&target).and_then(|mut file| std::io::copy(&mut &bytes, &mut file));
+            copied.map_err(|error| UserError::file(&target, &error))?;
+        }
+    }
+    Ok(())
+}
+
+fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
+    let text = |value: &Value, name: &str| match value.get(name) {
+        Some(Value::String(text)) => text.clone(),
+        Some(Value::Null) | None => String::new(),
+        Some(other) => other.to_string(),
+    };
+    let height = text(report, "height");
+    let code = if clean {
+        "terminal.fsck-clean"
+    } else {
+        "terminal.fsck-faults"
+    };
+    outln!(
+        "{}",
+        context.translate(code, &[("height", &height), ("root", &text(report, "root"))])
+    );
+    for fault in report.get("faults").and_then(Value::as_array).into_iter().flatten() {
+        outln!(
+            "  {} {} {} {}",
+            text(fault, "file"),
+            text(fault, "height"),
+            text(fault, "record"),
+            text(fault, "what")
+        );
+    }
+    for (file, advice) in FSCK_ADVICE {
+        let is_of = |fault: &Value| fault.get("file").and_then(Value::as_str) == Some(file);
+        if report
+            .get("faults")
+            .and_then(Value::as_array)
+            .is_some_and(|faults| faults.iter().any(is_of))
+        {
+            outln!("{}", context.translate(advice, &[]));
+        }
+    }
+}
+
+/// Prints the network id of the ledger, or of an invitation so that it can be compared before joining.
+pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Result<u8, UserError> {
+    if let Some(file) = invitation {
+        outln!("{}", Invitation::parse(&read_file(file)?)?.genesis.network());
+        return Ok(0);
+    }
+    let (client, _copy) = open_existing(context)?;
+    client.ensure_readable()?;
+    let session: Value = client.call(json!({ "call": "session" }))?;
+    let id = session
+        .pointer("/network/network")
+        .and_then(Value::as_str)
+        .ok_or_else(|| UserError::new("first-run"))?;
+    outln!("{id}");
+    Ok(0)
+}
+
+/// Writes a backup.
+pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8, UserError> {
+    ensure_ledger_exists(&context.folder()?)?;
+    let client = Client::open(context)?;
+    client.ensure_readable()?;
+    let written: Value = client.call(json!({ "call": "backup" }))?;
+    let path = written
+        .get("path")
+        .and_then(Value::as_str)
+        .ok_or_else(|| UserError::new("bad-reply"))?;
+    let path = match out {
+        Some(out) => {
+            move_folder(Path::new(path), out)?;
+            out.display().to_string()
+        }
+        None => path.to_owned(),
+    };
+    outln!("{}", context.translate("terminal.backup-written", &[("path", &path)]));
+    Ok(0)
+}
+
+/// Moves a folder of files; across disks by copying.
+fn move_folder(from: &Path, to: &Path) -> Result<(), UserError> {
+    if std::fs::rename(from, to).is_ok() {
+        return Ok(());
+    }
+    let failed = |error: std::io::Error| UserError::file(to, &error);
+    std::fs::create_dir_all(to).map_err(failed)?;
+    for entry in std::fs::read_dir(from).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        std::fs::copy(entry.path(), to.join(entry.file_name())).map_err(failed)?;
+    }
+    std::fs::remove_dir_all(from).map_err(failed)
+}
+
+/// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
+/// later was signed.
+pub(super) fn restore(context: &CliContext, file: &Path, nothing_later: bool) -> Result<u8, UserError> {
+    let folder = context.folder()?;
+    let held = DataFolder::open_for_restore(&folder)?;
+    node::restore(file, held.path(), None)?;
+    drop(held);
+    if nothing_later {
+        let client = Client::open(context)?;
+        client.ensure_ready(context, false)?;
+        client.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
+    }
+    outln!(
+        "{}",
+        context.translate("terminal.restored", &[("folder", &folder.display().to_string())])
+    );
+    Ok(0)
+}

@@ -1,0 +1,93 @@
+//! `sealroad network bring`: migrates products and lots from a solo ledger to an alliance.
+
+use super::client::Client;
+use super::{CliContext, print_json};
+use crate::output::outln;
+use app::UserError;
+use clap::Args;
+use serde_json::{Value, json};
+use std::path::PathBuf;
+
+/// The products and lots to migrate, and their source ledger.
+#[derive(Debug, Args)]
+pub(super) struct MigrateArgs {
+    /// Products and lots, by subject or by your own number; defaults to all that can be migrated.
+    subject: Vec<String>,
+    /// Folder of the old ledger; it must not be in use.
+    #[arg(long, value_name = "DIR")]
+    from: PathBuf,
+    /// Only list what exists and what can be migrated.
+    #[arg(long)]
+    list: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Runs the migration: exit 0, or 1 if anything was refused.
+pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8, UserError> {
+    let from = std::path::absolute(&args.from).map_err(|error| UserError::file(&args.from, &error))?;
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let page: Value = client.call(json!({ "call": "bring-look", "folder": from }))?;
+    if args.list {
+        if args.json {
+            print_json(&page)?;
+        } else {
+            print_page(context, &page);
+        }
+        return Ok(0);
+    }
+    let subjects = args.subject.iter().map(|text| matching_subjects(&page, text));
+    let subjects = subjects.collect::<Result<Vec<_>, _>>()?.concat();
+    let done: Value = client.call(json!({ "call": "bring", "folder": from, "subjects": subjects }))?;
+    let refused = done
+        .get("refused")
+        .and_then(Value::as_array)
+        .map_or(&[][..], Vec::as_slice);
+    if args.json {
+        print_json(&done)?;
+    } else {
+        let count = done.get("records").map(Value::to_string).unwrap_or_default();
+        outln!("{}", context.translate("terminal.brought", &[("count", &count)]));
+        for one in refused {
+            let why = one.get("why").cloned().unwrap_or_default();
+            let why: UserError = serde_json::from_value(why).map_err(|_| UserError::new("bad-reply"))?;
+            let number = one.get("number").and_then(Value::as_str).unwrap_or_default();
+            outln!("  {number}  {}", why.message(context.language));
+        }
+        print_page(context, done.get("page").unwrap_or(&Value::Null));
+    }
+    Ok(u8::from(!refused.is_empty()))
+}
+
+fn lines(page: &Value) -> impl Iterator<Item = &Value> {
+    page.get("lines").and_then(Value::as_array).into_iter().flatten()
+}
+
+fn text<'a>(line: &'a Value, pointer: &str) -> &'a str {
+    line.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
+}
+
+/// The subjects whose id or number equals a command-line argument.
+fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>, UserError> {
+    let named = lines(page).filter(|line| [text(line, "/row/subject"), text(line, "/row/number")].contains(&argument));
+    let subjects: Vec<String> = named.map(|line| text(line, "/row/subject").to_owned()).collect();
+    if subjects.is_empty() {
+        return Err(UserError::new("unknown-subject").at("subject").with("value", argument));
+    }
+    Ok(subjects)
+}
+
+fn print_page(context: &CliContext, page: &Value) {
+    for line in lines(page) {
+        let state = match text(line, "/state") {
+            "ready" => "terminal.bring-ready",
+            "here" => "terminal.bring-here",
+            "recalled" => "terminal.bring-recalled",
+            "foreign" => "terminal.bring-foreign",
+            _ => "terminal.bring-gone",
+        };
+        outln!("  {}  {}", text(line, "/row/number"), context.translate(state, &[]));
+    }
+}

@@ -1,0 +1,410 @@
+//! `sealroad network`: creates an alliance, joins one, and invites or admits others.
+
+use super::client::Client;
+use super::{CliContext, client, governance, maintenance, migrate, print_json, read_file, write_file};
+use crate::output::outln;
+use app::UserError;
+use app::alliance::setup::JoinAs;
+use app::alliance::{self, setup};
+use app::settings;
+use clap::{Args, Subcommand, ValueEnum};
+use node::{DataFolder, Invitation, ValidatorDescriptor};
+use serde_json::{Value, json};
+use std::net::{Ipv4Addr, TcpListener};
+use std::ops::RangeInclusive;
+use std::path::{Path, PathBuf};
+use systems::parties::records::{Profile, Role};
+
+/// Default port of the first validator.
+const DEFAULT_PORT: u16 = 4747;
+
+/// Range searched for free ports. It is below the ephemeral ports (Linux 32768, RFC 6335 49152), which an outgoing
+/// connection could take while a validator is stopped.
+const LISTEN_PORT_RANGE: RangeInclusive<u16> = 10_000..=32_000;
+/// Maximum number of ports tried.
+const MAX_PORT_ATTEMPTS: usize = 1_000;
+
+/// Network subcommands.
+#[derive(Debug, Subcommand)]
+pub(super) enum NetworkCommand {
+    /// Print the network's id.
+    Id {
+        /// Use this invitation instead of the ledger.
+        invitation: Option<PathBuf>,
+    },
+    /// Print your own party id, which validators need to admit you.
+    Party,
+    /// Create a network: with all validators on this machine, or from validator files made with `network seat`.
+    New(NewNetworkArgs),
+    /// Open your own ledger to others, who may then join it and validate too; this cannot be undone.
+    Open {
+        /// The address at which others reach this machine.
+        #[arg(long, value_name = "HOST:PORT")]
+        address: String,
+    },
+    /// Create your validator's keys if they are missing, and the validator file to give to the founders or an operator.
+    Seat(ValidatorFileArgs),
+    /// Join the network of an invitation: as the validator whose keys are in the data folder, else as a member.
+    Join(JoinArgs),
+    /// Migrate products and lots from a solo ledger to this one; each record keeps its provenance.
+    Bring(migrate::MigrateArgs),
+    /// Save the address of a validator that was added or has moved; it takes effect within seconds, also in your
+    /// invitations.
+    Know {
+        /// Its validator file.
+        seat: PathBuf,
+    },
+    /// Show the validators and which of them are reachable.
+    Status(AsJson),
+    /// Write the invitation that others join with, and show it as a QR code.
+    Invite {
+        /// File to write.
+        #[arg(long, value_name = "FILE", default_value = "invitation.json")]
+        out: PathBuf,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Trust the checkpoint of a new invitation, after more than 30 days without a validator.
+    Trust {
+        /// The invitation.
+        file: PathBuf,
+    },
+    /// Vote to admit a party to this ledger; it takes more than a third of the validators' weight.
+    Admit {
+        #[command(flatten)]
+        member: governance::MemberVoteArgs,
+        /// As an authority, which can hold goods; that takes more than two thirds.
+        #[arg(long)]
+        authority: bool,
+    },
+    /// Vote to suspend a party; it takes more than two thirds of the validators' weight.
+    Suspend(governance::MemberVoteArgs),
+    /// Propose another validator set, or vote on a proposal; more than two thirds of the weight decide.
+    SetValidators(governance::ValidatorChangeArgs),
+    /// Approve the newest rule set, after a backup; it comes into force once more than two thirds of the weight have approved.
+    ApproveRules(AsJson),
+}
+
+/// Whether to print JSON.
+#[derive(Debug, Args)]
+pub(super) struct AsJson {
+    /// Print JSON.
+    #[arg(long)]
+    pub(super) json: bool,
+}
+
+/// Arguments of `network new`.
+#[derive(Debug, Args)]
+pub(super) struct NewNetworkArgs {
+    /// The network's name.
+    #[arg(long)]
+    name: String,
+    /// Create this many validators on this machine, 1 to 40.
+    #[arg(long, value_name = "N", conflicts_with = "seat", value_parser = clap::value_parser!(u16).range(1..=40))]
+    validators: Option<u16>,
+    /// The validator file of a founder; repeatable.
+    #[arg(long, value_name = "FILE")]
+    seat: Vec<PathBuf>,
+    /// Folder to write: invitation.json, and with --validators a folder for each.
+    #[arg(long, value_name = "DIR")]
+    dir: PathBuf,
+    /// Port of the first validator on this machine, the others follow; 0 for any free ones.
+    #[arg(long, default_value_t = DEFAULT_PORT)]
+    port: u16,
+    /// Country of the validators' operators, ISO 3166-1 alpha-2.
+    #[arg(long, value_name = "XX", default_value = "CN")]
+    country: String,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Arguments of `network seat`.
+#[derive(Debug, Args)]
+pub(super) struct ValidatorFileArgs {
+    /// The validator's display name.
+    #[arg(long)]
+    name: String,
+    /// The address at which other nodes reach it.
+    #[arg(long, value_name = "HOST:PORT")]
+    address: String,
+    /// File to write; by default the validator file is printed.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+}
+
+/// Arguments of `network join`.
+#[derive(Debug, Args)]
+pub(super) struct JoinArgs {
+    /// The invitation.
+    file: PathBuf,
+    /// The firm's name.
+    #[arg(long)]
+    name: String,
+    /// The firm's country, ISO 3166-1 alpha-2.
+    #[arg(long, value_name = "XX")]
+    country: String,
+    /// The firm's role in trade.
+    #[arg(long, value_enum, default_value_t = RoleArg::Exporter)]
+    role: RoleArg,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// The values of `--role`.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum RoleArg {
+    Manufacturer,
+    Exporter,
+    Buyer,
+    Carrier,
+    Forwarder,
+    Warehouse,
+    Inspector,
+}
+
+impl From<RoleArg> for Role {
+    fn from(trade: RoleArg) -> Self {
+        match trade {
+            RoleArg::Manufacturer => Self::Manufacturer,
+            RoleArg::Exporter => Self::Exporter,
+            RoleArg::Buyer => Self::Buyer,
+            RoleArg::Carrier => Self::Carrier,
+            RoleArg::Forwarder => Self::Forwarder,
+            RoleArg::Warehouse => Self::Warehouse,
+            RoleArg::Inspector => Self::Inspector,
+        }
+    }
+}
+
+/// Runs a network subcommand.
+pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8, UserError> {
+    match command {
+        NetworkCommand::Id { invitation } => maintenance::network_id(context, invitation.as_deref()),
+        NetworkCommand::Party => governance::print_party(context),
+        NetworkCommand::New(new) => create_network(context, &new),
+        NetworkCommand::Open { address } => open_to_others(context, &address),
+        NetworkCommand::Seat(args) => write_validator_file(context, &args),
+        NetworkCommand::Join(join) => join_network(context, &join),
+        NetworkCommand::Bring(args) => migrate::run(context, &args),
+        NetworkCommand::Know { seat: path } => save_validator_address(context, &path),
+        NetworkCommand::Status(AsJson { json }) => governance::status(context, json),
+        NetworkCommand::Invite { out, json } => invite(context, &out, json),
+        NetworkCommand::Trust { file } => trust(context, &file),
+        NetworkCommand::Admit { member, authority } => {
+            governance::vote_on_member(context, &member, if authority { "authority" } else { "admitted" })
+        }
+        NetworkCommand::Suspend(member) => governance::vote_on_member(context, &member, "suspended"),
+        NetworkCommand::ApproveRules(AsJson { json }) => governance::approve_rules(context, json),
+        NetworkCommand::SetValidators(change) => governance::change_validators(context, &change),
+    }
+}
+
+fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8, UserError> {
+    let file = new.dir.join("invitation.json");
+    let created = match new.validators {
+        Some(count) => create_local_validators(context, new, count, &file)?,
+        None => {
+            let descriptors = new
+                .seat
+                .iter()
+                .map(|path| alliance::parse_validator_file(&read_file(path)?));
+            let invitation = setup::create_network(&new.name, descriptors.collect::<Result<_, _>>()?)?;
+            std::fs::create_dir_all(&new.dir).map_err(|error| UserError::file(&new.dir, &error))?;
+            write_file(&file, invitation.to_text().as_bytes())?;
+            Vec::new()
+        }
+    };
+    let network = Invitation::parse(&read_file(&file)?)?.genesis.network().to_string();
+    if new.json {
+        print_json(&json!({ "network": network, "invitation": file, "validators": created }))?;
+    } else {
+        let path = file.display().to_string();
+        outln!(
+            "{}",
+            context.translate("terminal.network-founded", &[("network", &network), ("path", &path)])
+        );
+        for validator in &created {
+            let text = |name: &str| validator.get(name).and_then(Value::as_str).unwrap_or_default();
+            outln!("  {}  {}  {}", text("folder"), text("address"), text("party"));
+        }
+    }
+    Ok(0)
+}
+
+/// Creates all validators on this machine, each with its own operator: for a trial alliance, or for one firm that will
+/// move them to several computers.
+fn create_local_validators(
+    context: &CliContext,
+    new: &NewNetworkArgs,
+    count: u16,
+    file: &Path,
+) -> Result<Vec<Value>, UserError> {
+    let role = Role::Warehouse;
+    let mut folders = Vec::new();
+    let mut descriptors: Vec<ValidatorDescriptor> = Vec::new();
+    for (number, port) in (1..=count).zip(allocate_ports(new.port, count)?) {
+        let path = new.dir.join(format!("validator-{number}"));
+        let folder = DataFolder::open(&path)?;
+        if folder.has_ledger() {
+            return Err(UserError::new("already-founded"));
+        }
+        let name = format!("{} {number}", new.name);
+        let lock = client::new_key_lock(context, &path)?;
+        descriptors.push(setup::create_validator(
+            &folder,
+            &lock,
+            &name,
+            &format!("127.0.0.1:{port}"),
+        )?);
+        folders.push((folder, lock, setup::minimal_profile(&name, &new.country, role)));
+    }
+    let invitation = setup::create_network(&new.name, descriptors)?;
+    let mut created = Vec::new();
+    for ((folder, lock, profile), descriptor) in folders.iter().zip(&invitation.seats) {
+        let local_store = node::LocalStore::open(folder)?;
+        let party = setup::join(folder, &local_store, lock, &invitation, JoinAs::New(profile))?;
+        created.push(json!({
+            "name": descriptor.name,
+            "folder": folder.path(),
+            "address": descriptor.addresses.first(),
+            "party": party.to_string(),
+        }));
+    }
+    write_file(file, invitation.to_text().as_bytes())?;
+    Ok(created)
+}
+
+/// Ports for validators on this machine: consecutive from `first`, or currently free ones if `first` is 0.
+pub(super) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>, UserError> {
+    let failed = |error: std::io::Error| UserError::new("no-port").with("port", first).with("what", error);
+    if first != 0 {
+        let last = first.checked_add(count - 1).ok_or_else(|| {
+            let what = format!("{first} + {count} > {}", u16::MAX);
+            failed(std::io::Error::other(what))
+        })?;
+        return Ok((first..=last).collect());
+    }
+    // Hold every listener until all ports are chosen, so that none is picked twice.
+    let mut held: Vec<TcpListener> = Vec::new();
+    for _ in 0..MAX_PORT_ATTEMPTS {
+        if held.len() >= usize::from(count) {
+            break;
+        }
+        let port = LISTEN_PORT_RANGE.start()
+            + u16::from_be_bytes(node::random()?) % (LISTEN_PORT_RANGE.end() - LISTEN_PORT_RANGE.start());
+        // Skip a port that is in use.
+        held.extend(TcpListener::bind((Ipv4Addr::LOCALHOST, port)));
+    }
+    if held.len() < usize::from(count) {
+        return Err(failed(std::io::ErrorKind::AddrInUse.into()));
+    }
+    held.iter()
+        .map(|held| Ok(held.local_addr().map_err(failed)?.port()))
+        .collect()
+}
+
+fn open_to_others(context: &CliContext, address: &str) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    client.call::<Value>(json!({ "call": "open-to-others", "address": address }))?;
+    outln!("{}", context.translate("terminal.opened", &[("address", address)]));
+    Ok(0)
+}
+
+/// Creates the validator file for an existing ledger, whether or not an instance has it open.
+fn validator_file_from_ledger(context: &CliContext, args: &ValidatorFileArgs) -> Result<String, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let exported: Value = client.call(json!({ "call": "seat-make", "name": args.name, "address": args.address }))?;
+    let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
+    let text = String::from_utf8(settings::decode_base64(content, "seat")?);
+    text.map_err(|error| UserError::new("bad-reply").with("what", error))
+}
+
+fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Result<u8, UserError> {
+    let data = context.folder()?;
+    let text = if data.join("ledger.db").exists() {
+        validator_file_from_ledger(context, args)?
+    } else {
+        let folder = DataFolder::open(data)?;
+        let lock = client::new_key_lock(context, folder.path())?;
+        setup::descriptor_json(&setup::create_validator(&folder, &lock, &args.name, &args.address)?)?
+    };
+    match &args.out {
+        Some(out) => {
+            write_file(out, text.as_bytes())?;
+            outln!(
+                "{}",
+                context.translate("terminal.written", &[("path", &out.display().to_string())])
+            );
+        }
+        None => outln!("{text}"),
+    }
+    Ok(0)
+}
+
+fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8, UserError> {
+    let descriptor = alliance::parse_validator_file(&read_file(path)?)?;
+    let name = descriptor.name.clone();
+    alliance::save_validator(&context.folder()?, descriptor)?;
+    outln!("{}", context.translate("terminal.seat-noted", &[("name", &name)]));
+    Ok(0)
+}
+
+fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8, UserError> {
+    let invitation = Invitation::parse(&read_file(&join.file)?)?;
+    let profile: Profile = setup::minimal_profile(&join.name, &join.country, join.role.into());
+    let folder = DataFolder::open(context.folder()?)?;
+    let local_store = node::LocalStore::open(&folder)?;
+    let lock = client::new_key_lock(context, folder.path())?;
+    let party = setup::join(&folder, &local_store, &lock, &invitation, JoinAs::New(&profile))?.to_string();
+    let network = invitation.genesis.network().to_string();
+    if join.json {
+        print_json(&json!({ "party": party, "network": network, "folder": folder.path() }))?;
+    } else {
+        let name = invitation.genesis.name();
+        outln!(
+            "{}",
+            context.translate("terminal.joined", &[("network", name), ("party", &party)])
+        );
+    }
+    Ok(0)
+}
+
+fn trust(context: &CliContext, file: &Path) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let invitation = settings::encode_base64(&read_file(file)?);
+    let page: Value = client.call(json!({ "call": "trust", "invitation": invitation }))?;
+    let height = page.get("height").map(Value::to_string).unwrap_or_default();
+    outln!("{}", context.translate("terminal.trusted", &[("height", &height)]));
+    Ok(0)
+}
+
+fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let invited: Value = client.call(json!({ "call": "invite" }))?;
+    let content = invited.pointer("/file/content").and_then(Value::as_str);
+    let content = content.ok_or_else(|| UserError::new("bad-reply"))?;
+    write_file(out, &settings::decode_base64(content, "invitation")?)?;
+    let qr = invited.get("qr").and_then(Value::as_str);
+    if json {
+        return print_json(&json!({ "path": out, "qr": qr })).map(|()| 0);
+    }
+    match qr {
+        Some(qr) => {
+            let until = invited.get("qr_until").and_then(Value::as_str).unwrap_or_default();
+            outln!("{qr}\n{}", context.translate("terminal.qr-until", &[("until", until)]));
+        }
+        None => outln!("{}", context.translate("terminal.no-qr", &[])),
+    }
+    outln!(
+        "{}",
+        context.translate("terminal.written", &[("path", &out.display().to_string())])
+    );
+    Ok(0)
+}

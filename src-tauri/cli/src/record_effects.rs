@@ -1,0 +1,57 @@
+//! `sealroad moved`: prints the effects of a record across all systems, and those of the responses to it.
+
+use super::governance::{list, text};
+use super::{CliContext, maintenance, print_json};
+use crate::output::outln;
+use app::UserError;
+use clap::Args;
+use serde_json::{Value, json};
+
+/// Arguments of `sealroad moved`.
+#[derive(Debug, Args)]
+pub(super) struct EffectsArgs {
+    /// The record's id.
+    record: String,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Runs `sealroad moved`.
+pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8, UserError> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    client.ensure_readable()?;
+    let seen: Value = client.call(json!({ "call": "consequences", "record": args.record }))?;
+    if args.json {
+        print_json(&seen)?;
+        return Ok(0);
+    }
+    print_effects(context, &seen);
+    for answer in list(&seen, "followed") {
+        let record = answer.get("record").unwrap_or(answer);
+        let kind = record
+            .get("payload")
+            .map(|payload| text(payload, "kind"))
+            .unwrap_or_default();
+        let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
+        outln!(
+            "{}  {}",
+            context.translate(&format!("kind.{kind}"), &[]),
+            text(record, "id")
+        );
+        print_effects(context, answer);
+    }
+    Ok(0)
+}
+
+fn print_effects(context: &CliContext, effects: &Value) {
+    for moved in list(effects, "moved") {
+        let (row, took) = (moved.get("row").unwrap_or(moved), text(moved, "took"));
+        let how = context.translate(&["terminal.moved.", &took].concat(), &[]);
+        outln!("    {}  {how}", text(row, "subject"));
+        for change in list(moved, "changes").filter(|_| took == "changed") {
+            let [what, before, after] = ["what", "before", "after"].map(|name| text(change, name));
+            outln!("        {what}: {before} → {after}");
+        }
+    }
+}

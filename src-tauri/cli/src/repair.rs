@@ -1,0 +1,160 @@
+//! `sealroad repair`: repairs a damaged ledger and prints the report.
+
+use super::{CliContext, print_json};
+use crate::output::{errln, outln};
+use app::UserError;
+use app::alliance;
+use app::storage;
+use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
+use serde_json::{Value, json};
+use std::time::{Duration, Instant};
+
+/// Interval between progress messages.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Repairs the ledger in the data folder, or the sample's inside it. It must not be in use.
+pub(super) fn run(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let data = context.folder()?;
+    let invitation = Invitation::load(&data)?;
+    let place = match invitation {
+        Some(_) => Some(data.clone()),
+        None => storage::find_ledger_folder(&data),
+    };
+    let place = place.ok_or_else(|| UserError::new("node.no-ledger").with("folder", data.display()))?;
+    let folder = DataFolder::open(&place)?;
+    let mut last = Instant::now();
+    // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.
+    let whole = node::LocalStore::open(&folder).map(|context| alliance::is_full_node(&folder, &context));
+    let light = invitation.is_some() && matches!(whole, Ok(Ok(false)));
+    let report = node::repair(&folder, light, &mut |height, of| {
+        if last.elapsed() >= PROGRESS_INTERVAL || height == of {
+            last = Instant::now();
+            let values = [("height", &*height.to_string()), ("of", &*of.to_string())];
+            errln!("{}", context.translate("terminal.repair-block", &values));
+        }
+    })?;
+    let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
+    if json {
+        print_json(&report_json(&report, &descriptors))?;
+    } else {
+        print_report(context, &report, &descriptors);
+    }
+    Ok(u8::from(!report.after.clean))
+}
+
+/// A validator's display name, else its key.
+fn validator_name(descriptors: &[ValidatorDescriptor], key: &ledger::PublicKey) -> String {
+    let descriptor = descriptors.iter().find(|descriptor| descriptor.node == *key);
+    descriptor.map_or_else(|| key.to_string(), |descriptor| descriptor.name.clone())
+}
+
+fn fault_json(fault: &FsckFault) -> Value {
+    json!({
+        "file": fault.file,
+        "height": fault.height,
+        "record": fault.record.map(|record| record.to_string()),
+        "place": fault.place,
+        "what": fault.description,
+    })
+}
+
+fn report_json(report: &RepairReport, descriptors: &[ValidatorDescriptor]) -> Value {
+    let faults = |faults: &[FsckFault]| faults.iter().map(fault_json).collect::<Vec<_>>();
+    let repaired = report.repaired_blocks.iter().map(|repaired| {
+        let records: Vec<String> = repaired.records.iter().map(ToString::to_string).collect();
+        json!({ "height": repaired.height, "from": validator_name(descriptors, &repaired.from), "records": records })
+    });
+    let fetched = report.blocks_by_peer.iter();
+    let fetched = fetched.map(
+        |(key, blocks)| json!({ "from": validator_name(descriptors, key), "node": key.to_string(), "blocks": blocks }),
+    );
+    json!({
+        "before": faults(&report.before),
+        "after": faults(&report.after.faults),
+        "clean": report.after.clean,
+        "height": report.after.height,
+        "root": report.after.root.to_string(),
+        "rebuilt": report.rebuilt,
+        "begun_again": report.light_reset,
+        "mended": repaired.collect::<Vec<_>>(),
+        "given": fetched.collect::<Vec<_>>(),
+        "same": report.head_unchanged,
+        "lost": report.lost_records,
+        "votes_anew": report.votes_reset,
+        "unmended": report.failure.map(|why| json!({ "code": why.code(), "height": why.height() })),
+        "aside": report.quarantine,
+    })
+}
+
+fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[ValidatorDescriptor]) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
+    if !report.before.is_empty() {
+        print_message("terminal.repair-found", &[]);
+    }
+    for fault in &report.before {
+        print_fault(fault);
+    }
+    for repaired in &report.repaired_blocks {
+        let values = [
+            ("height", &*repaired.height.to_string()),
+            ("name", &*validator_name(descriptors, &repaired.from)),
+        ];
+        print_message("terminal.repair-mended", &values);
+        for record in &repaired.records {
+            outln!("  {record}");
+        }
+    }
+    for (key, blocks) in &report.blocks_by_peer {
+        print_message(
+            "terminal.repair-given",
+            &[
+                ("name", &validator_name(descriptors, key)),
+                ("count", &blocks.to_string()),
+            ],
+        );
+    }
+    if report.light_reset {
+        print_message("terminal.repair-begun-again", &[]);
+    }
+    if report.votes_reset {
+        print_message("terminal.repair-votes", &[]);
+    }
+    if report.lost_records > 0 {
+        print_message("terminal.repair-lost", &[("count", &report.lost_records.to_string())]);
+    }
+    if let Some(why) = report.failure {
+        let height = why.height().map(|height| height.to_string()).unwrap_or_default();
+        print_message(why.code(), &[("height", &height)]);
+    }
+    print_outcome(context, report);
+}
+
+fn print_outcome(context: &CliContext, report: &RepairReport) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
+    let (height, root) = (report.after.height.to_string(), report.after.root.to_string());
+    match report.head_unchanged {
+        Some(true) => print_message("terminal.repair-same", &[("root", &root)]),
+        Some(false) => print_message("terminal.repair-other", &[]),
+        None => {}
+    }
+    if report.after.clean {
+        print_message("terminal.fsck-clean", &[("height", &height), ("root", &root)]);
+    } else if report.failure.is_none() {
+        print_message("terminal.fsck-faults", &[("height", &height), ("root", &root)]);
+        for fault in &report.after.faults {
+            print_fault(fault);
+        }
+    }
+    if let Some(saved_folder) = &report.quarantine {
+        print_message(
+            "terminal.repair-aside",
+            &[("folder", &saved_folder.display().to_string())],
+        );
+    }
+}
+
+fn print_fault(fault: &FsckFault) {
+    let height = fault.height.map(|height| height.to_string()).unwrap_or_default();
+    let record = fault.record.map(|record| record.to_string()).unwrap_or_default();
+    outln!("  {} {height} {record} {}", fault.file, fault.description);
+}

@@ -1,0 +1,50 @@
+//! `sealroad validator`: runs a validator until it is terminated.
+
+use super::{CliContext, client, serve};
+use crate::output::errln;
+use app::UserError;
+use app::alliance::{NodeOptions, page};
+use app::{App, Options};
+use node::Invitation;
+use serde_json::json;
+use std::sync::Arc;
+
+/// Runs the validator. CLI commands on the same folder reach it as they reach `sealroad serve`.
+pub(super) fn run(context: &CliContext, node_options: NodeOptions, nothing_later: bool) -> Result<u8, UserError> {
+    let folder = context.folder()?;
+    client::recreate_lost_ledger(context)?;
+    if !folder.join("ledger.db").exists() {
+        if Invitation::load(&folder)?.is_some_and(|invitation| invitation.is_sole_local_validator(&folder)) {
+            return Err(UserError::new("only-a-backup"));
+        }
+        return Err(UserError::new("node.no-ledger").with("folder", folder.display()));
+    }
+    let app = App::open_with(Options { data: Some(folder) }, node_options)?;
+    client::unlock_if_known(context, &app)?;
+    if app.workspace()?.is_locked() {
+        return Err(UserError::new("locked"));
+    }
+    if !app.workspace()?.is_alliance() {
+        return Err(UserError::new("not-in-an-alliance"));
+    }
+    let node = Arc::clone(&app.workspace()?.node);
+    // A sole validator that still has its votes needs no confirmation.
+    if nothing_later && (node.halted().is_some() || node.peer_heights()?.is_some()) {
+        node.confirm_votes_lost()?;
+    }
+    drop(node);
+    let shown = page::network(&app)?;
+    if shown.seated && shown.listen.is_none() {
+        errln!("{}", context.translate("terminal.not-listening", &[]));
+    }
+    serve::serve_app(Arc::new(app), 0, |app, url, _| {
+        let page = page::network(app)?;
+        Ok(json!({
+            "url": url,
+            "party": page.party,
+            "node": page.node,
+            "listen": page.listen,
+            "height": page.height,
+        }))
+    })
+}
