@@ -1,7 +1,7 @@
 //! Renders a kit's recovery sheet as one self-contained A4 (ISO 216) HTML page without scripts.
 
 use super::{fingerprint, phrase};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::{Language, translate};
 use crate::names;
 use crate::workspace::Workspace;
