@@ -158,9 +158,13 @@ impl World {
             .into_iter()
             .chain(["M", "C", "B", "D", "E", "S", "K", "R", "T"])
         {
-            let did = party(name).to_string();
-            text = text.replace(&format!("^{name}"), did.trim_start_matches("did:key:"));
-            text = text.replace(&format!("@{name}"), &did);
+            let (short, full) = (format!("^{name}"), format!("@{name}"));
+            // Deriving a key is slow, and most bodies name few parties.
+            if text.contains(&short) || text.contains(&full) {
+                let did = party(name).to_string();
+                text = text.replace(&short, did.trim_start_matches("did:key:"));
+                text = text.replace(&full, &did);
+            }
         }
         for (label, id) in &self.labels {
             text = text.replace(&format!("#{label}\""), &format!("{id}\""));
