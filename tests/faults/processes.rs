@@ -140,6 +140,8 @@ pub fn wait_until(condition: impl Fn() -> bool, describe_failure: impl Fn() -> S
     let started = Instant::now();
     while !condition() {
         assert!(started.elapsed() < WAIT_TIMEOUT, "{}", describe_failure());
+        // Each poll starts processes, which compete with the validators for the CPU.
+        std::thread::sleep(Duration::from_millis(100));
     }
 }
 

@@ -160,6 +160,8 @@ pub fn wait_for_status(data: &str, awaited: &str, condition: impl Fn(&Value) -> 
             return status;
         }
         assert!(started.elapsed() < TIMEOUT, "awaited: {awaited}; {status:#}");
+        // Each poll starts a process, which competes with the nodes for the CPU.
+        std::thread::sleep(Duration::from_millis(100));
     }
 }
 
