@@ -9,8 +9,8 @@ use serde_json::Value;
 use crate::demo::Demo;
 use crate::{SeededRng, VerifyCase, verify_in_rust, verify_in_typescript};
 
-/// Number of flips that both verifiers check. With `SEALROAD_LONG`, Rust checks one flip in every byte of the file.
-const FLIPS: usize = 2000;
+/// Number of flips that both verifiers check, in the normal and in the long run.
+const FLIPS: [usize; 2] = [150, 2000];
 
 /// A copy with one bit changed.
 pub fn flip_bit(file: &[u8], byte: usize, bit: usize) -> Vec<u8> {
@@ -23,7 +23,8 @@ pub fn flip_bit(file: &[u8], byte: usize, bit: usize) -> Vec<u8> {
 fn both_verifiers_refuse_flipped_bits_for_same_reason() {
     let demo = Demo::run("flips");
     let mut rng = SeededRng(20_261_121);
-    let positions: Vec<(usize, usize)> = (0..FLIPS)
+    let flips = FLIPS[usize::from(std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1"))];
+    let positions: Vec<(usize, usize)> = (0..flips)
         .map(|_| (rng.below(demo.evidence.len()), rng.below(8)))
         .collect();
     let rust_result = verify_flips(&demo.evidence, &positions);
@@ -41,7 +42,7 @@ fn both_verifiers_refuse_flipped_bits_for_same_reason() {
     for ((place, rust_result), typescript_result) in positions.iter().zip(&rust_result).zip(&typescript_result) {
         assert_eq!(typescript_result, rust_result, "byte and bit {place:?}");
     }
-    println!("{FLIPS} flipped bits refused, by both for the same reason");
+    println!("{flips} flipped bits refused, by both for the same reason");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Deterministic simulation tests of whole networks in one thread. The invariants must hold under every tolerated
 //! fault, and the checks must fire when there are too many faults or a safety mechanism is removed.
 //!
-//! The normal run uses 200 seeds; `SEALROAD_LONG=1` uses 4,000 (`cargo sim`). `SEALROAD_SEED` sets the first seed and
+//! The normal run uses 36 seeds; `SEALROAD_LONG=1` uses 4,000 (`cargo sim`). `SEALROAD_SEED` sets the first seed and
 //! `SEALROAD_SEEDS` the count.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]

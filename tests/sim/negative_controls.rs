@@ -70,11 +70,11 @@ fn assert_mutant_caught(mutant: Mutant, scenario: Scenario, rule: &str) {
             ..Plan::from_seed(seed).with_scenario(scenario)
         })
     });
-    let rules: Vec<_> = reports
+    let caught = reports
         .filter_map(|report| Some((report.seed, report.broken?.rule)))
-        .collect();
-    println!("{mutant:?}: {rules:?}");
-    assert!(rules.iter().any(|(_, found)| *found == rule), "{mutant:?}: {rules:?}");
+        .inspect(|(seed, found)| println!("{mutant:?}: seed {seed} violates {found}"))
+        .any(|(_, found)| found == rule);
+    assert!(caught, "{mutant:?}: no seed violates {rule}");
 }
 
 #[test]

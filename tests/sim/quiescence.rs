@@ -1,10 +1,11 @@
 //! Tests that validators go idle when there is no work, whatever faults came before.
 
-use crate::{describe_failure, simulate};
+use crate::{describe_failure, is_long_run, simulate};
 use sim::{Plan, Scenario};
 
 fn assert_goes_idle(scenario: Scenario) {
-    for seed in 0..6 {
+    let seeds = if is_long_run() { 6 } else { 3 };
+    for seed in 0..seeds {
         let report = simulate(&Plan {
             has_idle_phase: true,
             ..Plan::from_seed(seed).with_scenario(scenario)

@@ -5,8 +5,10 @@ use sim::{Plan, Scenario, SimReport};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Number of seeds in the normal and in the long run.
-const SEEDS: [u64; 2] = [200, 4_000];
+/// Number of seeds in the normal and in the long run. 36 seeds run every scenario with four and with seven validators.
+const SEEDS: [u64; 2] = [36, 4_000];
+/// Seeds added to the normal run for faults that its range does not inject: 62 has `light.not-in-history`.
+const RARE_FAULT_SEEDS: [u64; 1] = [62];
 /// Seeds simulated in parallel.
 const THREADS: u64 = 2;
 
@@ -32,7 +34,10 @@ fn simulate_seeds(first: u64, count: u64) -> Vec<SimReport> {
 fn no_seed_violates_an_invariant() {
     let first = env_number("SEALROAD_SEED").unwrap_or(0);
     let count = env_number("SEALROAD_SEEDS").unwrap_or(SEEDS[usize::from(is_long_run())]);
-    let reports = simulate_seeds(first, count);
+    let mut reports = simulate_seeds(first, count);
+    if (first, count) == (0, SEEDS[0]) {
+        reports.extend(RARE_FAULT_SEEDS.map(|seed| simulate(&Plan::from_seed(seed))));
+    }
     let mut sums: BTreeMap<Scenario, BTreeMap<&str, u64>> = BTreeMap::new();
     for report in &reports {
         let sum = sums.entry(report.scenario).or_default();

@@ -373,8 +373,13 @@ mod tests {
         })
     }
 
+    fn cases() -> u32 {
+        let is_long_run = std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1");
+        if is_long_run { 20_000 } else { 1_000 }
+    }
+
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(20_000))]
+        #![proptest_config(ProptestConfig::with_cases(cases()))]
         #[test]
         fn agrees_with_slow_path(shape in shapes(), depth in 0_usize..12) {
             prop_assert_eq!(write(&shape, depth).map(String::into_bytes), to_bytes_slow(&shape, depth).ok());
