@@ -47,8 +47,11 @@ fn grow_ledger(alliance: &mut Alliance) {
         .unwrap();
 }
 
+/// Rows by the table or index they were read through.
+type Dump = BTreeMap<String, Vec<Vec<Value>>>;
+
 /// Reads every table, both directly and through each of its indexes.
-fn dump_tables(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>> {
+fn dump_tables(folder: &Path) -> rusqlite::Result<Dump> {
     let file = Connection::open(folder.join("ledger.db"))?;
     let mut statement = file.prepare("SELECT tbl_name, type, name, coalesce(sql, '') FROM sqlite_schema")?;
     let sources = statement.query_map([], |row| {
@@ -75,10 +78,9 @@ fn dump_tables(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>>
             let mut statement = file.prepare(&format!("SELECT {columns} FROM {source}"))?;
             let columns = statement.column_count();
             let rows = statement.query_map([], |row| {
-                let values: rusqlite::Result<Vec<Value>> = (0..columns).map(|column| row.get(column)).collect();
-                Ok(format!("{:?}", values?))
+                (0..columns).map(|column| row.get::<_, Value>(column)).collect()
             })?;
-            Ok((source, rows.collect::<rusqlite::Result<_>>()?))
+            Ok((source, rows.collect::<rusqlite::Result<Vec<Vec<Value>>>>()?))
         })
         .collect()
 }
@@ -86,13 +88,13 @@ fn dump_tables(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>>
 struct FlipTrial<'a> {
     intact: &'a [u8],
     folder: &'a Path,
-    before: &'a BTreeMap<String, Vec<String>>,
+    before: &'a Dump,
     detected: usize,
     harmless: usize,
 }
 
 impl<'a> FlipTrial<'a> {
-    const fn new(intact: &'a [u8], folder: &'a Path, before: &'a BTreeMap<String, Vec<String>>) -> Self {
+    const fn new(intact: &'a [u8], folder: &'a Path, before: &'a Dump) -> Self {
         Self {
             intact,
             folder,

@@ -225,7 +225,8 @@ fn write_chunks(
         let to = end.min((from / size + 1) * size);
         if survives(piece, from) {
             if bytes.len() < to {
-                bytes.resize(to, 0);
+                // An unoptimised `resize` writes byte by byte.
+                bytes.append(&mut vec![0; to - bytes.len()]);
             }
             bytes[from..to].copy_from_slice(&written[from - start..to - start]);
         }
