@@ -68,4 +68,5 @@ rules! {
     translations::same_guide,
     translations::same_keys,
     translations::translated,
+    translations::unique_keys,
 }

@@ -48,7 +48,12 @@ function escapeNonAscii(): Plugin {
 export default defineConfig({
   base: "./",
   plugins: [react(), cleanAssets(), escapeNonAscii()],
-  server: { host: "127.0.0.1", port: 1420, strictPort: true, fs: { allow: [".", "../assets/reference"] } },
+  server: {
+    host: "127.0.0.1",
+    port: 1420,
+    strictPort: true,
+    fs: { allow: [".", "../assets/reference", "../locales"] },
+  },
   build: {
     outDir: "dist",
     emptyOutDir: false,

@@ -78,7 +78,7 @@ async fn journey(language: Language) -> Outcome {
     desktop.click("nav-home").await?;
     desktop.wait_for("home-now").await?;
     // The goods are delivered, and the trade goes on.
-    let next = translation("home", language, &["home", "entries.thread.count"])?;
+    let next = translation("home", language, "home.entries.thread.count")?;
     desktop.wait_for_text("thread", &next).await?;
     assert_evidence_accepted(&desktop, folder.path(), &evidence, language).await?;
     desktop.screenshot(&format!("journey-{}", language.tag())).await?;
@@ -114,7 +114,7 @@ pub async fn act_as(desktop: &Desktop, party_index: usize) -> Outcome {
 async fn perform_step(desktop: &Desktop, step: &TourStep, language: Language) -> Outcome {
     act_as(desktop, step.party_index).await?;
     desktop.click("nav-home").await?;
-    let prompt = translation("home", language, &["home", &format!("entries.thread.{}", step.code)])?;
+    let prompt = translation("home", language, &format!("home.entries.thread.{}", step.code))?;
     desktop.wait_for_text("thread", &prompt).await?;
     desktop.click("thread-go").await?;
     desktop.wait_for(&format!("form-{}", step.kind)).await?;
@@ -147,7 +147,7 @@ pub async fn export_evidence(desktop: &Desktop) -> Result<Vec<u8>, Box<dyn Error
 
 async fn assert_evidence_accepted(desktop: &Desktop, folder: &Path, evidence: &[u8], language: Language) -> Outcome {
     let verdict_text = verify_file(desktop, folder, "evidence.json", evidence, "accepted").await?;
-    let accepted = translation("verify", language, &["check", "verdict.accepted"])?;
+    let accepted = translation("verify", language, "check.verdict.accepted")?;
     assert!(
         verdict_text.starts_with(&accepted),
         "{verdict_text:?} does not begin with {accepted:?}"
@@ -170,7 +170,7 @@ async fn assert_tampered_evidence_refused(
     let digit = at.ok_or("the evidence names no packages")? + three.len() - 1;
     evidence[digit] ^= 1;
     let verdict_text = verify_file(desktop, folder, "flipped.json", &evidence, "refused").await?;
-    let accepted = translation("verify", language, &["check", "verdict.accepted"])?;
+    let accepted = translation("verify", language, "check.verdict.accepted")?;
     assert!(!verdict_text.contains(&accepted), "{verdict_text:?}");
     assert_eq!(desktop.count(FAILED).await?, 1, "one check says what is wrong");
     Ok(())
@@ -197,15 +197,11 @@ pub async fn verify_file(
 }
 
 /// Looks up a UI translation, so that assertions match the page in that language.
-fn translation(feature: &str, language: Language, path: &[&str]) -> Result<String, Box<dyn Error>> {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("ui/src/features")
-        .join(feature)
-        .join(format!("words.{}.json", language.tag()));
-    let tree: Value = serde_json::from_slice(&fs::read(&file)?)?;
-    let found = path.iter().try_fold(&tree, |tree, name| tree.get(name));
-    let found = found.and_then(Value::as_str);
+fn translation(area: &str, language: Language, key: &str) -> Result<String, Box<dyn Error>> {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("locales/{}/{area}.json", language.tag()));
+    let messages: Value = serde_json::from_slice(&fs::read(&file)?)?;
+    let found = messages.get(key).and_then(Value::as_str);
     Ok(found
-        .ok_or_else(|| format!("{} has no {path:?}", file.display()))?
+        .ok_or_else(|| format!("{} has no {key}", file.display()))?
         .to_owned())
 }

@@ -2,28 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
-
 use super::tree::{Source, Tree};
 
-/// Every English catalogue has a Chinese and a German one with the same keys and placeholders.
+/// Every file of `locales/en` has a Chinese and a German one with the same keys and placeholders, and no empty text.
 pub mod same_keys {
     use super::super::tree::{Example, Offence, Tree};
 
     pub const BAD: Example = &[
-        ("ui/src/words.en.json", r#"{"a":"Sign {{n}}","b":"Open"}"#),
-        ("ui/src/words.zh.json", r#"{"a":"签署 {{n}}","b":"打开"}"#),
-        ("ui/src/words.de.json", r#"{"a":"Zeichnen"}"#),
+        ("locales/en/common.json", r#"{"a":"Sign {n}","b":"Open"}"#),
+        ("locales/zh/common.json", r#"{"a":"签署 {n}","b":"打开"}"#),
+        ("locales/de/common.json", r#"{"a":"Zeichnen"}"#),
     ];
     pub const GOOD: Example = &[
         (
-            "ui/src/words.en.json",
-            r#"{"n_one":"{{count}} box","n_other":"{{count}} boxes"}"#,
+            "locales/en/common.json",
+            r#"{"n_one":"{count} box","n_other":"{count} boxes"}"#,
         ),
-        ("ui/src/words.zh.json", r#"{"n_other":"{{count}} 箱"}"#),
+        ("locales/zh/common.json", r#"{"n_other":"{count} 箱"}"#),
         (
-            "ui/src/words.de.json",
-            r#"{"n_one":"{{count}} Kiste","n_other":"{{count}} Kisten"}"#,
+            "locales/de/common.json",
+            r#"{"n_one":"{count} Kiste","n_other":"{count} Kisten"}"#,
         ),
     ];
 
@@ -36,7 +34,14 @@ pub mod same_keys {
             };
             let (english_texts, translated_texts) = (super::texts(english), super::texts(other));
             if english_texts.is_empty() {
-                found.push(english.offence(0, "no words, or not JSON"));
+                found.push(english.offence(0, "no messages, or not a flat JSON object of texts"));
+            }
+            for (key, _) in super::messages(english)
+                .iter()
+                .chain(&super::messages(other))
+                .filter(|(_, text)| text.trim().is_empty())
+            {
+                found.push(english.offence(0, format!("{key} is empty in some language")));
             }
             for key in english_texts.keys().filter(|key| !translated_texts.contains_key(*key)) {
                 found.push(other.offence(0, format!("{key} is missing")));
@@ -45,9 +50,39 @@ pub mod same_keys {
                 match english_texts.get(key) {
                     None => found.push(other.offence(0, format!("{key} is not in English"))),
                     Some(english) if super::placeholders(english) != super::placeholders(texts) => {
-                        found.push(other.offence(0, format!("{key} has other places to fill")));
+                        found.push(other.offence(0, format!("{key} has other placeholders")));
                     }
                     Some(_) => {}
+                }
+            }
+        }
+        found
+    }
+}
+
+/// The files of a language are merged when loaded, so a key may be in only one of them.
+pub mod unique_keys {
+    use super::super::tree::{Example, Offence, Tree};
+    use std::collections::BTreeSet;
+
+    /// Files that are read alone.
+    const SEPARATE: [&str; 2] = ["locales/en/customs-checks.json", "locales/en/verifier.json"];
+
+    pub const BAD: Example = &[
+        ("locales/en/common.json", r#"{"a":"Sign"}"#),
+        ("locales/en/credit.json", r#"{"a":"Lend"}"#),
+    ];
+    pub const GOOD: Example = &[
+        ("locales/en/common.json", r#"{"a":"Sign"}"#),
+        ("locales/en/credit.json", r#"{"b":"Lend"}"#),
+    ];
+
+    pub fn check(tree: &Tree) -> Vec<Offence> {
+        let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
+        for source in super::english_files(tree).filter(|source| !SEPARATE.contains(&source.path.as_str())) {
+            for key in super::texts(source).into_keys() {
+                if !seen.insert(key.clone()) {
+                    found.push(source.offence(0, format!("{key} is in another file too")));
                 }
             }
         }
@@ -60,33 +95,23 @@ pub mod translated {
     use super::super::tree::{Example, Offence, Tree};
 
     pub const BAD: Example = &[
-        ("ui/src/words.en.json", r#"{"a":"Sign"}"#),
-        ("ui/src/words.zh.json", r#"{"a":"签署"}"#),
-        ("ui/src/words.de.json", r#"{"a":"Sign"}"#),
+        ("locales/en/common.json", r#"{"a":"Sign"}"#),
+        ("locales/zh/common.json", r#"{"a":"签署"}"#),
+        ("locales/de/common.json", r#"{"a":"Sign"}"#),
     ];
     pub const GOOD: Example = &[
-        ("ui/src/words.en.json", r#"{"a":"EPCIS","b":"{{n}} / {{m}}"}"#),
-        ("ui/src/words.zh.json", r#"{"a":"EPCIS","b":"{{n}} / {{m}}"}"#),
-        ("ui/src/words.de.json", r#"{"a":"EPCIS","b":"{{n}} / {{m}}"}"#),
+        ("locales/en/common.json", r#"{"a":"GTIN","b":"{n} / {m}"}"#),
+        ("locales/zh/common.json", r#"{"a":"GTIN","b":"{n} / {m}"}"#),
+        ("locales/de/common.json", r#"{"a":"GTIN","b":"{n} / {m}"}"#),
     ];
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
-        let mut found = Vec::new();
-        for (english, _, other) in super::translation_pairs(tree) {
-            let Some(other) = other else { continue };
-            let english_texts = super::texts(english);
-            for (key, texts) in super::texts(other) {
-                let same = texts.iter().find(|text| {
-                    english_texts
-                        .get(&key)
-                        .is_some_and(|english_texts| english_texts.contains(text))
-                });
-                if let Some(text) = same.filter(|text| super::needs_translation(text)) {
-                    found.push(other.offence(0, format!("{key}: {text:?} is still English")));
-                }
-            }
-        }
-        found
+        let is_neutral = |word: &str| super::same_words().any(|same| same == word);
+        super::identical_texts(tree)
+            .into_iter()
+            .filter(|(_, _, text)| !super::words(text).into_iter().all(is_neutral))
+            .map(|(source, key, text)| source.offence(0, format!("{key}: {text:?} is still English")))
+            .collect()
     }
 }
 
@@ -144,16 +169,18 @@ pub mod same_guide {
     }
 }
 
-/// Pairs every English catalogue with the path and source of each translation.
+fn english_files(tree: &Tree) -> impl Iterator<Item = &Source> {
+    tree.sources
+        .iter()
+        .filter(|source| source.path.starts_with("locales/en/"))
+}
+
+/// Pairs every English file with the path and source of each translation.
 fn translation_pairs(tree: &Tree) -> Vec<(&Source, String, Option<&Source>)> {
     let mut found = Vec::new();
-    for english in tree
-        .sources
-        .iter()
-        .filter(|source| source.path.ends_with(".en.json") || source.path.ends_with("/en.json"))
-    {
+    for english in english_files(tree) {
         for language in ["zh", "de"] {
-            let translated_path = format!("{}{language}.json", english.path.trim_end_matches("en.json"));
+            let translated_path = english.path.replace("/en/", &format!("/{language}/"));
             let other = tree.sources.iter().find(|source| source.path == translated_path);
             found.push((english, translated_path, other));
         }
@@ -161,83 +188,70 @@ fn translation_pairs(tree: &Tree) -> Vec<(&Source, String, Option<&Source>)> {
     found
 }
 
-/// Returns the texts by key, without the plural suffix, which differs between languages.
+fn messages(source: &Source) -> BTreeMap<String, String> {
+    serde_json::from_str(&source.text).unwrap_or_default()
+}
+
+/// Returns the texts by key, without the plural suffix, which differs between languages. The singular comes first.
 fn texts(source: &Source) -> BTreeMap<String, Vec<String>> {
-    let mut found = BTreeMap::new();
-    if let Ok(json) = serde_json::from_str(&source.text) {
-        collect("", &json, &mut found);
+    let mut found = BTreeMap::<String, Vec<String>>::new();
+    for (key, text) in messages(source) {
+        let base = key.strip_suffix("_one").or(key.strip_suffix("_other")).unwrap_or(&key);
+        found.entry(base.to_owned()).or_default().push(text);
     }
     found
 }
 
-fn collect(key: &str, json: &Value, found: &mut BTreeMap<String, Vec<String>>) {
-    match json {
-        Value::Object(members) => {
-            for (name, value) in members {
-                collect(
-                    &if key.is_empty() {
-                        name.clone()
-                    } else {
-                        format!("{key}.{name}")
-                    },
-                    value,
-                    found,
-                );
-            }
-        }
-        Value::Array(values) => {
-            for (index, value) in values.iter().enumerate() {
-                collect(&format!("{key}.{index}"), value, found);
-            }
-        }
-        other => {
-            let text = other.as_str().map_or_else(|| other.to_string(), str::to_owned);
-            let plural = ["_zero", "_one", "_two", "_few", "_many", "_other"];
-            let base = plural.iter().find_map(|ending| key.strip_suffix(ending)).unwrap_or(key);
-            found.entry(base.to_owned()).or_default().push(text);
-        }
+/// Returns the sorted placeholder names of the plural, and any that only the singular has: it may omit the number.
+fn placeholders(texts: &[String]) -> Vec<&str> {
+    let mut names = Vec::new();
+    for text in texts.iter().rev() {
+        let all = text.split('{').skip(1).filter_map(|rest| rest.split('}').next());
+        let new: Vec<&str> = all.filter(|name| !names.contains(name)).collect();
+        names.extend(new);
     }
-}
-
-/// Returns the distinct placeholder names in `{…}` and `{{…}}`.
-fn placeholders(texts: &[String]) -> Vec<String> {
-    let inside = |rest: &str| {
-        rest.split('}')
-            .next()
-            .unwrap_or(rest)
-            .split(',')
-            .next()
-            .unwrap_or_default()
-            .trim()
-            .to_owned()
-    };
-    let mut names: Vec<String> = texts
-        .iter()
-        .flat_map(|text| text.split('{').skip(1))
-        .map(inside)
-        .collect();
-    names.retain(|name| !name.is_empty());
-    names.sort();
-    names.dedup();
+    names.sort_unstable();
     names
 }
 
-/// Returns whether any words remain after removing placeholders, digits and language-neutral words.
-fn needs_translation(text: &str) -> bool {
-    let same: Vec<&str> = include_str!("same_words.txt")
+fn same_words() -> impl Iterator<Item = &'static str> {
+    include_str!("same_words.txt")
         .lines()
         .filter(|line| !line.starts_with('#'))
-        .collect();
-    if same.contains(&text.trim()) {
-        return false;
+}
+
+/// Returns the whole text if it is listed in same_words.txt, otherwise its words without placeholders and digits.
+fn words(text: &str) -> Vec<&str> {
+    if same_words().any(|same| same == text.trim()) {
+        return vec![text.trim()];
     }
-    let plain: Vec<&str> = text
-        .split('{')
+    text.split('{')
         .map(|part| part.split_once('}').map_or(part, |(_, rest)| rest))
-        .collect();
-    let plain = plain.join(" ");
-    plain
-        .split(|c: char| !(c.is_alphabetic() || c == '-'))
+        .flat_map(|part| part.split(|c: char| !(c.is_alphabetic() || c == '-')))
         .filter(|word| word.chars().any(char::is_alphabetic))
-        .any(|word| !same.contains(&word))
+        .collect()
+}
+
+/// Returns the file, key and text of every translation that equals the English text.
+fn identical_texts(tree: &Tree) -> Vec<(&Source, String, String)> {
+    let mut found = Vec::new();
+    for (english, _, other) in translation_pairs(tree) {
+        let Some(other) = other else { continue };
+        let english = texts(english);
+        for (key, texts) in texts(other) {
+            let same = texts
+                .into_iter()
+                .filter(|text| english.get(&key).is_some_and(|all| all.contains(text)));
+            found.extend(same.map(|text| (other, key.clone(), text)));
+        }
+    }
+    found
+}
+
+#[test]
+fn same_words_has_no_unused_entry() {
+    let identical = identical_texts(Tree::repository());
+    let used: Vec<&str> = identical.iter().flat_map(|(_, _, text)| words(text)).collect();
+    let unused: Vec<&str> = same_words().filter(|word| !used.contains(word)).collect();
+    assert!(unused.is_empty(), "{unused:?}");
 }

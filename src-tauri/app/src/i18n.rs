@@ -1,8 +1,8 @@
-//! Translates message codes into three languages, for the CLI and for exported reports. The catalogues are
-//! `assets/words/<theme>.<language>.json`: one object each, mapping a code to a message with `{name}` placeholders.
+//! Translates messages for the CLI and for exported documents. They come from the catalogue that the UI reads too:
+//! `locales/<language>/<area>.json`, each file mapping keys to texts with `{name}` placeholders.
 
 use std::collections::BTreeMap;
-use std::sync::{LazyLock, OnceLock};
+use std::sync::OnceLock;
 
 /// A supported language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,53 +61,62 @@ static LANGUAGE_OVERRIDE: OnceLock<Language> = OnceLock::new();
 
 type Catalog = BTreeMap<String, String>;
 
-macro_rules! theme {
-    ($name:literal) => {
-        [
-            include_str!(concat!("../../../assets/words/", $name, ".en.json")),
-            include_str!(concat!("../../../assets/words/", $name, ".zh.json")),
-            include_str!(concat!("../../../assets/words/", $name, ".de.json")),
-        ]
+macro_rules! areas {
+    ($($area:literal),*) => {
+        [$([
+            include_str!(concat!("../../../locales/en/", $area, ".json")),
+            include_str!(concat!("../../../locales/zh/", $area, ".json")),
+            include_str!(concat!("../../../locales/de/", $area, ".json")),
+        ]),*]
     };
 }
 
-/// The catalogue files of each theme, in the order en, zh, de.
-const THEMES: [[&str; 3]; 7] = [
-    theme!("rules"),
-    theme!("errors"),
-    theme!("import"),
-    theme!("kit"),
-    theme!("verify"),
-    theme!("terminal"),
-    theme!("papers"),
+/// The files that the core reads, each in the order of [`Language`].
+const AREAS: &[[&str; 3]] = &areas![
+    "alliance",
+    "contracts",
+    "credit",
+    "customs",
+    "logistics",
+    "marketplace",
+    "parties",
+    "supply-chain",
+    "cli",
+    "errors",
+    "import",
+    "import-report",
+    "pdf"
 ];
 
-static CATALOGS: LazyLock<[Catalog; 3]> = LazyLock::new(|| {
-    [0, 1, 2].map(|language| {
-        let mut messages = Catalog::new();
-        for theme in THEMES {
-            // A malformed file fails the test below; here its messages are only omitted.
-            messages.extend(serde_json::from_str::<Catalog>(theme[language]).unwrap_or_default());
-        }
-        messages
-    })
-});
-
-/// Returns a language's messages by code.
+/// Returns a language's messages by key.
 #[must_use]
 pub fn catalog(language: Language) -> &'static BTreeMap<String, String> {
-    let [en, zh, de] = &*CATALOGS;
-    match language {
-        Language::En => en,
-        Language::Zh => zh,
-        Language::De => de,
-    }
+    static CATALOGS: [OnceLock<Catalog>; 3] = [const { OnceLock::new() }; 3];
+    CATALOGS[language as usize].get_or_init(|| {
+        // A malformed file fails the tidy tests; here its messages are only omitted.
+        let parse = |area: &[&str; 3]| serde_json::from_str::<Catalog>(area[language as usize]).unwrap_or_default();
+        AREAS.iter().flat_map(parse).collect()
+    })
+}
+
+/// Finds the text for a key or an error code. `cli.<code>` replaces the UI's text of an error where the terminal
+/// needs other words: a flag, a command or a technical cause.
+fn template(language: Language, code: &str) -> Option<&'static String> {
+    let reason = code.replacen("import.", "import.reasons.", 1);
+    let keys = [
+        format!("cli.{code}"),
+        format!("rules.{code}"),
+        format!("errors.{code}"),
+        reason,
+        code.to_owned(),
+    ];
+    keys.iter().find_map(|key| catalog(language).get(key))
 }
 
 /// Formats the message for `code` with its values. An unknown code is shown as it is, followed by its values.
 #[must_use]
 pub fn format_message(language: Language, code: &str, values: &BTreeMap<String, String>) -> String {
-    let Some(template) = catalog(language).get(code) else {
+    let Some(template) = template(language, code) else {
         let values: Vec<String> = values.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         return if values.is_empty() {
             code.to_owned()
@@ -138,95 +147,78 @@ pub fn translate(language: Language, code: &str, values: &[(&str, &str)]) -> Str
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ErrorCode;
+    use std::collections::BTreeSet;
 
-    /// Returns the placeholder names, sorted.
-    fn placeholders(template: &str) -> Vec<String> {
-        let mut names: Vec<String> = template
-            .split('{')
-            .skip(1)
-            .filter_map(|rest| rest.split_once('}').map(|(name, _)| name.to_owned()))
-            .collect();
-        names.sort();
-        names.dedup();
-        names
+    /// Errors that the window never shows.
+    const CLI_ONLY: [ErrorCode; 7] = [
+        ErrorCode::BadWeight,
+        ErrorCode::FileLarge,
+        ErrorCode::FolderMissing,
+        ErrorCode::ImportUnconfirmed,
+        ErrorCode::LedgerMissing,
+        ErrorCode::OutputLost,
+        ErrorCode::RatingsLine,
+    ];
+
+    fn has(key: &str) -> bool {
+        catalog(Language::En).contains_key(key)
     }
 
     #[test]
-    fn every_catalog_file_is_a_string_map() {
-        for theme in THEMES {
-            for text in theme {
-                serde_json::from_str::<Catalog>(text).unwrap();
-            }
+    fn every_error_has_a_message() {
+        for code in ErrorCode::ALL {
+            let sections: &[&str] = if CLI_ONLY.contains(code) {
+                &["cli"]
+            } else {
+                &["errors", "rules"]
+            };
+            let mut keys = sections.iter().map(|section| format!("{section}.{}", code.as_str()));
+            assert!(keys.any(|key| has(&key)), "{code:?}");
         }
     }
 
     #[test]
-    fn all_languages_have_same_codes_and_placeholders() {
-        let english = catalog(Language::En);
-        for language in [Language::En, Language::Zh, Language::De] {
-            let other = catalog(language);
-            let missing: Vec<_> = english.keys().filter(|code| !other.contains_key(*code)).collect();
-            let extra: Vec<_> = other.keys().filter(|code| !english.contains_key(*code)).collect();
+    fn exactly_the_rules_have_a_message() {
+        let rules: BTreeSet<&str> = systems::rules().map(|rule| rule.code).collect();
+        let translated: BTreeSet<&str> = catalog(Language::En)
+            .keys()
+            .filter_map(|key| key.strip_prefix("rules."))
+            .collect();
+        assert!(rules.len() > 240);
+        let wrong: Vec<_> = rules.symmetric_difference(&translated).collect();
+        assert!(wrong.is_empty(), "{wrong:?}");
+    }
+
+    #[test]
+    fn every_kind_has_a_name_and_an_action() {
+        for kind in systems::KINDS {
+            let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
             assert!(
-                missing.is_empty() && extra.is_empty(),
-                "{language:?}: missing {missing:?}, over {extra:?}"
+                has(&format!("kinds.{kind}")) && has(&format!("actions.{kind}")),
+                "{kind}"
             );
-            for (code, template) in english {
-                assert_eq!(
-                    placeholders(template),
-                    placeholders(&other[code]),
-                    "{language:?} {code}"
-                );
-            }
         }
     }
 
-    /// Collects the message codes that appear as string literals in this crate's sources.
-    fn codes_in_sources() -> std::collections::BTreeSet<String> {
-        let mut folders = vec![std::path::PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("src")];
-        let mut texts = std::collections::BTreeSet::new();
-        while let Some(folder) = folders.pop() {
-            for entry in std::fs::read_dir(folder).unwrap() {
-                let path = entry.unwrap().path();
-                if path.is_dir() {
-                    folders.push(path);
-                } else {
-                    let text = std::fs::read_to_string(path).unwrap();
-                    texts.extend(
-                        text.split("UserError::new(\"")
-                            .skip(1)
-                            .filter_map(|rest| rest.split('"').next().map(str::to_owned)),
-                    );
-                    texts.extend(
-                        text.split('"')
-                            .filter(|text| {
-                                text.starts_with("import.")
-                                    || text.starts_with("consequence.")
-                                    || text.starts_with("terminal.")
-                            })
-                            .map(str::to_owned),
-                    );
-                }
-            }
-        }
-        texts
-    }
-
+    /// Import remarks and terminal output have no table of their keys, so the sources of all crates are searched.
     #[test]
-    fn every_code_has_a_message() {
-        let messages = catalog(Language::En);
-        let rules = systems::rules().map(|rule| rule.code.to_owned());
-        let kinds = systems::KINDS.iter().map(|kind| {
-            format!(
-                "kind.{}",
-                kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit())
-            )
-        });
-        let codes = rules.chain(kinds).chain(codes_in_sources());
-        let missing: Vec<String> = codes
-            .filter(|code| !messages.contains_key(code) && !code.ends_with('.'))
-            .collect();
-        assert!(missing.is_empty(), "{missing:?}");
+    fn every_key_in_the_sources_has_a_message() {
+        let crates = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/..")).unwrap();
+        let mut paths: Vec<_> = crates.map(|entry| entry.unwrap().path().join("src")).collect();
+        let mut keys = BTreeSet::new();
+        while let Some(path) = paths.pop() {
+            if path.is_dir() {
+                paths.extend(std::fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
+            } else if path.extension().is_some_and(|extension| extension == "rs") {
+                let source = std::fs::read_to_string(path).unwrap();
+                let is_key = |text: &&str| text.starts_with("import.") || text.starts_with("terminal.");
+                keys.extend(source.split('"').filter(is_key).map(str::to_owned));
+            }
+        }
+        assert!(keys.len() > 100);
+        keys.retain(|key| !key.ends_with(['.', '}']) && template(Language::En, key).is_none());
+        assert!(keys.is_empty(), "{keys:?}");
     }
 
     #[test]

@@ -43,7 +43,7 @@ fn print_replay(context: &CliContext, replay: &Value) {
     for record in list(replay, "records") {
         let kind = text(record, "kind");
         let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
-        let kind_label = i18n::translate(context.language, &format!("kind.{kind}"), &[]);
+        let kind_label = i18n::translate(context.language, &format!("kinds.{kind}"), &[]);
         let [height, time, id] = ["height", "time", "record"].map(|name| text(record, name));
         outln!("{height}  {time}  {kind_label}  {id}");
         for (place, value) in record.get("changed").and_then(Value::as_object).into_iter().flatten() {

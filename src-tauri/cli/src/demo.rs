@@ -71,7 +71,7 @@ fn print_history(context: &CliContext, app: &App) -> Result<(), UserError> {
 }
 
 fn print_record_line(context: &CliContext, time: &str, party: &str, payload: &Payload, subjects: &[Subject]) {
-    let kind_label = context.translate(&format!("kind.{}", payload.kind().without_form()), &[]);
+    let kind_label = context.translate(&format!("kinds.{}", payload.kind().without_form()), &[]);
     let about = subjects
         .iter()
         .find(|subject| subject.owner().is_some())

@@ -36,7 +36,7 @@ pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8, UserEr
         let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
         outln!(
             "{}  {}",
-            context.translate(&format!("kind.{kind}"), &[]),
+            context.translate(&format!("kinds.{kind}"), &[]),
             text(record, "id")
         );
         print_effects(context, answer);

@@ -1,4 +1,5 @@
-// Checks that the translations are complete and consistent across languages, and cover every code that the core emits.
+// Checks that the catalogue covers the keys that the UI builds. Error codes, rules and kinds are checked against their
+// tables in the core's `i18n.rs`, and the languages against each other in `tests/tidy/translations.rs`.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -6,51 +7,33 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import citations from "../features/customs/citations.json";
 import { translateCitation } from "../features/customs/names";
-import listed from "../words/same-in-all.json";
 import { FORMS } from "./features";
-import { i18next, type Language, loadLanguage, loadMessages } from "./i18n";
+import { i18next, loadLanguage, loadMessages } from "./i18n";
 
-type Tree = { [key: string]: string | Tree };
-const HERE = dirname(fileURLToPath(import.meta.url));
-const ROOT = join(HERE, "../../..");
+const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../../..");
 
-function flatten(tree: Tree, prefix = ""): Map<string, string> {
-  const out = new Map<string, string>();
-  for (const [key, value] of Object.entries(tree)) {
-    if (typeof value === "string") out.set(prefix + key, value);
-    else for (const [inner, text] of flatten(value, `${prefix}${key}.`)) out.set(inner, text);
-  }
-  return out;
-}
-
-/** Keys whose text is legitimately the same in English and another language. */
-const same: string[] = listed;
 /**
  * Kinds without a form: the first is signed at setup, the second comes from an imported file, and a double vote is
  * reported by the node that saw it.
  */
 const KINDS_WITHOUT_FORM = ["parties.registered", "supply-chain.event-captured", "alliance.double-voted"];
-const flatMessages: Record<Language, Map<string, string>> = {
-  en: flatten(await loadMessages("en")),
-  zh: flatten(await loadMessages("zh")),
-  de: flatten(await loadMessages("de")),
-};
-/** Strips plural suffixes: Chinese has one form where English and German have two. */
-const withoutPlurals = (keys: Iterable<string>) => new Set([...keys].map((key) => key.replace(/_(one|other)$/, "")));
-const exists = (key: string) => i18next.exists(key) || i18next.exists(key, { count: 2 });
+const english = await loadMessages("en");
+const missing = (keys: string[]) => keys.filter((key) => !(key in english || `${key}_other` in english));
 
-function listFiles(folder: string, ending: RegExp): string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    if (entry.isDirectory())
-      return ["generated", "verify"].includes(entry.name) && !path.includes("features") ? [] : listFiles(path, ending);
-    return ending.test(entry.name) ? [path] : [];
-  });
+/** The texts of the files under a folder whose paths match, without tests. */
+function readFiles(folder: string, pattern: RegExp): string[] {
+  return readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
+    .map((path) => path.replaceAll("\\", "/"))
+    .filter((path) => pattern.test(path) && !/(\b|_)test(s|ing)?\b/.test(path))
+    .map((path) => readFileSync(join(ROOT, folder, path), "utf8"));
 }
 
-function readRustSource(path: string): string {
-  return readFileSync(join(ROOT, "src-tauri", path), "utf8");
+/** The distinct first groups of a pattern. */
+function find(texts: string[], pattern: RegExp): string[] {
+  return [...new Set(texts.flatMap((text) => [...text.matchAll(pattern)].map((match) => match[1] as string)))];
 }
+
+const rust = readFiles("src-tauri", /^[^/]+\/src\/.*\.rs$/);
 
 describe("translations", () => {
   it.each([
@@ -62,109 +45,43 @@ describe("translations", () => {
     expect(i18next.getFixedT(language)("status.unsent", { count: 12_345 })).toBe(expected);
   });
 
-  it.each(["zh", "de"] as const)("have exactly the English keys in %s", (language) => {
-    const english = withoutPlurals(flatMessages.en.keys());
-    const other = withoutPlurals(flatMessages[language].keys());
-    expect([...english].filter((key) => !other.has(key))).toEqual([]);
-    expect([...other].filter((key) => !english.has(key))).toEqual([]);
+  it("leave out the files that the window does not need", () => {
+    expect(Object.keys(english).filter((key) => /^(cli|terminal|paper|kit|not-proved)\./.test(key))).toEqual([]);
   });
 
-  it.each(["zh", "de"] as const)("differ from English in %s unless allowlisted", (language) => {
-    const alike = [...flatMessages[language]]
-      .filter(([key, text]) => text === flatMessages.en.get(key) && /\p{L}/u.test(text))
-      .map(([key]) => key);
-    expect(alike.filter((key) => !same.includes(key))).toEqual([]);
-  });
-
-  it("have no stale allowlist entries", () => {
-    const alike = (key: string) =>
-      [flatMessages.zh.get(key), flatMessages.de.get(key)].includes(flatMessages.en.get(key));
-    expect(same.filter((key) => !alike(key))).toEqual([]);
-  });
-
-  it.each(["zh", "de"] as const)("use the same placeholders in %s as in English", (language) => {
-    const values = (text: string | undefined) =>
-      [...(text ?? "").matchAll(/\{(\w+)\}/g)]
-        .map((m) => m[1])
-        .sort()
-        .join();
-    const wrong = [...flatMessages.en].filter(([key, text]) => {
-      const twin = flatMessages[language].get(key);
-      // A singular form may omit the number.
-      return twin !== undefined && !key.endsWith("_one") && values(twin) !== values(text);
-    });
-    expect(wrong.map(([key]) => key)).toEqual([]);
-  });
-
-  it("cover exactly the rule codes", () => {
-    const systemSources = listFiles(join(ROOT, "src-tauri/systems/src"), /\.rs$/).map((path) =>
-      readFileSync(path, "utf8"),
-    );
-    const codes = systemSources.flatMap((text) =>
-      [...text.matchAll(/\brule!\(\s*"([^"]+)"/g)].map((m) => `rules.${m[1]}`),
-    );
-    expect(codes.length).toBeGreaterThan(240);
-    expect(codes.filter((code) => !flatMessages.en.has(code))).toEqual([]);
-    expect([...flatMessages.en.keys()].filter((key) => key.startsWith("rules.") && !codes.includes(key))).toEqual([]);
-  });
-
-  it("cover every error, halt, consequence, Home entry and tour step", () => {
-    // Errors that only the CLI emits are translated there.
-    const sources = listFiles(join(ROOT, "src-tauri/app/src"), /\.rs$/).filter((path) => !path.includes("/terminal/"));
-    const app = sources.map((path) => readFileSync(path, "utf8"));
-    const found = (pattern: RegExp) => [
-      ...new Set(app.flatMap((text) => [...text.matchAll(pattern)].map((m) => m[1] as string))),
-    ];
-    const errors = [
-      ...found(/UserError::new\(\s*"([a-z.-]+)"/g),
-      // Some codes are chosen before the error is constructed. `desk.db` and `keys.sealed` are file names.
-      ...found(/"((?:desk|documents|exchange|keys|repair)\.(?!db"|sealed")[a-z-]+)"/g),
-      ...[...readRustSource("app/src/error.rs").matchAll(/=> "([a-z-]+)"/g)].map((m) => m[1] as string),
-      ...[...readRustSource("node/src/error.rs").matchAll(/"(node\.[a-z-]+)"/g)].map((m) => m[1] as string),
-    ];
-    const halts = [...readRustSource("node/src/error.rs").matchAll(/"(halt\.[a-z-]+)"/g)].map((m) => `halted.${m[1]}`);
+  it("cover every relayed error, halt, consequence, Home entry and tour step", () => {
+    // Some of these prefixes also begin file names.
+    const errors = find(rust, /"((?:desk|documents|exchange|keys|node|repair)\.(?!(?:db|sealed|part)")[a-z-]+)"/g);
+    const halts = find(rust, /"(halt\.[a-z-]+)"/g);
+    const consequences = find(rust, /"consequence\.([a-z-]+)"/g);
+    const homeSources = rust.filter((text) => /\bHomeEntry\b|\bhome::|fn action_counts\b/.test(text));
     const home = [
-      ...found(/(?<![.\w])(?:home::)?(?:entry|about)\(\s*"([a-z-]+)"/g),
-      ...found(/\(\s*"([a-z-]+)",\s*Column::/g),
-      ...[...readRustSource("app/src/home.rs").matchAll(/\("([a-z]+(?:-[a-z]+)+)"/g)].map((m) => m[1]),
-      ...[...readRustSource("app/src/desks.rs").matchAll(/^ +\("([a-z-]+)", .*\),$/gm)].map((m) => m[1]),
-    ].map((code) => `home.entries.${code}`);
-    const steps = readdirSync(join(ROOT, "assets/sample"))
-      .filter((n) => n.endsWith(".json"))
-      .flatMap((n) =>
-        [...readFileSync(join(ROOT, "assets/sample", n), "utf8").matchAll(/"code":\s*"(thread\.[a-z]+)"/g)].map(
-          (m) => `home.entries.${m[1]}`,
-        ),
-      );
-    const consequenceKeys = found(/"consequence\.([a-z-]+)"/g).map((code) => `consequences.${code}`);
-    const errorKeys = errors.map((code) => (flatMessages.en.has(`rules.${code}`) ? `rules.${code}` : `errors.${code}`));
-    const needed = [...errorKeys, ...halts, ...home, ...steps, ...consequenceKeys];
-    for (const some of [errorKeys, home, consequenceKeys]) expect(some.length).toBeGreaterThan(17);
-    expect(needed.filter((key) => !exists(key))).toEqual([]);
+      ...find(homeSources, /(?<![.\w])(?:home::)?\w*entry\w*\(\s*"([a-z-]+)"/g),
+      ...find(homeSources, /(?:=> |\| |Some)\("([a-z]+(?:-[a-z]+)+)"[,)]/g),
+      ...find(homeSources, /^ +\("([a-z-]+)", .*\.(?:len|count)\(\)\),$/gm),
+      ...find(readFiles("assets/sample", /\.json$/), /"code":\s*"(thread\.[a-z]+)"/g),
+    ];
+    for (const some of [errors, home, consequences]) expect(some.length).toBeGreaterThan(17);
+    expect(halts.length).toBeGreaterThan(7);
+    const needed = [
+      ...errors.filter((code) => !(`refusals.${code}` in english)).map((code) => `errors.${code}`),
+      ...halts.map((code) => `halted.${code}`),
+      ...consequences.map((code) => `consequences.${code}`),
+      ...home.map((code) => `home.entries.${code}`),
+    ];
+    expect(missing(needed)).toEqual([]);
   });
 
   it("cover every network refusal", () => {
-    const node = [
-      "node/src/net",
-      "node/src/network",
-      "node/src/agreement",
-      "node/src/light",
-      "ledger/src/light",
-    ].flatMap((folder) => listFiles(join(ROOT, "src-tauri", folder), /\.rs$/));
-    const sources = node.filter((path) => !/tests?\b|_tests\.rs$/.test(path)).map((path) => readFileSync(path, "utf8"));
-    const codes = new Set(
-      sources.flatMap((text) => [...text.matchAll(/"((?:net|block|light)\.[a-z-]+)"/g)].map((m) => m[1] as string)),
-    );
-    expect(codes.size).toBeGreaterThan(30);
-    expect([...codes].filter((code) => !flatMessages.en.has(`refusals.${code}`))).toEqual([]);
+    const codes = find(rust, /"((?:net|block|light)\.(?!db")[a-z-]+)"/g);
+    expect(codes.length).toBeGreaterThan(30);
+    expect(missing(codes.map((code) => `refusals.${code}`))).toEqual([]);
   });
 
-  it("cover every record kind, form and field", () => {
-    const kinds = [...readRustSource("systems/src/payload.rs").matchAll(/= "([a-z-]+\.[a-z-]+)\.1"/g)].map(
-      (m) => m[1] as string,
-    );
+  it("cover the form of every record kind", () => {
+    const kinds = find(readFiles("ui/src/api/generated", /index\.ts$/), /"kind": "([a-z-]+\.[a-z-]+)\.1"/g);
     expect(kinds.length).toBeGreaterThan(25);
-    const needed = kinds.flatMap((kind) => [`kinds.${kind}`, `actions.${kind}`]);
+    const needed: string[] = [];
     for (const form of FORMS) {
       for (const field of [...form.fields, ...(form.private ?? [])]) {
         for (const inner of [field, ...(field.fields ?? [])])
@@ -174,7 +91,7 @@ describe("translations", () => {
           );
       }
     }
-    expect(needed.filter((key) => !exists(key))).toEqual([]);
+    expect(missing(needed)).toEqual([]);
     const formless = kinds.filter(
       (kind) => !KINDS_WITHOUT_FORM.includes(kind) && !FORMS.some((form) => form.kind === kind),
     );
@@ -193,12 +110,8 @@ describe("translations", () => {
   });
 
   it("cover every key that the UI uses", () => {
-    const missing = listFiles(join(HERE, ".."), /\.tsx?$/)
-      .filter((path) => !/\.test\.tsx?$/.test(path))
-      .flatMap((path) =>
-        [...readFileSync(path, "utf8").matchAll(/\bt\(\s*"([a-z-]+\.[^"]+)"/g)].map((m) => m[1] as string),
-      )
-      .filter((key) => !exists(key));
-    expect(missing).toEqual([]);
+    const keys = find(readFiles("ui/src", /^(?!verify\/).*\.tsx?$/), /\bt\(\s*"([a-z-]+\.[^"]+)"/g);
+    expect(keys.length).toBeGreaterThan(500);
+    expect(missing(keys)).toEqual([]);
   });
 });

@@ -1,38 +1,24 @@
-// Sets up i18next, merging the translations of all folders and loading each language on demand.
+// Sets up i18next, loading each language from `locales/` on demand.
 
 import i18next, { type FormatterModule } from "i18next";
 import { initReactI18next } from "react-i18next";
 
-export type MessageTree = { [key: string]: string | MessageTree };
+type Messages = Record<string, string>;
 
 /** Supported languages with their `Intl` locale tags. */
 export const LANGUAGES = { en: "en-GB", zh: "zh-CN", de: "de-DE" } as const;
 export type Language = keyof typeof LANGUAGES;
 
-/** Each language is a separate chunk, so that only those in use take memory. */
-const LOCALE_LOADERS: Record<Language, () => Promise<{ files: Record<string, MessageTree> }>> = {
-  en: () => import("./words/en"),
-  zh: () => import("./words/zh"),
-  de: () => import("./words/de"),
-};
+/** The catalogue's files, without those that only the core or the standalone verifier page reads. */
+const FILES = import.meta.glob<Messages>(
+  ["../../../locales/*/*.json", "!../../../locales/*/{cli,customs-checks,import-report,pdf,verifier}.json"],
+  { import: "default" },
+);
 
-/** Deep-merges two message trees. */
-function mergeTrees(one: MessageTree, other: MessageTree): MessageTree {
-  const both = { ...one };
-  for (const [key, inner] of Object.entries(other)) {
-    const here = both[key];
-    both[key] = typeof here === "object" && typeof inner === "object" ? mergeTrees(here, inner) : inner;
-  }
-  return both;
-}
-
-/**
- * Loads all messages of a language. Each system adds its own to the shared sections: kinds, actions, fields, values,
- * states.
- */
-export async function loadMessages(language: Language): Promise<MessageTree> {
-  const { files } = await LOCALE_LOADERS[language]();
-  return Object.values(files).reduce(mergeTrees, {});
+/** Loads all messages of a language. */
+export async function loadMessages(language: Language): Promise<Messages> {
+  const files = Object.entries(FILES).filter(([path]) => path.includes(`/${language}/`));
+  return Object.assign({}, ...(await Promise.all(files.map(([, load]) => load()))));
 }
 
 /** Registers a language's messages with i18next, unless already loaded. */
@@ -78,6 +64,7 @@ i18next
     resources: {},
     lng: languageFor("system"),
     fallbackLng: "en",
+    keySeparator: false,
     interpolation: { escapeValue: false, prefix: "{", suffix: "}", alwaysFormat: true },
     returnNull: false,
     // Re-render when a language is added, for views that use all languages, such as the command search.

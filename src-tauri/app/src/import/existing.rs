@@ -193,7 +193,7 @@ fn value_field(column: &str) -> &str {
 
 /// The localised name of a field.
 pub(super) fn label(field: &str, language: Language) -> String {
-    i18n::translate(language, &["import", "field", field].join("."), &[])
+    i18n::translate(language, &format!("import.fields.{field}"), &[])
 }
 
 /// The names of the fields that are applied, or of those that are not; none if there are none.

@@ -456,7 +456,7 @@ fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
 /// Converts a remark into a localised report entry.
 fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProblem {
     // A column has a display name; a path in a document is shown unchanged.
-    let label = i18n::catalog(language).get(&["import", "field", &remark.field].join("."));
+    let label = i18n::catalog(language).get(&format!("import.fields.{}", remark.field));
     let values = BTreeMap::from([
         ("value".to_owned(), remark.value.clone()),
         ("field".to_owned(), label.unwrap_or(&remark.field).clone()),

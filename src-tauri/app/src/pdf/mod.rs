@@ -243,7 +243,7 @@ impl DocumentSource {
             f.labelled("as-of", block),
         ]);
         let row = |(index, source_record): (usize, &SourceRecord)| {
-            let what = crate::i18n::translate(f.language, &format!("kind.{}", source_record.kind), &[]);
+            let what = crate::i18n::translate(f.language, &format!("kinds.{}", source_record.kind), &[]);
             let about = if source_record.about.is_empty() {
                 String::new()
             } else {

@@ -25,7 +25,8 @@ pub fn effect_sentences(review: &Value) -> Vec<String> {
         for (name, text) in line["names"].as_object().unwrap() {
             values.insert(name.clone(), text["en"].as_str().unwrap().replace('\u{a0}', " "));
         }
-        format_message(Language::En, line["code"].as_str().unwrap(), &values)
+        let key = line["code"].as_str().unwrap().replace("consequence.", "consequences.");
+        format_message(Language::En, &key, &values)
     };
     lines.skip(1).map(render).collect()
 }

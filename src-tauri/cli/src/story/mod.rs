@@ -103,7 +103,7 @@ pub(super) fn run(context: &CliContext, out: Option<&Path>, json: bool) -> Resul
 
 fn print_step(context: &CliContext, report: &StepReport) {
     let who = names::in_language(&report.who, context.language);
-    let what = context.translate(&format!("kind.{}", report.step), &[]);
+    let what = context.translate(&format!("kinds.{}", report.step), &[]);
     let about = report.about.as_ref().map(subject_number).unwrap_or_default();
     outln!("{who}: {what} {about}");
     let name = |of: &str| i18n::catalog(context.language).get(&format!("subject.{of}")).cloned();

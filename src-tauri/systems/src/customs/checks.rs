@@ -73,7 +73,7 @@ pub struct Finding {
     pub rule: Option<String>,
 }
 
-/// The names of all checks. Their messages are in `assets/words/checks.*.json`, under `check.what`.
+/// The names of all checks. Their messages are in `locales/*/customs-checks.json`, under `check.what`.
 pub const CHECKS: &[&str] = &[
     "amount",
     "arithmetic",
@@ -293,7 +293,7 @@ type MessageCatalog = BTreeMap<String, String>;
 
 macro_rules! sentences {
     ($($language:literal),*) => {
-        [$(include_str!(concat!("../../../../assets/words/checks.", $language, ".json"))),*]
+        [$(include_str!(concat!("../../../../locales/", $language, "/customs-checks.json"))),*]
     };
 }
 

@@ -1,16 +1,13 @@
-// Tests that the verifier page's translations are complete and consistent.
+// Tests that the verifier page's messages cover its checks. `tests/tidy/translations.rs` compares the languages.
 
 // @vitest-environment node
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import de from "../../words/verify.de.json";
-import en from "../../words/verify.en.json";
-import zh from "../../words/verify.zh.json";
+import en from "../../../../locales/en/verifier.json";
 import { CHECKS } from "../checks";
 import { FIRST_CHECK } from "../evidence";
 import { preferredLanguage, Translator } from "../page/i18n";
 
-const LANGUAGES: readonly Readonly<Record<string, string>>[] = [en, zh, de];
 const readSource = (name: string): string => readFileSync(new URL(`../${name}`, import.meta.url), "utf8");
 
 /** The members of a string union type, read from its declaration. */
@@ -18,20 +15,6 @@ function unionMembers(file: string, name: string): readonly string[] {
   const declared = readSource(file).split(`export type ${name} =`)[1]?.split(";")[0] ?? "";
   return [...declared.matchAll(/"([^"]+)"/g)].map((found) => found[1] ?? "");
 }
-
-test("all languages have the same keys and no empty message", () => {
-  for (const messages of LANGUAGES) {
-    expect(Object.keys(messages).sort()).toEqual(Object.keys(en).sort());
-    for (const text of Object.values(messages)) expect(text.trim()).not.toBe("");
-  }
-});
-
-test("placeholders match in every language", () => {
-  const names = (text: string | undefined): string[] => [...(text ?? "").matchAll(/\{\w+\}/g)].map(String).sort();
-  for (const key of Object.keys(en)) {
-    for (const messages of LANGUAGES) expect(names(messages[key]), key).toEqual(names(LANGUAGES[0]?.[key]));
-  }
-});
 
 test("every check, reason, verdict and limit has a message", () => {
   const keys = [

@@ -165,9 +165,9 @@ fn customs_clock_starts_only_once() {
 #[test]
 fn regime_names_match_ui_translations() {
     let locale = [
-        include_str!("../../../../../ui/src/words/trade.en.json"),
-        include_str!("../../../../../ui/src/words/trade.zh.json"),
-        include_str!("../../../../../ui/src/words/trade.de.json"),
+        include_str!("../../../../../locales/en/customs.json"),
+        include_str!("../../../../../locales/zh/customs.json"),
+        include_str!("../../../../../locales/de/customs.json"),
     ];
     let [en, zh, de] = locale.map(|locale| serde_json::from_str::<serde_json::Value>(locale).unwrap());
     for regime in [
@@ -177,8 +177,8 @@ fn regime_names_match_ui_translations() {
         Regime::Cn9710,
         Regime::Cn9810,
     ] {
-        let code = format!("regime.{}", json!(regime).as_str().unwrap());
-        let shown = json!({"en": en["values"][&code], "zh": zh["values"][&code], "de": de["values"][&code]});
+        let code = format!("values.regime.{}", json!(regime).as_str().unwrap());
+        let shown = json!({"en": en[&code], "zh": zh[&code], "de": de[&code]});
         assert_eq!(json!(regime.name()), shown);
     }
 }
