@@ -201,12 +201,6 @@ error_codes! {
     WrongToken = "wrong-token",
 }
 
-impl AsRef<str> for ErrorCode {
-    fn as_ref(&self) -> &str {
-        self.as_str()
-    }
-}
-
 impl PartialEq<ErrorCode> for String {
     fn eq(&self, code: &ErrorCode) -> bool {
         self == code.as_str()
@@ -230,8 +224,8 @@ pub struct UserError {
 impl UserError {
     /// An error with this code and nothing else.
     #[must_use]
-    pub fn new(code: impl AsRef<str>) -> Self {
-        Self::relayed(code.as_ref())
+    pub fn new(code: ErrorCode) -> Self {
+        Self::relayed(code.as_str())
     }
 
     /// An error whose code comes from elsewhere: another crate's error type, a peer or stored data.

@@ -7,7 +7,7 @@ use super::network::{STALL_TIMEOUT, bench_error};
 use super::solo::{create_ledger, ensure_confirmed, scratch_path, set_up_firms};
 use super::traffic::{FIRMS, Traffic};
 use super::workload::Workload;
-use app::{App, Options, UserError};
+use app::{App, ErrorCode, Options, UserError};
 use ledger::{Party, Record};
 use node::Node;
 use serde_json::{Value, json};
@@ -228,7 +228,7 @@ fn open(path: &Path) -> Result<App, UserError> {
 fn time_credit_page(app: &App, party: &Party) -> Result<(f64, Value), UserError> {
     let start = Instant::now();
     let page = app.call(json!({ "call": "credit", "about": party.to_string() }));
-    let page = page.map_err(|error| UserError::new("bench.call").with("what", error))?;
+    let page = page.map_err(|error| UserError::new(ErrorCode::BenchCall).with("what", error))?;
     Ok((
         elapsed_ms(start),
         page["report"]["merchant"]["facts"]["settled"].clone(),

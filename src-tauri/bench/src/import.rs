@@ -2,7 +2,7 @@
 
 use super::measure::rounded;
 use super::solo::scratch_path;
-use app::{App, Options, UserError};
+use app::{App, ErrorCode, Options, UserError};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -23,7 +23,7 @@ fn measure(path: &std::path::Path, records: usize) -> Result<Value, UserError> {
     })?;
     let call = |request: Value| {
         app.call(request)
-            .map_err(|error| UserError::new("bench.call").with("what", error))
+            .map_err(|error| UserError::new(ErrorCode::BenchCall).with("what", error))
     };
     let profile = json!({"name": {"en": "Bench"}, "country": "CN", "identifiers": [], "roles": ["exporter"]});
     call(json!({"call": "set-up", "profile": profile, "passphrase": "bench bench"}))?;

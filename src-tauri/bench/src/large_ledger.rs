@@ -4,7 +4,7 @@
 use super::measure::{quantile, rounded};
 use super::solo::{BenchNode, create_ledger, ensure_confirmed, scratch_path};
 use super::traffic::{PER_SHIPMENT, Traffic};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{Subject, Trust, Verdict};
 use node::{Clock, DataFolder, Node, RowQuery, SystemClock};
 use serde_json::{Value, json};
@@ -116,13 +116,13 @@ fn measure_search(path: &Path, records: usize) -> Result<Value, UserError> {
             let rows = bench.node.search(&text, 20)?;
             searches.push(elapsed_ms(start));
             let Some(subject) = rows.first().and_then(|row| row.subject.parse::<Subject>().ok()) else {
-                return Err(UserError::new("bench.not-found").with("value", text));
+                return Err(UserError::new(ErrorCode::BenchNotFound).with("value", text));
             };
             let start = Instant::now();
             let (entry, history) = (bench.node.entry(&subject)?, bench.node.history(&subject, 0, 200)?);
             openings.push(elapsed_ms(start));
             if entry.is_none() || history.is_empty() {
-                return Err(UserError::new("bench.not-found").with("value", subject));
+                return Err(UserError::new(ErrorCode::BenchNotFound).with("value", subject));
             }
         }
     }
@@ -176,7 +176,7 @@ pub fn verify(records: usize) -> Result<Value, UserError> {
             let report = ledger::verify(&evidence, &trust, None);
             latencies.push(elapsed_ms(start));
             if report.verdict() != Verdict::Accepted {
-                return Err(UserError::new("bench.not-confirmed").with("value", &subject.0));
+                return Err(UserError::new(ErrorCode::BenchNotConfirmed).with("value", &subject.0));
             }
         }
         latencies.sort_by(f64::total_cmp);

@@ -17,7 +17,7 @@ mod solo;
 mod validator;
 mod workload;
 
-use app::UserError;
+use app::{ErrorCode, UserError};
 use serde_json::Value;
 use workload::Workload;
 
@@ -73,7 +73,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "rooms" => cross_system::run(),
         "verify" => large_ledger::verify(records),
         "import" => import::run(records),
-        other => Err(UserError::new("bench.unknown").with("value", other)),
+        other => Err(UserError::new(ErrorCode::BenchUnknown).with("value", other)),
     }
 }
 

@@ -5,7 +5,7 @@ use super::measure::rounded;
 use super::network::{node_key, vote_key};
 use super::solo::scratch_path;
 use super::traffic::{FIRMS, PER_SHIPMENT, Traffic};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{
     Anchor, Checkpoint, Clock as GenesisClock, Genesis, Profile, Record, SecretKey, Subject, Time, Trusted, Validator,
     ValidatorSet,
@@ -38,7 +38,7 @@ const SHIPMENTS_PER_BLOCK: usize = 40;
 const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
 
 pub(super) fn bench_error(what: impl std::fmt::Display) -> UserError {
-    UserError::new("bench.broken").with("what", what)
+    UserError::new(ErrorCode::BenchBroken).with("what", what)
 }
 
 /// A generated chain and the node that serves it.

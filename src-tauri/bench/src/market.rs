@@ -4,7 +4,7 @@ use super::large_ledger::elapsed_ms;
 use super::measure::{quantile, rounded};
 use super::solo::{BenchNode, create_ledger, ensure_confirmed, scratch_path};
 use super::traffic::{FIRMS, Traffic, payload};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{Party, Record};
 use node::{Clock, RowQuery, SystemClock};
 use serde_json::{Value, json};
@@ -48,7 +48,7 @@ fn measure(path: &Path, products: usize) -> Result<Value, UserError> {
             latencies.push(elapsed_ms(start));
         }
         if total == 0 {
-            return Err(UserError::new("bench.not-found").with("value", name));
+            return Err(UserError::new(ErrorCode::BenchNotFound).with("value", name));
         }
         latencies.sort_by(f64::total_cmp);
         let p50 = rounded(quantile(&latencies, 0.5));

@@ -5,7 +5,7 @@ use super::pacer::Pacer;
 use super::solo::{scratch_path, verify_sample};
 use super::traffic::Traffic;
 use super::workload::{RECORDS_PER_REQUEST, Workload, count_kinds, encode_request, split_requests};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{Clock as GenesisClock, Genesis, Hash, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::transport::{
     Address, Limits, Path as Asked, PeerRequest, PeerService, Reply, Role, Transport, TransportConfig,
@@ -62,7 +62,7 @@ pub fn limits() -> Limits {
 }
 
 pub(super) fn bench_error(what: impl std::fmt::Display) -> UserError {
-    UserError::new("bench.broken").with("what", what)
+    UserError::new(ErrorCode::BenchBroken).with("what", what)
 }
 
 /// A validator's process and its last reported record count.

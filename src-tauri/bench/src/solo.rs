@@ -3,7 +3,7 @@
 use super::measure::{cpu_ms, file_size, quantile, rounded, rss};
 use super::traffic::Traffic;
 use super::workload::{RECORDS_PER_REQUEST as REQUEST, Workload, count_kinds, encode_each};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{
     Clock as GenesisClock, Genesis, Hash, Profile, Record, SecretKey, Trust, Validator, ValidatorSet, Verdict,
 };
@@ -41,9 +41,9 @@ pub fn create_ledger(path: &Path) -> Result<BenchNode, UserError> {
         weight: 1,
     });
     let set = ValidatorSet::new(validator.collect());
-    let set = set.map_err(|error| UserError::new("bad-record").with("what", error))?;
+    let set = set.map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))?;
     let genesis = Genesis::new("Bench", Profile::Solo, GenesisClock::System, now, node::random()?, set)
-        .map_err(|error| UserError::new("bad-record").with("what", error))?;
+        .map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))?;
     let node = Node::create(&folder, &genesis, vote, Arc::new(SystemClock))?;
     Ok(BenchNode {
         folder,
@@ -71,7 +71,7 @@ pub fn ensure_confirmed(receipts: Vec<node::Receipt>) -> Result<(), UserError> {
     for receipt in receipts {
         match receipt.outcome {
             Outcome::Confirmed { .. } => {}
-            Outcome::Signed => return Err(UserError::new("bench.not-confirmed").with("value", receipt.id)),
+            Outcome::Signed => return Err(UserError::new(ErrorCode::BenchNotConfirmed).with("value", receipt.id)),
             Outcome::Refused(violation) => return Err(violation.into()),
         }
     }
@@ -98,7 +98,7 @@ fn send(node: &Node, signed: &[Vec<u8>]) -> Result<LoadResult, UserError> {
             .iter()
             .map(|bytes| Record::parse(bytes))
             .collect::<Result<Vec<_>, _>>();
-        let records = records.map_err(|error| UserError::new("bad-record").with("what", error))?;
+        let records = records.map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))?;
         waiting.push_back((sent, node.submit_batch(records)?));
         if waiting.len() >= MAX_BATCHES_IN_FLIGHT {
             await_oldest_batch(&mut waiting, &mut latencies)?;
@@ -208,7 +208,7 @@ pub fn verify_sample(node: &Node, signed: &[Vec<u8>]) -> Result<usize, UserError
     let step = (signed.len() / EVIDENCE_SAMPLES).max(1);
     let mut verified = 0;
     for bytes in signed.iter().step_by(step).take(EVIDENCE_SAMPLES) {
-        let record = Record::parse(bytes).map_err(|error| UserError::new("bad-record").with("what", error))?;
+        let record = Record::parse(bytes).map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))?;
         // A credit file's history covers all its party's trade and is too long for one evidence file.
         let Some(subject) = record.subjects().iter().find(|one| !systems::is_sink(one)) else {
             continue;

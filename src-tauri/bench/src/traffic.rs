@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use systems::{Access, Payload};
 use trade::TradeStates;
 
-use app::UserError;
+use app::{ErrorCode, UserError};
 
 /// How many firms take part.
 pub const FIRMS: usize = 16;
@@ -370,7 +370,7 @@ fn amount() -> Value {
 }
 
 fn bad_record_error(error: impl ToString) -> UserError {
-    UserError::new("bad-record").with("what", error)
+    UserError::new(ErrorCode::BadRecord).with("what", error)
 }
 
 /// Builds a payload from a kind and a JSON body.

@@ -1,7 +1,7 @@
 //! Runs one validator of a benchmark network as a child process, until its standard input closes.
 
 use super::network::{limits, node_key, vote_key};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use node::{DataFolder, Invitation, Network, NetworkConfig, Node, Options, SystemClock};
 use serde_json::json;
 use std::io::{Read, Write};
@@ -16,7 +16,7 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(5);
 /// Runs the validator with this index until standard input closes.
 pub fn run(folder: &Path, index: usize) -> Result<(), UserError> {
     let data = DataFolder::open(folder)?;
-    let invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new("no-key"))?;
+    let invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
     let options = Options {
         views: false,
         ..Options::new(Some(vote_key(index)), Arc::new(SystemClock))

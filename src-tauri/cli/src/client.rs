@@ -3,9 +3,9 @@
 
 use super::CliContext;
 use crate::output::errln;
-use app::UserError;
 use app::alliance;
 use app::{App, Options};
+use app::{ErrorCode, UserError};
 use node::{DataFolder, Invitation, KeyLock};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -44,7 +44,7 @@ impl Client {
             data: Some(folder.clone()),
         }) {
             Ok(app) => Ok(Self::Local(Box::new(app))),
-            Err(error) if error.code == "node.in-use" => match DataFolder::running_instance(&folder) {
+            Err(error) if error.code == ErrorCode::NodeInUse => match DataFolder::running_instance(&folder) {
                 Some((url, token)) => {
                     // Probe with a timeout to detect a hung instance. Real calls have none, since their duration is
                     // unbounded.
@@ -63,7 +63,7 @@ impl Client {
             Self::Local(app) => app.call(request),
             Self::Remote { url, token } => call_remote(url, token, &request, None)?,
         };
-        let bad = |error: serde_json::Error| UserError::new("bad-reply").with("what", error);
+        let bad = |error: serde_json::Error| UserError::new(ErrorCode::BadReply).with("what", error);
         match reply {
             Ok(reply) => serde_json::from_value(reply).map_err(bad),
             Err(error) => Err(serde_json::from_value(error).map_err(bad)?),
@@ -77,7 +77,7 @@ impl Client {
         let folder = context.folder()?;
         match session.get("stage").and_then(Value::as_str) {
             Some("first-run") if create => self.create_ledger(context, &folder),
-            Some("first-run") => Err(UserError::new("first-run")),
+            Some("first-run") => Err(UserError::new(ErrorCode::FirstRun)),
             Some("locked") => {
                 let passphrase = obtain_passphrase(context, &folder)?;
                 self.call::<Value>(json!({ "call": "unlock", "passphrase": passphrase }))
@@ -91,7 +91,7 @@ impl Client {
     pub(super) fn ensure_readable(&self) -> Result<(), UserError> {
         let session: Value = self.call(json!({ "call": "session" }))?;
         if session.get("stage").and_then(Value::as_str) == Some("first-run") {
-            return Err(UserError::new("first-run"));
+            return Err(UserError::new(ErrorCode::FirstRun));
         }
         Ok(())
     }
@@ -118,7 +118,8 @@ pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<(), Use
     let session = app.call(json!({ "call": "session" })).unwrap_or_default();
     if let (Some(passphrase), Some("locked")) = (known, session.get("stage").and_then(Value::as_str)) {
         let unlocked = app.call(json!({ "call": "unlock", "passphrase": passphrase }));
-        unlocked.map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new("locked")))?;
+        unlocked
+            .map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::Locked)))?;
     }
     Ok(())
 }
@@ -187,11 +188,15 @@ fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String, User
         return Ok(stored.trim().to_owned());
     }
     if !std::io::stdin().is_terminal() {
-        return Err(UserError::new("locked"));
+        return Err(UserError::new(ErrorCode::Locked));
     }
     // Read the input even if the prompt cannot be shown.
     let _ignored = write!(std::io::stderr(), "{} ", context.translate("terminal.passphrase", &[]));
-    let failed = |error: std::io::Error| UserError::new("file-error").with("path", "stdin").with("what", error);
+    let failed = |error: std::io::Error| {
+        UserError::new(ErrorCode::FileError)
+            .with("path", "stdin")
+            .with("what", error)
+    };
     std::io::stderr().flush().map_err(failed)?;
     let mut line = String::new();
     std::io::stdin().read_line(&mut line).map_err(failed)?;
@@ -231,11 +236,11 @@ fn call_remote(
     request: &Value,
     timeout: Option<Duration>,
 ) -> Result<Result<Value, Value>, UserError> {
-    let failed = |error: reqwest::Error| UserError::new("instance-silent").with("what", error);
+    let failed = |error: reqwest::Error| UserError::new(ErrorCode::InstanceSilent).with("what", error);
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
-        .map_err(|error| UserError::new("no-thread").with("what", error))?;
+        .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
     runtime.block_on(async {
         // Building a client needs the node's crypto provider, even without TLS.
         node::transport::install_crypto_provider();

@@ -2,9 +2,9 @@
 
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
-use app::UserError;
 use app::call::{CreditPage, CreditReport, CreditRole};
 use app::names;
+use app::{ErrorCode, UserError};
 use clap::Subcommand;
 use ledger::Party;
 use serde_json::{Value, json};
@@ -87,7 +87,7 @@ fn print_role(context: &CliContext, code: &str, role: &CreditRole) {
 fn print_ranking(file: &Path) -> Result<u8, UserError> {
     let bytes = read_file(file)?;
     let text = String::from_utf8_lossy(&bytes);
-    let ratings = rank::read(&text).map_err(|bad| UserError::new("ratings-line").with("line", bad.line))?;
+    let ratings = rank::read(&text).map_err(|bad| UserError::new(ErrorCode::RatingsLine).with("line", bad.line))?;
     let mut table = "party,score".to_owned();
     for (party, score) in rank::rank(&ratings) {
         let (sign, size) = (if score < 0 { "-" } else { "" }, score.unsigned_abs());

@@ -4,7 +4,7 @@
 use super::governance::{list, text};
 use super::{CliContext, maintenance, print_json, read_file, write_file};
 use crate::output::{errln, outln};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use app::{names, settings, tariff};
 use clap::{Args, Subcommand};
 use serde::Serialize;
@@ -238,7 +238,7 @@ pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8, 
 
 fn read_particulars(path: &Path) -> Result<Value, UserError> {
     let bad = |error: serde_json::Error| {
-        UserError::new("file-error")
+        UserError::new(ErrorCode::FileError)
             .with("path", path.display())
             .with("what", error)
     };
@@ -246,5 +246,5 @@ fn read_particulars(path: &Path) -> Result<Value, UserError> {
 }
 
 fn bad_reply_error(error: serde_json::Error) -> UserError {
-    UserError::new("bad-reply").with("what", error)
+    UserError::new(ErrorCode::BadReply).with("what", error)
 }

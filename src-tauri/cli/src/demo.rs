@@ -2,8 +2,8 @@
 
 use super::{CliContext, TempFolder, verify, write_file};
 use crate::output::outln;
-use app::UserError;
 use app::{App, Options, names, sample, sign};
+use app::{ErrorCode, UserError};
 use ledger::{Subject, Trust, Verdict};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -48,7 +48,7 @@ pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8, Us
 
 fn call(app: &App, request: Value) -> Result<Value, UserError> {
     app.call(request)
-        .map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new("bad-reply")))
+        .map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::BadReply)))
 }
 
 /// Prints the records before today, one per line.
@@ -111,7 +111,7 @@ fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<(), UserErro
         )?;
         let confirmed = signed.pointer("/records/0/1").and_then(Value::as_str) == Some("confirmed");
         if !confirmed {
-            return Err(UserError::new("not-confirmed"));
+            return Err(UserError::new(ErrorCode::NotConfirmed));
         }
         if play {
             let firm = app.workspace()?;

@@ -5,7 +5,7 @@ use super::governance::{list, text};
 use super::network::AsJson;
 use super::{CliContext, maintenance, print_json};
 use crate::output::outln;
-use app::UserError;
+use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -78,7 +78,11 @@ fn save_copy(context: &CliContext, save: &SaveArgs) -> Result<u8, UserError> {
         client::unlock_if_known(context, app)?;
     }
     let out = save.out.as_deref().map(std::path::absolute).transpose();
-    let out = out.map_err(|error| UserError::new("file-error").with("path", "").with("what", error))?;
+    let out = out.map_err(|error| {
+        UserError::new(ErrorCode::FileError)
+            .with("path", "")
+            .with("what", error)
+    })?;
     let call = json!({ "call": "document-save", "record": save.record, "place": save.place, "to": out });
     let saved: Value = client.call(call)?;
     if save.json {

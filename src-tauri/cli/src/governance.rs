@@ -3,8 +3,8 @@
 use super::client::Client;
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::outln;
-use app::UserError;
 use app::alliance;
+use app::{ErrorCode, UserError};
 use clap::Args;
 use serde_json::{Map, Value, json};
 use std::path::PathBuf;
@@ -262,7 +262,7 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
                 "yes" => true,
                 "no" => false,
                 _ => {
-                    return Err(UserError::new("unknown-choice")
+                    return Err(UserError::new(ErrorCode::UnknownChoice)
                         .with("value", choice)
                         .with("expected", "yes, no"));
                 }
@@ -288,9 +288,9 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
     let operator = |key: &str| -> Result<Value, UserError> {
         let found = list(&page, "validators").find(|validator| text(validator, "key") == key);
         let party = found.and_then(|validator| validator.get("party")).cloned();
-        party.ok_or_else(|| UserError::new("alliance.validator-unknown").with("value", key))
+        party.ok_or_else(|| UserError::new(ErrorCode::AllianceValidatorUnknown).with("value", key))
     };
-    let bad = |text: &str| UserError::new("bad-weight").with("value", text);
+    let bad = |text: &str| UserError::new(ErrorCode::BadWeight).with("value", text);
     let number = |text: &str| text.parse::<u64>().map_err(|_| bad(text));
     let mut changes = Vec::new();
     let mut added = 1;
@@ -332,7 +332,7 @@ pub(super) fn submit(client: &Client, payload: Value) -> Result<Value, UserError
 pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value, UserError> {
     if let Some(problem) = list(review, "problems").next() {
         let problem = serde_json::from_value(problem.clone());
-        return Err(problem.map_err(|error| UserError::new("bad-reply").with("what", error))?);
+        return Err(problem.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?);
     }
     let signed: Value = client.call(json!({ "call": "sign", "review": text(review, "review"), "draft": null }))?;
     let first = |place: &str| {

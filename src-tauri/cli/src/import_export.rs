@@ -3,8 +3,8 @@
 use super::client::Client;
 use super::{CliContext, TempFolder, print_json, read_file, write_file};
 use crate::output::{errln, outln};
-use app::UserError;
 use app::call::ImportOptions;
+use app::{ErrorCode, UserError};
 use app::{settings, storage};
 use clap::Args;
 use serde_json::{Value, json};
@@ -141,7 +141,7 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     let bytes = read_file(&import.file)?;
     let mapping: Option<Value> = match &import.mapping {
         Some(path) => {
-            let bad = |error: serde_json::Error| UserError::new("import.bad-mapping").with("what", error);
+            let bad = |error: serde_json::Error| UserError::new(ErrorCode::ImportBadMapping).with("what", error);
             Some(serde_json::from_slice(&read_file(path)?).map_err(bad)?)
         }
         None => None,
@@ -190,7 +190,7 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
 fn ensure_not_halted(client: &Client) -> Result<(), UserError> {
     let session: Value = client.call(json!({ "call": "session" }))?;
     match session.get("halted").and_then(Value::as_str) {
-        Some(halt) => Err(UserError::new("import.unconfirmed").with("halt", halt)),
+        Some(halt) => Err(UserError::new(ErrorCode::ImportUnconfirmed).with("halt", halt)),
         None => Ok(()),
     }
 }
@@ -212,7 +212,7 @@ fn run_import(client: &Client, id: &str) -> Result<Value, UserError> {
             Some("running") => std::thread::sleep(POLL_INTERVAL),
             Some("failed") => {
                 let error = progress.get("error").cloned().unwrap_or_default();
-                return Err(serde_json::from_value(error).unwrap_or_else(|_| UserError::new("import.failed")));
+                return Err(serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::ImportFailed)));
             }
             _ => return Ok(progress.get("report").cloned().unwrap_or_default()),
         }
@@ -262,8 +262,8 @@ fn export_format(export: &ExportArgs) -> Result<&str, UserError> {
     let about = export.subject.is_some() || export.record.is_some();
     match (export.kind.as_deref(), export.anchor) {
         (None | Some("anchor"), true) | (Some("anchor"), false) if !about => Ok("anchor"),
-        (_, true) | (Some("anchor"), false) => Err(UserError::new("export-anchor-alone")),
-        (..) if !about => Err(UserError::new("export-one").at("subject")),
+        (_, true) | (Some("anchor"), false) => Err(UserError::new(ErrorCode::ExportAnchorAlone)),
+        (..) if !about => Err(UserError::new(ErrorCode::ExportOne).at("subject")),
         (kind, false) => Ok(kind.unwrap_or("evidence")),
     }
 }
@@ -273,7 +273,7 @@ pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8, Us
     let kind = export_format(export)?;
     let folder = export.out.parent().filter(|folder| !folder.as_os_str().is_empty());
     if let Some(folder) = folder.filter(|folder| !folder.is_dir()) {
-        return Err(UserError::new("folder-missing").with("path", folder.display()));
+        return Err(UserError::new(ErrorCode::FolderMissing).with("path", folder.display()));
     }
     let (client, _copy) = super::maintenance::open_existing(context)?;
     client.ensure_readable()?;

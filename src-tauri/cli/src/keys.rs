@@ -5,9 +5,9 @@ use super::governance::{self, text};
 use super::network::AsJson;
 use super::{CliContext, keys_output as told, maintenance, print_json, read_file};
 use crate::output::errln;
-use app::UserError;
 use app::keys::phrase;
 use app::settings;
+use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
@@ -221,7 +221,11 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> 
     match command {
         KitCommand::Make { out, json } => {
             let out = out.as_deref().map(std::path::absolute).transpose();
-            let out = out.map_err(|error| UserError::new("file-error").with("path", "").with("what", error))?;
+            let out = out.map_err(|error| {
+                UserError::new(ErrorCode::FileError)
+                    .with("path", "")
+                    .with("what", error)
+            })?;
             let language = context.language.tag();
             let created: Value = client.call(json!({ "call": "kit-make", "to": out, "language": language }))?;
             print_output(&created, *json, |created| told::print_kit_created(context, created))
@@ -235,7 +239,7 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> 
             let page: Value = client.call(json!({ "call": "keys" }))?;
             let key = page
                 .pointer("/new_kit/key")
-                .ok_or_else(|| UserError::new("keys.no-new-kit"))?;
+                .ok_or_else(|| UserError::new(ErrorCode::KeysNoNewKit))?;
             let body = json!({ "key": key });
             let receipt = governance::submit(&client, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
             print_receipt(context, &receipt, *json)
@@ -249,7 +253,11 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> 
 
 /// Reads the recovery phrase from standard input, over any number of lines.
 fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
-    let failed = |error: std::io::Error| UserError::new("file-error").with("path", "stdin").with("what", error);
+    let failed = |error: std::io::Error| {
+        UserError::new(ErrorCode::FileError)
+            .with("path", "stdin")
+            .with("what", error)
+    };
     let mut typed = Zeroizing::new(String::with_capacity(MAX_PHRASE_BYTES as usize));
     let stdin = std::io::stdin();
     if !stdin.is_terminal() {
@@ -299,18 +307,21 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8, UserEr
     let client = Client::open(context)?;
     let session: Value = client.call(json!({ "call": "session" }))?;
     if text(&session, "stage") == "first-run" {
-        let file = recover.invitation.as_ref().ok_or_else(|| UserError::new("first-run"))?;
+        let file = recover
+            .invitation
+            .as_ref()
+            .ok_or_else(|| UserError::new(ErrorCode::FirstRun))?;
         let of = read.owner.map(|(_, party)| party.to_string());
         let party = recover
             .party
             .clone()
             .or(of)
-            .ok_or_else(|| UserError::new("keys.which-firm"))?;
+            .ok_or_else(|| UserError::new(ErrorCode::KeysWhichFirm))?;
         join_with_invitation(context, &client, file, &party)?;
     } else if let Client::Local(app) = &client {
         match client::unlock_if_known(context, app) {
             // Recovery then creates new keys.
-            Err(error) if ["node.wrong-passphrase", "node.no-keys"].contains(&error.code.as_str()) => {}
+            Err(error) if error.code == ErrorCode::NodeWrongPassphrase || error.code == ErrorCode::NodeNoKeys => {}
             other => other?,
         }
     }

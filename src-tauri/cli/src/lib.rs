@@ -22,10 +22,10 @@ mod validator;
 mod verify;
 
 use crate::output::{errln, outln};
-use app::UserError;
 use app::alliance::NodeOptions;
 use app::files::{TempFolder, read_file, read_up_to, write_file};
 use app::i18n::{self, Language};
+use app::{ErrorCode, UserError};
 use clap::{Parser, Subcommand};
 use serde::Serialize;
 use std::path::PathBuf;
@@ -287,7 +287,7 @@ pub fn run() -> ExitCode {
 
 /// Prints a value as one line of JSON.
 pub(crate) fn print_json(value: &impl Serialize) -> Result<(), UserError> {
-    let text = serde_json::to_string(value).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    let text = serde_json::to_string(value).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
     outln!("{text}");
     Ok(())
 }

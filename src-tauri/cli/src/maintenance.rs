@@ -3,7 +3,7 @@
 use super::client::{self, Client};
 use super::{CliContext, print_json, read_file};
 use crate::output::{errln, outln};
-use app::UserError;
+use app::{ErrorCode, UserError};
 use app::{sample, storage};
 use node::{DataFolder, Invitation};
 use serde_json::{Value, json};
@@ -30,9 +30,12 @@ pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
     } else {
         fsck_closed(context, &folder)
     };
-    let report = report.map_err(|error| match error.code.as_str() {
-        "first-run" => no_ledger_error(&folder),
-        _ => error,
+    let report = report.map_err(|error| {
+        if error.code == ErrorCode::FirstRun {
+            no_ledger_error(&folder)
+        } else {
+            error
+        }
     })?;
     let clean = report.get("clean").and_then(Value::as_bool).unwrap_or(false);
     if json {
@@ -44,7 +47,7 @@ pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
 }
 
 fn no_ledger_error(folder: &Path) -> UserError {
-    UserError::new("node.no-ledger").with("folder", folder.display())
+    UserError::new(ErrorCode::NodeNoLedger).with("folder", folder.display())
 }
 
 fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value, UserError> {
@@ -64,7 +67,7 @@ fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value, UserError> 
         let _lock = DataFolder::open(folder)?;
         storage::fsck_closed(&place, passphrase)
     };
-    serde_json::to_value(report?).map_err(|error| UserError::new("bad-reply").with("what", error))
+    serde_json::to_value(report?).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
 /// Opens a client for an existing ledger, without creating one. A read-only folder is opened through a temporary copy.
@@ -89,7 +92,7 @@ fn ensure_ledger_exists(folder: &Path) -> Result<(), UserError> {
     if place.join("ledger.db").exists() {
         Ok(())
     } else {
-        Err(UserError::new("ledger-missing").with("folder", place.display()))
+        Err(UserError::new(ErrorCode::LedgerMissing).with("folder", place.display()))
     }
 }
 
@@ -209,7 +212,7 @@ pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Res
     let id = session
         .pointer("/network/network")
         .and_then(Value::as_str)
-        .ok_or_else(|| UserError::new("first-run"))?;
+        .ok_or_else(|| UserError::new(ErrorCode::FirstRun))?;
     outln!("{id}");
     Ok(0)
 }
@@ -223,7 +226,7 @@ pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8, Use
     let path = written
         .get("path")
         .and_then(Value::as_str)
-        .ok_or_else(|| UserError::new("bad-reply"))?;
+        .ok_or_else(|| UserError::new(ErrorCode::BadReply))?;
     let path = match out {
         Some(out) => {
             move_folder(Path::new(path), out)?;

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::{CliContext, print_json};
 use crate::output::outln;
-use app::UserError;
+use app::{ErrorCode, UserError};
 use clap::Args;
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -52,7 +52,7 @@ pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8, UserEr
         outln!("{}", context.translate("terminal.brought", &[("count", &count)]));
         for one in refused {
             let why = one.get("why").cloned().unwrap_or_default();
-            let why: UserError = serde_json::from_value(why).map_err(|_| UserError::new("bad-reply"))?;
+            let why: UserError = serde_json::from_value(why).map_err(|_| UserError::new(ErrorCode::BadReply))?;
             let number = one.get("number").and_then(Value::as_str).unwrap_or_default();
             outln!("  {number}  {}", why.message(context.language));
         }
@@ -74,7 +74,9 @@ fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>, UserEr
     let named = lines(page).filter(|line| [text(line, "/row/subject"), text(line, "/row/number")].contains(&argument));
     let subjects: Vec<String> = named.map(|line| text(line, "/row/subject").to_owned()).collect();
     if subjects.is_empty() {
-        return Err(UserError::new("unknown-subject").at("subject").with("value", argument));
+        return Err(UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", argument));
     }
     Ok(subjects)
 }

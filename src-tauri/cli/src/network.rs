@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::{CliContext, client, governance, maintenance, migrate, print_json, read_file, write_file};
 use crate::output::outln;
-use app::UserError;
 use app::alliance::setup::JoinAs;
 use app::alliance::{self, setup};
 use app::settings;
+use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand, ValueEnum};
 use node::{DataFolder, Invitation, ValidatorDescriptor};
 use serde_json::{Value, json};
@@ -249,7 +249,7 @@ fn create_local_validators(
         let path = new.dir.join(format!("validator-{number}"));
         let folder = DataFolder::open(&path)?;
         if folder.has_ledger() {
-            return Err(UserError::new("already-founded"));
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
         let name = format!("{} {number}", new.name);
         let lock = client::new_key_lock(context, &path)?;
@@ -279,7 +279,11 @@ fn create_local_validators(
 
 /// Ports for validators on this machine: consecutive from `first`, or currently free ones if `first` is 0.
 pub(super) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>, UserError> {
-    let failed = |error: std::io::Error| UserError::new("no-port").with("port", first).with("what", error);
+    let failed = |error: std::io::Error| {
+        UserError::new(ErrorCode::NoPort)
+            .with("port", first)
+            .with("what", error)
+    };
     if first != 0 {
         let last = first.checked_add(count - 1).ok_or_else(|| {
             let what = format!("{first} + {count} > {}", u16::MAX);
@@ -321,7 +325,7 @@ fn validator_file_from_ledger(context: &CliContext, args: &ValidatorFileArgs) ->
     let exported: Value = client.call(json!({ "call": "seat-make", "name": args.name, "address": args.address }))?;
     let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
     let text = String::from_utf8(settings::decode_base64(content, "seat")?);
-    text.map_err(|error| UserError::new("bad-reply").with("what", error))
+    text.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
 fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Result<u8, UserError> {
@@ -389,7 +393,7 @@ fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8, UserError>
     client.ensure_readable()?;
     let invited: Value = client.call(json!({ "call": "invite" }))?;
     let content = invited.pointer("/file/content").and_then(Value::as_str);
-    let content = content.ok_or_else(|| UserError::new("bad-reply"))?;
+    let content = content.ok_or_else(|| UserError::new(ErrorCode::BadReply))?;
     write_file(out, &settings::decode_base64(content, "invitation")?)?;
     let qr = invited.get("qr").and_then(Value::as_str);
     if json {

@@ -2,9 +2,9 @@
 
 use super::{CliContext, print_json};
 use crate::output::{errln, outln};
-use app::UserError;
 use app::alliance;
 use app::storage;
+use app::{ErrorCode, UserError};
 use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
@@ -20,7 +20,7 @@ pub(super) fn run(context: &CliContext, json: bool) -> Result<u8, UserError> {
         Some(_) => Some(data.clone()),
         None => storage::find_ledger_folder(&data),
     };
-    let place = place.ok_or_else(|| UserError::new("node.no-ledger").with("folder", data.display()))?;
+    let place = place.ok_or_else(|| UserError::new(ErrorCode::NodeNoLedger).with("folder", data.display()))?;
     let folder = DataFolder::open(&place)?;
     let mut last = Instant::now();
     // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.

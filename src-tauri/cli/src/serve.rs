@@ -5,8 +5,8 @@
 
 use super::{CliContext, print_json};
 use crate::output::errln;
-use app::UserError;
 use app::{App, Options};
+use app::{ErrorCode, UserError};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::State;
@@ -89,7 +89,7 @@ pub(super) fn serve_app(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8
         .worker_threads(2)
         .enable_all()
         .build()
-        .map_err(|error| UserError::new("no-thread").with("what", error))?;
+        .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
     let ended = runtime.block_on(run(Arc::clone(&app), port, ready));
     // Let running calls finish before closing the ledger, which joins its own threads.
     drop(runtime);
@@ -98,7 +98,7 @@ pub(super) fn serve_app(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8
 }
 
 async fn run(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError> {
-    let failed = |error: std::io::Error| UserError::new("no-port").with("port", port).with("what", error);
+    let failed = |error: std::io::Error| UserError::new(ErrorCode::NoPort).with("port", port).with("what", error);
     let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port))
         .await
         .map_err(failed)?;
@@ -228,7 +228,7 @@ fn payload_too_large(error: &UserError) -> Response {
 fn forbidden() -> Response {
     (
         StatusCode::UNAUTHORIZED,
-        axum::Json(json!(UserError::new("wrong-token"))),
+        axum::Json(json!(UserError::new(ErrorCode::WrongToken))),
     )
         .into_response()
 }
@@ -244,19 +244,19 @@ async fn call(State(state): State<ServerState>, request: axum::extract::Request)
     }
     let body = match tokio::time::timeout(BODY_TIMEOUT, to_bytes(request.into_body(), MAX_REQUEST_BYTES)).await {
         Ok(Ok(body)) => body,
-        Ok(Err(error)) => return payload_too_large(&UserError::new("bad-call").with("what", error)),
-        Err(late) => return payload_too_large(&UserError::new("bad-call").with("what", late)),
+        Ok(Err(error)) => return payload_too_large(&UserError::new(ErrorCode::BadCall).with("what", error)),
+        Err(late) => return payload_too_large(&UserError::new(ErrorCode::BadCall).with("what", late)),
     };
     let answered = tokio::task::spawn_blocking(move || {
-        let request =
-            serde_json::from_slice(&body).map_err(|error| json!(UserError::new("bad-call").with("what", error)))?;
+        let request = serde_json::from_slice(&body)
+            .map_err(|error| json!(UserError::new(ErrorCode::BadCall).with("what", error)))?;
         state.app.call(request)
     });
     match answered.await {
         Ok(Ok(reply)) => axum::Json(reply).into_response(),
         Ok(Err(error)) => (StatusCode::UNPROCESSABLE_ENTITY, axum::Json(error)).into_response(),
         Err(stop) => {
-            let error = UserError::new("program-fault").with("what", stop);
+            let error = UserError::new(ErrorCode::ProgramFault).with("what", stop);
             (StatusCode::INTERNAL_SERVER_ERROR, axum::Json(json!(error))).into_response()
         }
     }

@@ -2,9 +2,9 @@
 
 use super::{CliContext, client, serve};
 use crate::output::errln;
-use app::UserError;
 use app::alliance::{NodeOptions, page};
 use app::{App, Options};
+use app::{ErrorCode, UserError};
 use node::Invitation;
 use serde_json::json;
 use std::sync::Arc;
@@ -15,17 +15,17 @@ pub(super) fn run(context: &CliContext, node_options: NodeOptions, nothing_later
     client::recreate_lost_ledger(context)?;
     if !folder.join("ledger.db").exists() {
         if Invitation::load(&folder)?.is_some_and(|invitation| invitation.is_sole_local_validator(&folder)) {
-            return Err(UserError::new("only-a-backup"));
+            return Err(UserError::new(ErrorCode::OnlyABackup));
         }
-        return Err(UserError::new("node.no-ledger").with("folder", folder.display()));
+        return Err(UserError::new(ErrorCode::NodeNoLedger).with("folder", folder.display()));
     }
     let app = App::open_with(Options { data: Some(folder) }, node_options)?;
     client::unlock_if_known(context, &app)?;
     if app.workspace()?.is_locked() {
-        return Err(UserError::new("locked"));
+        return Err(UserError::new(ErrorCode::Locked));
     }
     if !app.workspace()?.is_alliance() {
-        return Err(UserError::new("not-in-an-alliance"));
+        return Err(UserError::new(ErrorCode::NotInAnAlliance));
     }
     let node = Arc::clone(&app.workspace()?.node);
     // A sole validator that still has its votes needs no confirmation.

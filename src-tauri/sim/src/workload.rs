@@ -1,7 +1,7 @@
 //! The simulation's workload: firm registrations, shipments and validator votes, each resubmitted until it is
 //! confirmed.
 
-use app::UserError;
+use app::{ErrorCode, UserError};
 use bench::traffic::{Traffic, payload};
 use ledger::{Genesis, Hash, Party, PublicKey, Record, Validator, ValidatorSet};
 use serde_json::{Value, json};
@@ -112,7 +112,7 @@ impl SimWorkload {
         let of = |set: &ValidatorSet, party: &Party| set.validators().iter().find(|one| one.party == *party).cloned();
         let mut set = genesis.validators().clone();
         let mut stages = Vec::new();
-        let missing = || UserError::new("bad-record").with("what", "no such validator");
+        let missing = || UserError::new(ErrorCode::BadRecord).with("what", "no such validator");
         let newcomer = Validator {
             key: joining,
             party: parties[founders],
@@ -154,7 +154,8 @@ impl SimWorkload {
             let mut validators = set.validators().to_vec();
             validators.retain(|one| changes.iter().all(|change| change.key != one.key));
             validators.extend(changes.into_iter().filter(|change| change.weight > 0));
-            set = ValidatorSet::new(validators).map_err(|error| UserError::new("bad-record").with("what", error))?;
+            set = ValidatorSet::new(validators)
+                .map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))?;
             self.sets.insert(set.hash(), set.clone());
         }
         Ok(stages)

@@ -9,8 +9,8 @@ use super::machine::{CrashPoint, Machine, SimTime as Time, derive_key};
 use super::plan::{Mutant, Plan, Scenario};
 use super::rng::SimRng;
 use super::workload::SimWorkload;
-use app::UserError;
 use app::files::TempFolder;
+use app::{ErrorCode, UserError};
 use bench::traffic::Traffic;
 use ledger::{Clock, Genesis, Hash, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::Halt;
@@ -93,7 +93,7 @@ pub struct World {
 /// # Errors
 /// More validators than there are firms.
 pub fn genesis(validators: usize) -> Result<Genesis, UserError> {
-    let wrong = |what: String| UserError::new("bad-record").with("what", what);
+    let wrong = |what: String| UserError::new(ErrorCode::BadRecord).with("what", what);
     let start = ledger::Time::from_millis(GENESIS_MILLIS).map_err(|error| wrong(error.to_string()))?;
     // Parties do not depend on the network id, so they can be derived before the genesis.
     let parties = Traffic::new(Hash::of(b""), start, 1)?.operators(validators);

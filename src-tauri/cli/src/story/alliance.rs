@@ -1,7 +1,7 @@
 //! Runs the story's validators in this process, each with its own folder, connected over local HTTPS.
 
 use crate::network::allocate_ports;
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::transport::{Address, Limits};
 use node::{
@@ -32,7 +32,7 @@ pub(super) struct LocalAlliance {
 }
 
 fn founding_error(what: impl ToString) -> UserError {
-    UserError::new("bad-founding").with("what", what)
+    UserError::new(ErrorCode::BadFounding).with("what", what)
 }
 
 fn random_key() -> Result<SecretKey, UserError> {
@@ -46,7 +46,7 @@ fn poll_until<T>(poll: impl Fn() -> Result<Option<T>, UserError>) -> Result<T, U
             return Ok(found);
         }
         if started.elapsed() > TIMEOUT {
-            return Err(UserError::new("not-confirmed"));
+            return Err(UserError::new(ErrorCode::NotConfirmed));
         }
         std::thread::sleep(POLL_INTERVAL);
     }

@@ -1,6 +1,6 @@
 //! The final checks of the story: on every validator, in the evidence, and in the files on disk.
 
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{Evidence, Subject, Time, Trust, Verdict};
 use node::Node;
 use serde::Serialize;
@@ -39,7 +39,7 @@ impl StoryChecks {
 }
 
 fn unknown_subject_error(subject: &Subject) -> UserError {
-    UserError::new("unknown-subject").with("value", subject)
+    UserError::new(ErrorCode::UnknownSubject).with("value", subject)
 }
 
 /// Evaluates a contract's clauses. Returns their shares and the serialised calculation.

@@ -1,6 +1,6 @@
 //! Determines a record's effects by comparing its subjects before and after.
 
-use app::UserError;
+use app::{ErrorCode, UserError};
 use ledger::{Hash, Record, Subject, Time};
 use node::Node;
 use serde::Serialize;
@@ -82,7 +82,7 @@ impl<'a> Snapshots<'a> {
                 };
                 profile
                     .add(&committed, find)
-                    .map_err(|missing| UserError::new("bad-record").with("what", missing))?;
+                    .map_err(|missing| UserError::new(ErrorCode::BadRecord).with("what", missing))?;
             }
             *read += 1;
         }

@@ -12,9 +12,9 @@ use super::demo::subject_number;
 use super::{CliContext, TempFolder, print_json, write_file};
 use crate::output::outln;
 use alliance::LocalAlliance;
-use app::UserError;
 use app::compose::{Composer, PrivateValues};
 use app::sample::{self, MINUTE, ScriptResolver, Step};
+use app::{ErrorCode, UserError};
 use app::{i18n, names, sign};
 use checks::StoryChecks;
 use effects::{ChangedSubject, Snapshots};
@@ -308,11 +308,11 @@ impl StoryRunner<'_> {
         payload: &Payload,
         private: &PrivateValues,
     ) -> Result<Record, UserError> {
-        let key = self.keys.get(name).ok_or_else(|| UserError::new("no-key"))?;
+        let key = self.keys.get(name).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
         let now = self.alliance.clock.now();
         let (draft, _) = composer.draft_with_private(&self.resolver.party(name)?, payload, private, now)?;
         let signed = draft.sign(key);
-        signed.map_err(|error| UserError::new("bad-record").with("what", error))
+        signed.map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))
     }
 
     /// Collects what the final checks need, and fills in derived private fields.
@@ -372,7 +372,7 @@ impl StoryRunner<'_> {
         let mut subjects = record.subjects().iter();
         let filing = subjects
             .find(|subject| subject.owner() == Some(*record.party()) && subject.as_str().starts_with("filing:"));
-        let filing = filing.ok_or_else(|| UserError::new("bad-record"))?;
+        let filing = filing.ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
         checks::contradictions(self.alliance.first()?, filing)
     }
 }
