@@ -1,6 +1,6 @@
 //! Reads and writes files that the user names, with size limits and errors that name the path.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
 
@@ -11,7 +11,7 @@ const MAX_FILE_BYTES: u64 = 64 * 1024 * 1024;
 pub fn read_file(path: &Path) -> Result<Vec<u8>, UserError> {
     let bytes = read_up_to(path, MAX_FILE_BYTES)?;
     if bytes.len() as u64 > MAX_FILE_BYTES {
-        return Err(UserError::new("file-large")
+        return Err(UserError::new(ErrorCode::FileLarge)
             .with("path", path.display())
             .with("expected", "64 MiB"));
     }

@@ -258,7 +258,7 @@ fn change_to_immutable_value_is_refused_with_its_field() {
         body["shipment"] = json!(shipment);
         sign(&app, json!({ "kind": format!("logistics.{kind}.1"), "body": body }));
     }
-    for (stored, new, label) in [("40", "38", "Number of packages"), ("Shop", "Other", "Receiver")] {
+    for (stored, new, label) in [("40", "38", "Number of packages"), ("Shop", "Other", "Consignee")] {
         let unasked = preview_with(&app, file.replace(stored, new), json!({}));
         assert_eq!(
             json!([unasked["values"]["conflicts"], unasked["report"]["accepted"]]),

@@ -99,7 +99,7 @@ fn every_tour_step_can_be_signed_by_its_party() {
     }
     for sentence in [
         "Late delivery: you have received EUR 61.96 from Jilin Xuerong Home Textiles Co., Ltd., or waive it.",
-        "If the offer is taken you advance EUR 3,816.49, for a fee of EUR 57.25.",
+        "If the offer is accepted you advance EUR 3,816.49, for a fee of EUR 57.25.",
     ] {
         assert!(
             previews.values().flatten().any(|previews| previews == sentence),

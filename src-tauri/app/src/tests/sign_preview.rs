@@ -110,7 +110,7 @@ fn check_contract_previews(deal: &PreviewFixture) {
         "contracts.offered",
         &json!({ "number": "F-2", "order": deal.order, "buyer": deal.buyer, "seller": deal.seller, "lines": deal.lines(),
             "place": place(), "incoterm": "DAP", "by": LATER, "clauses": [shown], "dispute_days": 14, "law": "DE", "forum": "DIS" }),
-        &["Missing certificate: it costs you EUR 61.96 if nothing is shown by …."],
+        &["Missing certificate: it costs you EUR 61.96 if no certificate is presented by …."],
     );
     let accepted = json!({ "contract": deal.contract, "order": deal.order });
     deal.assert_preview(
@@ -131,7 +131,7 @@ fn check_contract_previews(deal: &PreviewFixture) {
         &[
             "Late delivery: each day that begins after … costs you EUR 30.98, up to EUR 309.78 in all.",
             "Missing goods: it costs you in proportion to these goods, EUR 1,239.12 at most.",
-            "All in all you can come to owe EUR 1,548.90 by this contract.",
+            "Your maximum liability under this contract is EUR 1,548.90.",
             "Rheinbett Trading Ltd. may owe you up to EUR 1,363.03 under these clauses.",
             LINE_WEIGHT_NOTICE,
             PAST_DELIVERY_WARNING,
@@ -147,7 +147,7 @@ fn check_postponement_preview(deal: &PreviewFixture) {
         "marketplace.change-offered",
         &json!({ "order": deal.order, "change": { "delivery": delivery } }),
         &[
-            "With the new day the EUR 92.93 that has run up for the delay is no longer owed, even if it is claimed. \
+            "With the new date the EUR 92.93 accrued for the delay is no longer owed, even if already claimed. \
            If it is to be paid, settle it first.",
         ],
     );
@@ -206,13 +206,13 @@ fn check_customs_previews(deal: &PreviewFixture) {
         "Orders that wait for these goods: 1.",
     ];
     deal.assert_preview(&authority, "customs.decided", &decided("hold"), &held);
-    let released = ["The goods may go on, and the case ends."];
+    let released = ["The goods are released and the case is closed."];
     deal.assert_preview(&authority, "customs.decided", &decided("release"), &released);
 }
 
 const PAST_DELIVERY_WARNING: &str =
-    "Take care: the day of delivery (…) is already past. If a penalty for delay is agreed, it can be owed at once.";
-const LINE_WEIGHT_NOTICE: &str = "Missing or rejected goods count by their line's part of the value. Everybody on the ledger can read these parts, but no price.";
+    "Warning: the delivery date (…) has already passed. If a penalty for delay is agreed, it can be owed at once.";
+const LINE_WEIGHT_NOTICE: &str = "Missing or rejected goods are weighted by their line's share of the value. All members can read these shares, but no prices.";
 
 #[test]
 fn review_shows_costs_and_obligations_of_signing() {

@@ -188,7 +188,7 @@ fn cli_lists_and_saves_document() {
         assert_eq!(output.status.code(), Some(0), "{output:?}");
         String::from_utf8(output.stdout).unwrap()
     };
-    assert_eq!(list("en"), "No record names a document that is open to us.\n");
+    assert_eq!(list("en"), "No record has an attachment disclosed to us.\n");
     let bytes = content(3 * MIB + 1_234);
     let record = fixture.offer_handover("packing list 装箱单.pdf", &bytes);
     let line = fixture.wait_for_document();
@@ -196,7 +196,7 @@ fn cli_lists_and_saves_document() {
         (&line["record"], &line["place"], &line["size"]),
         (&json!(record), &json!("document.1"), &json!(bytes.len()))
     );
-    for (language, here) in [("en", "here"), ("zh", "已到达"), ("de", "da")] {
+    for (language, here) in [("en", "available"), ("zh", "已接收"), ("de", "verfügbar")] {
         let expected = format!(
             "{record} document.1  packing list 装箱单.pdf  {}  {here}\n",
             bytes.len()
@@ -222,15 +222,15 @@ fn cli_lists_and_saves_document() {
     assert_eq!(reply["name"], "packing list 装箱单.pdf");
     assert_eq!(std::fs::read(reply["path"].as_str().unwrap()).unwrap(), bytes);
     let exists = [
-        "exists already and is not written over",
+        "already exists and will not be overwritten",
         "已存在，不会被覆盖",
         "gibt es schon und wird nicht überschrieben",
     ];
     fixture.assert_save_fails(&record, &out, exists);
     let unknown = [
-        "No record here names a document",
-        "这里没有记录指明文件",
-        "Kein Eintrag hier nennt ein Dokument",
+        "No record here has an attachment",
+        "没有记录带有附件",
+        "Kein Eintrag hier hat einen Anhang",
     ];
     fixture.assert_save_fails(&"00".repeat(32), &fixture.alliance.folder.path_of("none.pdf"), unknown);
     // The author lists it too, whether or not its desktop is running.
@@ -260,7 +260,11 @@ fn download_resumes_after_kill() {
     assert_eq!((&line["standing"], &line["have"]), (&json!("coming"), &json!(have)));
     let of = line["of"].as_u64().unwrap();
     assert!(have < of && of > SIZE as u64, "{line}");
-    let not_here = ["is not wholly here yet", "尚未完整到达", "ist noch nicht ganz da"];
+    let not_here = [
+        "has not been fully received yet",
+        "尚未接收完毕",
+        "ist noch nicht vollständig empfangen",
+    ];
     let out = fixture.alliance.folder.path_of("copy.pdf");
     fixture.assert_save_fails(&record, &out, not_here);
     assert!(!Path::new(&out).exists());

@@ -121,7 +121,7 @@ fn kit_recovers_company_and_clerk_signs_from_third_machine() {
     let shown = crate::common::sealroad(&["--lang", "en", "keys", "show", "--data", &recovered]);
     let shown = String::from_utf8(shown.stdout).unwrap();
     assert!(
-        shown.contains("named while the root key may have been stolen"),
+        shown.contains("registered while the root key may have been stolen"),
         "{shown}"
     );
     let thief = wait_for_keys(&stolen, "the stolen key ends", |page| {

@@ -64,7 +64,7 @@ fn verify_exits_with_right_codes_on_demo_evidence() {
     let (out, data) = (folder.path_of("out"), folder.path_of("data"));
     let demo = sealroad(&["demo", "--out", &out, "--data", &data, "--play"]);
     assert!(demo.status.success(), "{demo:?}");
-    assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: reports the delivery of JL-0117"));
+    assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: Delivered JL-0117"));
     let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));
     let accepted = sealroad(&["verify", &evidence, "--anchor", &anchor, "--json"]);
     let report = json(&accepted);
