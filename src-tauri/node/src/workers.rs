@@ -1,7 +1,7 @@
 //! The node's worker threads: signature verifier, ledger writer and WAL checkpointer.
 
 use crate::bft::message::{DecidedBlock, PeerMessage};
-use crate::bft::{BftAction, BftEvent, Now, Recipient};
+use crate::bft::{BftAction, BftEvent, BftNode, Now, Recipient};
 use crate::chain::MAX_BLOCK_RECORDS;
 use crate::driver::{Driver, Mode};
 use crate::error::{Halt, NodeError};
@@ -77,6 +77,8 @@ pub trait Broadcast: Send + Sync {
     fn blame(&self, peer: PublicKey, what: &'static str);
     /// Reports that a validator voted twice.
     fn report_offence(&self, proof: DoubleVote);
+    /// The number of other validators that are online.
+    fn connected_peers(&self) -> usize;
 }
 
 /// The source of a light node's proofs.
@@ -102,12 +104,30 @@ pub struct SharedState {
     pub head: RwLock<Option<Head>>,
     pub halt: RwLock<Option<Halt>>,
     pub rules: RwLock<crate::RuleStatus>,
+    pub gauges: parking_lot::RwLock<Gauges>,
     /// Set once, when other nodes can be reached.
     pub broadcast: OnceLock<Arc<dyn Broadcast>>,
 }
 
-/// Publishes the driver's head, halt reason and rule status.
+/// The consensus figures that are published for monitoring.
+#[derive(Clone, Copy, Default)]
+pub struct Gauges {
+    pub mempool_len: usize,
+    pub round: Option<u32>,
+    pub validators: usize,
+}
+
+fn publish_gauges(driver: &Driver, shared: &SharedState) {
+    *shared.gauges.write() = Gauges {
+        mempool_len: driver.bft().map_or(0, BftNode::mempool_len),
+        round: driver.deciding().map(|(_, round)| round),
+        validators: driver.validators().validators().len(),
+    };
+}
+
+/// Publishes the driver's head, halt reason, rule status and gauges.
 pub fn publish(driver: &Driver, shared: &SharedState) {
+    publish_gauges(driver, shared);
     *shared.head.write().unwrap_or_else(PoisonError::into_inner) = driver.chain.head;
     *shared.halt.write().unwrap_or_else(PoisonError::into_inner) = driver.halt;
     *shared.rules.write().unwrap_or_else(PoisonError::into_inner) = driver.rule_status();
@@ -231,6 +251,7 @@ impl Writer<'_> {
     pub fn run(mut self, work: &Receiver<Work>) {
         let mut written = 0;
         loop {
+            publish_gauges(&self.driver, self.shared);
             let timeout = self.wait_timeout();
             let got = work.recv_timeout(timeout);
             match got {

@@ -327,6 +327,11 @@ impl BftNode {
         self.mempool.get(&record.leaf()).is_some()
     }
 
+    /// The number of records in the mempool.
+    pub fn mempool_len(&self) -> usize {
+        self.mempool.len()
+    }
+
     fn queue_message(&mut self, to: Recipient, message: PeerMessage) {
         self.actions.push(BftAction::Send(to, message));
     }

@@ -5,7 +5,7 @@ use crate::bft::Recipient;
 use crate::bft::message::PeerMessage;
 use crate::error::NodeError;
 use crate::node::Node;
-use crate::transport::{Link, Path, Transport, decode_frames};
+use crate::transport::{Link, Path, Presence, Transport, decode_frames};
 use crate::workers::Broadcast;
 use bytes::Bytes;
 use ledger::{DoubleVote, PublicKey};
@@ -119,6 +119,14 @@ impl Broadcast for ValidatorLinks {
         if offences.len() < MAX_OFFENCES && !offences.contains(&proof) {
             offences.push(proof);
         }
+    }
+
+    fn connected_peers(&self) -> usize {
+        let (book, now) = (self.transport.book(), Instant::now());
+        let peers = self.validators.others().into_iter();
+        peers
+            .filter(|peer| book.presence(peer, now) == Presence::Online)
+            .count()
     }
 }
 

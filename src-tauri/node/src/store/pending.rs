@@ -23,6 +23,12 @@ impl Store {
             .collect()
     }
 
+    /// The number of outbox records.
+    pub(crate) fn pending_count(&self) -> Result<u64, NodeError> {
+        let mut statement = self.connection.prepare_cached("SELECT count(*) FROM pending")?;
+        Ok(super::unsigned(statement.query_row([], |row| row.get(0))?))
+    }
+
     /// Looks a record up in the given outbox records, then among the confirmed ones.
     pub(crate) fn find_record(&self, waiting: &[Record], id: &Hash) -> Result<Option<Record>, NodeError> {
         if let Some(record) = waiting.iter().find(|record| record.id() == *id) {
