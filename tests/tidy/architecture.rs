@@ -15,7 +15,11 @@ pub mod crate_edges {
         ("src-tauri/ledger/Cargo.toml", &[]),
         ("src-tauri/systems/Cargo.toml", &["ledger"]),
         ("src-tauri/consensus/Cargo.toml", &["ledger"]),
-        ("src-tauri/node/Cargo.toml", &["ledger", "consensus", "systems"]),
+        ("src-tauri/transport/Cargo.toml", &["ledger"]),
+        (
+            "src-tauri/node/Cargo.toml",
+            &["ledger", "consensus", "systems", "transport"],
+        ),
         ("src-tauri/app/Cargo.toml", &["ledger", "systems", "node"]),
         ("src-tauri/bench/Cargo.toml", &["ledger", "systems", "node", "app"]),
         (
@@ -47,6 +51,7 @@ pub mod crate_edges {
         "ledger",
         "consensus",
         "systems",
+        "transport",
         "node",
         "app",
         "bench",

@@ -215,7 +215,7 @@ impl BenchNetwork {
             workers: 1,
             limits: limits(),
         };
-        let net = Transport::start(config, Arc::new(NullHandler))?;
+        let net = Transport::start(config, Arc::new(NullHandler)).map_err(node::NodeError::from)?;
         for descriptor in &self.descriptors {
             net.book()
                 .invite(descriptor.node, &descriptor.addresses, Instant::now())

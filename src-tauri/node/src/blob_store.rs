@@ -3,7 +3,6 @@
 
 use crate::error::NodeError;
 use crate::folder::{DataFolder, rename};
-use crate::transport::MAX_CHUNK_BYTES;
 use ledger::Hash;
 use ledger::sealing::{self, SealError};
 use rand::SeedableRng;
@@ -12,6 +11,7 @@ use sha2::{Digest as _, Sha256};
 use std::fs::{File, OpenOptions};
 use std::io::{ErrorKind, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
+use transport::MAX_CHUNK_BYTES;
 use zeroize::Zeroizing;
 
 /// Subfolder for partial downloads.

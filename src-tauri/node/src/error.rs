@@ -231,3 +231,9 @@ impl From<rusqlite::Error> for NodeError {
         }
     }
 }
+
+impl From<transport::SetupError> for NodeError {
+    fn from(error: transport::SetupError) -> Self {
+        Self::io(error.what)(error.source)
+    }
+}

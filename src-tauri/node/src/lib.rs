@@ -36,7 +36,6 @@ mod repair;
 mod retry;
 mod solo;
 mod store;
-pub mod transport;
 mod upgrade;
 mod views;
 mod waiters;
@@ -68,6 +67,7 @@ pub use private::{PrivateFields, PrivateValue};
 pub use receipt::{BatchTicket, Outcome, Receipt, Ticket};
 pub use repair::{RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, reset_after_fork};
 pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
+pub use transport;
 pub use views::{RowPage, RowQuery, Tables};
 
 /// The driver without threads or I/O: one event at a time, with time passed in. Simulations run the same code as a real

@@ -12,11 +12,11 @@ use crate::exchange::{Contact, OpeningVerdict};
 use crate::local_store::LocalStore;
 use crate::node::Node;
 use crate::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
-use crate::transport::MAX_DOCUMENT_BYTES;
 use ledger::{Hash, Opening, Party, PublicKey, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use transport::MAX_DOCUMENT_BYTES;
 
 /// Namespace of the attachments' openings, by record and name.
 const SPACE: &str = "documents";

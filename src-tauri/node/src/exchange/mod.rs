@@ -15,7 +15,6 @@ use crate::execute::{Candidate, violation};
 use crate::node::Node;
 use crate::p2p::with_openings;
 use crate::store::{ConflictingRecord, RejectedRecord, Store};
-use crate::transport::Address;
 use crate::workers::ProofProvider;
 use import::RecordSender;
 use ledger::{Evidence, Hash, Opening, Party, PublicKey, Record, Subject, Time, record};
@@ -24,6 +23,7 @@ use rand::SeedableRng;
 use rand::rngs::StdRng;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use transport::Address;
 
 /// Another firm's desktop, added by the user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

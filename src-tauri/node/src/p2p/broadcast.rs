@@ -5,7 +5,6 @@ use crate::bft::Recipient;
 use crate::bft::message::PeerMessage;
 use crate::error::NodeError;
 use crate::node::Node;
-use crate::transport::{Link, Path, Presence, Transport, decode_frames};
 use crate::workers::Broadcast;
 use bytes::Bytes;
 use ledger::{DoubleVote, PublicKey};
@@ -14,6 +13,7 @@ use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::thread::JoinHandle;
 use std::time::Instant;
+use transport::{Link, Path, Presence, Transport, decode_frames};
 
 /// Maximum queued block requests; further ones are dropped and retried later.
 const MAX_QUEUED_FETCHES: usize = 4;

@@ -11,11 +11,11 @@ use crate::exchange::{Contact, ExchangeMessage, MAX_RECORD_BYTES, OpeningVerdict
 use crate::node::Node;
 use crate::openings::OpeningBatch;
 use crate::private::PrivateFields;
-use crate::transport::Reply;
 use ledger::{Hash, Opening, PublicKey, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
+use transport::Reply;
 
 /// Penalty for an unparsable message.
 pub const UNREADABLE_PENALTY: u32 = 20;

@@ -6,7 +6,6 @@ use super::poll::WakeReason;
 use crate::error::NodeError;
 use crate::exchange::{Contact, ExchangeMessage};
 use crate::node::Node;
-use crate::transport::{Path, Transport};
 use bytes::Bytes;
 use ledger::{PublicKey, Subject};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,6 +13,7 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
+use transport::{Path, Transport};
 
 /// The interval between sessions while a contact still has records to receive.
 const BUSY_INTERVAL: Duration = Duration::from_secs(1);

@@ -6,13 +6,13 @@ use super::handler::{malformed_reply, query_param};
 use crate::attachments::{Attachment, AttachmentIndex};
 use crate::error::NodeError;
 use crate::exchange::Contact;
-use crate::transport::{MAX_CHUNK_BYTES, Path, Reply, RequestError, Transport};
 use bytes::Bytes;
 use ledger::{Hash, Party, PublicKey};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
+use transport::{MAX_CHUNK_BYTES, Path, Reply, RequestError, Transport};
 
 /// The polling interval when no download was signalled.
 const IDLE_INTERVAL: Duration = Duration::from_secs(10);

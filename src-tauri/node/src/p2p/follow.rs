@@ -6,7 +6,6 @@ use crate::error::NodeError;
 use crate::exchange::{is_valid_evidence, is_valid_state_proof};
 use crate::light::{MAX_PAGE_BYTES, SyncRequest, UNREADABLE_PENALTY};
 use crate::node::Node;
-use crate::transport::{Path, RequestError, Transport};
 use crate::workers::ProofProvider;
 use bytes::Bytes;
 use ledger::light::page::PageAsked;
@@ -14,6 +13,7 @@ use ledger::{Anchor, Evidence, Opening, PublicKey, Subject};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Instant;
+use transport::{Path, RequestError, Transport};
 
 impl Poller {
     /// Runs one sync round with the next validator. Returns false if it did not complete.

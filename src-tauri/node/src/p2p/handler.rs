@@ -6,11 +6,11 @@ use super::validators::ValidatorDirectory;
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, records};
 use crate::error::NodeError;
 use crate::node::Node;
-use crate::transport::{Path, PeerRequest, PeerService, Reply, Role, decode_frames, encode_frames};
 use bytes::Bytes;
 use ledger::light::page::{HeadersAsked, KEYS, PARTIES, PageAsked, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
 use std::sync::{Arc, Weak};
+use transport::{Path, PeerRequest, PeerService, Reply, Role, decode_frames, encode_frames};
 
 /// Penalty for a malformed request, which no honest node sends.
 const UNREADABLE_PENALTY: u32 = 20;

@@ -1,10 +1,10 @@
 //! The membership files with which firms found and join a network: validator descriptors and invitations.
 
 use crate::error::NodeError;
-use crate::transport::Address;
 use ledger::{Anchor, Checkpoint, Genesis, Party, PublicKey, Trusted};
 use serde::{Deserialize, Serialize};
 use std::path::Path;
+use transport::Address;
 
 /// The file in the data folder that identifies its network and lists the validators.
 pub const INVITATION_FILE: &str = "network.json";

@@ -23,7 +23,6 @@ use crate::error::NodeError;
 use crate::exchange::Contact;
 use crate::node::Node;
 use crate::private::PrivateFields;
-use crate::transport::{Address, Limits, MAX_CHUNK_BYTES, Path, Presence, Transport, TransportConfig, TransportStatus};
 use broadcast::ValidatorLinks;
 use bytes::Bytes;
 pub use contacts::ContactStatus;
@@ -37,6 +36,7 @@ use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Instant;
+use transport::{Address, Limits, MAX_CHUNK_BYTES, Path, Presence, Transport, TransportConfig, TransportStatus};
 use validators::ValidatorDirectory;
 
 /// The configuration with which a node joins a network.
@@ -226,7 +226,7 @@ impl Network {
     /// # Errors
     /// If the address is in use or no socket can be created.
     pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), NodeError> {
-        self.transport.listen(at)
+        Ok(self.transport.listen(at)?)
     }
 
     /// Our node key.

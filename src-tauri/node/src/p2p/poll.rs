@@ -8,7 +8,6 @@ use crate::clock::{Clock as _, SystemClock};
 use crate::error::NodeError;
 use crate::light::SyncRound;
 use crate::node::Node;
-use crate::transport::{Limits, Path, Transport};
 use bytes::Bytes;
 use ledger::{CommitCertificate, Hash, Header, Party, PublicKey, Record};
 use serde::Deserialize;
@@ -16,6 +15,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant, SystemTime};
+use transport::{Limits, Path, Transport};
 
 /// The polling interval while our outbox is non-empty.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);

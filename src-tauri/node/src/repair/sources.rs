@@ -3,15 +3,15 @@
 use crate::bft::message::{DecidedBlock, MAX_MESSAGE_BYTES, PeerMessage};
 use crate::error::NodeError;
 use crate::p2p::Invitation;
-use crate::transport::{
-    Limits, Path, PeerRequest, PeerService, Reply, RequestError, Role, Transport, TransportConfig, decode_frames,
-};
 use bytes::Bytes;
 use ledger::{CommitCertificate, Header, PublicKey, SecretKey};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use transport::{
+    Limits, Path, PeerRequest, PeerService, Reply, RequestError, Role, Transport, TransportConfig, decode_frames,
+};
 
 /// Penalty for an invalid block; its source is not used again.
 const FORGERY_PENALTY: u32 = 100;

@@ -40,7 +40,6 @@ use tokio::runtime::{Handle, Runtime};
 use tokio::task::JoinHandle;
 use tokio_rustls::TlsAcceptor;
 
-use crate::error::NodeError;
 use client::PeerClient;
 use server::ServerState;
 use tls::TlsIdentity;
@@ -50,6 +49,23 @@ use wake::SleepDetector;
 const EXTRA_BLOCKING_THREADS: usize = 8;
 /// How long [`Transport::stop`] waits for running handlers.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// The transport could not start or listen.
+#[derive(Debug, thiserror::Error)]
+#[error("{what}: {source}")]
+pub struct SetupError {
+    /// The attempted operation.
+    pub what: String,
+    /// The underlying error.
+    pub source: std::io::Error,
+}
+
+impl SetupError {
+    fn new(what: impl Into<String>) -> impl FnOnce(std::io::Error) -> Self {
+        let what = what.into();
+        move |source| Self { what, source }
+    }
+}
 
 /// The configuration of a [`Transport`].
 pub struct TransportConfig {
@@ -97,23 +113,23 @@ impl Transport {
     ///
     /// # Errors
     /// If the address is in use, or threads or sockets cannot be created.
-    pub fn start(config: TransportConfig, handler: Arc<dyn PeerService>) -> Result<Self, NodeError> {
+    pub fn start(config: TransportConfig, handler: Arc<dyn PeerService>) -> Result<Self, SetupError> {
         let book = Arc::new(PeerBook::new(config.key.public()));
         let listen = config.listen;
         let identity = TlsIdentity::new(config.key)
             .map_err(std::io::Error::other)
-            .map_err(NodeError::io("node certificate"))?;
+            .map_err(SetupError::new("node certificate"))?;
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(config.workers.max(1))
             .max_blocking_threads(config.limits.max_handlers + EXTRA_BLOCKING_THREADS)
             .thread_name("net")
             .enable_all()
             .build()
-            .map_err(NodeError::io("network threads"))?;
+            .map_err(SetupError::new("network threads"))?;
         let shared = ServerState::new(config.network, config.limits.clone(), handler, Arc::clone(&book));
         let shared = Arc::new(shared);
         let tls = identity.server_config().map_err(std::io::Error::other);
-        let acceptor = TlsAcceptor::from(Arc::new(tls.map_err(NodeError::io("server certificate"))?));
+        let acceptor = TlsAcceptor::from(Arc::new(tls.map_err(SetupError::new("server certificate"))?));
         let client = Arc::new(PeerClient::new(identity, config.network, config.limits, book));
         runtime.spawn(watch_for_resume(Arc::clone(&client)));
         let net = Self {
@@ -132,13 +148,13 @@ impl Transport {
     ///
     /// # Errors
     /// If the address is in use or no socket can be created; the node then listens nowhere.
-    pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), NodeError> {
+    pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), SetupError> {
         let mut listening = self.listening.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(before) = listening.take() {
             before.accept_task.abort();
         }
         let Some(at) = at else { return Ok(()) };
-        let failed = || NodeError::io(format!("listen on {at}"));
+        let failed = || SetupError::new(format!("listen on {at}"));
         let listener = std::net::TcpListener::bind(at).map_err(failed())?;
         listener.set_nonblocking(true).map_err(failed())?;
         let address = listener.local_addr().map_err(failed())?;

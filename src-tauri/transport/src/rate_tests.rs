@@ -1,7 +1,7 @@
 //! Tests of the request rate limiter.
 
 use super::*;
-use crate::transport::wire::Limits;
+use crate::wire::Limits;
 use ledger::SecretKey;
 use std::net::Ipv4Addr;
 

@@ -208,7 +208,7 @@ impl PeerClient {
             retry_after: at_least,
             unreachable: matches!(failed, RequestError::Unreachable { .. } | RequestError::WrongKey),
             // Without randomness the back-off has no jitter, which is harmless.
-            jitter: crate::random().map_or(0, u64::from_le_bytes),
+            jitter: getrandom::u64().unwrap_or(0),
         };
         self.book.on_failure(peer, &failure, Instant::now());
         if matches!(failed, RequestError::Refused { status: 1.., .. }) && failed.is_transient() {
