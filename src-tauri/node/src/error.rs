@@ -1,6 +1,6 @@
 //! The node's error type and halt reasons, grouped by what the caller can do about them.
 
-use crate::p2p::BadInvitation;
+use crate::membership::BadInvitation;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 

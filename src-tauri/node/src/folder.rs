@@ -1,6 +1,8 @@
-//! The data folder and its lock, which prevents two processes from writing the same ledger; also atomic file writes.
+//! The data folder and its lock, which prevents two processes from writing the same ledger; also atomic file writes
+//! and the last step of a restore, which opening the folder completes.
 
 use crate::error::NodeError;
+use crate::membership::INVITATION_FILE;
 use serde::{Deserialize, Serialize};
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Seek, Write};
@@ -10,6 +12,12 @@ use std::time::{Duration, Instant};
 
 const LOCK: &str = "lock";
 const LEDGER: &str = "ledger.db";
+/// Staging folder of a restore in progress, inside the data folder.
+pub(crate) const RESTORING: &str = "restoring";
+/// The staging folder's name once it is complete.
+pub(crate) const RESTORED: &str = "restored";
+/// The suffixes of SQLite's WAL and shared-memory files.
+pub(crate) const LOG_SUFFIXES: [&str; 2] = ["-wal", "-shm"];
 
 /// How long to wait for a lock holder that has announced no address. Most are brief read-only commands, which must not
 /// stop a validator from starting.
@@ -41,7 +49,7 @@ impl DataFolder {
     /// [`NodeError::InUse`] if another process holds it; [`NodeError::Io`] if it cannot be created.
     pub fn open(path: impl Into<PathBuf>) -> Result<Self, NodeError> {
         let folder = Self::open_for_restore(path)?;
-        crate::backup::finish(&folder.path)?;
+        finish_restore(&folder.path)?;
         Ok(folder)
     }
 
@@ -102,7 +110,7 @@ impl DataFolder {
     /// Whether a restore was interrupted here; it must then be repeated instead of creating a new ledger.
     #[must_use]
     pub fn is_restoring(&self) -> bool {
-        crate::backup::is_restoring(&self.path)
+        self.path.join(RESTORING).exists()
     }
 
     /// Publishes this instance's address and token for a CLI on the same machine.
@@ -182,4 +190,51 @@ pub fn rename(temp: &Path, path: &Path) -> Result<(), NodeError> {
             .map_err(NodeError::io(format!("save the names beside {}", path.display())))?;
     }
     Ok(())
+}
+
+/// Runs the last steps of a restore, which a crash may have interrupted.
+///
+/// # Errors
+/// If the ledger cannot be moved into place.
+pub fn finish_restore(folder: &Path) -> Result<(), NodeError> {
+    let restored = folder.join(RESTORED);
+    if !folder.join(LEDGER).exists() {
+        if !restored.exists() {
+            return Ok(());
+        }
+        if restored.join(INVITATION_FILE).exists() {
+            rename(&restored.join(INVITATION_FILE), &folder.join(INVITATION_FILE))?;
+        }
+        // The old file's WAL would be applied to the new file.
+        remove_logs(folder, LEDGER)?;
+        rename(&restored.join(LEDGER), &folder.join(LEDGER))?;
+    }
+    // Once any ledger is in place, the staging folders are obsolete.
+    for left_over in [restored, folder.join(RESTORING)] {
+        let _absent = std::fs::remove_dir_all(left_over);
+    }
+    Ok(())
+}
+
+/// Removes a database's WAL and shared-memory files.
+pub fn remove_logs(folder: &Path, name: &str) -> Result<(), NodeError> {
+    for log in LOG_SUFFIXES {
+        remove(&folder.join(format!("{name}{log}")))?;
+    }
+    Ok(())
+}
+
+/// Removes a database.
+pub fn remove_database(folder: &Path, name: &str) -> Result<(), NodeError> {
+    remove(&folder.join(name))?;
+    remove_logs(folder, name)
+}
+
+fn remove(path: &Path) -> Result<(), NodeError> {
+    match std::fs::remove_file(path) {
+        Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
+            Err(NodeError::io(format!("remove {}", path.display()))(error))
+        }
+        _ => Ok(()),
+    }
 }

@@ -2,9 +2,9 @@
 
 use super::message::{self, DecidedBlock, PeerMessage};
 use super::{BftAction, BftNode, Now, Recipient};
+use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES};
 use crate::error::NodeError;
-use crate::execute::Candidate;
 use crate::store::Store;
 use consensus::WalEntry;
 use ledger::{CommitCertificate, Hash, Header, PublicKey, Record};

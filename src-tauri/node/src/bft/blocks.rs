@@ -3,10 +3,10 @@
 use super::bodies::BodyLookup;
 use super::message::PeerMessage;
 use super::{BftAction, BftNode, MAX_BUILD_ATTEMPTS, MAX_CLOCK_SKEW_MILLIS, Now, Recipient};
+use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock};
 use crate::error::NodeError;
-use crate::execute::Candidate;
-use crate::receipt::Outcome;
+use crate::types::Outcome;
 use consensus::{Input, ValidationRequest};
 use ledger::{CommitCertificate, Header, Record, Time};
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! Caches the blocks proposed at the current height: their record lists, validity and execution results.
 
 use super::MempoolEntry;
+use crate::chain::execute::Candidate;
 use crate::chain::{MAX_BLOCK_RECORDS, PreparedBlock};
-use crate::execute::Candidate;
 use consensus::{Mempool, ValidationRequest};
 use ledger::{Hash, Header, PublicKey, Record, merkle};
 use std::collections::{BTreeMap, VecDeque};

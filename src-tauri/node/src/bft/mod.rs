@@ -13,10 +13,10 @@ mod pacing;
 mod preproposal;
 
 use crate::chain::Chain;
+use crate::chain::execute::Candidate;
 use crate::error::NodeError;
-use crate::execute::Candidate;
-use crate::receipt::Outcome;
 use crate::store::VoteStore;
+use crate::types::Outcome;
 use approvals::{APPROVAL_HEIGHT, Approvals};
 use bodies::BodyCache;
 use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts, Timer, WalEntry};

@@ -5,9 +5,9 @@
 
 use super::message::{PeerMessage, Preproposal};
 use super::{BftNode, Now, Recipient};
+use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES, PreparedBlock};
 use crate::error::NodeError;
-use crate::execute::Candidate;
 use consensus::Input;
 use ledger::{Hash, PublicKey, Time};
 use std::collections::BTreeSet;

@@ -1,12 +1,11 @@
 //! Advances a light node's chain with certified headers and records whose inclusion is proved.
 
 use super::Chain;
+use crate::chain::execute::Overlay;
 use crate::error::NodeError;
-use crate::execute::Overlay;
-use crate::hashing::HashedSubject;
-use crate::node::Head;
-use crate::receipt::Outcome;
-use crate::store::{RecordPosition, SubjectRow};
+use crate::store::{HashedSubject, RecordPosition, SubjectRow};
+use crate::types::Head;
+use crate::types::Outcome;
 use ledger::{Hash, Record, Subject, ValidatorSet};
 
 impl RecordPosition {

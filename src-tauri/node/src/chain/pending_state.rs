@@ -1,11 +1,10 @@
 //! Runs the rules over unconfirmed records, to get the state as it will be once the outbox is confirmed.
 
 use super::{Chain, InvalidatedRecords};
+use crate::chain::execute::{Candidate, is_missing_dependency, violation};
 use crate::error::NodeError;
-use crate::execute::{Candidate, violation};
-use crate::receipt::Outcome;
-use crate::retry::is_missing_dependency;
 use crate::store::Store;
+use crate::types::Outcome;
 use ledger::{Hash, Party, Record, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;

@@ -1,9 +1,9 @@
 //! Validates a block that another node built.
 
 use super::{Chain, InvalidBlock, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock, invalid_block};
+use crate::chain::execute::Candidate;
 use crate::error::NodeError;
-use crate::execute::Candidate;
-use crate::receipt::Outcome;
+use crate::types::Outcome;
 use ledger::{Hash, Header, merkle};
 use std::borrow::Borrow;
 use systems::RuleSet;

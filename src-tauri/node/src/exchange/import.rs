@@ -3,13 +3,13 @@
 
 use super::message::PeerRefusal;
 use crate::chain::PeerRecordVerdict;
-use crate::driver::Driver;
+use crate::chain::execute::{Candidate, violation};
 use crate::error::NodeError;
-use crate::execute::{Candidate, violation};
+use crate::runtime::Driver;
 use crate::store::Store;
 use ledger::{Hash, Party, PublicKey, Record, Subject, Time};
 use std::collections::BTreeSet;
-use systems::{Entry, Violation};
+use systems::Violation;
 
 /// Maximum pending records per peer firm; more are accepted once those are confirmed.
 const MAX_PEER_RECORDS: usize = 1_024;
@@ -158,76 +158,4 @@ pub fn note_peer_copies(driver: &Driver, node: &PublicKey, have: &[Hash], now: T
     }
     store.commit()?;
     Ok(changed)
-}
-
-/// On a light node, adopts subject states proved by evidence where the local ledger is behind. A full node relies only
-/// on its own blocks.
-///
-/// # Errors
-/// If a state's form is newer than this program.
-pub fn adopt_proved_states(driver: &mut Driver, evidence: &[ledger::Evidence]) -> Result<(), NodeError> {
-    if driver.light().is_none() {
-        return Ok(());
-    }
-    for file in evidence {
-        for shown in &file.subjects {
-            let Some((value, state)) = &shown.present else { continue };
-            let entry = Entry {
-                state: std::sync::Arc::new(crate::light::read_state(&shown.subject, state.bytes())?),
-                count: value.count,
-                turn: value.turn,
-                changed: value.changed,
-            };
-            driver.chain.add_proved_state(shown.subject.clone(), entry);
-        }
-    }
-    Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::clock::SystemClock;
-    use crate::driver::DriverConfig;
-    use ledger::{Anchor, Evidence, Trusted};
-    use std::path::PathBuf;
-    use std::sync::Arc;
-
-    struct TempFolder(PathBuf);
-
-    impl Drop for TempFolder {
-        fn drop(&mut self) {
-            std::fs::remove_dir_all(&self.0).unwrap();
-        }
-    }
-
-    /// A full node validates blocks against its own states: with an adopted state it could not commit the block that
-    /// creates that subject.
-    #[test]
-    fn only_light_node_adopts_proved_states() {
-        let file = include_bytes!("../../../../docs/vectors/evidence-sets-good.json");
-        let evidence = Evidence::parse(file.trim_ascii_end()).unwrap();
-        for light in [false, true] {
-            let name = format!("sealroad-lend-{light}-{}", std::process::id());
-            let folder = TempFolder(std::env::temp_dir().join(name));
-            std::fs::create_dir_all(&folder.0).unwrap();
-            let genesis = evidence.genesis.clone();
-            match light {
-                true => Driver::create_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap(),
-                false => Driver::create(&folder.0, &genesis).unwrap(),
-            }
-            let mut driver = Driver::open(DriverConfig {
-                folder: folder.0.clone(),
-                vote_key: None,
-                clock: Arc::new(SystemClock),
-                failpoint: None,
-                timeouts: consensus::Timeouts::default(),
-                follow_only: true,
-            })
-            .unwrap();
-            // The vector's states belong to no system, so reading them fails.
-            let result = adopt_proved_states(&mut driver, std::slice::from_ref(&evidence));
-            assert_eq!(result.is_err(), light, "{result:?}");
-        }
-    }
 }

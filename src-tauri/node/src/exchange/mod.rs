@@ -1,23 +1,21 @@
 //! Direct exchange of unconfirmed records between two firms' desktops, before any validator has seen them. Both sides
 //! validate with the same rules; the records become final once they are confirmed.
 
-mod evidence_cache;
 mod import;
 mod message;
 
-pub use evidence_cache::{EvidenceCache, is_valid_evidence, is_valid_state_proof};
 pub use message::{ExchangeMessage, MAX_OPENINGS, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
 
+use crate::chain::execute::{Candidate, violation};
 use crate::chain::{InvalidatedRecords, encode_violation};
-use crate::driver::Driver;
 use crate::error::NodeError;
-use crate::execute::{Candidate, violation};
-use crate::node::Node;
-use crate::p2p::with_openings;
+use crate::light::evidence_cache::is_valid_proof;
+use crate::runtime::Driver;
+use crate::runtime::Node;
+use crate::runtime::offline_evidence::adopt_proved_states;
 use crate::store::{ConflictingRecord, RejectedRecord, Store};
-use crate::workers::ProofProvider;
 use import::RecordSender;
-use ledger::{Evidence, Hash, Opening, Party, PublicKey, Record, Subject, Time, record};
+use ledger::{Evidence, Hash, Party, PublicKey, Record, Subject, Time, record};
 use message::{MAX_EVIDENCE_BYTES, MAX_EVIDENCE_FILES, MAX_LIST_ITEMS, MAX_RECORDS};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
@@ -205,7 +203,7 @@ impl Node {
         let have = message.have;
         let (imported, held) = self.with_driver(move |driver| {
             let now = driver.time();
-            import::adopt_proved_states(driver, &proved)?;
+            adopt_proved_states(driver, &proved)?;
             let held = import::note_peer_copies(driver, &from.node, &have, now)?;
             let mut imported = import::import_records(driver, &from, candidates)?;
             if driver.light().is_some() {
@@ -239,7 +237,7 @@ impl Node {
         let (mut verified, mut has_invalid) = (Vec::new(), false);
         for bytes in files {
             match Evidence::parse(bytes) {
-                Ok(file) if evidence_cache::is_valid_proof(bytes, &file.about, &anchor) => {
+                Ok(file) if is_valid_proof(bytes, &file.about, &anchor) => {
                     // Never replace full evidence, which third parties can verify, with a state-only proof.
                     if !file.records.is_empty() || self.evidence_cache().full_evidence(&file.about, &anchor).is_none() {
                         self.evidence_cache().store(bytes, &anchor)?;
@@ -251,53 +249,6 @@ impl Node {
             }
         }
         Ok((verified, has_invalid))
-    }
-
-    /// Sets the subjects, at most 512, whose evidence a light node caches so that they can be shown and traded offline.
-    /// Credit files are excluded.
-    pub fn set_offline_subjects(&self, subjects: Vec<Subject>) {
-        let subjects = subjects.into_iter().filter(|subject| !systems::is_sink(subject));
-        self.evidence_cache().set_subjects(subjects);
-    }
-
-    /// The valid cached evidence about a subject, if any.
-    #[must_use]
-    pub fn cached_evidence(&self, subject: &Subject) -> Option<Vec<u8>> {
-        self.evidence_cache().get(subject, &self.anchor())
-    }
-
-    /// Refreshes one outdated entry of the evidence cache. Returns false if none is outdated or the fetch fails.
-    pub(crate) fn refresh_evidence_cache(&self) -> Result<bool, NodeError> {
-        let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
-        let step = self.read(Store::step)?;
-        let Some(subject) = self.evidence_cache().next_to_fetch(step, count) else {
-            return Ok(false);
-        };
-        let Some(provider) = self.proof_provider() else {
-            return Ok(false);
-        };
-        let fetched = fetch_for_cache(&**provider, &subject);
-        let stored = fetched.and_then(|bytes| self.evidence_cache().store(&bytes, &self.anchor()));
-        if let Err(error) = &stored {
-            let had = count(&subject);
-            let unreachable = matches!(error, NodeError::Unreachable);
-            self.evidence_cache().note_failure(subject, had, unreachable);
-        }
-        Ok(stored.is_ok())
-    }
-
-    /// The cached evidence about a subject, unless it omits records known here, such as a recall.
-    pub(crate) fn current_cached_evidence(
-        &self,
-        subject: &Subject,
-        openings: Vec<Opening>,
-    ) -> Result<Vec<u8>, NodeError> {
-        let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
-        let cached = self.evidence_cache().full_evidence(subject, &self.anchor());
-        let cached = cached
-            .filter(|cached| !evidence_cache::is_outdated(cached, count))
-            .ok_or(NodeError::Unreachable)?;
-        with_openings(&cached, openings)
     }
 
     /// Which peers have stored which outbox records.
@@ -352,15 +303,6 @@ impl Node {
     }
 }
 
-/// Fetches a subject's evidence, or a state-only proof if its history is too long to cache.
-fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Vec<u8>, NodeError> {
-    match provider.evidence(subject, Vec::new()) {
-        Ok(file) if file.len() > evidence_cache::MAX_FILE_BYTES => provider.state_proof(subject),
-        Err(NodeError::Unknown(_)) => provider.state_proof(subject),
-        fetched => fetched,
-    }
-}
-
 fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) -> Result<bool, NodeError> {
     let now = driver.time();
     let store = &driver.chain.store;
@@ -404,25 +346,4 @@ fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) 
         import::import_records(driver, &from, vec![candidate])?;
     }
     Ok(true)
-}
-
-/// Reloads proved states from the cache at start-up: other firms' pending records may depend on states known only from
-/// evidence, even for subjects stored here.
-pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Result<(), NodeError> {
-    let anchor = ledger::Anchor::of(driver.chain.genesis.clone());
-    let (mut named, mut proved) = (Vec::new(), BTreeSet::new());
-    for record in driver.chain.store.pending()? {
-        named.extend(record.subjects().iter().chain(record.reads()).cloned());
-    }
-    while let Some(subject) = named.pop() {
-        if proved.insert(subject.clone()) {
-            let file = cache.get(&subject, &anchor);
-            if let Some(file) = file.and_then(|bytes| Evidence::parse(&bytes).ok()) {
-                import::adopt_proved_states(driver, &[file])?;
-            }
-            // Follow-up records also write to the subject's subscribers.
-            named.extend(driver.chain.subscribers_of(&subject)?);
-        }
-    }
-    Ok(())
 }

@@ -3,11 +3,10 @@
 use super::offers::is_public;
 use super::{AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, StagedRecords, member_party, read_state};
 use crate::chain::Chain;
+use crate::chain::execute::violation;
 use crate::error::NodeError;
-use crate::execute::violation;
-use crate::hashing::HashedSubject;
-use crate::receipt::Outcome;
-use crate::store::{RecordPosition, Store, SubjectRow};
+use crate::store::{HashedSubject, RecordPosition, Store, SubjectRow};
+use crate::types::Outcome;
 use ledger::light::page::{Page, Taken};
 use ledger::{Hash, Header, Party, PublicKey, Record, Subject, Time};
 use std::collections::BTreeSet;

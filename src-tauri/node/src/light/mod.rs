@@ -3,25 +3,19 @@
 //! Sans-IO. Peers' responses are verified by [`ledger::light`] before they are stored; no peer is trusted.
 
 mod apply;
-mod client;
+pub mod evidence_cache;
 mod high_water_mark;
 mod offers;
-mod quorum_height;
-mod server;
-mod sync;
 
-pub use client::LightStatus;
 pub use high_water_mark::HighWaterMark;
-pub use server::{MAX_PAGE_BYTES, headers, page};
-pub use sync::{SyncRequest, SyncRound, SyncStep, UNREADABLE_PENALTY};
+pub use offers::store_offers;
 
 use crate::chain::Chain;
-use crate::driver::Driver;
 use crate::error::{Halt, NodeError};
-use crate::node::Head;
-use crate::p2p::BadInvitation;
-use crate::receipt::Outcome;
-use crate::store::{LEDGER, RecordPosition, Store};
+use crate::membership::BadInvitation;
+use crate::store::{RecordPosition, Store};
+use crate::types::Head;
+use crate::types::Outcome;
 use ledger::history::Frontier;
 use ledger::light::Certified;
 use ledger::light::page::{Follower, HeadersAsked, HeadersTold, Known, PageAsked, SUBJECTS};
@@ -351,38 +345,6 @@ impl LightClient {
     }
 }
 
-/// Converts a light node's ledger into a full node's, containing only the genesis and the outbox.
-pub fn convert_to_full_node(folder: &Path) -> Result<(), NodeError> {
-    if !folder.join(LEDGER).exists() {
-        return Ok(());
-    }
-    let store = Store::open(folder)?;
-    if !store.light {
-        return Ok(());
-    }
-    let (genesis, pending, rejected) = (store.genesis()?, store.pending()?, store.rejected_records()?);
-    let genesis = genesis.ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?;
-    drop(store);
-    // Built in a subfolder and then swapped in, so that a crash loses no signed record.
-    let staging = folder.join("whole");
-    let failed = |path: &Path| NodeError::io(format!("write {}", path.display()));
-    let _left_over = std::fs::remove_dir_all(&staging);
-    std::fs::create_dir_all(&staging).map_err(failed(&staging))?;
-    Driver::create(&staging, &genesis)?;
-    let full_store = Store::open(&staging)?;
-    pending.iter().try_for_each(|record| full_store.save_pending(record))?;
-    rejected
-        .iter()
-        .try_for_each(|one| full_store.save_rejected(&one.record, &one.violation, one.at))?;
-    drop(full_store);
-    crate::store::checkpoint(&staging.join(LEDGER))?;
-    for log_file in ["ledger.db-wal", "ledger.db-shm"] {
-        let _none = std::fs::remove_file(folder.join(log_file));
-    }
-    crate::folder::rename(&staging.join(LEDGER), &folder.join(LEDGER))?;
-    std::fs::remove_dir_all(&staging).map_err(failed(&staging))
-}
-
 /// The subjects that every light node follows: governance, the validators and our own party.
 #[must_use]
 pub fn core_subjects(party: Option<&Party>, set: &ValidatorSet) -> Vec<Subject> {
@@ -398,7 +360,7 @@ pub fn core_subjects(party: Option<&Party>, set: &ValidatorSet) -> Vec<Subject> 
 }
 
 /// Builds the page request for these subjects.
-fn page_request(followers: &[Follower]) -> PageAsked {
+pub fn page_request(followers: &[Follower]) -> PageAsked {
     let known = followers.iter().map(|follower| Known {
         have: follower.frontier.count(),
         subject: follower.subject.clone(),

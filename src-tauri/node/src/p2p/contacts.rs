@@ -4,13 +4,13 @@
 use super::handler::malformed_reply;
 use super::poll::WakeSignal;
 use super::send_window::SendWindows;
-use crate::attachments::{ATTACHMENT_PREFIX, AttachmentIndex};
 use crate::clock::{Clock, SystemClock};
 use crate::error::NodeError;
 use crate::exchange::{Contact, ExchangeMessage, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
-use crate::node::Node;
-use crate::openings::OpeningBatch;
-use crate::private::PrivateFields;
+use crate::private::attachments::{ATTACHMENT_PREFIX, AttachmentIndex};
+use crate::private::fields::PrivateFields;
+use crate::private::openings::OpeningBatch;
+use crate::runtime::Node;
 use ledger::{Hash, Opening, PublicKey, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -5,7 +5,7 @@ use super::contacts::{BAD_OPENING, Contacts, FORGERY_PENALTY, UNREADABLE_PENALTY
 use super::poll::WakeReason;
 use crate::error::NodeError;
 use crate::exchange::{Contact, ExchangeMessage};
-use crate::node::Node;
+use crate::runtime::Node;
 use bytes::Bytes;
 use ledger::{PublicKey, Subject};
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,9 +3,9 @@
 
 use super::contacts::Contacts;
 use super::handler::{malformed_reply, query_param};
-use crate::attachments::{Attachment, AttachmentIndex};
 use crate::error::NodeError;
 use crate::exchange::Contact;
+use crate::private::attachments::{Attachment, AttachmentIndex};
 use bytes::Bytes;
 use ledger::{Hash, Party, PublicKey};
 use std::collections::{BTreeMap, BTreeSet};

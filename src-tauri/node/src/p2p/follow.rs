@@ -2,14 +2,16 @@
 
 use super::poll::Poller;
 use super::validators::ValidatorDirectory;
+use crate::chain::evidence::with_openings;
 use crate::error::NodeError;
-use crate::exchange::{is_valid_evidence, is_valid_state_proof};
-use crate::light::{MAX_PAGE_BYTES, SyncRequest, UNREADABLE_PENALTY};
-use crate::node::Node;
-use crate::workers::ProofProvider;
+use crate::light::evidence_cache::{is_valid_evidence, is_valid_state_proof};
+use crate::runtime::Node;
+use crate::runtime::light::server::MAX_PAGE_BYTES;
+use crate::runtime::light::sync::{SyncRequest, UNREADABLE_PENALTY};
+use crate::runtime::workers::ProofProvider;
 use bytes::Bytes;
 use ledger::light::page::PageAsked;
-use ledger::{Anchor, Evidence, Opening, PublicKey, Subject};
+use ledger::{Anchor, Opening, PublicKey, Subject};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Instant;
@@ -151,14 +153,4 @@ impl ProofProvider for ProofClient {
     fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
         self.fetch("standing", subject, is_valid_state_proof)
     }
-}
-
-/// Adds openings of private fields to an evidence file.
-pub fn with_openings(bytes: &[u8], openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
-    if openings.is_empty() {
-        return Ok(bytes.to_vec());
-    }
-    let failed = |error: ledger::block::DocumentError| NodeError::Unknown(error.to_string());
-    let file = Evidence::parse(bytes).map_err(failed)?;
-    Evidence { openings, ..file }.to_bytes().map_err(failed)
 }

@@ -5,7 +5,7 @@ use super::documents;
 use super::validators::ValidatorDirectory;
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, records};
 use crate::error::NodeError;
-use crate::node::Node;
+use crate::runtime::Node;
 use bytes::Bytes;
 use ledger::light::page::{HeadersAsked, KEYS, PARTIES, PageAsked, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
@@ -186,7 +186,7 @@ fn headers(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
     let Ok(request) = serde_json::from_slice::<HeadersAsked>(body) else {
         return Ok(malformed_reply("question"));
     };
-    let response = crate::light::headers(node, &request)?;
+    let response = crate::runtime::light::server::headers(node, &request)?;
     let body = serde_json::to_vec(&response).map_err(|error| NodeError::Unknown(error.to_string()))?;
     Ok(Reply::whole(body))
 }
@@ -199,7 +199,7 @@ fn follow(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
     let Some(request) = request.filter(fits) else {
         return Ok(malformed_reply("question"));
     };
-    let Some(page) = crate::light::page(node, request)? else {
+    let Some(page) = crate::runtime::light::server::page(node, request)? else {
         return Ok(Reply::refused(503, "net.no-block", "no block yet"));
     };
     let body = page.to_bytes().map_err(|error| NodeError::Unknown(error.to_string()))?;

@@ -7,22 +7,19 @@ mod direct_sync;
 mod documents;
 mod follow;
 mod handler;
-mod membership;
 mod poll;
 mod send_window;
 mod validators;
 
 pub use documents::ChunkRequest;
-pub use follow::with_openings;
-pub(crate) use membership::INVITATION_FILE;
-pub use membership::{BadInvitation, Invitation, VALIDATOR_FILE, ValidatorDescriptor};
 
-use crate::attachments::AttachmentIndex;
-use crate::blob_store::picture_type;
 use crate::error::NodeError;
 use crate::exchange::Contact;
-use crate::node::Node;
-use crate::private::PrivateFields;
+use crate::membership::ValidatorDescriptor;
+use crate::private::attachments::AttachmentIndex;
+use crate::private::fields::PrivateFields;
+use crate::runtime::Node;
+use crate::store::blob_store::picture_type;
 use broadcast::ValidatorLinks;
 use bytes::Bytes;
 pub use contacts::ContactStatus;
@@ -90,7 +87,7 @@ impl Network {
         }
         let (links, fetching) = ValidatorLinks::start(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators))?;
         let links = Arc::new(links);
-        node.set_broadcast(Arc::clone(&links) as Arc<dyn crate::workers::Broadcast>)?;
+        node.set_broadcast(Arc::clone(&links) as Arc<dyn crate::runtime::workers::Broadcast>)?;
         let mut threads = vec![fetching];
         if let Some(party) = membership.party {
             node.set_party(party)?;

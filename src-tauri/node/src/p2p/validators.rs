@@ -1,6 +1,6 @@
 //! The thread-safe directory of validators' addresses and reported heights, updated as validators are voted in and out.
 
-use super::membership::ValidatorDescriptor;
+use crate::membership::ValidatorDescriptor;
 use ledger::PublicKey;
 use std::collections::BTreeMap;
 use std::sync::{PoisonError, RwLock, RwLockReadGuard};

@@ -1,11 +1,13 @@
 //! SQLite storage: opens and migrates the databases, and wraps `ledger.db` as [`Store`].
 
+pub mod blob_store;
 mod blocks;
 mod bloom;
 mod exchange;
 mod hash_index;
 mod history;
 mod light;
+pub mod local_store;
 mod offers;
 mod pending;
 mod rule_sets;
@@ -17,7 +19,7 @@ mod votes;
 pub use blocks::{BlockRow, StoredBlock, StoredRecord, lines};
 pub use exchange::{ConflictingRecord, RejectedRecord};
 pub use light::RecordPosition;
-pub use subjects::SubjectRow;
+pub use subjects::{HashedSubject, SubjectRow};
 pub use tree::TreeCache;
 pub use votes::{Vote, VoteStore};
 

@@ -2,7 +2,6 @@
 
 use super::{LEDGER, Store, signed, unsigned};
 use crate::error::NodeError;
-use crate::hashing::HashedSubject;
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
 use rusqlite::types::FromSql;
@@ -210,4 +209,11 @@ impl Store {
     pub(crate) fn state_bytes(&self, subject: &Subject) -> Result<Option<Vec<u8>>, NodeError> {
         self.subject_column("state", &subject.index_key())
     }
+}
+
+/// A changed subject: its key, its state's canonical bytes, and the hash of its value in the index.
+pub struct HashedSubject {
+    pub key: Hash,
+    pub state: Vec<u8>,
+    pub value: Hash,
 }

@@ -1,0 +1,4 @@
+//! Fixtures and baselines for the benchmarks.
+
+pub mod baseline;
+pub mod chain_fixture;

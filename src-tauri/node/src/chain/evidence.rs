@@ -1,0 +1,181 @@
+//! Builds evidence files: everything a third party needs to verify a subject against the newest header.
+
+use crate::chain::Chain;
+use crate::error::{Halt, NodeError};
+use crate::store::{LEDGER, Store, StoredRecord, SubjectRow};
+use ledger::evidence::{ShownBlock, ShownRecord, ShownSubject};
+use ledger::{Evidence, Hash, InclusionProof, IndexValue, Opening, State, Subject, merkle};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// More records than this would not fit in the largest evidence file.
+const MAX_RECORDS: usize = 50_000;
+
+/// The subjects and records collected for an evidence file.
+#[derive(Default)]
+struct EvidenceContents {
+    subjects: BTreeMap<Subject, Option<(IndexValue, State)>>,
+    /// Keyed by record number, which also orders them by (height, index).
+    records: BTreeMap<u64, StoredRecord>,
+}
+
+/// Builds the evidence about a subject, as canonical bytes.
+pub fn build(chain: &Chain, halt: Option<Halt>, about: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+    let contents = collect_contents(&chain.store, about)?;
+    prove(chain, halt, about, contents, openings)
+}
+
+/// Builds evidence of a subject's state without its records: enough for validation, and small however long its history
+/// is.
+pub fn build_state_proof(chain: &Chain, halt: Option<Halt>, about: &Subject) -> Result<Vec<u8>, NodeError> {
+    let (row, state) = load_subject(&chain.store, about)?.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
+    let mut contents = EvidenceContents::default();
+    let present = (row.index_value(state.hash()), state);
+    contents.subjects.insert(about.clone(), Some(present));
+    prove(chain, halt, about, contents, Vec::new())
+}
+
+/// Adds the proofs that tie the collected data to the newest header.
+fn prove(
+    chain: &Chain,
+    halt: Option<Halt>,
+    about: &Subject,
+    contents: EvidenceContents,
+    openings: Vec<Opening>,
+) -> Result<Vec<u8>, NodeError> {
+    let head = chain.head.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
+    let block = chain
+        .store
+        .block(head.height)?
+        .ok_or_else(|| NodeError::damaged(LEDGER, "the newest block is missing"))?;
+    // There is no proof without a certificate; it is missing only while the node may not vote.
+    let commit = block
+        .certificate
+        .ok_or(NodeError::Halted(halt.unwrap_or(Halt::NoVoteKey)))?;
+    let subjects = contents
+        .subjects
+        .into_iter()
+        .map(|(subject, found)| {
+            let proof = chain.tree.prove(&chain.store, &subject.index_key())?.proof;
+            Ok(ShownSubject {
+                subject,
+                present: found,
+                proof,
+            })
+        })
+        .collect::<Result<Vec<_>, NodeError>>()?;
+    let records = prove_records(&chain.store, &contents.records)?;
+    let heights: BTreeSet<u64> = contents
+        .records
+        .values()
+        .map(|stored| stored.height)
+        .filter(|height| *height != head.height)
+        .collect();
+    let blocks = heights
+        .into_iter()
+        .map(|height| {
+            let found = chain.store.block(height)?;
+            let header = found
+                .ok_or_else(|| NodeError::damaged(LEDGER, format!("block {height} is missing")))?
+                .header;
+            Ok(ShownBlock {
+                header,
+                path: chain.store.history_path(head.height - 1, height)?,
+            })
+        })
+        .collect::<Result<Vec<_>, NodeError>>()?;
+    let evidence = Evidence {
+        about: about.clone(),
+        blocks,
+        commit,
+        genesis: chain.genesis.clone(),
+        head: block.header,
+        openings,
+        records,
+        sets: chain.store.set_changes(0, head.height, u32::MAX)?,
+        subjects,
+    };
+    evidence
+        .to_bytes()
+        .map_err(|error| NodeError::damaged(LEDGER, format!("evidence about {about}: {error}")))
+}
+
+/// Loads a subject's row and state; `None` if it has no records.
+fn load_subject(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, State)>, NodeError> {
+    let Some(row) = store.subject(subject)? else {
+        return Ok(None);
+    };
+    let damaged = |reason: &dyn std::fmt::Display| NodeError::damaged(LEDGER, format!("subject {subject}: {reason}"));
+    let bytes = store
+        .state_bytes(subject)?
+        .ok_or_else(|| damaged(&"its state is missing"))?;
+    let state = State::parse(&bytes).map_err(|error| damaged(&error))?;
+    Ok(Some((row, state)))
+}
+
+/// Collects the subject, everything it links to, and the parties that wrote their records.
+fn collect_contents(store: &Store, about: &Subject) -> Result<EvidenceContents, NodeError> {
+    let mut contents = EvidenceContents::default();
+    let mut open = vec![about.clone()];
+    while let Some(subject) = open.pop() {
+        if contents.subjects.contains_key(&subject) {
+            continue;
+        }
+        let Some((row, state)) = load_subject(store, &subject)? else {
+            contents.subjects.insert(subject, None);
+            continue;
+        };
+        open.extend(state.links().iter().cloned());
+        for number in store.record_numbers(row.number, 0, u32::MAX)? {
+            if contents.records.len() > MAX_RECORDS {
+                return Err(NodeError::Unknown(format!(
+                    "{about}: its story is too long for one file"
+                )));
+            }
+            if let std::collections::btree_map::Entry::Vacant(vacant) = contents.records.entry(number) {
+                vacant.insert(store.stored_record(number)?);
+            }
+            if let Some(stored) = contents.records.get(&number) {
+                open.push(Subject::party(stored.record.party()));
+            }
+        }
+        contents
+            .subjects
+            .insert(subject, Some((row.index_value(state.hash()), state)));
+    }
+    Ok(contents)
+}
+
+/// Builds each record's inclusion proof, reading each block's leaves once.
+fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>, NodeError> {
+    let mut leaves: (u64, Vec<Hash>) = (0, Vec::new());
+    records
+        .values()
+        .map(|stored| {
+            if leaves.0 != stored.height {
+                let block = store.block_row(stored.height)?;
+                let block =
+                    block.ok_or_else(|| NodeError::damaged(LEDGER, format!("block {} is missing", stored.height)))?;
+                leaves = (stored.height, store.leaves(block.first, block.count)?);
+            }
+            let index = usize::try_from(stored.index).unwrap_or(usize::MAX);
+            let InclusionProof { index, path, .. } = merkle::prove(&leaves.1, index)
+                .ok_or_else(|| NodeError::damaged(LEDGER, format!("record {index} of block {}", stored.height)))?;
+            Ok(ShownRecord {
+                height: stored.height,
+                index,
+                path,
+                record: stored.record.clone(),
+            })
+        })
+        .collect()
+}
+
+/// Adds openings of private fields to an evidence file.
+pub fn with_openings(bytes: &[u8], openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+    if openings.is_empty() {
+        return Ok(bytes.to_vec());
+    }
+    let failed = |error: ledger::block::DocumentError| NodeError::Unknown(error.to_string());
+    let file = Evidence::parse(bytes).map_err(failed)?;
+    Evidence { openings, ..file }.to_bytes().map_err(failed)
+}

@@ -1,0 +1,364 @@
+//! Executes records in order against the systems' rules, each on the state left by the previous ones, and tracks the
+//! changes.
+
+use crate::error::NodeError;
+use crate::store::{Store, SubjectRow};
+use ledger::history::Frontier;
+use ledger::{Hash, Record, Subject, Time};
+use lru::LruCache;
+use std::collections::{BTreeMap, HashMap};
+use std::num::NonZeroUsize;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+use systems::{BlockContext, Context, Entry, State, ValidatedPayload, Violation};
+
+/// Subjects cached in memory between blocks.
+const CACHE_CAPACITY: NonZeroUsize = match NonZeroUsize::new(8_192) {
+    Some(capacity) => capacity,
+    None => NonZeroUsize::MIN,
+};
+
+/// Maximum subject states adopted from evidence.
+const MAX_PROVED_STATES: usize = 65_536;
+
+/// A record with a valid form and signature and its parsed body; whether it is allowed depends on the ledger state.
+#[derive(Clone, Debug)]
+pub struct Candidate {
+    /// The record.
+    pub record: Record,
+    /// Its validated body, or why the body is malformed.
+    pub payload: Result<ValidatedPayload, Violation>,
+}
+
+impl Candidate {
+    /// Parses the body. Signatures are verified elsewhere, in batches.
+    pub fn read(record: Record) -> Self {
+        // Rules are total; should one panic anyway, its record is refused and leaves no trace.
+        let payload = catch_unwind(|| ValidatedPayload::parse(&record)).unwrap_or_else(|_| Err(panicked(&record)));
+        Self { record, payload }
+    }
+}
+
+/// Subject states: a cache of committed ones, overlaid with the changes of the block being built.
+#[derive(Debug)]
+pub struct Overlay {
+    cache: LruCache<Subject, SubjectRow>,
+    /// Negative cache. Every record looks up three authority subjects, two of which never exist in a solo ledger.
+    absent: LruCache<Subject, ()>,
+    /// States proved by evidence that the local ledger lacks or has only in older versions; used to validate pending
+    /// records.
+    proved: BTreeMap<Subject, SubjectRow>,
+    changed: HashMap<Subject, ChangedSubject, lru::DefaultHasher>,
+    newest_number: u64,
+}
+
+/// A subject that the block being built has changed.
+#[derive(Clone, Debug)]
+pub struct ChangedSubject {
+    pub row: SubjectRow,
+    /// The newest record that wrote it.
+    pub last_record: Record,
+}
+
+impl Overlay {
+    /// Creates an empty overlay; `newest_number` is the highest stored subject number.
+    pub fn new(newest_number: u64) -> Self {
+        Self {
+            cache: LruCache::new(CACHE_CAPACITY),
+            absent: LruCache::new(CACHE_CAPACITY),
+            proved: BTreeMap::new(),
+            changed: HashMap::default(),
+            newest_number,
+        }
+    }
+
+    /// The subject's committed state.
+    fn committed_row(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>, NodeError> {
+        // `Err(None)` means that the subject does not exist.
+        let found = self.cache.try_get_or_insert_ref(subject, || {
+            let here = store.subject(subject).map_err(Some)?;
+            let known = here.as_ref().map_or(0, |row| row.entry.count);
+            let proved = self.proved.get(subject).filter(|row| row.entry.count > known).cloned();
+            proved.or(here).ok_or(None)
+        });
+        found.map(Some).or_else(|error| error.map_or(Ok(None), Err))
+    }
+
+    /// Adopts a state proved by evidence, unless a newer one was proved before. Not for nodes that build blocks.
+    pub fn add_proved_state(&mut self, subject: Subject, entry: Entry) {
+        let before = self.proved.get(&subject);
+        if before.is_some_and(|before| before.entry.count > entry.count) {
+            return;
+        }
+        self.evict(&subject);
+        if self.proved.len() >= MAX_PROVED_STATES {
+            // States that are still needed are adopted again on demand.
+            std::mem::take(&mut self.proved)
+                .keys()
+                .for_each(|proved| self.evict(proved));
+        }
+        let row = SubjectRow {
+            number: 0,
+            entry,
+            frontier: Frontier::default(),
+        };
+        self.proved.insert(subject, row);
+    }
+
+    /// The subject's state in the block being built.
+    pub fn entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        if let Some(changed) = self.changed.get(subject) {
+            return Ok(Some(changed.row.entry.clone()));
+        }
+        Ok(self.committed_row(store, subject)?.map(|row| row.entry.clone()))
+    }
+
+    /// Applies a record to the block being built if the rules allow it. Returns each written subject's number and the
+    /// record's position in its history.
+    ///
+    /// # Errors
+    /// Outer error: storage. Inner error: the violated rule.
+    pub fn apply_record(
+        &mut self,
+        store: &Store,
+        network: &Hash,
+        at: &BlockContext<'_>,
+        candidate: &Candidate,
+    ) -> Result<Result<Vec<(u64, u64)>, Violation>, NodeError> {
+        let record = &candidate.record;
+        let payload = match &candidate.payload {
+            Ok(payload) => payload,
+            Err(violation) => return Ok(Err(violation.clone())),
+        };
+        if let Some(violation) = envelope_violation(record, network, at.time) {
+            return Ok(Err(violation));
+        }
+        let mut entries = BTreeMap::new();
+        for subject in record.subjects().iter().chain(record.reads()) {
+            if let Some(entry) = self.entry(store, subject)? {
+                entries.insert(subject.clone(), entry);
+            }
+        }
+        for subject in systems::authority_subjects(record.party()) {
+            let known_absent = !self.changed.contains_key(&subject) && self.absent.get(&subject).is_some();
+            if known_absent || entries.contains_key(&subject) {
+                continue;
+            }
+            match self.entry(store, &subject)? {
+                Some(entry) => drop(entries.insert(subject, entry)),
+                None => drop(self.absent.put(subject, ())),
+            }
+        }
+        let outcome = catch_unwind(AssertUnwindSafe(|| {
+            systems::check(
+                record,
+                payload,
+                &Context {
+                    height: at.height,
+                    time: at.time,
+                    alliance: at.alliance,
+                    entries: &entries,
+                },
+            )?;
+            Ok(new_states(record, payload, &entries, at))
+        }));
+        match outcome {
+            Ok(Ok(states)) => states
+                .into_iter()
+                .map(|new| self.write(store, record, at, new))
+                .collect::<Result<_, _>>()
+                .map(Ok),
+            Ok(Err(violation)) => Ok(Err(violation)),
+            Err(_) => Ok(Err(panicked(record))),
+        }
+    }
+
+    fn write(
+        &mut self,
+        store: &Store,
+        record: &Record,
+        at: &BlockContext<'_>,
+        new: NewState,
+    ) -> Result<(u64, u64), NodeError> {
+        let advance = |row: &mut SubjectRow| {
+            let place = row.entry.count;
+            row.entry = Entry {
+                state: Arc::clone(&new.state),
+                count: place.saturating_add(1),
+                turn: row.entry.turn.saturating_add(u64::from(new.moves_turn)),
+                changed: at.height,
+            };
+            row.frontier.push(&record.id());
+            (row.number, place)
+        };
+        let last = record.clone();
+        if let Some(changed) = self.changed.get_mut(&new.subject) {
+            changed.last_record = last;
+            return Ok(advance(&mut changed.row));
+        }
+        let settled = match new.creates {
+            true => None,
+            false => self.committed_row(store, &new.subject)?.cloned(),
+        };
+        let mut row = settled.unwrap_or_else(|| {
+            self.newest_number += 1;
+            SubjectRow::new(self.newest_number, Arc::clone(&new.state))
+        });
+        let placed = advance(&mut row);
+        self.changed
+            .insert(new.subject, ChangedSubject { row, last_record: last });
+        Ok(placed)
+    }
+
+    /// The subject's committed entry.
+    pub fn committed_entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        Ok(self.committed_row(store, subject)?.map(|row| row.entry.clone()))
+    }
+
+    /// All states that differ from the local ledger: those proved by evidence and those changed in the block being
+    /// built.
+    pub fn uncommitted_entries(&self) -> BTreeMap<Subject, Entry> {
+        let changed = self.changed.iter().map(|(subject, changed)| (subject, &changed.row));
+        let all = self.proved.iter().chain(changed);
+        all.map(|(subject, row)| (subject.clone(), row.entry.clone())).collect()
+    }
+
+    /// Drains the changes of the block being built, sorted by subject.
+    pub fn take_changed(&mut self) -> Vec<(Subject, ChangedSubject)> {
+        let mut changed: Vec<_> = self.changed.drain().collect();
+        changed.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
+        changed
+    }
+
+    /// Moves a committed block's changes into the cache and returns them for consumers.
+    pub fn commit(&mut self, changed: Vec<(Subject, ChangedSubject)>, newest_number: u64) -> Vec<SubjectUpdate> {
+        self.newest_number = newest_number;
+        changed
+            .into_iter()
+            .map(|(subject, ChangedSubject { row, last_record: last })| {
+                let touched = SubjectUpdate {
+                    subject: subject.clone(),
+                    entry: row.entry.clone(),
+                    last_record: last,
+                };
+                self.absent.pop(&subject);
+                self.cache.put(subject, row);
+                touched
+            })
+            .collect()
+    }
+
+    /// Evicts a subject that was written without this overlay, so that it is reloaded.
+    pub fn evict(&mut self, subject: &Subject) {
+        self.cache.pop(subject);
+        self.absent.pop(subject);
+    }
+
+    /// Discards the uncommitted changes.
+    pub fn discard(&mut self, newest_number: u64) {
+        self.changed.clear();
+        self.newest_number = newest_number;
+    }
+}
+
+/// Renumbers the subjects that a block creates, those above `newest`, in name order. Orders then share database pages
+/// with orders, so rewriting one does not rewrite products and lots, which seldom change.
+pub fn number_by_name(newest: u64, changed: &mut [(Subject, ChangedSubject)], subject_writes: &mut [Vec<(u64, u64)>]) {
+    let numbers = changed.iter_mut().map(|(_, changed)| &mut changed.row.number);
+    let created = numbers.filter(|number| **number > newest).zip(newest + 1..);
+    let renumbered: HashMap<u64, u64, lru::DefaultHasher> = created
+        .map(|(number, next)| (std::mem::replace(number, next), next))
+        .collect();
+    for (number, _) in subject_writes.iter_mut().flatten() {
+        *number = renumbered.get(number).copied().unwrap_or(*number);
+    }
+}
+
+/// A block's changes, which the views consume instead of rereading the block.
+#[derive(Debug)]
+pub struct BlockChanges {
+    pub height: u64,
+    pub time: Time,
+    /// Sorted by subject.
+    pub touched: Vec<SubjectUpdate>,
+    /// Records that put marks on packages.
+    pub marking: Vec<Record>,
+}
+
+/// A subject that a block changed, with its resulting state.
+#[derive(Clone, Debug)]
+pub struct SubjectUpdate {
+    pub subject: Subject,
+    pub entry: Entry,
+    /// The newest record that wrote it.
+    pub last_record: Record,
+}
+
+/// Selects the records that put marks on packages.
+pub fn marking_records(records: &[Record]) -> Vec<Record> {
+    let marking = records
+        .iter()
+        .filter(|record| systems::logistics::summary::counts_packages(record));
+    marking.cloned().collect()
+}
+
+struct NewState {
+    subject: Subject,
+    state: Arc<State>,
+    creates: bool,
+    moves_turn: bool,
+}
+
+fn new_states(
+    record: &Record,
+    payload: &ValidatedPayload,
+    entries: &BTreeMap<Subject, Entry>,
+    at: &BlockContext<'_>,
+) -> Vec<NewState> {
+    let written = record.subjects().iter().zip(payload.advances_turns());
+    written
+        .map(|(subject, moves_turn)| {
+            let before = entries.get(subject).map(|entry| &*entry.state);
+            let state = systems::apply(before, subject, record, payload.payload(), at);
+            NewState {
+                subject: subject.clone(),
+                state: Arc::new(state),
+                creates: before.is_none(),
+                moves_turn,
+            }
+        })
+        .collect()
+}
+
+/// Checks the envelope: the record must be for this network and not expired.
+fn envelope_violation(record: &Record, network: &Hash, now: Time) -> Option<Violation> {
+    if record.network() != *network {
+        return Some(violation(
+            "node.wrong-network",
+            "network",
+            &record.network().to_string(),
+        ));
+    }
+    if record.until() < now {
+        return Some(violation("node.too-late", "until", &record.until().to_string()));
+    }
+    None
+}
+
+fn panicked(record: &Record) -> Violation {
+    violation("node.rule-panicked", "kind", record.kind().as_str())
+}
+
+/// Builds a violation that comes from the node rather than from a system.
+pub fn violation(rule: &'static str, field: &str, value: &str) -> Violation {
+    Violation {
+        rule,
+        field: field.to_owned(),
+        values: BTreeMap::from([("value".to_owned(), value.to_owned())]),
+    }
+}
+
+/// Whether the violation may be due only to a missing dependency.
+pub fn is_missing_dependency(violation: &Violation) -> bool {
+    matches!(violation.rule, "shared.no-such-subject" | "shared.stale")
+}

@@ -1,0 +1,87 @@
+//! Checks that the ledger database has exactly the expected tables and indexes.
+
+use super::Checker;
+use crate::store::LEDGER;
+use rusqlite::Connection;
+use std::collections::BTreeSet;
+
+/// The ledger's schema migrations, in order.
+const MIGRATIONS: [&str; 6] = [
+    include_str!("../../store/ledger.sql"),
+    include_str!("../../store/ledger-2.sql"),
+    include_str!("../../store/ledger-3.sql"),
+    include_str!("../../store/ledger-4.sql"),
+    include_str!("../../store/ledger-5.sql"),
+    include_str!("../../store/ledger-6.sql"),
+];
+
+/// The name of a table or index, and its `CREATE` statement.
+type SchemaObject = (String, Option<String>);
+
+fn read_schema(file: &Connection) -> rusqlite::Result<BTreeSet<SchemaObject>> {
+    let mut statement = file.prepare("SELECT type || ' ' || name || ' of ' || tbl_name, sql FROM sqlite_schema")?;
+    let rows = statement.query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    rows.collect()
+}
+
+fn expected_schema() -> rusqlite::Result<BTreeSet<SchemaObject>> {
+    let fresh = Connection::open_in_memory()?;
+    for step in MIGRATIONS {
+        fresh.execute_batch(step)?;
+    }
+    read_schema(&fresh)
+}
+
+/// Scans every index once, because SQLite's own check skips empty ones.
+fn scan_indexes(file: &Connection) -> rusqlite::Result<()> {
+    let mut statement = file.prepare(
+        "SELECT tbl_name, name, coalesce(sql, '') FROM sqlite_schema
+         WHERE type = 'index' AND (sql IS NOT NULL OR tbl_name = 'pending')",
+    )?;
+    let mut indexes = statement.query([])?;
+    while let Some(index) = indexes.next()? {
+        let [table, name, sql]: [String; 3] = [index.get(0)?, index.get(1)?, index.get(2)?];
+        let condition = sql
+            .split_once(" WHERE ")
+            .map(|(_, condition)| format!(" WHERE {condition}"));
+        let condition = condition.unwrap_or_default();
+        // A plain count would use whichever index is smallest.
+        let through = format!("SELECT count(*), max(1) FROM {table} INDEXED BY {name}{condition}");
+        file.query_row(&through, [], |_| Ok(()))?;
+    }
+    Ok(())
+}
+
+impl Checker {
+    /// A missing index does not change results, but turns look-ups into table scans.
+    pub(super) fn check_schema(&mut self) {
+        let compared = expected_schema().and_then(|expected| Ok((read_schema(&self.store.connection)?, expected)));
+        match compared {
+            Ok((found, expected)) => {
+                let differing: Vec<SchemaObject> = found.symmetric_difference(&expected).cloned().collect();
+                for (name, _) in differing {
+                    self.report(LEDGER, None, None, format!("the {name} is not as it was made"));
+                }
+            }
+            Err(error) => self.report(LEDGER, None, None, error.to_string()),
+        }
+        if let Err(error) = scan_indexes(&self.store.connection) {
+            self.report(LEDGER, None, None, format!("an index: {error}"));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::Store;
+
+    #[test]
+    fn expected_schema_matches_new_ledger() {
+        let folder = std::env::temp_dir().join(format!("sealroad-schema-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        let fresh = read_schema(&Store::open(&folder).unwrap().connection).unwrap();
+        std::fs::remove_dir_all(&folder).unwrap();
+        assert_eq!(fresh, expected_schema().unwrap());
+    }
+}

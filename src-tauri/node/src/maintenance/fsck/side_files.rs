@@ -1,0 +1,172 @@
+//! Checks the files stored next to the ledger: vote log, local store, documents and keys.
+
+use super::{Checker, FsckFault, describe_fault};
+use crate::error::NodeError;
+use crate::keystore::Keystore;
+use crate::membership::Invitation;
+use crate::store::blob_store::BlobStore;
+use crate::store::{VOTES, VoteStore, open_reader};
+use rusqlite::config::DbConfig;
+use rusqlite::{Connection, OpenFlags};
+use std::path::Path;
+
+const LOCAL_STORE: &str = "desk.db";
+const KEYS: &str = "keys.sealed";
+/// Advice for a lost vote log in solo mode: see `Node::confirm_votes_lost`.
+const CONFIRM_ADVICE: &str = "open Sealroad and give your word that this ledger signed nothing later elsewhere; until then nothing new is confirmed";
+/// Advice for a lost vote log when there are other validators.
+const REJOIN_ADVICE: &str =
+    "start Sealroad: it follows the others, and votes again when nothing it may have signed can contradict it";
+const BACKUP_ADVICE: &str = "copy it from the newest backup";
+
+impl Checker {
+    /// The vote log must exist and agree with the ledger. A ledger behind its votes is a restored backup, which the
+    /// node reports itself.
+    pub(super) fn check_votes(&mut self, folder: &Path) -> Result<(), NodeError> {
+        if !VoteStore::exists(folder) {
+            self.report(
+                VOTES,
+                None,
+                None,
+                format!("it is missing: {}", lost_votes_advice(folder)),
+            );
+            return Ok(());
+        }
+        if let Err(error) = self.compare_votes(folder) {
+            let description = describe_fault(folder, error)?;
+            self.report(
+                VOTES,
+                None,
+                None,
+                format!("{description}: put it aside, then {}", lost_votes_advice(folder)),
+            );
+        }
+        Ok(())
+    }
+
+    fn compare_votes(&mut self, folder: &Path) -> Result<(), NodeError> {
+        let votes = VoteStore::reader(folder, &self.genesis.network())?;
+        let pages = votes.integrity_check()?;
+        if pages != "ok" {
+            return Err(NodeError::damaged(VOTES, pages));
+        }
+        let newest = self.store.newest_block(false)?.map_or(0, |block| block.height);
+        let certified = self.store.newest_block(true)?.map_or(0, |block| block.height);
+        // A node in BFT mode logs its votes differently, even while it is the only validator.
+        let alone = matches!(Invitation::load(folder), Ok(None));
+        for height in votes.required_heights(newest)? {
+            // With several validators, the block's certificate carries the votes.
+            let set = self.store.validators_at(height)?;
+            let set = set.as_ref().unwrap_or_else(|| self.genesis.validators());
+            if set.validators().len() > 1 {
+                continue;
+            }
+            let block = self.store.block_row(height)?;
+            let description = match (votes.vote_at(height)?, block) {
+                (Some(vote), Some(block)) if vote.block != block.id => {
+                    "another block was signed at this height".to_owned()
+                }
+                // The newest block has no vote between being stored and being voted for.
+                (None, Some(_)) if alone && height <= certified => {
+                    format!("the vote at this height is missing: put the file aside, then {CONFIRM_ADVICE}")
+                }
+                _ => continue,
+            };
+            self.report(VOTES, Some(height), None, description);
+        }
+        Ok(())
+    }
+
+    /// Checks the local store, which holds drafts, column mappings and the openings of private fields.
+    pub(super) fn check_local_store(&mut self, folder: &Path) -> Result<(), NodeError> {
+        let file = folder.join(LOCAL_STORE);
+        if file.exists()
+            && let Err(error) = verify_local_store(folder)
+            && !(has_no_schema(&file) && self.is_new())
+        {
+            let description = describe_fault(folder, error)?;
+            self.report(LOCAL_STORE, None, None, format!("{description}: {BACKUP_ADVICE}"));
+        }
+        Ok(())
+    }
+
+    /// Whether nothing was ever recorded or signed here, in which case the local store has nothing to lose.
+    fn is_new(&self) -> bool {
+        let sql = "SELECT NOT EXISTS(SELECT 1 FROM bodies) AND NOT EXISTS(SELECT 1 FROM pending)";
+        let is_new = self.store.connection.query_row(sql, [], |row| row.get(0));
+        is_new.unwrap_or(false)
+    }
+
+    pub(super) fn check_documents(&mut self, folder: &Path) {
+        let documents = BlobStore::at(folder);
+        for hash in documents.list().unwrap_or_default() {
+            if let Err(error) = documents.get(&hash) {
+                self.report("documents", None, None, error.to_string());
+            }
+        }
+    }
+}
+
+fn lost_votes_advice(folder: &Path) -> &'static str {
+    match Invitation::load(folder) {
+        Ok(Some(_)) => REJOIN_ADVICE,
+        _ => CONFIRM_ADVICE,
+    }
+}
+
+/// Whether a crash left the database without tables; false if it cannot be read.
+pub(super) fn has_no_schema(path: &Path) -> bool {
+    let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
+    let has_none = Connection::open_with_flags(path, flags).and_then(|file| {
+        file.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
+        file.query_row("SELECT NOT EXISTS(SELECT 1 FROM sqlite_schema)", [], |row| row.get(0))
+    });
+    has_none.unwrap_or(false)
+}
+
+/// Checks the local store's integrity and that every value is JSON.
+fn verify_local_store(folder: &Path) -> Result<(), NodeError> {
+    let connection = open_reader(&folder.join(LOCAL_STORE), LOCAL_STORE, 1)?;
+    let pages: String = connection.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?;
+    if pages != "ok" {
+        return Err(NodeError::damaged(LOCAL_STORE, pages));
+    }
+    let mut statement = connection.prepare("SELECT space, key, value FROM desk")?;
+    let mut rows = statement.query([])?;
+    while let Some(row) = rows.next()? {
+        let (space, key, value): (String, String, String) = (row.get(0)?, row.get(1)?, row.get(2)?);
+        if serde_json::from_str::<serde::de::IgnoredAny>(&value).is_err() {
+            return Err(NodeError::damaged(LOCAL_STORE, format!("{space} {key} is no JSON")));
+        }
+    }
+    Ok(())
+}
+
+/// Checks a folder's key file and that its local store exists. Without the passphrase only the key file's form can be
+/// checked, as the ciphertext has no other checksum.
+#[must_use]
+pub fn fsck_keys(folder: &Path, passphrase: Option<&str>) -> Vec<FsckFault> {
+    let fault = |file, description| FsckFault {
+        file,
+        height: None,
+        record: None,
+        place: None,
+        description,
+    };
+    let mut faults = Vec::new();
+    let description = match Keystore::verify_file(folder, passphrase) {
+        Ok(()) => None,
+        Err(NodeError::NoKeys(_)) => Some("it is missing".to_owned()),
+        Err(NodeError::WrongPassphrase) => Some("it is damaged, or the passphrase at hand is not its own".to_owned()),
+        Err(NodeError::Damaged { what: description, .. }) => Some(description),
+        Err(other) => Some(other.to_string()),
+    };
+    if let Some(description) = description {
+        let advice = "copy it from the newest backup; without it nothing can be signed";
+        faults.push(fault(KEYS, format!("{description}: {advice}")));
+    }
+    if !folder.join(LOCAL_STORE).exists() {
+        faults.push(fault(LOCAL_STORE, format!("it is missing: {BACKUP_ADVICE}")));
+    }
+    faults
+}

@@ -1,0 +1,30 @@
+//! Backup and restore, the consistency check (fsck) and repair.
+
+pub mod backup;
+pub mod fsck;
+pub mod repair;
+
+use crate::error::NodeError;
+use crate::runtime::Node;
+use std::path::Path;
+
+impl Node {
+    /// Writes a backup to a path that does not exist yet, and verifies it by reading it back.
+    ///
+    /// # Errors
+    /// If it cannot be written or fails verification.
+    pub fn backup(&self, to: &Path) -> Result<(), NodeError> {
+        self.with_driver(|driver| driver.flush())?;
+        backup::write(&self.folder, to)
+    }
+
+    /// Runs a consistency check of all stored data.
+    ///
+    /// # Errors
+    /// The ledger cannot be opened at all.
+    pub fn fsck(&self) -> Result<fsck::FsckReport, NodeError> {
+        self.with_driver(|driver| driver.flush())?;
+        self.wait_for_views();
+        fsck::fsck(&self.folder)
+    }
+}

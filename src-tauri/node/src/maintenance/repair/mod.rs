@@ -1,0 +1,466 @@
+//! Recovers a ledger: recreates a missing one and repairs a damaged one.
+//!
+//! A ledger is derived from its blocks, so a repair rebuilds the whole file next to the damaged one. Each block is
+//! taken from the damaged file if its certificate, records and resulting state are valid, and from peers otherwise;
+//! both are validated by the same code as in a running network ([`Chain`]). All derived data (index, history, states,
+//! record positions) is regenerated on the way. The new file replaces the damaged one by a rename, after passing a full
+//! check. Until then the folder is unchanged, and the damaged file is quarantined until a check of the whole folder is
+//! clean.
+
+mod salvage;
+mod sources;
+mod swap;
+
+use crate::chain::Chain;
+use crate::chain::execute::Candidate;
+use crate::error::NodeError;
+use crate::folder::{DataFolder, remove_database, remove_logs};
+use crate::light::evidence_cache::EvidenceCache;
+use crate::light::{HighWaterMark, LightClient};
+use crate::maintenance::fsck::{FsckFault, FsckReport};
+use crate::membership::Invitation;
+use crate::runtime::Driver;
+use crate::store::{LEDGER, Store, VOTES, VoteStore};
+use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record};
+use rand::SeedableRng;
+use rand::rngs::StdRng;
+use salvage::Salvage;
+use sources::{BlockSources, FetchedBlock};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+/// Maximum repaired blocks that are listed individually; all are counted.
+const MAX_LISTED_BLOCKS: usize = 100;
+/// Maximum records listed per repaired block.
+const MAX_LISTED_RECORDS: usize = 100;
+
+/// A damaged block that was replaced by a peer's copy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RepairedBlock {
+    /// The block's height.
+    pub height: u64,
+    /// Node key of the peer.
+    pub from: PublicKey,
+    /// Its records that were missing or altered here.
+    pub records: Vec<Hash>,
+}
+
+/// Why a ledger could not be repaired; nothing was changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RepairFailure {
+    /// The block is damaged and no other node has this ledger; only a backup has it.
+    NoOtherCopy(u64),
+    /// The block is damaged or missing, and no reachable validator supplied it.
+    BlockUnavailable(u64),
+    /// The block was made under rules that this version does not know.
+    UnknownRules(u64),
+    /// The genesis document is unreadable, and there is no stored invitation that contains it.
+    NoGenesis,
+}
+
+impl RepairFailure {
+    /// The stable code, used as the translation key.
+    #[must_use]
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::NoOtherCopy(_) => "repair.nobody-else",
+            Self::BlockUnavailable(_) => "repair.nobody-gave",
+            Self::UnknownRules(_) => "repair.other-rules",
+            Self::NoGenesis => "repair.no-genesis",
+        }
+    }
+
+    /// The affected block's height.
+    #[must_use]
+    pub const fn height(self) -> Option<u64> {
+        match self {
+            Self::NoOtherCopy(height) | Self::BlockUnavailable(height) | Self::UnknownRules(height) => Some(height),
+            Self::NoGenesis => None,
+        }
+    }
+}
+
+/// The result of a repair.
+#[derive(Clone, Debug)]
+pub struct RepairReport {
+    /// The faults before the repair.
+    pub before: Vec<FsckFault>,
+    /// The check after the repair; the same as before if it failed.
+    pub after: FsckReport,
+    /// Why the repair failed, if it did.
+    pub failure: Option<RepairFailure>,
+    /// Whether the ledger was rebuilt.
+    pub rebuilt: bool,
+    /// Whether a light node was reset; it refetches its subjects at the next start.
+    pub light_reset: bool,
+    /// The first 100 damaged blocks that were replaced from peers; blocks that were missing entirely are only counted.
+    pub repaired_blocks: Vec<RepairedBlock>,
+    /// The number of blocks fetched from each peer, by node key.
+    pub blocks_by_peer: BTreeMap<PublicKey, u64>,
+    /// Whether the newest block that was readable before is unchanged; `None` if none was readable.
+    pub head_unchanged: Option<bool>,
+    /// The number of unreadable outbox records; they were signed here and no other node has them.
+    pub lost_records: u64,
+    /// Whether the vote log was lost or damaged; the validator then follows, and votes again two heights above what the
+    /// others certified.
+    pub votes_reset: bool,
+    /// The folder of the damaged files, if they were retained.
+    pub quarantine: Option<PathBuf>,
+}
+
+/// Recreates a missing `ledger.db` from the genesis in the folder's invitation; it then syncs from peers like a new
+/// node. The vote log is not touched; if it is missing too, the validator votes only once it cannot contradict an
+/// earlier signature. Returns false if there is a ledger, or no invitation.
+///
+/// # Errors
+/// If the invitation cannot be read or the ledger cannot be written.
+pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool, NodeError> {
+    let Some(invitation) = Invitation::load(folder.path())?.filter(|_| !folder.has_ledger()) else {
+        return Ok(false);
+    };
+    // The old file's WAL would be applied to the new file.
+    remove_logs(folder.path(), LEDGER)?;
+    Driver::recreate(folder.path(), &invitation.genesis, true)?;
+    Ok(true)
+}
+
+/// Repairs the ledger of a folder that is not open. `progress` is called with each block's height and the total. A
+/// damaged light ledger is reset and refetched at the next start; `light` gives the ledger's kind in case that is
+/// unreadable.
+///
+/// # Errors
+/// If there is no trace of a ledger, the disk is full, or a file cannot be written. Nothing is changed then.
+pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u64)) -> Result<RepairReport, NodeError> {
+    let path = folder.path();
+    let invitation = Invitation::load(path)?;
+    let before = match crate::fsck(path) {
+        Err(NodeError::NoLedger(_)) if invitation.is_some() => FsckReport::ledger_missing(),
+        other => other?,
+    };
+    let mut report = RepairReport {
+        before: before.faults.clone(),
+        after: before,
+        failure: None,
+        rebuilt: false,
+        light_reset: false,
+        repaired_blocks: Vec::new(),
+        blocks_by_peer: BTreeMap::new(),
+        head_unchanged: None,
+        lost_records: 0,
+        votes_reset: false,
+        quarantine: None,
+    };
+    if report.before.is_empty() {
+        return Ok(report);
+    }
+    let quarantine = swap::Quarantine::in_folder(path);
+    if report.before.iter().any(|fault| fault.file == LEDGER) {
+        let old = Salvage::open(path);
+        match invitation.as_ref().filter(|_| old.is_light().unwrap_or(light)) {
+            Some(invitation) => {
+                report.lost_records = reset_light_ledger(path, invitation, old, &[], &quarantine)?;
+                (report.rebuilt, report.light_reset) = (true, true);
+            }
+            None => rebuild_ledger(path, invitation.as_ref(), old, &quarantine, &mut report, progress)?,
+        }
+        if report.failure.is_some() {
+            return Ok(report);
+        }
+    }
+    // The views are rebuilt at the next start.
+    remove_database(path, "views.db")?;
+    if let Some(invitation) = invitation.as_ref().filter(|_| !report.light_reset) {
+        report.votes_reset = reset_damaged_votes(path, &invitation.genesis, &quarantine)?;
+    }
+    report.after = crate::fsck(path)?;
+    let proven = report.after.faults.iter().all(|fault| fault.file != LEDGER) && report.head_unchanged != Some(false);
+    report.quarantine = quarantine.finish(proven)?;
+    Ok(report)
+}
+
+/// Builds and verifies the new file and swaps it in, or notes in the report why it cannot.
+fn rebuild_ledger(
+    path: &Path,
+    invitation: Option<&Invitation>,
+    old: Salvage,
+    quarantine: &swap::Quarantine,
+    report: &mut RepairReport,
+    progress: &mut dyn FnMut(u64, u64),
+) -> Result<(), NodeError> {
+    let genesis = invitation.map(|invitation| invitation.genesis.clone());
+    let Some(genesis) = genesis.or_else(|| old.genesis()) else {
+        report.failure = Some(RepairFailure::NoGenesis);
+        return Ok(());
+    };
+    let sources = invitation.map(BlockSources::start).transpose()?;
+    let draft = swap::StagedLedger::create(path)?;
+    let chain = create_empty_chain(draft.path(), &genesis)?;
+    let mut rebuild = Rebuild {
+        chain,
+        next_record: 0,
+        old,
+        sources,
+        random: StdRng::from_seed(crate::random()?),
+        unknown_rules: false,
+        report,
+    };
+    rebuild.report.failure = rebuild.run(progress)?;
+    if rebuild.report.failure.is_some() {
+        return Ok(());
+    }
+    rebuild.finish()?;
+    draft.verify()?;
+    draft.replace(path, quarantine)?;
+    report.rebuilt = true;
+    Ok(())
+}
+
+/// Resets a light node after a fork to the folder's current invitation, which the user obtained from the network's
+/// operators. Followed subjects are refetched, as some may be on the other branch. Unexpired records signed by `party`
+/// return to the outbox until they are found on the right branch. Returns the folder of the old ledger, which holds the
+/// proof of the fork. The folder must not be open.
+///
+/// # Errors
+/// If there is no invitation or a file cannot be written; the old ledger is then still in place.
+pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Option<PathBuf>, NodeError> {
+    let path = folder.path();
+    let invitation = Invitation::load(path)?.ok_or_else(|| NodeError::NoLedger(path.to_path_buf()))?;
+    let quarantine = swap::Quarantine::in_folder(path);
+    // The old ledger records the fork until it is replaced, so after a crash all of this is repeated.
+    HighWaterMark::clear(path)?;
+    EvidenceCache::for_folder(path).clear()?;
+    remove_database(path, "views.db")?;
+    let old = Salvage::open(path);
+    let since = invitation.trusted()?.time();
+    let resubmit = party.map_or_else(Vec::new, |party| old.signed_by(party, since));
+    reset_light_ledger(path, &invitation, old, &resubmit, &quarantine)?;
+    quarantine.finish(false)
+}
+
+/// Recreates a light node's ledger, retaining its followed subjects and its outbox, with `resubmit` placed first.
+/// Returns the number of unreadable outbox records.
+fn reset_light_ledger(
+    path: &Path,
+    invitation: &Invitation,
+    old: Salvage,
+    resubmit: &[Record],
+    quarantine: &swap::Quarantine,
+) -> Result<u64, NodeError> {
+    let draft = swap::StagedLedger::create(path)?;
+    LightClient::create(draft.path(), &invitation.trusted()?)?;
+    let store = Store::open(draft.path())?;
+    let (outbox, lost) = old.outbox(&invitation.genesis.network());
+    for record in resubmit.iter().chain(&outbox) {
+        store.save_pending(record)?;
+    }
+    for one in old.rejected_records() {
+        store.save_rejected(&one.record, &one.violation, one.at)?;
+    }
+    for subject in old.followed() {
+        store.follow(&subject)?;
+    }
+    drop(old);
+    close(store)?;
+    draft.verify()?;
+    draft.replace(path, quarantine)?;
+    Ok(lost)
+}
+
+/// Creates an empty ledger. It is worthless until complete, so writes need not be synced.
+fn create_empty_chain(draft: &Path, genesis: &Genesis) -> Result<Chain, NodeError> {
+    Driver::recreate(draft, genesis, false)?;
+    let chain = Chain::open(draft, None)?;
+    chain.store.connection.pragma_update(None, "synchronous", "OFF")?;
+    Ok(chain)
+}
+
+/// On a networked ledger, quarantines an unreadable vote log and creates one that prevents signing until it is safe.
+fn reset_damaged_votes(path: &Path, genesis: &Genesis, quarantine: &swap::Quarantine) -> Result<bool, NodeError> {
+    let network = genesis.network();
+    let readable = VoteStore::reader(path, &network).and_then(|votes| votes.integrity_check());
+    match readable {
+        Ok(pages) if pages == "ok" => return Ok(false),
+        Err(error @ (NodeError::DiskFull | NodeError::TooNew { .. })) => return Err(error),
+        _ => {}
+    }
+    quarantine.preserve(path, VOTES)?;
+    remove_database(path, VOTES)?;
+    drop(VoteStore::create(path, &network, VoteStore::FLOOR_UNKNOWN)?);
+    Ok(true)
+}
+
+/// A ledger rebuild in progress.
+struct Rebuild<'a> {
+    chain: Chain,
+    /// The number of the next block's first record.
+    next_record: u64,
+    old: Salvage,
+    /// `None` if no other node has the ledger.
+    sources: Option<BlockSources>,
+    random: StdRng,
+    /// Whether a block was certified under rules that this version lacks.
+    unknown_rules: bool,
+    report: &'a mut RepairReport,
+}
+
+impl Rebuild<'_> {
+    /// Imports blocks up to the newest one known here or, if there is none, as far as peers supply them.
+    fn run(&mut self, progress: &mut dyn FnMut(u64, u64)) -> Result<Option<RepairFailure>, NodeError> {
+        let peer_height = self.sources.as_ref().map_or(0, BlockSources::newest);
+        loop {
+            let height = self.chain.height() + 1;
+            let known = height <= self.old.newest();
+            if !known && self.old.newest() > 0 {
+                break;
+            }
+            if !self.import_local(height)? && !self.import_from_peers(height)? {
+                if self.unknown_rules {
+                    return Ok(Some(RepairFailure::UnknownRules(height)));
+                }
+                // With nothing readable here, the chain ends where the peers' does.
+                if !known && height > 1 {
+                    break;
+                }
+                return Ok(Some(match &self.sources {
+                    Some(_) => RepairFailure::BlockUnavailable(height),
+                    None => RepairFailure::NoOtherCopy(height),
+                }));
+            }
+            progress(height, peer_height.max(self.old.newest()).max(height));
+        }
+        // No block was recovered, here or from peers, so the result is unusable.
+        let lost = self.chain.height() == 0 && !self.old.is_empty();
+        Ok(lost.then_some(match &self.sources {
+            Some(_) => RepairFailure::BlockUnavailable(1),
+            None => RepairFailure::NoOtherCopy(1),
+        }))
+    }
+
+    /// Imports a block from the damaged file, if it is valid.
+    fn import_local(&mut self, height: u64) -> Result<bool, NodeError> {
+        let Some(header) = self.old.header(height) else {
+            return Ok(false);
+        };
+        let Some(records) = self.old.records(self.next_record, header.records_count) else {
+            return Ok(false);
+        };
+        let certificate = self.old.certificate(&header, self.chain.validators());
+        // In solo mode the newest block may not have been voted for yet.
+        let waits = certificate.is_none()
+            && self.chain.validators().validators().len() == 1
+            && self.sources.is_none()
+            && height == self.old.newest();
+        if certificate.is_none() && !waits {
+            return Ok(false);
+        }
+        self.import_block(&header, certificate.as_ref(), &records)
+    }
+
+    /// Imports a block from a peer.
+    fn import_from_peers(&mut self, height: u64) -> Result<bool, NodeError> {
+        let mut sources = self.sources.take();
+        let imported = match &mut sources {
+            Some(sources) => self.import_from(sources, height),
+            None => Ok(false),
+        };
+        self.sources = sources;
+        imported
+    }
+
+    fn import_from(&mut self, sources: &mut BlockSources, height: u64) -> Result<bool, NodeError> {
+        while let Some(FetchedBlock { from, decided }) = sources.block(height) {
+            let first = self.next_record;
+            if self.import_block(&decided.header, Some(&decided.certificate), &decided.records)? {
+                *self.report.blocks_by_peer.entry(from).or_default() += 1;
+                // Blocks that were missing entirely are not listed individually.
+                if height <= self.old.newest() && self.report.repaired_blocks.len() < MAX_LISTED_BLOCKS {
+                    let missing = self.old.differing(first, &decided.records);
+                    let records = missing.into_iter().take(MAX_LISTED_RECORDS).collect();
+                    self.report
+                        .repaired_blocks
+                        .push(RepairedBlock { height, from, records });
+                }
+                return Ok(true);
+            }
+            if self.unknown_rules {
+                return Ok(false);
+            }
+            sources.distrust(from, "block.altered");
+        }
+        Ok(false)
+    }
+
+    /// Commits a block if it is the next one and its certificate, record signatures and resulting state are valid.
+    fn import_block(
+        &mut self,
+        header: &Header,
+        certificate: Option<&CommitCertificate>,
+        records: &[Record],
+    ) -> Result<bool, NodeError> {
+        if certificate.is_some_and(|one| one.verify(header, self.chain.validators()).is_err()) {
+            return Ok(false);
+        }
+        if systems::RuleSet::from_hash(&header.rules).is_none() {
+            self.unknown_rules |= certificate.is_some();
+            return Ok(false);
+        }
+        let signed = records.chunks(256).all(|batch| {
+            ledger::record::verify_batch(batch, &mut self.random)
+                .iter()
+                .all(|good| *good)
+        });
+        if !signed {
+            return Ok(false);
+        }
+        let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::read).collect();
+        let Ok(prepared) = self.chain.validate_block(header, &candidates)? else {
+            return Ok(false);
+        };
+        self.chain.commit(prepared, certificate)?;
+        self.chain.recent_changes.clear();
+        self.next_record += header.records_count;
+        Ok(true)
+    }
+
+    /// Copies the outbox and flushes everything to disk.
+    fn finish(self) -> Result<(), NodeError> {
+        let Self {
+            mut chain,
+            old,
+            sources,
+            report,
+            ..
+        } = self;
+        drop(sources);
+        let (outbox, lost) = old.outbox(chain.network());
+        report.lost_records = lost;
+        for record in &outbox {
+            if chain.store.record_number(&record.id())?.is_none() {
+                chain.store.save_pending(record)?;
+            }
+        }
+        for one in old.rejected_records() {
+            chain.store.save_rejected(&one.record, &one.violation, one.at)?;
+        }
+        chain.flush()?;
+        report.head_unchanged = match old.header(old.newest()) {
+            Some(header) => Some(
+                chain
+                    .store
+                    .block_row(header.height)?
+                    .is_some_and(|row| row.id == header.id()),
+            ),
+            None => None,
+        };
+        close(chain.store)
+    }
+}
+
+/// Checkpoints the WAL and closes the ledger, leaving a single synced file.
+fn close(store: Store) -> Result<(), NodeError> {
+    store.connection.pragma_update(None, "synchronous", "FULL")?;
+    store
+        .connection
+        .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?;
+    Ok(())
+}

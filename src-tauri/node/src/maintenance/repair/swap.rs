@@ -1,0 +1,110 @@
+//! Stages a rebuilt ledger, swaps it in, and quarantines the damaged files.
+
+use crate::error::NodeError;
+use crate::folder::{LOG_SUFFIXES, remove_logs};
+use crate::store::LEDGER;
+use std::path::{Path, PathBuf};
+
+/// The folder in which the ledger is rebuilt.
+const STAGING_DIR: &str = "repair.part";
+/// The folder that holds the damaged files until the repair is verified.
+const QUARANTINE_DIR: &str = "damaged";
+
+fn sync_file(path: &Path) -> Result<(), NodeError> {
+    std::fs::File::open(path)
+        .and_then(|file| file.sync_all())
+        .map_err(NodeError::io(format!("save {}", path.display())))
+}
+
+/// The staging folder of a ledger being rebuilt; deleted on drop.
+pub struct StagedLedger(PathBuf);
+
+impl StagedLedger {
+    pub fn create(folder: &Path) -> Result<Self, NodeError> {
+        let path = folder.join(STAGING_DIR);
+        let draft = Self(path);
+        draft.clear();
+        std::fs::create_dir_all(&draft.0).map_err(NodeError::io(format!("make {}", draft.0.display())))?;
+        Ok(draft)
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.0
+    }
+
+    fn clear(&self) {
+        // A leftover only wastes space, and the next repair removes it.
+        let _ignored = std::fs::remove_dir_all(&self.0);
+    }
+
+    /// Runs fsck on the staged ledger.
+    pub fn verify(&self) -> Result<(), NodeError> {
+        let report = crate::fsck(&self.0)?;
+        match report.faults.into_iter().find(|fault| fault.file == LEDGER) {
+            Some(fault) => Err(NodeError::damaged(
+                LEDGER,
+                format!("what was made anew does not read back: {}", fault.description),
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// Quarantines the damaged ledger and moves the staged one into its place.
+    pub fn replace(&self, folder: &Path, quarantine: &Quarantine) -> Result<(), NodeError> {
+        quarantine.preserve(folder, LEDGER)?;
+        let staged = self.0.join(LEDGER);
+        sync_file(&staged)?;
+        // The damaged file's WAL would be applied to the new file.
+        remove_logs(folder, LEDGER)?;
+        crate::folder::rename(&staged, &folder.join(LEDGER))
+    }
+}
+
+impl Drop for StagedLedger {
+    fn drop(&mut self) {
+        self.clear();
+    }
+}
+
+/// The folder that holds the damaged files.
+pub struct Quarantine(PathBuf);
+
+impl Quarantine {
+    /// Picks the first unused folder name, so that an earlier repair's files are never overwritten.
+    pub fn in_folder(folder: &Path) -> Self {
+        let named = (2..).map(|number: u32| folder.join(format!("{QUARANTINE_DIR}-{number}")));
+        let mut names = std::iter::once(folder.join(QUARANTINE_DIR)).chain(named);
+        Self(
+            names
+                .find(|path| !path.exists())
+                .unwrap_or_else(|| folder.join(QUARANTINE_DIR)),
+        )
+    }
+
+    /// Preserves a database with its logs, as hard links if possible and as copies otherwise.
+    pub fn preserve(&self, folder: &Path, name: &str) -> Result<(), NodeError> {
+        std::fs::create_dir_all(&self.0).map_err(NodeError::io(format!("make {}", self.0.display())))?;
+        for part in ["", LOG_SUFFIXES[0], LOG_SUFFIXES[1]] {
+            let name = format!("{name}{part}");
+            let (from, to) = (folder.join(&name), self.0.join(&name));
+            if !from.exists() || std::fs::hard_link(&from, &to).is_ok() {
+                continue;
+            }
+            std::fs::copy(&from, &to).map_err(NodeError::io(format!("copy {name}")))?;
+            sync_file(&to)?;
+        }
+        Ok(())
+    }
+
+    /// Deletes the folder if the repair is verified; otherwise returns its path.
+    pub fn finish(self, verified: bool) -> Result<Option<PathBuf>, NodeError> {
+        if !self.0.exists() {
+            return Ok(None);
+        }
+        if !verified {
+            return Ok(Some(self.0));
+        }
+        std::fs::remove_dir_all(&self.0).map_err(NodeError::io(format!("remove {}", self.0.display())))?;
+        Ok(None)
+    }
+}

@@ -1,0 +1,375 @@
+//! Indexes the documents attached to records: their openings, their delivery to each peer, and their sealed bytes
+//! (`docs/protocol.md`, section 17).
+
+mod metadata;
+
+pub use metadata::{ATTACHMENT_PREFIX, DocumentMetadata, normalize_media_type, sanitize_file_name};
+
+use crate::clock::{Clock as _, SystemClock};
+use crate::error::NodeError;
+use crate::exchange::{Contact, OpeningVerdict};
+use crate::private::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
+use crate::runtime::Node;
+use crate::store::blob_store::BlobStore;
+use crate::store::local_store::LocalStore;
+use ledger::{Hash, Opening, Party, PublicKey, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use transport::MAX_DOCUMENT_BYTES;
+
+/// Namespace of the attachments' openings, by record and name.
+const SPACE: &str = "documents";
+/// Namespace of each peer's last known restore time, by node key.
+const PEER_RESTORE_SPACE: &str = "documents-desks";
+/// Maximum characters stored of a rule code from a peer.
+const MAX_RULE_CHARS: usize = 100;
+
+/// A peer's handling of an attachment that was disclosed to it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeliveryStatus {
+    /// The rule that it violates there; `None` if it was accepted.
+    pub rule: Option<String>,
+    /// Whether the peer has fetched the last chunk.
+    pub fetched: bool,
+}
+
+/// A document attached to a record.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Attachment {
+    /// When we learned of it.
+    pub at: Time,
+    /// The party that signed the record.
+    pub author: Party,
+    /// The document's metadata.
+    pub document: DocumentMetadata,
+    /// The peer that disclosed it; `None` for our own.
+    pub from: Option<PublicKey>,
+    /// The opening that proves that the record references it.
+    pub opening: Opening,
+    /// The delivery status for each peer it was disclosed to.
+    pub deliveries: BTreeMap<PublicKey, DeliveryStatus>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredAttachment {
+    at: Time,
+    author: Party,
+    from: Option<PublicKey>,
+    opening: Opening,
+    told: BTreeMap<PublicKey, DeliveryStatus>,
+}
+
+/// Attachments by record and field name.
+type AttachmentMap = BTreeMap<(Hash, String), Attachment>;
+
+/// The index of a firm's attachments.
+pub struct AttachmentIndex {
+    own_party: Party,
+    documents: BlobStore,
+    local_store: Arc<LocalStore>,
+    attachments: Mutex<AttachmentMap>,
+    /// Documents whose hash was verified since start-up.
+    verified: Mutex<BTreeSet<Hash>>,
+    /// The error code of each document's last failed download.
+    download_error: Mutex<BTreeMap<Hash, String>>,
+    restored_at: Option<Time>,
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl AttachmentIndex {
+    /// Loads the index from the local store.
+    ///
+    /// # Errors
+    /// If the local store cannot be read.
+    pub fn open(us: Party, documents: BlobStore, local_store: Arc<LocalStore>) -> Result<Self, NodeError> {
+        let mut attachments = AttachmentMap::new();
+        for (_, value, _) in local_store.list(SPACE)? {
+            let Ok(stored) = serde_json::from_value::<StoredAttachment>(value) else {
+                continue;
+            };
+            let Some(document) = DocumentMetadata::from_opening(&stored.opening) else {
+                continue;
+            };
+            let key = (stored.opening.record, stored.opening.name.clone());
+            attachments.insert(
+                key,
+                Attachment {
+                    at: stored.at,
+                    author: stored.author,
+                    document,
+                    from: stored.from,
+                    opening: stored.opening,
+                    deliveries: stored.told,
+                },
+            );
+        }
+        Ok(Self {
+            own_party: us,
+            documents,
+            restored_at: local_store.restored_at()?,
+            local_store,
+            attachments: Mutex::new(attachments),
+            verified: Mutex::default(),
+            download_error: Mutex::default(),
+        })
+    }
+
+    /// The store of the sealed bytes.
+    #[must_use]
+    pub const fn documents(&self) -> &BlobStore {
+        &self.documents
+    }
+
+    /// All attachments, newest first.
+    #[must_use]
+    pub fn all(&self) -> Vec<Attachment> {
+        let mut all: Vec<Attachment> = lock(&self.attachments).values().cloned().collect();
+        all.sort_by_key(|attachment| std::cmp::Reverse(attachment.at));
+        all
+    }
+
+    /// A record's attachments, by name.
+    #[must_use]
+    pub fn for_record(&self, record: &Hash) -> Vec<Attachment> {
+        let attachments = lock(&self.attachments);
+        let from = attachments.range((*record, String::new())..);
+        from.take_while(|((id, _), _)| id == record)
+            .map(|(_, attachment)| attachment.clone())
+            .collect()
+    }
+
+    /// The error code of a document's last failed download.
+    #[must_use]
+    pub fn download_error(&self, hash: &Hash) -> Option<String> {
+        lock(&self.download_error).get(hash).cloned()
+    }
+
+    /// Sets or clears a document's download error; returns whether it changed.
+    pub(crate) fn set_download_error(&self, hash: &Hash, code: Option<&str>) -> bool {
+        let mut failed = lock(&self.download_error);
+        let before = match code {
+            Some(code) => failed.insert(*hash, code.to_owned()),
+            None => failed.remove(hash),
+        };
+        before.as_deref() != code
+    }
+
+    fn save(&self, attachments: &mut AttachmentMap, attachment: Attachment) -> Result<(), NodeError> {
+        let stored = StoredAttachment {
+            at: attachment.at,
+            author: attachment.author,
+            from: attachment.from,
+            opening: attachment.opening.clone(),
+            told: attachment.deliveries.clone(),
+        };
+        let value = serde_json::to_value(stored).map_err(|error| NodeError::Unknown(error.to_string()))?;
+        let (record, name) = (attachment.opening.record, attachment.opening.name.clone());
+        self.local_store.put(SPACE, &format!("{record} {name}"), &value)?;
+        attachments.insert((record, name), attachment);
+        Ok(())
+    }
+
+    /// Stores the attachment openings of a record that we sign, before the record is sent anywhere.
+    ///
+    /// # Errors
+    /// If the write fails or an opening is not an attachment.
+    pub fn attach(&self, openings: Vec<Opening>) -> Result<(), NodeError> {
+        for opening in openings {
+            let document = DocumentMetadata::from_opening(&opening);
+            let document = document.ok_or_else(|| NodeError::Unknown("names no document".to_owned()))?;
+            let attachment = Attachment {
+                at: SystemClock.now(),
+                author: self.own_party,
+                document,
+                from: None,
+                opening,
+                deliveries: BTreeMap::new(),
+            };
+            self.save(&mut lock(&self.attachments), attachment)?;
+        }
+        Ok(())
+    }
+
+    /// Deletes the openings of a record that was signed and refused; the sealed bytes stay.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn withdraw(&self, record: &Hash) -> Result<(), NodeError> {
+        for attachment in self.for_record(record) {
+            let name = attachment.opening.name;
+            self.local_store.delete(SPACE, &format!("{record} {name}"))?;
+            lock(&self.attachments).remove(&(*record, name));
+        }
+        Ok(())
+    }
+
+    /// When our local store was last restored from a backup, if ever.
+    #[must_use]
+    pub const fn restored_at(&self) -> Option<Time> {
+        self.restored_at
+    }
+
+    /// After a peer was restored from a backup, queues its attachments and our pending records again, once.
+    pub(crate) fn requeue_all(&self, node: &Node, contact: &Contact, restored: Time) -> Result<(), NodeError> {
+        let (key, age) = (contact.node.to_string(), serde_json::json!(restored));
+        if self.local_store.get(PEER_RESTORE_SPACE, &key)?.as_ref() == Some(&age) {
+            return Ok(());
+        }
+        node.forget_peer_copies(contact.node)?;
+        let mut attachments = lock(&self.attachments);
+        let delivered = |attachment: &&Attachment| attachment.deliveries.contains_key(&contact.node);
+        let delivered: Vec<Attachment> = attachments.values().filter(delivered).cloned().collect();
+        for mut attachment in delivered {
+            attachment.deliveries.remove(&contact.node);
+            self.save(&mut attachments, attachment)?;
+        }
+        self.local_store.put(PEER_RESTORE_SPACE, &key, &age)
+    }
+
+    /// Adds the openings due to a contact: unacknowledged ones whose records are confirmed or pending here.
+    pub(crate) fn collect_due(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        batch: &mut OpeningBatch,
+    ) -> Result<(), NodeError> {
+        for attachment in self.all().into_iter().rev() {
+            let readable = attachment.author == self.own_party && attachment.document.readers.contains(&contact.party);
+            if !readable
+                || attachment.deliveries.contains_key(&contact.node)
+                || !is_known_record(node, &attachment.opening.record)?
+            {
+                continue;
+            }
+            if !batch.add(attachment.opening) {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Verifies and stores the attachment openings that a contact discloses.
+    pub(crate) fn receive_openings(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        openings: Vec<Opening>,
+    ) -> Result<Vec<OpeningVerdict>, NodeError> {
+        verify_openings(node, &[contact.party], openings, |_, opening| {
+            self.store_received(contact, opening)
+        })
+    }
+
+    fn store_received(&self, contact: &Contact, opening: Opening) -> Result<OpeningCheck, NodeError> {
+        let known = |attachment: &Attachment| attachment.opening == opening;
+        let key = (opening.record, opening.name.clone());
+        if lock(&self.attachments).get(&key).is_some_and(known) {
+            return Ok(Ok(()));
+        }
+        let document = match self.admit(contact, &opening) {
+            Ok(document) => document,
+            Err(rule) => return Ok(Err(rule)),
+        };
+        let attachment = Attachment {
+            at: SystemClock.now(),
+            author: contact.party,
+            document,
+            from: Some(contact.node),
+            opening,
+            deliveries: BTreeMap::new(),
+        };
+        self.save(&mut lock(&self.attachments), attachment)?;
+        Ok(Ok(()))
+    }
+
+    /// Checks an attachment's form, size, readers and quota; the error is the first failed rule.
+    fn admit(&self, contact: &Contact, opening: &Opening) -> Result<DocumentMetadata, &'static str> {
+        let document = DocumentMetadata::from_opening(opening).ok_or("documents.bad-opening")?;
+        if document.bytes > MAX_DOCUMENT_BYTES {
+            return Err("documents.over-limit");
+        }
+        if !document.readers.contains(&self.own_party) {
+            return Err("documents.not-for-us");
+        }
+        let attachments = lock(&self.attachments);
+        let from_contact = attachments
+            .values()
+            .filter(|attachment| attachment.author == contact.party);
+        let used_bytes: u64 = from_contact.map(|attachment| attachment.document.bytes).sum();
+        match used_bytes.saturating_add(document.bytes) > MAX_BYTES_PER_PARTY {
+            true => Err("documents.full"),
+            false => Ok(document),
+        }
+    }
+
+    /// Stores a contact's verdicts on our openings; returns whether any changed.
+    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<bool, NodeError> {
+        let mut changed = false;
+        for mut opened in verdicts {
+            if let Some(rule) = &mut opened.rule {
+                *rule = rule.chars().take(MAX_RULE_CHARS).collect();
+            }
+            let mut attachments = lock(&self.attachments);
+            let Some(attachment) = attachments.get(&(opened.record, opened.name)) else {
+                continue;
+            };
+            let status = attachment.deliveries.get(&contact.node);
+            if attachment.author != self.own_party || status.is_some_and(|status| status.rule == opened.rule) {
+                continue;
+            }
+            let mut attachment = attachment.clone();
+            attachment.deliveries.entry(contact.node).or_default().rule = opened.rule;
+            self.save(&mut attachments, attachment)?;
+            changed = true;
+        }
+        Ok(changed)
+    }
+
+    /// Our attachment with this hash, if `reader` may read it.
+    pub(crate) fn for_reader(&self, reader: &Party, hash: &Hash) -> Option<Attachment> {
+        let attachments = lock(&self.attachments);
+        let mut own = attachments
+            .values()
+            .filter(|attachment| attachment.author == self.own_party);
+        let named = |attachment: &&Attachment| {
+            attachment.document.hash == *hash && attachment.document.readers.contains(reader)
+        };
+        own.find(named).cloned()
+    }
+
+    /// Records that a peer has fetched the last chunk.
+    pub(crate) fn mark_fetched(&self, node: &PublicKey, attachment: Attachment) -> Result<(), NodeError> {
+        let mut attachments = lock(&self.attachments);
+        let mut attachment = attachments
+            .get(&(attachment.opening.record, attachment.opening.name.clone()))
+            .cloned()
+            .unwrap_or(attachment);
+        attachment.deliveries.entry(*node).or_default().fetched = true;
+        self.save(&mut attachments, attachment)
+    }
+
+    /// Whether a document is complete and matches its hash; verified once per start-up.
+    pub(crate) fn is_intact(&self, hash: &Hash) -> Result<bool, NodeError> {
+        if lock(&self.verified).contains(hash) {
+            return Ok(true);
+        }
+        if self.documents.size(hash).is_none() || !self.documents.is_intact(hash)? {
+            return Ok(false);
+        }
+        lock(&self.verified).insert(*hash);
+        Ok(true)
+    }
+
+    /// Peers' attachments that are not fully downloaded, oldest first.
+    pub(crate) fn missing(&self) -> Vec<Attachment> {
+        let all = self.all().into_iter().rev();
+        all.filter(|attachment| attachment.from.is_some() && self.documents.size(&attachment.document.hash).is_none())
+            .collect()
+    }
+}

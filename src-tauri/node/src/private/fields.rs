@@ -1,0 +1,435 @@
+//! Stores and discloses private fields other than attachments, such as prices, amounts and notes (`docs/protocol.md`,
+//! section 19).
+//!
+//! Their openings are in the local store, for every kind of ledger, and are read on demand, since a firm may have a
+//! hundred thousand orders.
+
+use crate::error::NodeError;
+use crate::exchange::{Contact, OpeningVerdict};
+use crate::private::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
+use crate::runtime::Node;
+use crate::store::local_store::LocalStore;
+use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// Namespace of the openings, by record.
+const OPENINGS_SPACE: &str = "openings";
+/// Namespace of the peers that openings are disclosed to, by node key.
+const PEERS_SPACE: &str = "openings-desktops";
+/// Namespace prefix, followed by a node key, of the openings that this peer has not acknowledged, by record and name.
+const QUEUE_SPACE_PREFIX: &str = "openings-due";
+/// Namespace of the bytes that each party has stored here.
+const USAGE_SPACE: &str = "openings-laid";
+/// Maximum size of a field's canonical value, in bytes.
+const MAX_VALUE_BYTES: usize = 64 * 1024;
+/// Maximum readers of one field.
+const MAX_READERS: usize = 16;
+/// Records read per page.
+const PAGE_SIZE: u32 = 500;
+/// Openings examined per message; some may belong to records that were never accepted.
+const MAX_EXAMINED: u32 = 256;
+
+/// The value of a private field that is not an attachment, with its readers.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PrivateValue {
+    /// The parties that may read it, including its author: 1–16, sorted, without duplicates.
+    pub readers: Vec<Party>,
+    /// The value.
+    pub value: Value,
+}
+
+impl PrivateValue {
+    /// Parses an opening's value, if it has this form.
+    #[must_use]
+    pub fn from_opening(opening: &Opening) -> Option<Self> {
+        // Serde would also accept a two-element array, which other implementations do not.
+        let object = opening.value.is_object().then(|| opening.value.clone())?;
+        let private: Self = serde_json::from_value(object).ok()?;
+        private.is_valid().then_some(private)
+    }
+
+    /// Whether all members conform to the protocol.
+    #[must_use]
+    pub fn is_valid(&self) -> bool {
+        (1..=MAX_READERS).contains(&self.readers.len())
+            && self.readers.is_sorted_by(|one, next| one < next)
+            && canonical::to_bytes(self).is_ok_and(|bytes| bytes.len() <= MAX_VALUE_BYTES)
+    }
+}
+
+fn is_readable_by(opening: &Opening, party: &Party) -> bool {
+    PrivateValue::from_opening(opening).is_some_and(|private| private.readers.contains(party))
+}
+
+/// A record's openings as stored.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredOpenings {
+    author: Party,
+    openings: Vec<Opening>,
+}
+
+/// A peer that openings are disclosed to.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct DisclosurePeer {
+    party: Party,
+    /// The peer's restore time when all its openings were last queued.
+    restored: Option<Time>,
+}
+
+/// An opening's key in a peer's queue.
+fn queue_key(record: &Hash, name: &str) -> String {
+    format!("{record} {name}")
+}
+
+fn queue_space(node: &str) -> String {
+    format!("{QUEUE_SPACE_PREFIX} {node}")
+}
+
+/// The private fields that this firm can read, with their disclosure queues.
+pub struct PrivateFields {
+    /// Our party.
+    own_party: Party,
+    local_store: Arc<LocalStore>,
+    /// Serialises updates, because a record's openings are stored as one value.
+    write_lock: Mutex<()>,
+}
+
+impl PrivateFields {
+    /// Wraps a local store.
+    #[must_use]
+    pub const fn new(us: Party, local_store: Arc<LocalStore>) -> Self {
+        Self {
+            own_party: us,
+            local_store,
+            write_lock: Mutex::new(()),
+        }
+    }
+
+    fn lock_writes(&self) -> MutexGuard<'_, ()> {
+        self.write_lock.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn load(&self, record: &Hash) -> Result<Option<StoredOpenings>, NodeError> {
+        let stored = self.local_store.get(OPENINGS_SPACE, &record.to_string())?;
+        Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
+    }
+
+    fn peers(&self) -> Result<Vec<(String, DisclosurePeer)>, NodeError> {
+        let desktops = self.local_store.list(PEERS_SPACE)?.into_iter();
+        let read = |(node, desktop, _)| Some((node, serde_json::from_value(desktop).ok()?));
+        Ok(desktops.filter_map(read).collect())
+    }
+
+    /// The known openings of a record's fields.
+    ///
+    /// # Errors
+    /// If the local store cannot be read.
+    pub fn openings(&self, record: &Hash) -> Result<Vec<Opening>, NodeError> {
+        Ok(self.load(record)?.map_or_else(Vec::new, |stored| stored.openings))
+    }
+
+    /// Stores and queues the openings of records that `author` signs, before the records are sent anywhere.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn save_own(&self, author: &Party, openings: Vec<Opening>) -> Result<(), NodeError> {
+        if openings.is_empty() {
+            return Ok(());
+        }
+        let _guard = self.lock_writes();
+        for (node, desktop) in self.peers()? {
+            let readable = openings
+                .iter()
+                .filter(|opening| is_readable_by(opening, &desktop.party));
+            self.enqueue(&node, readable)?;
+        }
+        self.add(openings.into_iter().map(|opening| (*author, opening)))
+    }
+
+    fn enqueue<'a>(&self, node: &str, openings: impl Iterator<Item = &'a Opening>) -> Result<(), NodeError> {
+        let keys = openings.map(|opening| (queue_key(&opening.record, &opening.name), Value::Null));
+        self.local_store.put_all(&queue_space(node), keys)
+    }
+
+    /// Merges openings, each with its record's author, into those stored for the same record.
+    fn add(&self, openings: impl Iterator<Item = (Party, Opening)>) -> Result<(), NodeError> {
+        let mut records: BTreeMap<Hash, StoredOpenings> = BTreeMap::new();
+        for (author, opening) in openings {
+            let stored = match records.entry(opening.record) {
+                Entry::Occupied(known) => known.into_mut(),
+                Entry::Vacant(new) => new.insert(self.load(&opening.record)?.unwrap_or(StoredOpenings {
+                    author,
+                    openings: Vec::new(),
+                })),
+            };
+            stored.openings.retain(|known| known.name != opening.name);
+            stored.openings.push(opening);
+        }
+        let records = records.into_iter();
+        self.local_store.put_all(
+            OPENINGS_SPACE,
+            records.map(|(record, stored)| (record.to_string(), json!(stored))),
+        )
+    }
+
+    /// Deletes the openings of a record that was signed and refused.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn withdraw(&self, record: &Hash) -> Result<(), NodeError> {
+        let _guard = self.lock_writes();
+        let openings = self.openings(record)?.into_iter();
+        let keys: Vec<String> = openings.map(|opening| queue_key(record, &opening.name)).collect();
+        if keys.is_empty() {
+            return Ok(());
+        }
+        for (node, _) in self.peers()? {
+            self.local_store.delete_all(&queue_space(&node), keys.iter().cloned())?;
+        }
+        self.local_store.delete(OPENINGS_SPACE, &record.to_string())
+    }
+
+    /// Removes a peer. If it is added again, everything is disclosed to it again.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn remove_peer(&self, node: &str) -> Result<(), NodeError> {
+        let _guard = self.lock_writes();
+        self.local_store.delete(PEERS_SPACE, node)?;
+        self.local_store.clear(&queue_space(node))
+    }
+
+    /// Queues, once, everything that a new or restored peer may read. This includes what its own firm disclosed to us,
+    /// which it may have lost with its local store.
+    pub(crate) fn requeue_all(&self, contact: &Contact, restored: Option<Time>) -> Result<(), NodeError> {
+        let _guard = self.lock_writes();
+        let (node, party) = (contact.node.to_string(), contact.party);
+        let desktop = json!(DisclosurePeer { party, restored });
+        if self.local_store.get(PEERS_SPACE, &node)?.as_ref() == Some(&desktop) {
+            return Ok(());
+        }
+        let mut last = String::new();
+        loop {
+            let page = self.local_store.page(OPENINGS_SPACE, &last, PAGE_SIZE)?;
+            let Some((end, _)) = page.last() else { break };
+            last.clone_from(end);
+            let stored = page
+                .into_iter()
+                .map(|(_, stored)| serde_json::from_value::<StoredOpenings>(stored));
+            let shared = stored
+                .flatten()
+                .filter(|stored| [self.own_party, party].contains(&stored.author));
+            let openings: Vec<Opening> = shared.flat_map(|stored| stored.openings).collect();
+            self.enqueue(&node, openings.iter().filter(|opening| is_readable_by(opening, &party)))?;
+        }
+        self.local_store.put(PEERS_SPACE, &node, &desktop)
+    }
+
+    /// Adds the openings due to a contact, newest first: unacknowledged ones whose records are confirmed or pending
+    /// here.
+    pub(crate) fn collect_due(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        batch: &mut OpeningBatch,
+    ) -> Result<(), NodeError> {
+        let known = self.local_store.get(PEERS_SPACE, &contact.node.to_string())?;
+        let known = known.and_then(|known| serde_json::from_value::<DisclosurePeer>(known).ok());
+        if known.is_none_or(|known| known.party != contact.party) {
+            self.requeue_all(contact, None)?;
+        }
+        for (record, name) in self.queued_for(&contact.node)? {
+            if !is_known_record(node, &record)? {
+                continue;
+            }
+            // Skip openings that were queued while the node belonged to another firm.
+            let readable = |one: &Opening| one.name == name && is_readable_by(one, &contact.party);
+            let opening = self.openings(&record)?.into_iter().find(readable);
+            if opening.is_some_and(|opening| !batch.add(opening)) {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// The record and name of each opening that a peer has not acknowledged, newest first.
+    fn queued_for(&self, node: &PublicKey) -> Result<Vec<(Hash, String)>, NodeError> {
+        let keys = self.local_store.newest(&queue_space(&node.to_string()), MAX_EXAMINED)?;
+        let read = |key: String| {
+            let (record, name) = key.split_once(' ')?;
+            Some((record.parse().ok()?, name.to_owned()))
+        };
+        Ok(keys.into_iter().filter_map(read).collect())
+    }
+
+    /// Dequeues the openings on which a contact has returned a verdict.
+    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<(), NodeError> {
+        let keys = verdicts
+            .into_iter()
+            .map(|opened| queue_key(&opened.record, &opened.name));
+        self.local_store
+            .delete_all(&queue_space(&contact.node.to_string()), keys)
+    }
+
+    /// Verifies and stores a contact's openings: of its own records, or of ours if we lost them.
+    pub(crate) fn receive_openings(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        openings: Vec<Opening>,
+    ) -> Result<Vec<OpeningVerdict>, NodeError> {
+        if openings.is_empty() {
+            return Ok(Vec::new());
+        }
+        let _guard = self.lock_writes();
+        let party = contact.party.to_string();
+        let mut used_bytes = self
+            .local_store
+            .get(USAGE_SPACE, &party)?
+            .and_then(|used_bytes| used_bytes.as_u64())
+            .unwrap_or(0);
+        let mut accepted = Vec::new();
+        let opened = verify_openings(node, &[contact.party, self.own_party], openings, |author, opening| {
+            if self.openings(&opening.record)?.contains(&opening) {
+                return Ok(Ok(()));
+            }
+            let verdict = self.admit(author, &opening, &mut used_bytes);
+            if verdict.is_ok() {
+                accepted.push((*author, opening));
+            }
+            Ok(verdict)
+        })?;
+        if !accepted.is_empty() {
+            self.add(accepted.into_iter())?;
+            self.local_store.put(USAGE_SPACE, &party, &json!(used_bytes))?;
+        }
+        Ok(opened)
+    }
+
+    /// Checks an opening's form, readers and quota; the error is the first failed rule.
+    fn admit(&self, author: &Party, opening: &Opening, used_bytes: &mut u64) -> OpeningCheck {
+        let private = PrivateValue::from_opening(opening).filter(|private| private.readers.contains(author));
+        let private = private.ok_or("documents.bad-opening")?;
+        if !private.readers.contains(&self.own_party) {
+            return Err("documents.not-for-us");
+        }
+        let bytes = used_bytes.saturating_add(opening.value.to_string().len() as u64);
+        if bytes > MAX_BYTES_PER_PARTY {
+            return Err("documents.full");
+        }
+        *used_bytes = bytes;
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::folder::DataFolder;
+    use ledger::SecretKey;
+    use std::collections::BTreeSet;
+
+    fn party(number: u8) -> Party {
+        Party::of(SecretKey::from_seed(&[number; 32]).public())
+    }
+
+    /// A price opening that two parties may read.
+    fn price(record: u8, readers: [Party; 2]) -> Opening {
+        let readers: Vec<Party> = BTreeSet::from(readers).into_iter().collect();
+        let value = json!(10 * i64::from(record));
+        Opening {
+            name: "price".to_owned(),
+            record: Hash([record; 32]),
+            salt: Hash([9; 32]),
+            value: json!(PrivateValue { readers, value }),
+        }
+    }
+
+    #[test]
+    fn private_value_rejects_malformed_forms() {
+        let [us, them] = [party(1), party(2)];
+        let good = price(1, [us, them]);
+        let readers = good.value["readers"].clone();
+        let turned = json!([readers[1], readers[0]]);
+        let long = "x".repeat(MAX_VALUE_BYTES);
+        for (value, is_good) in [
+            (good.value.clone(), true),
+            (json!({ "readers": [us], "value": { "en": "No capacity." } }), true),
+            (json!({ "readers": readers, "value": long }), false),
+            (json!({ "readers": turned, "value": 1 }), false),
+            (json!({ "readers": [us, us], "value": 1 }), false),
+            (json!({ "readers": [], "value": 1 }), false),
+            (json!({ "readers": readers, "value": 1, "more": 1 }), false),
+            (json!({ "readers": readers }), false),
+            (json!([readers, 1]), false),
+            (json!(12), false),
+        ] {
+            let opening = Opening { value, ..good.clone() };
+            assert_eq!(
+                PrivateValue::from_opening(&opening).is_some(),
+                is_good,
+                "{}",
+                opening.value
+            );
+        }
+    }
+
+    #[test]
+    fn opening_stays_queued_per_peer_until_acknowledged() {
+        let path = std::env::temp_dir().join(format!("sealroad-private-{}", std::process::id()));
+        let local_store = Arc::new(LocalStore::open(&DataFolder::open(&path).unwrap()).unwrap());
+        let [us, buyer, other] = [1, 2, 3].map(party);
+        let fields = PrivateFields::new(us, local_store);
+        let desktop = |seed: u8, party: Party| Contact {
+            addresses: Vec::new(),
+            node: SecretKey::from_seed(&[seed; 32]).public(),
+            party,
+        };
+        let due = |to: &Contact| -> BTreeSet<u8> {
+            let due = fields.queued_for(&to.node).unwrap().into_iter();
+            due.map(|(record, _)| record.0[0]).collect()
+        };
+        let (first, second) = (desktop(11, buyer), desktop(12, buyer));
+        fields
+            .save_own(&us, vec![price(1, [us, buyer]), price(2, [us, other])])
+            .unwrap();
+        // The buyer's desktops may have lost what the buyer disclosed to us; other firms' fields are theirs to
+        // disclose.
+        let readable = [(buyer, price(3, [us, buyer])), (other, price(4, [other, buyer]))];
+        fields.add(readable.into_iter()).unwrap();
+        fields.requeue_all(&first, None).unwrap();
+        assert_eq!(due(&first), BTreeSet::from([1, 3]));
+        let verdicts = [1, 3].map(|record| OpeningVerdict {
+            name: "price".to_owned(),
+            record: Hash([record; 32]),
+            rule: None,
+        });
+        fields.on_verdicts(&first, verdicts.to_vec()).unwrap();
+        fields.requeue_all(&first, None).unwrap();
+        assert_eq!(due(&first), BTreeSet::new());
+        fields.save_own(&us, vec![price(5, [us, buyer])]).unwrap();
+        assert_eq!(due(&first), BTreeSet::from([5]));
+        // One peer is added later, and the other is restored from a backup.
+        fields.requeue_all(&second, None).unwrap();
+        fields.requeue_all(&first, Some(Time::MIN)).unwrap();
+        for desktop in [&first, &second] {
+            assert_eq!(due(desktop), BTreeSet::from([1, 3, 5]));
+        }
+        // A record is refused, and a peer is removed.
+        fields.withdraw(&Hash([5; 32])).unwrap();
+        assert!(fields.openings(&Hash([5; 32])).unwrap().is_empty());
+        fields.remove_peer(&second.node.to_string()).unwrap();
+        assert_eq!((due(&first), due(&second)), (BTreeSet::from([1, 3]), BTreeSet::new()));
+        fields.requeue_all(&second, None).unwrap();
+        assert_eq!(due(&second), BTreeSet::from([1, 3]));
+        drop(fields);
+        std::fs::remove_dir_all(&path).unwrap();
+    }
+}

@@ -1,0 +1,103 @@
+//! Batches and verifies the openings of private fields that desktops disclose to each other, both attachments and plain
+//! values (`docs/protocol.md`, sections 17 and 19).
+
+use crate::error::NodeError;
+use crate::exchange::{MAX_OPENINGS, OpeningVerdict};
+use crate::runtime::Node;
+use ledger::{Hash, Opening, Party, Record};
+
+/// Storage quota per firm, for attachments and for values each: 2 GiB.
+pub const MAX_BYTES_PER_PARTY: u64 = 2 << 30;
+/// Maximum bytes of openings per message, unless a single one is longer.
+const MAX_BATCH_BYTES: usize = 64 * 1024;
+
+/// Whether an opening is accepted, or the code of the rule it violates.
+pub type OpeningCheck = Result<(), &'static str>;
+
+/// The openings collected for one message.
+#[derive(Default)]
+pub struct OpeningBatch {
+    bytes: usize,
+    pub openings: Vec<Opening>,
+}
+
+impl OpeningBatch {
+    /// Adds an opening. Returns false if the batch is full.
+    pub fn add(&mut self, opening: Opening) -> bool {
+        self.bytes += serde_json::to_vec(&opening).map_or(MAX_BATCH_BYTES, |text| text.len());
+        let fits = self.openings.len() < MAX_OPENINGS && self.bytes <= MAX_BATCH_BYTES;
+        if fits || self.openings.is_empty() {
+            self.openings.push(opening);
+            return true;
+        }
+        false
+    }
+}
+
+/// Whether a record is confirmed or pending here.
+pub fn is_known_record(node: &Node, id: &Hash) -> Result<bool, NodeError> {
+    node.read(|store| store.has_record(id))
+}
+
+/// Finds a confirmed or pending record.
+fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>, NodeError> {
+    node.read(|store| match store.record_number(id)? {
+        Some(number) => Ok(Some(store.stored_record(number)?.record)),
+        None if store.is_pending(id)? => Ok(store.pending()?.into_iter().find(|record| record.id() == *id)),
+        None => Ok(None),
+    })
+}
+
+/// Verifies openings of records by `authors` against their commitments and passes the valid ones to `store`. An opening
+/// whose record has not arrived gets no verdict, so it is sent again.
+pub fn verify_openings(
+    node: &Node,
+    authors: &[Party],
+    openings: Vec<Opening>,
+    mut store: impl FnMut(&Party, Opening) -> Result<OpeningCheck, NodeError>,
+) -> Result<Vec<OpeningVerdict>, NodeError> {
+    let mut verdicts = Vec::new();
+    for opening in openings {
+        let Some(record) = find_record(node, &opening.record)? else {
+            continue;
+        };
+        let (id, name) = (opening.record, opening.name.clone());
+        let check = if !authors.contains(record.party()) {
+            Err("documents.not-theirs")
+        } else if !record.commits().iter().any(|commitment| opening.opens(commitment)) {
+            Err("documents.not-committed")
+        } else {
+            store(record.party(), opening)?
+        };
+        verdicts.push(OpeningVerdict {
+            name,
+            record: id,
+            rule: check.err().map(str::to_owned),
+        });
+    }
+    Ok(verdicts)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn batch_holds_one_long_or_several_short_openings() {
+        let opening = |length: usize| Opening {
+            name: "note".to_owned(),
+            record: Hash([1; 32]),
+            salt: Hash([2; 32]),
+            value: json!("x".repeat(length)),
+        };
+        let taken = |lengths: &[usize]| {
+            let mut batch = OpeningBatch::default();
+            lengths.iter().take_while(|length| batch.add(opening(**length))).count()
+        };
+        assert_eq!(taken(&[MAX_BATCH_BYTES, 1]), 1);
+        assert_eq!(taken(&[1, MAX_BATCH_BYTES, 1]), 1);
+        assert_eq!(taken(&[MAX_BATCH_BYTES / 4; 8]), 3);
+        assert_eq!(taken(&[1; 100]), MAX_OPENINGS);
+    }
+}

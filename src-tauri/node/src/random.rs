@@ -1,0 +1,13 @@
+//! The operating system's randomness.
+
+use crate::error::NodeError;
+
+/// Random bytes from the operating system.
+///
+/// # Errors
+/// If the operating system has no randomness.
+pub fn random<const N: usize>() -> Result<[u8; N], NodeError> {
+    let mut bytes = [0; N];
+    getrandom::fill(&mut bytes).map_err(|_| NodeError::Randomness)?;
+    Ok(bytes)
+}

@@ -1,0 +1,19 @@
+//! The running node: the [`Node`](node::Node) handle, the worker threads, and the driver that owns the chain and obtains
+//! blocks in solo, BFT or light mode.
+
+pub mod driver;
+pub mod light;
+pub mod metrics;
+pub mod node;
+pub mod offline_evidence;
+mod prepare;
+mod queries;
+pub mod receipt;
+mod retry;
+mod solo;
+mod upgrade;
+mod waiters;
+pub mod workers;
+
+pub use driver::Driver;
+pub use node::Node;

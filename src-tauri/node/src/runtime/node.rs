@@ -1,0 +1,461 @@
+//! [`Node`], the public interface to a ledger: start, stop, submit and read.
+
+use crate::bft::message::PeerMessage;
+use crate::clock::Clock;
+use crate::error::{Halt, NodeError};
+use crate::failpoint::Failpoint;
+use crate::folder::DataFolder;
+use crate::light::evidence_cache::EvidenceCache;
+use crate::runtime::driver::{Driver, DriverConfig};
+use crate::runtime::offline_evidence::reload_proved_states;
+use crate::runtime::receipt::{BatchTicket, SubmitResult, Ticket};
+use crate::runtime::retry::RetryQueue;
+use crate::runtime::waiters::ReceiptWaiters;
+use crate::runtime::workers::{
+    Broadcast, DeferredReply, Origin, ProofProvider, SharedState, Submission, Work, Writer, checkpoint_loop,
+    into_submission, publish, verify_loop,
+};
+use crate::store::Store;
+use crate::types::{CommitEvent, Head};
+use crate::views::{RowPage, RowQuery, Views};
+use consensus::Timeouts;
+use ledger::{Anchor, Genesis, Hash, PublicKey, Record, SecretKey, Subject};
+use rand::SeedableRng;
+use rand::rngs::StdRng;
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc::{Receiver, Sender, SyncSender, channel, sync_channel};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread::JoinHandle;
+use std::time::Instant;
+use systems::view::Row;
+
+/// The options for opening a node.
+pub struct Options {
+    /// The validator's key, if there is one here.
+    pub vote_key: Option<SecretKey>,
+    /// The source of wall-clock time.
+    pub clock: Arc<dyn Clock>,
+    /// Hook called before and after each save.
+    pub failpoint: Option<Failpoint>,
+    /// Whether to maintain the views and search index; a headless validator does not need them.
+    pub views: bool,
+    /// The consensus step timeouts.
+    pub timeouts: Timeouts,
+    /// Follow even a sole validator, because it runs on another machine.
+    pub follow_only: bool,
+}
+
+impl Options {
+    /// The default options, with views enabled.
+    #[must_use]
+    pub fn new(vote: Option<SecretKey>, clock: Arc<dyn Clock>) -> Self {
+        Self {
+            vote_key: vote,
+            clock,
+            failpoint: None,
+            views: true,
+            timeouts: Timeouts::default(),
+            follow_only: false,
+        }
+    }
+}
+
+/// Maximum records awaiting signature verification; further remote ones are refused.
+const MAX_BACKLOG: usize = 32_768;
+
+/// An open ledger with its worker threads. It can be shared between threads; closing it waits for work in progress.
+pub struct Node {
+    pub(crate) folder: PathBuf,
+    genesis: Genesis,
+    submissions: Mutex<Option<Sender<Submission>>>,
+    work: SyncSender<Work>,
+    pub(crate) shared: Arc<SharedState>,
+    readers: Mutex<Vec<Store>>,
+    pub(crate) views: Arc<Views>,
+    has_views: bool,
+    evidence_cache: EvidenceCache,
+    backlog: Arc<AtomicUsize>,
+    threads: Mutex<Vec<JoinHandle<()>>>,
+}
+
+impl Node {
+    /// Creates a ledger in a folder that has none, and opens it.
+    ///
+    /// # Errors
+    /// [`NodeError::LedgerExists`], or it cannot be written.
+    pub fn create(
+        folder: &DataFolder,
+        genesis: &Genesis,
+        vote: SecretKey,
+        clock: Arc<dyn Clock>,
+    ) -> Result<Self, NodeError> {
+        Driver::create(folder.path(), genesis)?;
+        Self::open(folder, Some(vote), clock)
+    }
+
+    /// Opens a folder's ledger. Without a vote key it only reads, and stores submitted records in the outbox.
+    ///
+    /// # Errors
+    /// [`NodeError::NoLedger`], [`NodeError::Damaged`], [`NodeError::TooNew`].
+    pub fn open(folder: &DataFolder, vote: Option<SecretKey>, clock: Arc<dyn Clock>) -> Result<Self, NodeError> {
+        Self::open_with(folder, Options::new(vote, clock))
+    }
+
+    /// As [`Node::open`], with all options.
+    ///
+    /// # Errors
+    /// See [`Node::open`].
+    pub fn open_with(folder: &DataFolder, options: Options) -> Result<Self, NodeError> {
+        let path = folder.path().to_path_buf();
+        let has_views = options.views;
+        let mut driver = Driver::open(DriverConfig {
+            folder: path.clone(),
+            vote_key: options.vote_key.map(Arc::new),
+            clock: options.clock,
+            failpoint: options.failpoint,
+            timeouts: options.timeouts,
+            follow_only: options.follow_only,
+        })?;
+        driver.confirm_pending()?;
+        let evidence_cache = EvidenceCache::for_folder(&path);
+        if driver.light().is_some() {
+            reload_proved_states(&mut driver, &evidence_cache)?;
+        }
+        let genesis = driver.chain.genesis.clone();
+        let shared = Arc::new(SharedState::default());
+        publish(&driver, &shared);
+        let views = Arc::new(Views::open(&path)?);
+        let backlog = Arc::new(AtomicUsize::new(0));
+        let random = StdRng::from_seed(crate::random()?);
+        let (work, work_in) = sync_channel(16);
+        let (submissions, submissions_in) = channel();
+        let (checkpoint, checkpoint_requests) = sync_channel(1);
+        let mut threads = vec![
+            spawn("check", {
+                let (work, backlog) = (work.clone(), Arc::clone(&backlog));
+                move || verify_loop(random, &submissions_in, &work, &backlog)
+            })?,
+            spawn("drive", {
+                let (shared, views) = (Arc::clone(&shared), has_views.then(|| Arc::clone(&views)));
+                let started = Instant::now();
+                move || {
+                    let writer = Writer {
+                        driver,
+                        shared: &shared,
+                        views: views.as_deref(),
+                        checkpoint: &checkpoint,
+                        waiters: ReceiptWaiters::default(),
+                        started,
+                        retries: RetryQueue::default(),
+                    };
+                    writer.run(&work_in);
+                }
+            })?,
+            spawn("fold", {
+                let folder = path.clone();
+                move || checkpoint_loop(&folder, &checkpoint_requests)
+            })?,
+        ];
+        if has_views {
+            let views = Arc::clone(&views);
+            threads.push(spawn("views", move || views.run_indexer())?);
+        }
+        Ok(Self {
+            folder: path,
+            genesis,
+            submissions: Mutex::new(Some(submissions)),
+            work,
+            shared,
+            readers: Mutex::new(Vec::new()),
+            views,
+            has_views,
+            evidence_cache,
+            backlog,
+            threads: Mutex::new(threads),
+        })
+    }
+
+    /// The height and round being decided; `None` when idle or in solo mode.
+    ///
+    /// # Errors
+    /// If the node has stopped.
+    pub fn deciding(&self) -> Result<Option<(u64, u32)>, NodeError> {
+        self.with_driver(|driver| Ok(driver.deciding()))
+    }
+
+    /// The heights that other validators report; `None` in solo mode.
+    ///
+    /// # Errors
+    /// If the node has stopped.
+    pub fn peer_heights(&self) -> Result<Option<crate::PeerHeights>, NodeError> {
+        self.with_driver(|driver| Ok(driver.peer_heights()))
+    }
+
+    /// Sets the sink for consensus messages and resubmits the outbox. Call it once.
+    ///
+    /// # Errors
+    /// If the outbox cannot be read or the node has stopped.
+    pub fn set_broadcast(&self, broadcast: Arc<dyn Broadcast>) -> Result<(), NodeError> {
+        // A ledger has only one network, so the first sink stays.
+        let _set_already = self.shared.broadcast.set(broadcast);
+        self.enqueue(Submission {
+            records: self.outbox()?,
+            origin: Origin::Remote,
+        })
+    }
+
+    /// Sets a light node's source of proofs. Call it once.
+    pub(crate) fn set_proof_provider(&self, provider: Arc<dyn ProofProvider>) {
+        // A ledger has only one network, so the first provider stays.
+        let _set_already = self.shared.proof_provider.set(provider);
+    }
+
+    /// A light node's source of proofs; `None` on a full node or without a network.
+    pub(crate) fn proof_provider(&self) -> Option<&Arc<dyn ProofProvider>> {
+        self.shared.proof_provider.get()
+    }
+
+    /// The cache of evidence for offline use.
+    pub(crate) const fn evidence_cache(&self) -> &EvidenceCache {
+        &self.evidence_cache
+    }
+
+    /// Queues a consensus message from a peer.
+    ///
+    /// # Errors
+    /// If the node has stopped.
+    pub fn receive_message(&self, from: PublicKey, message: PeerMessage) -> Result<(), NodeError> {
+        match into_submission(from, message) {
+            Ok(submission) => self.enqueue(submission),
+            Err(message) => self
+                .work
+                .send(Work::Message(from, *message))
+                .map_err(|_| NodeError::Stopped),
+        }
+    }
+
+    /// Queues records that their authors submitted over the network for the mempool. The submitter polls for their
+    /// status later.
+    ///
+    /// # Errors
+    /// [`NodeError::Busy`] if the verification backlog is full, or if the node has stopped.
+    pub fn submit_remote(&self, records: Vec<Record>) -> Result<(), NodeError> {
+        if self.backlog.load(Ordering::Relaxed) + records.len() > MAX_BACKLOG {
+            return Err(NodeError::Busy);
+        }
+        self.enqueue(Submission {
+            records,
+            origin: Origin::Remote,
+        })
+    }
+
+    fn enqueue(&self, submission: Submission) -> Result<(), NodeError> {
+        let submissions = lock(&self.submissions);
+        let sender = submissions.as_ref().ok_or(NodeError::Stopped)?;
+        self.backlog.fetch_add(submission.records.len(), Ordering::Relaxed);
+        sender.send(submission).map_err(|_| NodeError::Stopped)
+    }
+
+    /// Submits records as one ordered batch and waits until each is durable or refused.
+    ///
+    /// # Errors
+    /// On storage errors, or if the node has stopped.
+    pub fn submit(&self, records: Vec<Record>) -> SubmitResult {
+        self.submit_batch(records)?.wait()
+    }
+
+    /// Submits records as one ordered batch without waiting.
+    ///
+    /// # Errors
+    /// If the node has stopped.
+    pub fn submit_batch(&self, records: Vec<Record>) -> Result<BatchTicket, NodeError> {
+        Ok(BatchTicket(self.send(records)?))
+    }
+
+    /// Submits a record without waiting.
+    ///
+    /// # Errors
+    /// If the node has stopped.
+    pub fn submit_later(&self, record: Record) -> Result<Ticket, NodeError> {
+        Ok(Ticket(self.send(vec![record])?))
+    }
+
+    fn send(&self, records: Vec<Record>) -> Result<Receiver<SubmitResult>, NodeError> {
+        let (answer, receiver) = channel();
+        self.enqueue(Submission {
+            records,
+            origin: Origin::Local(answer),
+        })?;
+        Ok(receiver)
+    }
+
+    /// Runs a closure on the writer thread, which holds state that readers cannot see: the in-memory index tree and the
+    /// votes.
+    pub(crate) fn with_driver<T: Send + 'static>(
+        &self,
+        operation: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
+    ) -> Result<T, NodeError> {
+        let (answer, receiver) = channel();
+        let ask = Box::new(move |driver: &mut Driver| -> DeferredReply {
+            let answered = operation(driver);
+            // The caller may have hung up.
+            Box::new(move || drop(answer.send(answered)))
+        });
+        self.work.send(Work::Call(ask)).map_err(|_| NodeError::Stopped)?;
+        receiver.recv().map_err(|_| NodeError::Stopped)?
+    }
+
+    /// Runs a closure on a pooled read connection.
+    pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T, NodeError>) -> Result<T, NodeError> {
+        let store = lock(&self.readers).pop();
+        let store = store.map_or_else(|| Store::reader(&self.folder), Ok)?;
+        let answer = operation(&store);
+        lock(&self.readers).push(store);
+        answer
+    }
+
+    /// The newest block with a certificate; none before the first.
+    #[must_use]
+    pub fn head(&self) -> Option<Head> {
+        *self.shared.head.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Why no new records are confirmed; `None` in normal operation.
+    #[must_use]
+    pub fn halted(&self) -> Option<Halt> {
+        *self.shared.halt.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Records the operator's confirmation that this validator's key signed no later blocks elsewhere, and restarts
+    /// voting.
+    ///
+    /// # Errors
+    /// If the votes are not missing or the write fails.
+    pub fn confirm_votes_lost(&self) -> Result<(), NodeError> {
+        self.with_driver(|driver| {
+            driver.confirm_votes_lost()?;
+            driver.confirm_pending()
+        })
+    }
+
+    /// The genesis document.
+    #[must_use]
+    pub const fn genesis(&self) -> &Genesis {
+        &self.genesis
+    }
+
+    /// The network's id.
+    #[must_use]
+    pub fn network(&self) -> Hash {
+        self.genesis.network()
+    }
+
+    /// The anchor by which others can trust this network.
+    #[must_use]
+    pub fn anchor(&self) -> Anchor {
+        Anchor::of(self.genesis.clone())
+    }
+
+    /// Registers a listener that is called for each new block once the views show it.
+    pub fn on_commit(&self, listener: Box<dyn Fn(&CommitEvent) + Send + Sync>) {
+        self.views.listen(listener);
+    }
+
+    /// A page of a table.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn rows(&self, query: &RowQuery) -> Result<RowPage, NodeError> {
+        self.views.rows(query)
+    }
+
+    /// Rows that match a text or a code, best first.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
+        self.views.search(text, limit)
+    }
+
+    /// The row of a subject.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
+        self.views.row(subject)
+    }
+
+    /// The saved snapshot of a fold over a subject's records, if the same `code` produced it.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>, NodeError> {
+        self.views.snapshot(subject, code)
+    }
+
+    /// Saves a snapshot of a fold over a subject's records. Like all derived data, it may be discarded at any time.
+    ///
+    /// # Errors
+    /// On storage errors, or if the views are being written; it does not wait for them.
+    pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<(), NodeError> {
+        self.views.save_snapshot(subject, code, body)
+    }
+
+    /// The position that the views should reach: the head height, or a light node's latest sync step.
+    fn views_target(&self) -> u64 {
+        // After a read error, fall back to the head height.
+        let step = self.read(|store| store.light.then(|| store.step()).transpose());
+        let head = || self.head().map_or(0, |head| head.height);
+        step.ok().flatten().unwrap_or_else(head)
+    }
+
+    /// The views' current position and their target.
+    #[must_use]
+    pub fn views_progress(&self) -> (u64, u64) {
+        (self.views.height(), self.views_target())
+    }
+
+    /// Waits until the views show the newest block of this moment.
+    pub fn wait_for_views(&self) {
+        if self.has_views {
+            self.views.wait_for(self.views_target());
+        }
+    }
+
+    /// Stops the node after finishing and saving work in progress.
+    pub fn stop(self) {
+        drop(self);
+    }
+
+    /// As [`Node::stop`], for a shared node: reads still work, and all other calls return [`NodeError::Stopped`]. The
+    /// ledger can then be reopened.
+    pub fn close(&self) {
+        lock(&self.submissions).take();
+        self.views.stop();
+        // A listener may hold the last reference to the node, and its thread cannot join itself.
+        let other = |thread: &JoinHandle<()>| thread.thread().id() != std::thread::current().id();
+        for thread in lock(&self.threads).drain(..).filter(other) {
+            // The verifier exits when its channel closes and stops the writer. A panicked thread has already reported
+            // its panic.
+            let _ended = thread.join();
+        }
+    }
+}
+
+impl Drop for Node {
+    fn drop(&mut self) {
+        self.close();
+    }
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<JoinHandle<()>, NodeError> {
+    std::thread::Builder::new()
+        .name(name.to_owned())
+        .spawn(run)
+        .map_err(NodeError::io(format!("start the thread {name}")))
+}

@@ -1,0 +1,253 @@
+//! The read-only queries of [`Node`], which run concurrently with writes.
+
+use crate::chain::AwaitedConfirmation;
+use crate::chain::execute::Candidate;
+use crate::error::NodeError;
+use crate::runtime::node::Node;
+use crate::store::{Store, StoredBlock, StoredRecord};
+use crate::views::Tables;
+use ledger::{CommitCertificate, Hash, Header, InclusionProof, Opening, Record, Subject, Time, ValidatorSet};
+use std::collections::BTreeMap;
+use systems::{Entry, Violation};
+
+impl Node {
+    /// Validates records in order as in the next block; nothing is stored.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn check(&self, records: &[Record]) -> Result<Vec<Result<(), Violation>>, NodeError> {
+        let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::read).collect();
+        self.with_driver(move |driver| driver.check(&candidates))
+    }
+
+    /// A subject's confirmed state.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        self.read(|store| Ok(store.subject(subject)?.map(|row| row.entry)))
+    }
+
+    /// Whether a subject has a newer state that this program cannot read, so that [`Node::entry`] is out of date.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn needs_newer_version(&self, subject: &Subject) -> Result<bool, NodeError> {
+        self.read(|store| store.needs_newer_version(subject))
+    }
+
+    /// A subject's state once the outbox is confirmed.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn pending_entry(&self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        if self.outbox()?.is_empty() {
+            return self.entry(subject);
+        }
+        let subject = subject.clone();
+        self.with_driver(move |driver| driver.pending_entry(&subject))
+    }
+
+    /// As [`Node::pending_entry`], for all subjects that the outbox writes, plus those proved by evidence. Empty if the
+    /// outbox is.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn pending_entries(&self) -> Result<BTreeMap<Subject, Entry>, NodeError> {
+        if self.outbox()?.is_empty() {
+            return Ok(BTreeMap::new());
+        }
+        self.with_driver(|driver| {
+            let now = driver.time();
+            driver.chain.pending_entries(now)
+        })
+    }
+
+    /// Queries the views as they will be once the outbox is confirmed; the rows that it changes are marked `pending`.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn with_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T, NodeError>) -> Result<T, NodeError> {
+        let outbox = self.outbox()?;
+        let after = match self.pending_entries() {
+            Ok(after) => after,
+            // A node that has stopped validates nothing, and still shows what is confirmed.
+            Err(_) if self.halted().is_some() => BTreeMap::new(),
+            Err(error) => return Err(error),
+        };
+        self.read(|ledger| self.views.with_outbox(ledger, &outbox, &after, query))
+    }
+
+    /// Outbox records made on behalf of a party that can confirm them and has not yet.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn awaited_confirmations(&self) -> Result<BTreeMap<Hash, AwaitedConfirmation>, NodeError> {
+        if self.outbox()?.is_empty() {
+            return Ok(BTreeMap::new());
+        }
+        self.with_driver(|driver| {
+            let now = driver.time();
+            driver.chain.awaited_confirmations(now)
+        })
+    }
+
+    /// A confirmed record.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn record(&self, id: &Hash) -> Result<Option<StoredRecord>, NodeError> {
+        self.read(|store| {
+            store
+                .record_number(id)?
+                .map(|number| store.stored_record(number))
+                .transpose()
+        })
+    }
+
+    /// The height and block index of a confirmed record.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn record_position(&self, id: &Hash) -> Result<Option<(u64, u32)>, NodeError> {
+        self.read(|store| {
+            let Some(number) = store.record_number(id)? else {
+                return Ok(None);
+            };
+            let (block, index) = store.position_of(number)?;
+            Ok(Some((block.height, index)))
+        })
+    }
+
+    /// A subject's records, starting at position `from` (0 is the oldest).
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>, NodeError> {
+        self.read(|store| {
+            let Some(row) = store.subject(subject)? else {
+                return Ok(Vec::new());
+            };
+            store.stored_records(&store.record_numbers(row.number, from, limit)?)
+        })
+    }
+
+    /// The block at a height, without its records.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn block(&self, height: u64) -> Result<Option<StoredBlock>, NodeError> {
+        self.read(|store| store.block(height))
+    }
+
+    /// Blocks below a height, newest first.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>, NodeError> {
+        self.read(|store| store.blocks(below, limit))
+    }
+
+    /// Records witnessed in `[from, to)`, or in one block, newest first, with their total count.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn records_between(
+        &self,
+        from: Option<Time>,
+        to: Option<Time>,
+        height: Option<u64>,
+        offset: u64,
+        limit: u32,
+    ) -> Result<(Vec<StoredRecord>, u64), NodeError> {
+        self.read(|store| {
+            if store.light {
+                let (numbers, total) = store.positioned_between(from, to, height, offset, limit)?;
+                return Ok((store.stored_records(&numbers)?, total));
+            }
+            let (first, end) = store.numbers_between(from, to, height)?;
+            let total = end.saturating_sub(first);
+            let top = end.saturating_sub(offset.min(total));
+            let bottom = top.saturating_sub(u64::from(limit)).max(first);
+            let mut found = store.stored_records(&(bottom..top).collect::<Vec<_>>())?;
+            found.reverse();
+            Ok((found, total))
+        })
+    }
+
+    /// The validator set at a height, according to the stored blocks.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn validators_of(&self, height: u64) -> Result<ValidatorSet, NodeError> {
+        let found = self.read(|store| store.validators_at(height))?;
+        Ok(found.unwrap_or_else(|| self.genesis().validators().clone()))
+    }
+
+    /// The pending records, oldest first.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn outbox(&self) -> Result<Vec<Record>, NodeError> {
+        self.read(Store::pending)
+    }
+
+    /// The evidence about a subject, as canonical bytes; for an unknown subject, a proof of absence.
+    ///
+    /// # Errors
+    /// On storage errors, or if nothing has been confirmed yet.
+    pub fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+        if self.is_light()? {
+            // Only full nodes have proofs against the newest header; offline, use cached evidence, which shows its own
+            // age.
+            return match self
+                .proof_provider()
+                .map(|provider| provider.evidence(subject, openings.clone()))
+            {
+                None | Some(Err(NodeError::Unreachable | NodeError::Unknown(_))) => {
+                    self.current_cached_evidence(subject, openings)
+                }
+                Some(answered) => answered,
+            };
+        }
+        let subject = subject.clone();
+        self.with_driver(move |driver| crate::chain::evidence::build(&driver.chain, driver.halt, &subject, openings))
+    }
+
+    /// A proof of a subject's state without its records; full nodes only.
+    ///
+    /// # Errors
+    /// On storage errors, or if the subject has no records.
+    pub(crate) fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
+        let subject = subject.clone();
+        self.with_driver(move |driver| crate::chain::evidence::build_state_proof(&driver.chain, driver.halt, &subject))
+    }
+
+    /// A record's inclusion proof, with its block's header and certificate.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn inclusion(&self, id: &Hash) -> Result<Option<(InclusionProof, Header, CommitCertificate)>, NodeError> {
+        self.read(|store| {
+            let Some(number) = store.record_number(id)? else {
+                return Ok(None);
+            };
+            let (block, index) = store.position_of(number)?;
+            let stored = store.block(block.height)?;
+            let proof = match store.position(number)? {
+                Some(place) => stored.as_ref().map(|stored| InclusionProof {
+                    index: place.index,
+                    count: stored.header.records_count,
+                    path: place.path,
+                }),
+                None => {
+                    let leaves = store.leaves(block.first, block.count)?;
+                    ledger::merkle::prove(&leaves, usize::try_from(index).unwrap_or(usize::MAX))
+                }
+            };
+            Ok(proof
+                .zip(stored)
+                .and_then(|(proof, stored)| Some((proof, stored.header, stored.certificate?))))
+        })
+    }
+}

@@ -1,0 +1,152 @@
+//! Retries, with back-off, a validator's outbox records that no block included: the mempool was full, a rule refused
+//! them, or their dependencies had not arrived.
+
+use crate::chain::execute::{Candidate, is_missing_dependency};
+use crate::runtime::driver::Driver;
+use crate::runtime::waiters::ReceiptWaiters;
+use crate::types::Outcome;
+use ledger::{Hash, Subject};
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+use systems::Violation;
+
+/// Interval between scans of the outbox for records missing from the mempool, in milliseconds.
+const SCAN_INTERVAL_MILLIS: u64 = 5_000;
+/// Maximum back-off before a record is retried, in milliseconds.
+const MAX_BACKOFF_MILLIS: u64 = 600_000;
+
+/// Whether others have already recorded the same offence, as every validator reports the double votes it sees; this
+/// needs no user review.
+fn is_duplicate_offence(violation: &Violation) -> bool {
+    matches!(violation.rule, "alliance.offence-known" | "alliance.offences-full")
+}
+
+/// Whether the record may still become valid: a dependency is missing, or it has expired only by our clock, whereas
+/// ledger time decides.
+fn is_transient(violation: &Violation) -> bool {
+    is_missing_dependency(violation) || violation.rule == "node.too-late"
+}
+
+/// When a record is next resubmitted to the mempool.
+struct Backoff {
+    until: u64,
+    millis: u64,
+}
+
+/// The back-off timers and final refusals of outbox records.
+#[derive(Default)]
+pub struct RetryQueue {
+    last_scan: u64,
+    /// Each attempt costs all validators a few empty blocks, so the delay doubles each time. A record thus never waits
+    /// longer after its dependency arrives than it had waited before.
+    backoffs: HashMap<Hash, Backoff>,
+    refused: HashMap<Hash, Violation>,
+}
+
+impl RetryQueue {
+    /// Processes record outcomes, including those of other nodes' records.
+    pub fn on_outcomes(&mut self, driver: &Driver, outcomes: &[(Hash, Outcome)], now: u64) {
+        for (id, outcome) in outcomes {
+            match outcome {
+                // After a read error the record is refused again on its next attempt.
+                Outcome::Refused(why) if driver.chain.store.is_pending(id).unwrap_or(false) => {
+                    if is_transient(why) {
+                        self.back_off(*id, now);
+                    } else {
+                        self.refused.insert(*id, why.clone());
+                    }
+                }
+                _ => drop(self.backoffs.remove(id)),
+            }
+        }
+    }
+
+    fn back_off(&mut self, id: Hash, now: u64) {
+        let before = self.backoffs.get(&id);
+        if before.is_some_and(|backoff| backoff.until > now) {
+            // It was resubmitted early, as a dependency of other records.
+            return;
+        }
+        let millis = before.map_or(SCAN_INTERVAL_MILLIS, |backoff| {
+            (backoff.millis * 2).min(MAX_BACKOFF_MILLIS)
+        });
+        let until = now + millis;
+        self.backoffs.insert(id, Backoff { until, millis });
+    }
+
+    /// Rejects finally refused records that no caller is waiting for; a waiting caller gets the refusal and corrects
+    /// the record itself.
+    pub fn reject_refused(&mut self, driver: &mut Driver, waiters: &ReceiptWaiters, now: u64) {
+        if self.refused.is_empty() {
+            return;
+        }
+        let mut refused = std::mem::take(&mut self.refused);
+        // After a storage error the record is refused again on its next attempt.
+        let waiting = driver.chain.store.pending().unwrap_or_default();
+        let mut pending_subjects: HashSet<&Subject> = HashSet::new();
+        for record in &waiting {
+            let id = record.id();
+            let Some(why) = refused.get(&id) else {
+                pending_subjects.extend(record.subjects());
+                continue;
+            };
+            let authority = systems::authority_subjects(record.party());
+            let named = record.subjects().iter().chain(record.reads()).chain(&authority);
+            let mut named = named.filter(|subject| !systems::is_sink(subject));
+            if is_duplicate_offence(why) {
+                let _ignored = driver.chain.store.remove_pending(std::iter::once(id));
+            } else if named.any(|subject| pending_subjects.contains(subject)) {
+                // An earlier record it depends on is still pending, because the mempool was full or it is backing off.
+                self.back_off(id, now);
+                pending_subjects.extend(record.subjects());
+            } else if !waiters.holds_receipt(&id) {
+                continue;
+            }
+            refused.remove(&id);
+        }
+        let _ignored = driver.reject(&refused);
+    }
+
+    /// The backed-off records that `new` depends on, which must be submitted first.
+    pub fn dependencies_of(&self, driver: &Driver, new: &[Arc<Candidate>]) -> Vec<Arc<Candidate>> {
+        if self.backoffs.is_empty() {
+            return Vec::new();
+        }
+        let named = |candidate: &Candidate| -> Vec<Subject> {
+            let record = &candidate.record;
+            let named = record.subjects().iter().chain(record.reads());
+            named.filter(|subject| !systems::is_sink(subject)).cloned().collect()
+        };
+        let mut needed: HashSet<Subject> = new.iter().flat_map(|one| named(one)).collect();
+        // After a read error the records wait until their back-off ends.
+        let mut records = driver.outbox_not_in_mempool().unwrap_or_default();
+        records.reverse();
+        records.retain(|one| {
+            let is_needed = one.record.subjects().iter().any(|subject| needed.contains(subject));
+            if is_needed {
+                needed.extend(named(one));
+            }
+            is_needed
+        });
+        records.reverse();
+        records
+    }
+
+    /// The records to resubmit to the mempool now.
+    pub fn due_records(&mut self, driver: &Driver, waiters: &ReceiptWaiters, now: u64) -> Vec<Arc<Candidate>> {
+        if now < self.last_scan + SCAN_INTERVAL_MILLIS {
+            return Vec::new();
+        }
+        self.last_scan = now;
+        // Drop old timers: a record still in the outbox has been retried since.
+        self.backoffs
+            .retain(|_, backoff| backoff.until + MAX_BACKOFF_MILLIS > now);
+        // A failed read is repeated at the next scan.
+        let mut records = driver.outbox_not_in_mempool().unwrap_or_default();
+        records.retain(|candidate| {
+            let id = candidate.record.id();
+            self.backoffs.get(&id).is_none_or(|backoff| backoff.until <= now) && !waiters.holds_receipt(&id)
+        });
+        records
+    }
+}

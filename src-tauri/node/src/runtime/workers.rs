@@ -1,0 +1,522 @@
+//! The node's worker threads: signature verifier, ledger writer and WAL checkpointer.
+
+use crate::bft::message::{DecidedBlock, PeerMessage};
+use crate::bft::{BftAction, BftEvent, BftNode, Now, Recipient};
+use crate::chain::MAX_BLOCK_RECORDS;
+use crate::chain::execute::{Candidate, violation};
+use crate::error::{Halt, NodeError};
+use crate::runtime::driver::{Driver, Mode};
+use crate::runtime::receipt::{Receipt, SubmitResult};
+use crate::runtime::retry::RetryQueue;
+use crate::runtime::waiters::{ReceiptWaiters, known_receipt};
+use crate::store::LEDGER;
+use crate::types::Head;
+use crate::types::Outcome;
+use crate::views::Views;
+use ledger::{CommitCertificate, DoubleVote, Hash, Header, PublicKey, Record};
+use rand::rngs::StdRng;
+use rusqlite::Connection;
+use rusqlite::config::DbConfig;
+use std::path::Path;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender};
+use std::sync::{Arc, OnceLock, PoisonError, RwLock};
+use std::time::{Duration, Instant};
+
+/// Incoming records, before signature verification.
+pub struct Submission {
+    pub records: Vec<Record>,
+    pub origin: Origin,
+}
+
+/// The source of submitted records.
+pub enum Origin {
+    /// A local caller, which waits for the receipts.
+    Local(Sender<SubmitResult>),
+    /// Their author, over the network, who polls for the result later.
+    Remote,
+    /// Relayed by another validator.
+    Relayed(PublicKey),
+    /// The records of a decided block.
+    Decided {
+        from: PublicKey,
+        header: Box<Header>,
+        certificate: Box<CommitCertificate>,
+    },
+}
+
+/// Records after signature verification.
+pub struct VerifiedBatch {
+    /// In submission order; a bad signature becomes a refusal receipt.
+    candidates: Vec<Result<Arc<Candidate>, Receipt>>,
+    origin: Origin,
+}
+
+impl VerifiedBatch {
+    fn bytes(&self) -> usize {
+        let candidates = self.candidates.iter().flatten();
+        candidates.map(|candidate| candidate.record.bytes().len()).sum()
+    }
+}
+
+/// A reply to send once the driver's new state is published.
+pub type DeferredReply = Box<dyn FnOnce() + Send>;
+
+/// A work item for the writer thread.
+pub enum Work {
+    Batches(Vec<VerifiedBatch>),
+    Message(PublicKey, PeerMessage),
+    Call(Box<dyn FnOnce(&mut Driver) -> DeferredReply + Send>),
+    Stop,
+}
+
+/// The sink for messages to other nodes; never blocks.
+pub trait Broadcast: Send + Sync {
+    /// Sends a message to all other validators or to one node.
+    fn send(&self, to: Recipient, message: PeerMessage);
+    /// Penalises a node for misbehaviour.
+    fn blame(&self, peer: PublicKey, what: &'static str);
+    /// Reports that a validator voted twice.
+    fn report_offence(&self, proof: DoubleVote);
+    /// The number of other validators that are online.
+    fn connected_peers(&self) -> usize;
+}
+
+/// The source of a light node's proofs.
+pub trait ProofProvider: Send + Sync {
+    /// Evidence about a subject, proved to be of our network.
+    ///
+    /// # Errors
+    /// [`NodeError::Unknown`] if the peer does not supply it; [`NodeError::Unreachable`] if no peer responds in time.
+    fn evidence(&self, subject: &ledger::Subject, openings: Vec<ledger::Opening>) -> Result<Vec<u8>, NodeError>;
+
+    /// A proof of a subject's state, without its records.
+    ///
+    /// # Errors
+    /// As [`Self::evidence`].
+    fn state_proof(&self, subject: &ledger::Subject) -> Result<Vec<u8>, NodeError>;
+}
+
+/// The driver state that is shared with other threads.
+#[derive(Default)]
+pub struct SharedState {
+    /// Set once, when a light node can reach its peers.
+    pub proof_provider: OnceLock<Arc<dyn ProofProvider>>,
+    pub head: RwLock<Option<Head>>,
+    pub halt: RwLock<Option<Halt>>,
+    pub rules: RwLock<crate::RuleStatus>,
+    pub gauges: parking_lot::RwLock<Gauges>,
+    /// Set once, when other nodes can be reached.
+    pub broadcast: OnceLock<Arc<dyn Broadcast>>,
+}
+
+/// The consensus figures that are published for monitoring.
+#[derive(Clone, Copy, Default)]
+pub struct Gauges {
+    pub mempool_len: usize,
+    pub round: Option<u32>,
+    pub validators: usize,
+}
+
+fn publish_gauges(driver: &Driver, shared: &SharedState) {
+    *shared.gauges.write() = Gauges {
+        mempool_len: driver.bft().map_or(0, BftNode::mempool_len),
+        round: driver.deciding().map(|(_, round)| round),
+        validators: driver.validators().validators().len(),
+    };
+}
+
+/// Publishes the driver's head, halt reason, rule status and gauges.
+pub fn publish(driver: &Driver, shared: &SharedState) {
+    publish_gauges(driver, shared);
+    *shared.head.write().unwrap_or_else(PoisonError::into_inner) = driver.chain.head;
+    *shared.halt.write().unwrap_or_else(PoisonError::into_inner) = driver.halt;
+    *shared.rules.write().unwrap_or_else(PoisonError::into_inner) = driver.rule_status();
+}
+
+/// Signatures per verification batch; larger batches are hardly cheaper per signature and no longer fit in fast memory.
+const VERIFY_BATCH: usize = 1024;
+
+/// Verifies queued signatures in batches while the writer processes the previous ones.
+pub fn verify_loop(
+    mut random: StdRng,
+    submissions: &Receiver<Submission>,
+    work: &SyncSender<Work>,
+    backlog: &AtomicUsize,
+) {
+    let mut next = None;
+    while let Some(first) = next.take().or_else(|| submissions.recv().ok()) {
+        let mut count = first.records.len();
+        let mut group = vec![first];
+        // Fill up to one block, since a block costs the same disk writes however small it is; the rest waits.
+        while let Ok(submission) = submissions.try_recv() {
+            count += submission.records.len();
+            if count > MAX_BLOCK_RECORDS {
+                next = Some(submission);
+                break;
+            }
+            group.push(submission);
+        }
+        let records: Vec<Record> = group
+            .iter()
+            .flat_map(|submission| submission.records.iter().cloned())
+            .collect();
+        backlog.fetch_sub(records.len(), Ordering::Relaxed);
+        let mut good = records
+            .chunks(VERIFY_BATCH)
+            .flat_map(|batch| ledger::record::verify_batch(batch, &mut random))
+            .collect::<Vec<_>>()
+            .into_iter();
+        let checked = group.into_iter().map(|submission| VerifiedBatch {
+            candidates: submission
+                .records
+                .into_iter()
+                .map(|record| to_candidate(record, good.next() == Some(true)))
+                .collect(),
+            origin: submission.origin,
+        });
+        if work.send(Work::Batches(checked.collect())).is_err() {
+            return;
+        }
+    }
+    // The writer may have exited already.
+    let _gone = work.send(Work::Stop);
+}
+
+fn to_candidate(record: Record, good: bool) -> Result<Arc<Candidate>, Receipt> {
+    if good {
+        return Ok(Arc::new(Candidate::read(record)));
+    }
+    let outcome = Outcome::Refused(violation(
+        "node.bad-signature",
+        "proof.proofValue",
+        &record.id().to_string(),
+    ));
+    Err(Receipt {
+        id: record.id(),
+        outcome,
+    })
+}
+
+/// Idle time after which the writer flushes its caches.
+const IDLE_FLUSH_DELAY: Duration = Duration::from_secs(2);
+
+/// Publishes the driver's state and passes the newest blocks' changes to the views.
+fn publish_changes(driver: &mut Driver, shared: &SharedState, views: Option<&Views>) {
+    publish(driver, shared);
+    let fresh = driver.chain.recent_changes.drain(..);
+    if let Some(views) = views {
+        let height = match &driver.mode {
+            Mode::Light(light) => light.step(),
+            Mode::Solo(_) | Mode::Bft(_) => driver.chain.head.map_or(0, |head| head.height),
+        };
+        views.notify_height(height, fresh);
+    }
+}
+
+/// Checkpoints the write-ahead log into ledger.db on request, off the writer thread.
+///
+/// Failures are ignored: the writer's own checkpoint, which starts once the log has grown further, retries or reports
+/// them.
+pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>) {
+    let Ok(connection) = Connection::open(folder.join(LEDGER)) else {
+        return;
+    };
+    // Checkpoint only on request, not on close.
+    let _ignored = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true);
+    if crate::store::flush_drive_cache(&connection).is_err() {
+        return;
+    }
+    while requests.recv().is_ok() {
+        let _folded_later = connection.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |_| Ok(()));
+    }
+}
+
+/// Bytes of records between checkpoints, so that a page changed by many blocks is written once.
+const CHECKPOINT_INTERVAL_BYTES: usize = 24 << 20;
+
+/// The writer thread's state.
+pub struct Writer<'a> {
+    pub driver: Driver,
+    pub shared: &'a SharedState,
+    /// `None` on a headless validator.
+    pub views: Option<&'a Views>,
+    pub checkpoint: &'a SyncSender<()>,
+    pub waiters: ReceiptWaiters,
+    pub started: Instant,
+    pub retries: RetryQueue,
+}
+
+impl Writer<'_> {
+    /// Processes work until it receives a stop.
+    pub fn run(mut self, work: &Receiver<Work>) {
+        let mut written = 0;
+        loop {
+            publish_gauges(&self.driver, self.shared);
+            let timeout = self.wait_timeout();
+            let got = work.recv_timeout(timeout);
+            match got {
+                Ok(Work::Batches(group)) => {
+                    written += group.iter().map(VerifiedBatch::bytes).sum::<usize>();
+                    self.handle_batches(group);
+                    // If a checkpoint is still running, retry after the next batch.
+                    if written >= CHECKPOINT_INTERVAL_BYTES && self.checkpoint.try_send(()).is_ok() {
+                        written = 0;
+                    }
+                }
+                Ok(Work::Message(from, message)) => self.handle_event(BftEvent::Message { from, message }),
+                Ok(Work::Call(ask)) => {
+                    let answer = ask(&mut self.driver);
+                    self.waiters.settle(&std::mem::take(&mut self.driver.settled));
+                    self.after_change();
+                    answer();
+                }
+                Ok(Work::Stop) | Err(RecvTimeoutError::Disconnected) => break,
+                Err(RecvTimeoutError::Timeout) if self.driver.bft().is_some() => self.handle_event(BftEvent::Tick),
+                Err(RecvTimeoutError::Timeout) => {
+                    self.waiters.expire(self.now().millis);
+                    self.flush();
+                }
+            }
+        }
+        // Unflushed data is rebuilt at the next start.
+        let _derivable = self.driver.flush();
+        if self.driver.halt != Some(Halt::Damaged) {
+            // A failed checkpoint is repeated at the next start.
+            let _later = self.driver.chain.store.checkpoint_wal();
+        }
+    }
+
+    fn now(&self) -> Now {
+        self.driver.now(self.started.elapsed())
+    }
+
+    fn wait_timeout(&self) -> Duration {
+        let now = self.now();
+        let Some(bft) = self.driver.bft() else {
+            let until_deadline = Duration::from_millis(self.waiters.next().saturating_sub(now.millis));
+            return IDLE_FLUSH_DELAY.min(until_deadline);
+        };
+        let wake = bft.next_wake(&self.driver.chain, now).min(self.waiters.next());
+        Duration::from_millis(wake.saturating_sub(now.millis).min(1_000))
+    }
+
+    fn flush(&mut self) {
+        if self.driver.flush().is_err() {
+            self.driver.halt = Some(Halt::Damaged);
+            publish(&self.driver, self.shared);
+        }
+    }
+
+    /// Updates the mode and publishes the state after anything that may have changed the ledger.
+    fn after_change(&mut self) {
+        if self.driver.update_mode(self.now()).is_err() {
+            self.driver.halt = Some(Halt::Damaged);
+        }
+        publish_changes(&mut self.driver, self.shared, self.views);
+    }
+
+    fn handle_event(&mut self, event: BftEvent) {
+        let now = self.now();
+        let (height, halt) = (self.driver.chain.height(), self.driver.halt);
+        let actions = self.driver.handle(now, event);
+        if self.driver.chain.height() != height {
+            // A failed read is repeated at the next block.
+            let _later = self.driver.reject_lapsed();
+            self.after_change();
+        } else if self.driver.halt != halt {
+            publish(&self.driver, self.shared);
+        }
+        for action in actions {
+            self.execute_action(action);
+        }
+        self.waiters.settle(&std::mem::take(&mut self.driver.settled));
+        self.waiters.expire(now.millis);
+        let refused = self.waiters.take_refused();
+        if !refused.is_empty() {
+            // A caller that got a refusal signs a corrected record, so the old one must not be confirmed later. A
+            // failed removal is retried.
+            let _ignored = self.driver.chain.store.remove_pending(refused.into_iter());
+        }
+        self.retries.reject_refused(&mut self.driver, &self.waiters, now.millis);
+        let candidates = self.retries.due_records(&self.driver, &self.waiters, now.millis);
+        if !candidates.is_empty() {
+            self.handle_event(BftEvent::Records { from: None, candidates });
+        }
+    }
+
+    fn execute_action(&mut self, action: BftAction) {
+        let broadcast = self.shared.broadcast.get();
+        match action {
+            BftAction::Settled(outcomes) => {
+                self.waiters.settle(&outcomes);
+                self.retries.on_outcomes(&self.driver, &outcomes, self.now().millis);
+            }
+            BftAction::Send(to, message) => {
+                if let Some(broadcast) = broadcast {
+                    broadcast.send(to, message);
+                }
+            }
+            BftAction::Offence(proof) => {
+                if let Some(broadcast) = broadcast {
+                    broadcast.report_offence(proof);
+                }
+            }
+            BftAction::Blame(peer, what) => {
+                if let Some(broadcast) = broadcast {
+                    broadcast.blame(peer, what);
+                }
+            }
+        }
+    }
+
+    fn handle_batches(&mut self, group: Vec<VerifiedBatch>) {
+        match self.driver.mode {
+            Mode::Solo(_) => {
+                let answers = confirm_solo(&mut self.driver, group);
+                self.after_change();
+                answers.into_iter().for_each(|answer| answer());
+            }
+            Mode::Bft(_) | Mode::Light(_) => group.into_iter().for_each(|checked| self.route_batch(checked)),
+        }
+    }
+
+    /// Routes verified records to the mempool, to the outbox, or to block import.
+    fn route_batch(&mut self, checked: VerifiedBatch) {
+        let good = checked.candidates.iter().all(Result::is_ok);
+        let candidates: Vec<Arc<Candidate>> = checked.candidates.iter().flatten().cloned().collect();
+        match checked.origin {
+            Origin::Local(answer) => {
+                let mut all = self.retries.dependencies_of(&self.driver, &candidates);
+                let stored = self.driver.persist(&candidates);
+                let receipts = checked.candidates.iter().map(|one| match one {
+                    Ok(candidate) => known_receipt(&stored, candidate),
+                    Err(receipt) => Some(receipt.clone()),
+                });
+                let ids = checked.candidates.iter().map(|one| match one {
+                    Ok(candidate) => candidate.record.id(),
+                    Err(receipt) => receipt.id,
+                });
+                let pairs: Vec<(Hash, Option<Receipt>)> = ids.zip(receipts).collect();
+                match stored {
+                    Ok(_) => self.waiters.register(pairs, answer, self.now().millis),
+                    Err(error) => {
+                        // The caller may have hung up.
+                        let _gone = answer.send(Err(error));
+                        return;
+                    }
+                }
+                all.extend(candidates);
+                self.handle_event(BftEvent::Records {
+                    from: None,
+                    candidates: all,
+                });
+            }
+            Origin::Remote => self.handle_event(BftEvent::Records { from: None, candidates }),
+            Origin::Relayed(from) => self.handle_event(BftEvent::Records {
+                from: Some(from),
+                candidates,
+            }),
+            Origin::Decided {
+                from,
+                header,
+                certificate,
+            } => self.handle_event(BftEvent::Block {
+                from,
+                header,
+                certificate: *certificate,
+                candidates,
+                signatures_valid: good,
+            }),
+        }
+    }
+}
+
+/// Turns a peer message with records into a submission for signature verification; returns other messages unchanged.
+pub fn into_submission(from: PublicKey, message: PeerMessage) -> Result<Submission, Box<PeerMessage>> {
+    match message {
+        PeerMessage::Records(records) => Ok(Submission {
+            records,
+            origin: Origin::Relayed(from),
+        }),
+        PeerMessage::Block(decided) => {
+            let DecidedBlock {
+                header,
+                certificate,
+                records,
+            } = *decided;
+            let (header, certificate) = (Box::new(header), Box::new(certificate));
+            Ok(Submission {
+                records,
+                origin: Origin::Decided {
+                    from,
+                    header,
+                    certificate,
+                },
+            })
+        }
+        other => Err(Box::new(other)),
+    }
+}
+
+/// Confirms a batch in solo mode; returns the replies to send once the new head is published.
+fn confirm_solo(driver: &mut Driver, group: Vec<VerifiedBatch>) -> Vec<Box<dyn FnOnce()>> {
+    let mut candidates = Vec::with_capacity(group.iter().map(|checked| checked.candidates.len()).sum());
+    let mut callers = Vec::with_capacity(group.len());
+    for checked in group {
+        let receipts: Vec<Result<Hash, Receipt>> = checked
+            .candidates
+            .into_iter()
+            .map(|one| {
+                one.map(|candidate| {
+                    let id = candidate.record.id();
+                    candidates.push(candidate);
+                    id
+                })
+            })
+            .collect();
+        callers.push((receipts, checked.origin));
+    }
+    let mut outcomes = driver.submit(&candidates).map(Vec::into_iter);
+    let mut answers: Vec<Box<dyn FnOnce()>> = Vec::with_capacity(callers.len());
+    for (receipts, origin) in callers {
+        let answer = match &mut outcomes {
+            Ok(outcomes) => Ok(receipts.into_iter().map(|one| receipt(one, outcomes)).collect()),
+            Err(error) => Err(clone_error(error)),
+        };
+        if let Origin::Local(caller) = origin {
+            answers.push(Box::new(move || {
+                // The caller may have hung up; the record is unaffected.
+                let _gone = caller.send(answer);
+            }));
+        }
+    }
+    answers
+}
+
+fn receipt(one: Result<Hash, Receipt>, outcomes: &mut impl Iterator<Item = Outcome>) -> Receipt {
+    one.map_or_else(
+        |receipt| receipt,
+        |id| Receipt {
+            id,
+            outcome: outcomes.next().unwrap_or(Outcome::Signed),
+        },
+    )
+}
+
+/// Copies an error for each of several callers.
+fn clone_error(error: &NodeError) -> NodeError {
+    match error {
+        NodeError::DiskFull => NodeError::DiskFull,
+        NodeError::Damaged { file, what } => NodeError::Damaged {
+            file,
+            what: what.clone(),
+        },
+        NodeError::Halted(halt) => NodeError::Halted(*halt),
+        NodeError::Io { what, source } => NodeError::Io {
+            what: what.clone(),
+            source: source.kind().into(),
+        },
+        other => NodeError::Unknown(other.to_string()),
+    }
+}

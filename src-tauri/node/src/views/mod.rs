@@ -1,0 +1,441 @@
+//! Maintains `views.db`: tables and a search index that a background thread derives from the ledger. The file can be
+//! deleted at any time.
+
+mod offers;
+mod outbox;
+mod query;
+mod recalls;
+mod rows;
+mod short;
+mod snapshots;
+mod terms;
+
+pub use outbox::Tables;
+pub use query::{RowPage, RowQuery};
+
+use crate::chain::execute::BlockChanges;
+use crate::error::NodeError;
+use crate::store::{Store, open_database, open_reader, signed, unsigned};
+use crate::types::CommitEvent;
+use ledger::{Hash, Record, Subject, Time};
+use rows::{RowWriter, TouchedSubjects};
+use rusqlite::{Connection, TransactionBehavior, params};
+use std::collections::{BTreeMap, VecDeque};
+use std::path::{Path, PathBuf};
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError, RwLock};
+use std::time::Duration;
+use systems::logistics::summary::counts_packages;
+use systems::view::Row;
+
+const FILE: &str = "views.db";
+/// Marker file written next to a views.db that could not be read.
+const DAMAGED_MARKER: &str = "views.damaged";
+const SCHEMA: &str = include_str!("views.sql");
+/// Approximate number of records per transaction when blocks are re-read from the ledger.
+const RECORDS_PER_BATCH: u64 = 4096;
+/// A batch that changes more subjects than this counts as a burst.
+const BURST_SUBJECTS: usize = 256;
+/// Delay after a burst, unless a caller is waiting: batching many blocks writes each table page only once.
+const BURST_PAUSE: Duration = Duration::from_millis(250);
+/// The changes of at most this many blocks are queued in memory; further blocks are re-read from the ledger.
+const MAX_QUEUED_BLOCKS: usize = 16;
+
+/// Subjects per transaction on a light node; one sync response has fewer.
+const LIGHT_SUBJECTS_PER_BATCH: u32 = 2_048;
+
+type Listener = Box<dyn Fn(&CommitEvent) + Send + Sync>;
+
+#[derive(Default)]
+struct Progress {
+    /// Newest height of the ledger.
+    target_height: u64,
+    /// The known changes of blocks above `indexed_height`, in order.
+    queued: VecDeque<BlockChanges>,
+    /// Height that the views have reached.
+    indexed_height: u64,
+    stopped: bool,
+    /// Number of callers waiting for a height.
+    waiters: usize,
+    /// The indexer thread failed and exited; the tables stay as they are, and their height shows that they are stale.
+    failed: bool,
+}
+
+/// The views of a ledger.
+pub struct Views {
+    folder: PathBuf,
+    progress: Mutex<Progress>,
+    progress_changed: Condvar,
+    listeners: RwLock<Vec<Listener>>,
+    readers: Mutex<Vec<Connection>>,
+    /// Held while rows are written, so that the indexer never times out behind an outbox query.
+    write_lock: Mutex<()>,
+}
+
+/// The hash of the source code that builds the views. Views built by other code are discarded.
+pub fn code_hash() -> String {
+    Hash::of(
+        concat!(
+            include_str!("../../../../assets/reference/trade-places.tsv"),
+            env!("CARGO_PKG_VERSION"),
+            include_str!("views.sql"),
+            include_str!("mod.rs"),
+            include_str!("offers.rs"),
+            include_str!("recalls.rs"),
+            include_str!("rows.rs"),
+            include_str!("short.rs"),
+            include_str!("terms.rs")
+        )
+        .as_bytes(),
+    )
+    .to_string()
+}
+
+impl Views {
+    /// Opens the views, rebuilding them if they are missing, damaged, or from another ledger or code version.
+    pub fn open(folder: &Path) -> Result<Self, NodeError> {
+        let ledger = Store::reader(folder)?;
+        let network = ledger
+            .genesis()?
+            .ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?
+            .network();
+        // A light node has no blocks; it counts the sync responses that delivered records.
+        let newest = match ledger.light {
+            true => ledger.step()?,
+            false => ledger.newest_block(true)?.map_or(0, |block| block.height),
+        };
+        let indexed_height = match stored_height(folder, &network) {
+            Some(indexed_height) if indexed_height <= newest => indexed_height,
+            _ => {
+                recreate(folder, &network)?;
+                0
+            }
+        };
+        Ok(Self {
+            folder: folder.to_path_buf(),
+            progress: Mutex::new(Progress {
+                target_height: newest,
+                indexed_height,
+                ..Progress::default()
+            }),
+            progress_changed: Condvar::new(),
+            listeners: RwLock::new(Vec::new()),
+            readers: Mutex::new(Vec::new()),
+            write_lock: Mutex::new(()),
+        })
+    }
+
+    fn progress(&self) -> MutexGuard<'_, Progress> {
+        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Signals a new height; `fresh` holds the known changes of the newest blocks, in order.
+    pub fn notify_height(&self, height: u64, fresh: impl Iterator<Item = BlockChanges>) {
+        let mut progress = self.progress();
+        for block in fresh {
+            // Blocks that do not fit are re-read from the ledger; the heights reveal the gap.
+            if progress.queued.len() < MAX_QUEUED_BLOCKS {
+                progress.queued.push_back(block);
+            }
+        }
+        if height > progress.target_height {
+            progress.target_height = height;
+            self.progress_changed.notify_all();
+        }
+    }
+
+    pub fn stop(&self) {
+        self.progress().stopped = true;
+        self.progress_changed.notify_all();
+    }
+
+    pub fn height(&self) -> u64 {
+        self.progress().indexed_height
+    }
+
+    /// Waits until a height is indexed, or the indexer has stopped or failed.
+    pub fn wait_for(&self, height: u64) {
+        let mut progress = self.progress();
+        progress.waiters += 1;
+        self.progress_changed.notify_all();
+        while progress.indexed_height < height && !progress.stopped && !progress.failed {
+            progress = self
+                .progress_changed
+                .wait(progress)
+                .unwrap_or_else(PoisonError::into_inner);
+        }
+        progress.waiters -= 1;
+    }
+
+    pub fn listen(&self, listener: Listener) {
+        self.listeners
+            .write()
+            .unwrap_or_else(PoisonError::into_inner)
+            .push(listener);
+    }
+
+    /// Runs the indexer loop until stopped.
+    pub fn run_indexer(&self) {
+        let mut connections = None;
+        let mut after_burst = false;
+        while let Some(batch) = self.next_batch(after_burst) {
+            match self.index_batch(&mut connections, batch) {
+                Ok(committed) => {
+                    after_burst = committed.subjects.len() > BURST_SUBJECTS;
+                    self.progress().indexed_height = committed.height;
+                    self.progress_changed.notify_all();
+                    for listener in self.listeners.read().unwrap_or_else(PoisonError::into_inner).iter() {
+                        listener(&committed);
+                    }
+                }
+                Err(_) => {
+                    self.mark_damaged();
+                    self.progress().failed = true;
+                    self.progress_changed.notify_all();
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Waits for the next batch; after a burst, lets more blocks accumulate first.
+    fn next_batch(&self, after_burst: bool) -> Option<Batch> {
+        let mut progress = self.progress();
+        if after_burst {
+            let unhurried = |progress: &mut Progress| {
+                !(progress.stopped || progress.waiters > 0 || progress.queued.len() >= MAX_QUEUED_BLOCKS / 2)
+            };
+            let paused = self
+                .progress_changed
+                .wait_timeout_while(progress, BURST_PAUSE, unhurried);
+            progress = paused.unwrap_or_else(PoisonError::into_inner).0;
+        }
+        while progress.indexed_height >= progress.target_height && !progress.stopped {
+            progress = self
+                .progress_changed
+                .wait(progress)
+                .unwrap_or_else(PoisonError::into_inner);
+        }
+        let (indexed_height, target_height) = (progress.indexed_height, progress.target_height);
+        let mut next = indexed_height + 1;
+        let mut fresh = Vec::new();
+        while progress.queued.front().is_some_and(|block| block.height <= next) {
+            let block = progress.queued.pop_front().filter(|block| block.height == next);
+            next += u64::from(block.is_some());
+            fresh.extend(block);
+        }
+        (!progress.stopped).then_some(Batch {
+            indexed_height,
+            target_height,
+            fresh,
+        })
+    }
+
+    /// Indexes a batch of blocks, rewriting the row of each subject they wrote.
+    fn index_batch(&self, connections: &mut Option<Connections>, batch: Batch) -> Result<CommitEvent, NodeError> {
+        let connections = match connections {
+            Some(connections) => connections,
+            None => connections.insert(Connections::open(&self.folder)?),
+        };
+        let ChangeSet {
+            height,
+            time,
+            touched,
+            packing_records: marking,
+        } = match batch.fresh.is_empty() {
+            false => merge_changes(batch.fresh, batch.indexed_height),
+            true if connections.ledger.light => read_synced(&connections.ledger, batch.indexed_height)?,
+            true => read_blocks(&connections.ledger, batch.indexed_height, batch.target_height)?,
+        };
+        let _writing = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        // Other threads write snapshots, so a transaction that began as a read could not be upgraded to a write.
+        let transaction = connections
+            .views
+            .transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let rows = RowWriter::new(&transaction, &connections.ledger);
+        // Packing comes first: the location of lots depends on it.
+        rows.index_packing(&marking)?;
+        rows.write(&touched)?;
+        transaction.execute("UPDATE progress SET height = ?1", [signed(height)])?;
+        transaction.commit()?;
+        Ok(CommitEvent {
+            height,
+            time,
+            subjects: touched.into_keys().collect(),
+        })
+    }
+
+    /// Marks the file for rebuilding at the next start. A full integrity check at every start would take seconds.
+    fn mark_damaged(&self) {
+        // If even the marker cannot be written, the next failing query tries again.
+        let _marked = std::fs::write(self.folder.join(DAMAGED_MARKER), b"");
+    }
+
+    fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T, NodeError>) -> Result<T, NodeError> {
+        let lock = || self.readers.lock().unwrap_or_else(PoisonError::into_inner);
+        let reader = lock().pop();
+        let reader = reader.map_or_else(|| open_reader(&self.folder.join(FILE), FILE, 1), Ok)?;
+        let result = run_query(&reader);
+        if let Err(NodeError::Damaged { .. } | NodeError::Database(_)) = &result {
+            self.mark_damaged();
+        }
+        lock().push(reader);
+        result
+    }
+
+    /// The row of a subject.
+    pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
+        self.read(|views| query::row_by_subject(views, subject.as_str()))
+    }
+
+    pub fn rows(&self, query: &RowQuery) -> Result<RowPage, NodeError> {
+        self.read(|views| query::page(views, query))
+    }
+
+    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
+        self.read(|views| query::search(views, text, limit))
+    }
+}
+
+/// The next range of heights to index.
+struct Batch {
+    indexed_height: u64,
+    target_height: u64,
+    /// The known changes of the blocks right after `indexed_height`.
+    fresh: Vec<BlockChanges>,
+}
+
+/// The indexer thread's database connections.
+struct Connections {
+    ledger: Store,
+    views: Connection,
+}
+
+impl Connections {
+    fn open(folder: &Path) -> Result<Self, NodeError> {
+        let views = open_database(&folder.join(FILE), FILE, 1, &[SCHEMA])?;
+        views.pragma_update(None, "synchronous", "NORMAL")?; // derived data: lost commits are only redone
+        views.pragma_update(None, "cache_size", -16384)?;
+        // Allow the maximum number of index segments before a merge, because each merge rewrites them.
+        views.execute("INSERT INTO search(search, rank) VALUES('automerge', 16)", [])?;
+        Ok(Self {
+            ledger: Store::reader(folder)?,
+            views,
+        })
+    }
+}
+
+/// The merged changes of a run of blocks.
+struct ChangeSet {
+    /// Height and time of the last of them.
+    height: u64,
+    time: Time,
+    touched: TouchedSubjects,
+    /// Records that pack or count packages.
+    packing_records: Vec<Record>,
+}
+
+/// Merges the queued changes of the blocks right after `indexed_height`.
+fn merge_changes(fresh: Vec<BlockChanges>, indexed_height: u64) -> ChangeSet {
+    let mut changes = ChangeSet {
+        height: indexed_height,
+        time: Time::MIN,
+        touched: BTreeMap::new(),
+        packing_records: Vec::new(),
+    };
+    for block in fresh {
+        (changes.height, changes.time) = (block.height, block.time);
+        let touched = block.touched.into_iter();
+        let touched = touched.map(|touched| (touched.subject, (Some(touched.entry), touched.last_record)));
+        changes.touched.extend(touched);
+        changes.packing_records.extend(block.marking);
+    }
+    changes
+}
+
+/// Reads the changes of some blocks above `indexed_height` from the ledger.
+fn read_blocks(ledger: &Store, indexed_height: u64, target_height: u64) -> Result<ChangeSet, NodeError> {
+    let mut changes = merge_changes(Vec::new(), indexed_height);
+    let mut records = 0;
+    while changes.height < target_height && records < RECORDS_PER_BATCH {
+        changes.height += 1;
+        let height = changes.height;
+        let block = ledger
+            .block_row(height)?
+            .ok_or_else(|| NodeError::Unknown(format!("block {height}")))?;
+        for record in ledger.block_records(&block)? {
+            for subject in record.subjects() {
+                changes.touched.insert(subject.clone(), (None, record.clone()));
+            }
+            changes
+                .packing_records
+                .extend(counts_packages(&record).then_some(record));
+        }
+        records += block.count;
+        changes.time = block.time;
+    }
+    Ok(changes)
+}
+
+/// Reads the changes of a light node's sync responses after `indexed_height` from the ledger.
+fn read_synced(ledger: &Store, indexed_height: u64) -> Result<ChangeSet, NodeError> {
+    let mut changes = merge_changes(Vec::new(), indexed_height);
+    let synced = ledger.updated_after(indexed_height, LIGHT_SUBJECTS_PER_BATCH)?;
+    // Unless this is the last page, its last response may continue on the next.
+    let last_page = u32::try_from(synced.len()).is_ok_and(|count| count < LIGHT_SUBJECTS_PER_BATCH);
+    let last = synced.last().map_or(indexed_height, |(_, step)| *step);
+    for (subject, step) in synced {
+        if step == last && !last_page && changes.height > indexed_height {
+            break;
+        }
+        changes.height = step;
+        let Some(row) = ledger.subject(&subject)? else { continue };
+        let mut newest = None;
+        for stored in ledger.stored_records(&ledger.record_numbers(row.number, 0, u32::MAX)?)? {
+            changes.time = changes.time.max(stored.time);
+            changes
+                .packing_records
+                .extend(counts_packages(&stored.record).then(|| stored.record.clone()));
+            newest = Some(stored.record);
+        }
+        if let Some(record) = newest {
+            changes.touched.insert(subject, (Some(row.entry), record));
+        }
+    }
+    Ok(changes)
+}
+
+/// The height of the views on disk, if they are intact and match this network and code.
+fn stored_height(folder: &Path, network: &Hash) -> Option<u64> {
+    let path = folder.join(FILE);
+    if !path.exists() {
+        return None;
+    }
+    let views = open_reader(&path, FILE, 1).ok()?;
+    let (height, found_code, found): (i64, String, Vec<u8>) = views
+        .query_row("SELECT height, code, network FROM progress", [], |row| {
+            Ok((row.get(0)?, row.get(1)?, row.get(2)?))
+        })
+        .ok()?;
+    (!folder.join(DAMAGED_MARKER).exists() && found_code == code_hash() && found == network.as_bytes())
+        .then(|| unsigned(height))
+}
+
+fn recreate(folder: &Path, network: &Hash) -> Result<(), NodeError> {
+    for name in [
+        FILE.to_owned(),
+        format!("{FILE}-wal"),
+        format!("{FILE}-shm"),
+        DAMAGED_MARKER.to_owned(),
+    ] {
+        let path = folder.join(&name);
+        if path.exists() {
+            std::fs::remove_file(&path).map_err(NodeError::io(format!("remove {name}")))?;
+        }
+    }
+    let views = open_database(&folder.join(FILE), FILE, 1, &[SCHEMA])?;
+    views.execute(
+        "INSERT INTO progress VALUES(0, ?1, ?2)",
+        params![code_hash(), network.as_bytes()],
+    )?;
+    Ok(())
+}
