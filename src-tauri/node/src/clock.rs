@@ -1,7 +1,7 @@
 //! The wall-clock abstraction; only this crate reads the clock.
 
 use ledger::Time;
-use std::sync::Mutex;
+use parking_lot::Mutex;
 
 /// A source of the current time. Tests and the sample company supply their own.
 pub trait Clock: Send + Sync {
@@ -33,14 +33,14 @@ impl SimulatedClock {
 
     /// Moves it to `time`; never backwards.
     pub fn set(&self, time: Time) {
-        let mut now = self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut now = self.0.lock();
         *now = time.max(*now);
     }
 }
 
 impl Clock for SimulatedClock {
     fn now(&self) -> Time {
-        let mut now = self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut now = self.0.lock();
         *now = now.plus_millis(1);
         *now
     }

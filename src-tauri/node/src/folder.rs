@@ -3,11 +3,11 @@
 
 use crate::error::NodeError;
 use crate::membership::INVITATION_FILE;
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Seek, Write};
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 const LOCK: &str = "lock";
@@ -138,7 +138,7 @@ impl DataFolder {
 
     fn write_holder(&self, holder: &LockHolder) -> Result<(), NodeError> {
         let text = serde_json::to_vec(holder).unwrap_or_default();
-        let mut file = self.lock.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut file = self.lock.lock();
         file.set_len(0)
             .and_then(|()| file.rewind())
             .and_then(|()| file.write_all(&text))

@@ -1,12 +1,13 @@
 //! The HTTPS client for peer requests. Responses are untrusted and subject to the same route limits as requests.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use bytes::{Bytes, BytesMut};
 use hyper::header::RETRY_AFTER;
 use ledger::{Hash, PublicKey};
+use parking_lot::Mutex;
 use serde::Deserialize;
 use tokio::time::timeout_at;
 
@@ -167,7 +168,7 @@ impl PeerClient {
 
     /// Closes idle connections, which may be dead after the machine slept.
     pub fn close_idle(&self) {
-        self.agents.lock().unwrap_or_else(PoisonError::into_inner).clear();
+        self.agents.lock().clear();
     }
 
     /// Sends a request, trying each of the peer's addresses until one answers. Runs on the transport's threads.
@@ -222,7 +223,7 @@ impl PeerClient {
     /// The pooled HTTP client for a peer.
     fn agent(&self, peer: PublicKey, loopback: bool) -> Result<reqwest::Client, RequestError> {
         let now = Instant::now();
-        let mut agents = self.agents.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut agents = self.agents.lock();
         if let Some((used, agent)) = agents.get_mut(&(peer, loopback)) {
             *used = now;
             return Ok(agent.clone());

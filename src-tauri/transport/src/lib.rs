@@ -31,11 +31,12 @@ pub use wire::{Limits, MAX_CHUNK_BYTES, MAX_DOCUMENT_BYTES, Path, ROUTES, Refusa
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
 use bytes::Bytes;
 use ledger::{Hash, PublicKey, SecretKey};
+use parking_lot::Mutex;
 use tokio::runtime::{Handle, Runtime};
 use tokio::task::JoinHandle;
 use tokio_rustls::TlsAcceptor;
@@ -149,7 +150,7 @@ impl Transport {
     /// # Errors
     /// If the address is in use or no socket can be created; the node then listens nowhere.
     pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), SetupError> {
-        let mut listening = self.listening.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut listening = self.listening.lock();
         if let Some(before) = listening.take() {
             before.accept_task.abort();
         }
@@ -169,7 +170,7 @@ impl Transport {
     /// The listen address.
     #[must_use]
     pub fn address(&self) -> Option<SocketAddr> {
-        let listening = self.listening.lock().unwrap_or_else(PoisonError::into_inner);
+        let listening = self.listening.lock();
         listening.as_ref().map(|listening| listening.address)
     }
 
@@ -185,12 +186,7 @@ impl Transport {
         TransportStatus {
             peers: self.book().view(Instant::now()),
             slots: self.shared.slots.stats(),
-            faults: self
-                .shared
-                .faults
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-                .clone(),
+            faults: self.shared.faults.lock().clone(),
         }
     }
 
@@ -251,7 +247,7 @@ impl Transport {
     /// Closes all connections, links and threads, waiting briefly for running handlers. Call it from a thread that may
     /// block.
     pub fn stop(&self) {
-        let runtime = self.runtime.lock().unwrap_or_else(PoisonError::into_inner).take();
+        let runtime = self.runtime.lock().take();
         if let Some(runtime) = runtime {
             runtime.shutdown_timeout(SHUTDOWN_TIMEOUT);
         }
@@ -260,7 +256,7 @@ impl Transport {
 
 impl Drop for Transport {
     fn drop(&mut self) {
-        let runtime = self.runtime.get_mut().unwrap_or_else(PoisonError::into_inner).take();
+        let runtime = self.runtime.get_mut().take();
         if let Some(runtime) = runtime {
             runtime.shutdown_background();
         }

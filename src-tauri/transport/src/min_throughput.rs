@@ -2,11 +2,12 @@
 
 use std::io;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{Context, Poll, ready};
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::Sleep;
 
@@ -52,7 +53,7 @@ impl Progress {
     /// Resets the counters when a request arrives.
     pub fn on_request(&self) {
         self.read.store(0, Ordering::Relaxed);
-        *self.reply.lock().unwrap_or_else(PoisonError::into_inner) = None;
+        *self.reply.lock() = None;
     }
 
     /// Starts timing a response that must be read before `until`.
@@ -62,7 +63,7 @@ impl Progress {
             until,
             bytes: 0,
         };
-        *self.reply.lock().unwrap_or_else(PoisonError::into_inner) = Some(written);
+        *self.reply.lock() = Some(written);
     }
 
     /// Whether bytes of the next request have arrived.
@@ -98,7 +99,7 @@ impl<S> ThroughputGuard<S> {
     /// Counts `written` more bytes as sent.
     fn on_written(&mut self, written: usize) {
         self.stall_timer = None;
-        let mut reply = self.progress.reply.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut reply = self.progress.reply.lock();
         if let Some(reply) = reply.as_mut() {
             reply.bytes = reply.bytes.saturating_add(written as u64);
         }
@@ -109,7 +110,7 @@ impl<S> ThroughputGuard<S> {
         let sleep = match &mut self.stall_timer {
             Some(sleep) => sleep,
             None => {
-                let reply = *self.progress.reply.lock().unwrap_or_else(PoisonError::into_inner);
+                let reply = *self.progress.reply.lock();
                 let until = match reply {
                     Some(reply) => self.min_throughput.deadline(reply.since, reply.bytes).min(reply.until),
                     None => self.min_throughput.deadline(Instant::now(), 0),

@@ -1,11 +1,11 @@
 //! The peer book: peers' addresses, penalty scores and retry back-off.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use ledger::PublicKey;
+use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
@@ -227,7 +227,7 @@ impl PeerBook {
     }
 
     fn entries(&self) -> MutexGuard<'_, BTreeMap<PublicKey, PeerEntry>> {
-        self.entries.lock().unwrap_or_else(PoisonError::into_inner)
+        self.entries.lock()
     }
 
     /// Runs `act` on a peer's entry, creating it if needed. A full book evicts the lowest-ranked, least recently used

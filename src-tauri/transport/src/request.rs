@@ -3,7 +3,7 @@
 
 use std::future::poll_fn;
 use std::pin::Pin;
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use bytes::{Bytes, BytesMut};
@@ -201,7 +201,7 @@ fn admit<'a>(
         return Err(Refusal::NotAllowed.into());
     }
     let rate_key = RateKey::for_peer(connection.peer, role, connection.address);
-    let mut rates = shared.rates.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut rates = shared.rates.lock();
     rates
         .try_acquire(rate_key, route, now)
         .map_err(|wait| Refused::after(Refusal::Rate, wait))?;

@@ -3,9 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use ledger::PublicKey;
+use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::Notify;
 
 use super::rate::subnet;
@@ -112,7 +113,7 @@ pub struct SlotStats {
 
 impl ConnectionSlots {
     fn inner(&self) -> MutexGuard<'_, Inner> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 
     /// The current statistics.

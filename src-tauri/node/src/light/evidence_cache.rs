@@ -4,9 +4,9 @@
 use crate::error::NodeError;
 use ledger::evidence::ShownSubject;
 use ledger::{Anchor, Evidence, Hash, Subject, Trust, Verdict};
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 /// The cache folder's name.
@@ -50,7 +50,7 @@ impl EvidenceCache {
     }
 
     fn fetch_state(&self) -> MutexGuard<'_, FetchState> {
-        self.fetch_state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.fetch_state.lock()
     }
 
     fn path(&self, subject: &Subject) -> PathBuf {

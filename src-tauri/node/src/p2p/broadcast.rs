@@ -8,9 +8,10 @@ use crate::runtime::Node;
 use crate::runtime::workers::Broadcast;
 use bytes::Bytes;
 use ledger::{DoubleVote, PublicKey};
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
-use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::Instant;
 use transport::{Link, Path, Presence, Transport, decode_frames};
@@ -61,7 +62,7 @@ impl ValidatorLinks {
 
     /// Opens a link to a peer.
     pub fn add(&self, peer: PublicKey) {
-        let mut links = self.links.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut links = self.links.lock();
         links
             .entry(peer)
             .or_insert_with(|| self.transport.link(peer, Path::Consensus));
@@ -69,17 +70,17 @@ impl ValidatorLinks {
 
     /// Closes the link to a peer.
     pub fn remove(&self, peer: &PublicKey) {
-        self.links.lock().unwrap_or_else(PoisonError::into_inner).remove(peer);
+        self.links.lock().remove(peer);
     }
 
     /// Takes the double votes noted since the last call.
     pub fn take_offences(&self) -> Vec<DoubleVote> {
-        std::mem::take(&mut *self.offences.lock().unwrap_or_else(PoisonError::into_inner))
+        std::mem::take(&mut *self.offences.lock())
     }
 
     /// Stops the block-fetch thread by closing its channel.
     pub fn stop(&self) {
-        self.fetch.lock().unwrap_or_else(PoisonError::into_inner).take();
+        self.fetch.lock().take();
     }
 }
 
@@ -87,7 +88,7 @@ impl Broadcast for ValidatorLinks {
     fn send(&self, to: Recipient, message: PeerMessage) {
         match (to, message) {
             (Recipient::One(peer), PeerMessage::GetBlocks(from)) => {
-                let fetch = self.fetch.lock().unwrap_or_else(PoisonError::into_inner);
+                let fetch = self.fetch.lock();
                 if let Some(fetch) = fetch.as_ref() {
                     // If the queue is full, block sync retries.
                     let _later = fetch.try_send((peer, from));
@@ -96,14 +97,14 @@ impl Broadcast for ValidatorLinks {
             // A non-validator sends no consensus messages; it submits its records by polling.
             _ if !self.validators.includes_self() => {}
             (Recipient::One(peer), message) => {
-                if let Some(link) = self.links.lock().unwrap_or_else(PoisonError::into_inner).get(&peer) {
+                if let Some(link) = self.links.lock().get(&peer) {
                     // Our messages never exceed a link's size limit.
                     let _unsendable = link.send(Bytes::from(message.to_bytes()));
                 }
             }
             (Recipient::All, message) => {
                 let bytes = Bytes::from(message.to_bytes());
-                for link in self.links.lock().unwrap_or_else(PoisonError::into_inner).values() {
+                for link in self.links.lock().values() {
                     let _unsendable = link.send(bytes.clone());
                 }
             }
@@ -115,7 +116,7 @@ impl Broadcast for ValidatorLinks {
     }
 
     fn report_offence(&self, proof: DoubleVote) {
-        let mut offences = self.offences.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut offences = self.offences.lock();
         if offences.len() < MAX_OFFENCES && !offences.contains(&proof) {
             offences.push(proof);
         }

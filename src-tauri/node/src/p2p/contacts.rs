@@ -12,9 +12,10 @@ use crate::private::fields::PrivateFields;
 use crate::private::openings::OpeningBatch;
 use crate::runtime::Node;
 use ledger::{Hash, Opening, PublicKey, Time};
+use parking_lot::{Mutex, MutexGuard, RwLock};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
+use std::sync::{Arc, OnceLock};
 use transport::Reply;
 
 /// Penalty for an unparsable message.
@@ -59,7 +60,7 @@ impl Contacts {
     /// Replaces the contacts.
     pub fn set(&self, contacts: Vec<Contact>) {
         let contacts: BTreeMap<_, _> = contacts.into_iter().map(|contact| (contact.node, contact)).collect();
-        *self.contacts.write().unwrap_or_else(PoisonError::into_inner) = contacts;
+        *self.contacts.write() = contacts;
         // Prune after replacing, because writers check the contacts first.
         self.statuses().retain(|node, _| self.get(node).is_some());
         self.exchange_signal.notify();
@@ -79,18 +80,18 @@ impl Contacts {
 
     /// The contact with this node key.
     pub fn get(&self, node: &PublicKey) -> Option<Contact> {
-        let contacts = self.contacts.read().unwrap_or_else(PoisonError::into_inner);
+        let contacts = self.contacts.read();
         contacts.get(node).cloned()
     }
 
     /// All contacts.
     pub fn all(&self) -> Vec<Contact> {
-        let contacts = self.contacts.read().unwrap_or_else(PoisonError::into_inner);
+        let contacts = self.contacts.read();
         contacts.values().cloned().collect()
     }
 
     fn statuses(&self) -> MutexGuard<'_, BTreeMap<PublicKey, ContactStatus>> {
-        self.statuses.lock().unwrap_or_else(PoisonError::into_inner)
+        self.statuses.lock()
     }
 
     /// The status of each contact.
@@ -154,11 +155,11 @@ impl Contacts {
     }
 
     fn send_windows(&self) -> MutexGuard<'_, SendWindows> {
-        self.send_windows.lock().unwrap_or_else(PoisonError::into_inner)
+        self.send_windows.lock()
     }
 
     fn awaiting_ack(&self) -> MutexGuard<'_, BTreeSet<PublicKey>> {
-        self.awaiting_ack.lock().unwrap_or_else(PoisonError::into_inner)
+        self.awaiting_ack.lock()
     }
 
     /// The record bytes to send to a contact in one message.

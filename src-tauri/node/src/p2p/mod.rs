@@ -27,10 +27,11 @@ use contacts::Contacts;
 use follow::ProofClient;
 use handler::RequestHandler;
 use ledger::{Hash, Party, PublicKey, SecretKey};
+use parking_lot::Mutex;
 use poll::WakeSignal;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::Instant;
 use transport::{Address, Limits, MAX_CHUNK_BYTES, Path, Presence, Transport, TransportConfig, TransportStatus};
@@ -263,7 +264,7 @@ impl Network {
         self.contacts.exchange_signal.stop();
         self.contacts.fetch_signal.stop();
         self.transport.stop();
-        let threads = std::mem::take(&mut *self.threads.lock().unwrap_or_else(PoisonError::into_inner));
+        let threads = std::mem::take(&mut *self.threads.lock());
         for thread in threads {
             // A panicked thread has already reported its panic.
             let _ended = thread.join();

@@ -10,9 +10,10 @@ use crate::runtime::Node;
 use crate::runtime::light::sync::SyncRound;
 use bytes::Bytes;
 use ledger::{CommitCertificate, Hash, Header, Party, PublicKey, Record};
+use parking_lot::{Condvar, Mutex, MutexGuard};
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant, SystemTime};
 use transport::{Limits, Path, Transport};
@@ -61,7 +62,7 @@ pub struct WakeSignal {
 
 impl WakeSignal {
     fn state(&self) -> MutexGuard<'_, SignalState> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock()
     }
 
     /// Signals new work.
@@ -90,10 +91,8 @@ impl WakeSignal {
     /// Waits for a signal or the timeout and returns the reason.
     pub fn wait_for_reason(&self, timeout: Duration) -> WakeReason {
         let waiting = |state: &mut SignalState| !state.new_work && !state.task_done && !state.stopped;
-        let (mut state, _) = self
-            .changed
-            .wait_timeout_while(self.state(), timeout, waiting)
-            .unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.state();
+        self.changed.wait_while_for(&mut state, waiting, timeout);
         state.task_done = false;
         let new_work = std::mem::take(&mut state.new_work);
         match (state.stopped, new_work) {

@@ -2,8 +2,8 @@
 
 use crate::membership::ValidatorDescriptor;
 use ledger::PublicKey;
+use parking_lot::{RwLock, RwLockReadGuard};
 use std::collections::BTreeMap;
-use std::sync::{PoisonError, RwLock, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
 /// A head this many blocks below ours may have been current when it was reported.
@@ -40,7 +40,7 @@ impl ValidatorDirectory {
     }
 
     fn descriptors(&self) -> RwLockReadGuard<'_, Vec<ValidatorDescriptor>> {
-        self.descriptors.read().unwrap_or_else(PoisonError::into_inner)
+        self.descriptors.read()
     }
 
     /// The node keys of the other validators.
@@ -66,27 +66,24 @@ impl ValidatorDirectory {
             at: Instant::now(),
             close: height.saturating_add(MAX_LAG_BLOCKS) >= own_height,
         };
-        self.reports
-            .write()
-            .unwrap_or_else(PoisonError::into_inner)
-            .insert(node, report);
+        self.reports.write().insert(node, report);
     }
 
     /// Records that another validator has sent us a consensus request.
     pub fn note_inbound(&self) {
-        *self.last_inbound.write().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        *self.last_inbound.write() = Some(Instant::now());
     }
 
     /// Whether other validators have reached us recently. A validator that they cannot reach must poll, as a desktop
     /// does.
     pub fn is_reachable(&self) -> bool {
-        let last_inbound = self.last_inbound.read().unwrap_or_else(PoisonError::into_inner);
+        let last_inbound = self.last_inbound.read();
         last_inbound.is_some_and(|at| at.elapsed() < SILENCE_TIMEOUT)
     }
 
     /// Whether a validator responds but does not confirm, as far as is known.
     pub fn is_behind(&self, node: &PublicKey) -> bool {
-        let reports = self.reports.read().unwrap_or_else(PoisonError::into_inner);
+        let reports = self.reports.read();
         reports
             .get(node)
             .is_some_and(|reports| !reports.close || (self.includes_self() && reports.at.elapsed() > SILENCE_TIMEOUT))
@@ -108,9 +105,9 @@ impl ValidatorDirectory {
     /// Replaces the list; returns the node keys of the removed validators.
     pub fn replace(&self, descriptors: &[ValidatorDescriptor]) -> Vec<PublicKey> {
         let before = self.others();
-        *self.descriptors.write().unwrap_or_else(PoisonError::into_inner) = descriptors.to_vec();
+        *self.descriptors.write() = descriptors.to_vec();
         let removed: Vec<PublicKey> = before.into_iter().filter(|node| !self.has(node)).collect();
-        let mut reports = self.reports.write().unwrap_or_else(PoisonError::into_inner);
+        let mut reports = self.reports.write();
         reports.retain(|node, _| !removed.contains(node));
         removed
     }

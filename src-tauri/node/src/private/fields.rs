@@ -10,11 +10,12 @@ use crate::private::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, 
 use crate::runtime::Node;
 use crate::store::local_store::LocalStore;
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
+use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 /// Namespace of the openings, by record.
 const OPENINGS_SPACE: &str = "openings";
@@ -113,7 +114,7 @@ impl PrivateFields {
     }
 
     fn lock_writes(&self) -> MutexGuard<'_, ()> {
-        self.write_lock.lock().unwrap_or_else(PoisonError::into_inner)
+        self.write_lock.lock()
     }
 
     fn load(&self, record: &Hash) -> Result<Option<StoredOpenings>, NodeError> {

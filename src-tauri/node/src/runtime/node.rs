@@ -20,12 +20,13 @@ use crate::types::{CommitEvent, Head};
 use crate::views::{RowPage, RowQuery, Views};
 use consensus::Timeouts;
 use ledger::{Anchor, Genesis, Hash, PublicKey, Record, SecretKey, Subject};
+use parking_lot::Mutex;
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, Sender, SyncSender, channel, sync_channel};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Instant;
 use systems::view::Row;
@@ -251,7 +252,7 @@ impl Node {
     }
 
     fn enqueue(&self, submission: Submission) -> Result<(), NodeError> {
-        let submissions = lock(&self.submissions);
+        let submissions = self.submissions.lock();
         let sender = submissions.as_ref().ok_or(NodeError::Stopped)?;
         self.backlog.fetch_add(submission.records.len(), Ordering::Relaxed);
         sender.send(submission).map_err(|_| NodeError::Stopped)
@@ -308,23 +309,23 @@ impl Node {
 
     /// Runs a closure on a pooled read connection.
     pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T, NodeError>) -> Result<T, NodeError> {
-        let store = lock(&self.readers).pop();
+        let store = self.readers.lock().pop();
         let store = store.map_or_else(|| Store::reader(&self.folder), Ok)?;
         let answer = operation(&store);
-        lock(&self.readers).push(store);
+        self.readers.lock().push(store);
         answer
     }
 
     /// The newest block with a certificate; none before the first.
     #[must_use]
     pub fn head(&self) -> Option<Head> {
-        *self.shared.head.read().unwrap_or_else(PoisonError::into_inner)
+        *self.shared.head.read()
     }
 
     /// Why no new records are confirmed; `None` in normal operation.
     #[must_use]
     pub fn halted(&self) -> Option<Halt> {
-        *self.shared.halt.read().unwrap_or_else(PoisonError::into_inner)
+        *self.shared.halt.read()
     }
 
     /// Records the operator's confirmation that this validator's key signed no later blocks elsewhere, and restarts
@@ -431,11 +432,11 @@ impl Node {
     /// As [`Node::stop`], for a shared node: reads still work, and all other calls return [`NodeError::Stopped`]. The
     /// ledger can then be reopened.
     pub fn close(&self) {
-        lock(&self.submissions).take();
+        self.submissions.lock().take();
         self.views.stop();
         // A listener may hold the last reference to the node, and its thread cannot join itself.
         let other = |thread: &JoinHandle<()>| thread.thread().id() != std::thread::current().id();
-        for thread in lock(&self.threads).drain(..).filter(other) {
+        for thread in self.threads.lock().drain(..).filter(other) {
             // The verifier exits when its channel closes and stops the writer. A panicked thread has already reported
             // its panic.
             let _ended = thread.join();
@@ -447,10 +448,6 @@ impl Drop for Node {
     fn drop(&mut self) {
         self.close();
     }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<JoinHandle<()>, NodeError> {

@@ -4,7 +4,6 @@ use crate::chain::RuleStatus;
 use crate::error::{Halt, NodeError};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
-use std::sync::PoisonError;
 use systems::RuleSet;
 
 impl Driver {
@@ -34,7 +33,7 @@ impl Node {
     /// See [`Driver::rule_status`].
     #[must_use]
     pub fn rule_status(&self) -> RuleStatus {
-        *self.shared.rules.read().unwrap_or_else(PoisonError::into_inner)
+        *self.shared.rules.read()
     }
 
     /// See [`Driver::approve_rules`].

@@ -14,13 +14,14 @@ use crate::types::Head;
 use crate::types::Outcome;
 use crate::views::Views;
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, PublicKey, Record};
+use parking_lot::RwLock;
 use rand::rngs::StdRng;
 use rusqlite::Connection;
 use rusqlite::config::DbConfig;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender};
-use std::sync::{Arc, OnceLock, PoisonError, RwLock};
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 /// Incoming records, before signature verification.
@@ -105,7 +106,7 @@ pub struct SharedState {
     pub head: RwLock<Option<Head>>,
     pub halt: RwLock<Option<Halt>>,
     pub rules: RwLock<crate::RuleStatus>,
-    pub gauges: parking_lot::RwLock<Gauges>,
+    pub gauges: RwLock<Gauges>,
     /// Set once, when other nodes can be reached.
     pub broadcast: OnceLock<Arc<dyn Broadcast>>,
 }
@@ -129,9 +130,9 @@ fn publish_gauges(driver: &Driver, shared: &SharedState) {
 /// Publishes the driver's head, halt reason, rule status and gauges.
 pub fn publish(driver: &Driver, shared: &SharedState) {
     publish_gauges(driver, shared);
-    *shared.head.write().unwrap_or_else(PoisonError::into_inner) = driver.chain.head;
-    *shared.halt.write().unwrap_or_else(PoisonError::into_inner) = driver.halt;
-    *shared.rules.write().unwrap_or_else(PoisonError::into_inner) = driver.rule_status();
+    *shared.head.write() = driver.chain.head;
+    *shared.halt.write() = driver.halt;
+    *shared.rules.write() = driver.rule_status();
 }
 
 /// Signatures per verification batch; larger batches are hardly cheaper per signature and no longer fit in fast memory.

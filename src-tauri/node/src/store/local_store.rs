@@ -5,10 +5,10 @@ use crate::error::NodeError;
 use crate::folder::DataFolder;
 use crate::store::open_database;
 use ledger::Time;
+use parking_lot::{Mutex, MutexGuard};
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
 use serde_json::Value;
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// Namespace and key of the time of the last restore from a backup.
 const RESTORED: (&str, &str) = ("desk", "restored");
@@ -54,7 +54,7 @@ impl LocalStore {
     }
 
     fn connection(&self) -> MutexGuard<'_, Connection> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 
     /// Stores a value under a key, replacing any previous one.

@@ -18,11 +18,11 @@ use crate::error::NodeError;
 use crate::store::{Store, open_database, open_reader, signed, unsigned};
 use crate::types::CommitEvent;
 use ledger::{Hash, Record, Subject, Time};
+use parking_lot::{Condvar, Mutex, MutexGuard, RwLock};
 use rows::{RowWriter, TouchedSubjects};
 use rusqlite::{Connection, TransactionBehavior, params};
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
-use std::sync::{Condvar, Mutex, MutexGuard, PoisonError, RwLock};
 use std::time::Duration;
 use systems::logistics::summary::counts_packages;
 use systems::view::Row;
@@ -125,7 +125,7 @@ impl Views {
     }
 
     fn progress(&self) -> MutexGuard<'_, Progress> {
-        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
+        self.progress.lock()
     }
 
     /// Signals a new height; `fresh` holds the known changes of the newest blocks, in order.
@@ -158,19 +158,13 @@ impl Views {
         progress.waiters += 1;
         self.progress_changed.notify_all();
         while progress.indexed_height < height && !progress.stopped && !progress.failed {
-            progress = self
-                .progress_changed
-                .wait(progress)
-                .unwrap_or_else(PoisonError::into_inner);
+            self.progress_changed.wait(&mut progress);
         }
         progress.waiters -= 1;
     }
 
     pub fn listen(&self, listener: Listener) {
-        self.listeners
-            .write()
-            .unwrap_or_else(PoisonError::into_inner)
-            .push(listener);
+        self.listeners.write().push(listener);
     }
 
     /// Runs the indexer loop until stopped.
@@ -183,7 +177,7 @@ impl Views {
                     after_burst = committed.subjects.len() > BURST_SUBJECTS;
                     self.progress().indexed_height = committed.height;
                     self.progress_changed.notify_all();
-                    for listener in self.listeners.read().unwrap_or_else(PoisonError::into_inner).iter() {
+                    for listener in self.listeners.read().iter() {
                         listener(&committed);
                     }
                 }
@@ -204,16 +198,11 @@ impl Views {
             let unhurried = |progress: &mut Progress| {
                 !(progress.stopped || progress.waiters > 0 || progress.queued.len() >= MAX_QUEUED_BLOCKS / 2)
             };
-            let paused = self
-                .progress_changed
-                .wait_timeout_while(progress, BURST_PAUSE, unhurried);
-            progress = paused.unwrap_or_else(PoisonError::into_inner).0;
+            self.progress_changed
+                .wait_while_for(&mut progress, unhurried, BURST_PAUSE);
         }
         while progress.indexed_height >= progress.target_height && !progress.stopped {
-            progress = self
-                .progress_changed
-                .wait(progress)
-                .unwrap_or_else(PoisonError::into_inner);
+            self.progress_changed.wait(&mut progress);
         }
         let (indexed_height, target_height) = (progress.indexed_height, progress.target_height);
         let mut next = indexed_height + 1;
@@ -246,7 +235,7 @@ impl Views {
             true if connections.ledger.light => read_synced(&connections.ledger, batch.indexed_height)?,
             true => read_blocks(&connections.ledger, batch.indexed_height, batch.target_height)?,
         };
-        let _writing = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        let _writing = self.write_lock.lock();
         // Other threads write snapshots, so a transaction that began as a read could not be upgraded to a write.
         let transaction = connections
             .views
@@ -271,7 +260,7 @@ impl Views {
     }
 
     fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T, NodeError>) -> Result<T, NodeError> {
-        let lock = || self.readers.lock().unwrap_or_else(PoisonError::into_inner);
+        let lock = || self.readers.lock();
         let reader = lock().pop();
         let reader = reader.map_or_else(|| open_reader(&self.folder.join(FILE), FILE, 1), Ok)?;
         let result = run_query(&reader);

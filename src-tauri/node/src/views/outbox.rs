@@ -8,7 +8,6 @@ use crate::store::{Store, open_writer};
 use ledger::{Record, Subject};
 use rusqlite::{Connection, TransactionBehavior};
 use std::collections::BTreeMap;
-use std::sync::PoisonError;
 use std::time::Duration;
 use systems::Entry;
 use systems::logistics::summary::counts_packages;
@@ -95,7 +94,7 @@ impl Views {
         if touched.is_empty() {
             return self.read(|views| run_query(&Tables(views)));
         }
-        let _writing = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        let _writing = self.write_lock.lock();
         let mut views = open_writer(&self.folder.join(FILE))?;
         views.busy_timeout(BUSY_TIMEOUT)?;
         views.set_prepared_statement_cache_capacity(64);

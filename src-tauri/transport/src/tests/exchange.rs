@@ -30,7 +30,7 @@ fn requests_get_responses_over_one_connection() {
         "from a runtime that is not ours"
     );
     assert_eq!(server.status().slots.connections, 1, "one connection carried all");
-    assert!(host.long_polls.lock().unwrap().is_empty());
+    assert!(host.long_polls.lock().is_empty());
     let seen = net.status().peers[0].clone();
     assert_eq!((seen.key, seen.failures, seen.seen.is_some()), (key(SERVER), 0, true));
 }
@@ -42,8 +42,8 @@ fn long_poll_returns_chunks_or_empty_response() {
     let net = client(MEMBER, &server);
     std::thread::scope(|scope| {
         let response = scope.spawn(|| net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
-        wait_until(|| !host.long_polls.lock().unwrap().is_empty());
-        let sender = host.long_polls.lock().unwrap().remove(0);
+        wait_until(|| !host.long_polls.lock().is_empty());
+        let sender = host.long_polls.lock().remove(0);
         assert!(sender.send(Bytes::from_static(b"block 8, ")) && sender.send(Bytes::from_static(b"block 9")));
         drop(sender);
         assert_eq!(response.join().unwrap(), Ok(Bytes::from_static(b"block 8, block 9")));
@@ -196,15 +196,15 @@ fn stalled_response_times_out() {
     let net = client_with(MEMBER, &server, limits);
     std::thread::scope(|scope| {
         let response = scope.spawn(|| net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
-        wait_until(|| !host.long_polls.lock().unwrap().is_empty());
-        assert!(host.long_polls.lock().unwrap()[0].send(Bytes::from_static(b"block")));
+        wait_until(|| !host.long_polls.lock().is_empty());
+        assert!(host.long_polls.lock()[0].send(Bytes::from_static(b"block")));
         assert_eq!(
             response.join().unwrap(),
             Err(RequestError::TooSlow),
             "it stopped in the middle"
         );
     });
-    wait_until(|| host.long_polls.lock().unwrap()[0].is_closed());
+    wait_until(|| host.long_polls.lock()[0].is_closed());
     let (_entered, _out) = host.close_gate();
     let response = net.request_blocking(key(SERVER), Path::Evidence, "", Bytes::new());
     assert_eq!(response, Err(RequestError::TooSlow), "it never began");

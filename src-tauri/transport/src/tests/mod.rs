@@ -48,22 +48,22 @@ impl MockService {
     fn close_gate(&self) -> (Receiver<()>, Sender<()>) {
         let (entered, enters) = channel();
         let (out, leave) = channel();
-        *self.gate.lock().unwrap() = Some((entered, Arc::new(Mutex::new(leave))));
+        *self.gate.lock() = Some((entered, Arc::new(Mutex::new(leave))));
         (enters, out)
     }
 
     fn pass_gate(&self) {
-        let gate = self.gate.lock().unwrap().clone();
+        let gate = self.gate.lock().clone();
         if let Some((entered, leave)) = gate {
             entered.send(()).ok();
             // Once the sender is dropped, all handlers pass.
-            leave.lock().unwrap().recv().ok();
+            leave.lock().recv().ok();
         }
     }
 
     fn capture_consensus(&self) -> Receiver<Bytes> {
         let (sender, bodies) = channel();
-        *self.consensus_bodies.lock().unwrap() = Some(sender);
+        *self.consensus_bodies.lock() = Some(sender);
         bodies
     }
 }
@@ -90,7 +90,7 @@ impl PeerService for MockService {
             }
             Path::Follow => {
                 let (sender, reply) = Reply::long_poll();
-                self.long_polls.lock().unwrap().push(sender);
+                self.long_polls.lock().push(sender);
                 reply
             }
             Path::Evidence => {
@@ -98,7 +98,7 @@ impl PeerService for MockService {
                 Reply::whole("evidence")
             }
             Path::Consensus => {
-                if let Some(bodies) = &*self.consensus_bodies.lock().unwrap() {
+                if let Some(bodies) = &*self.consensus_bodies.lock() {
                     bodies.send(request.body).unwrap();
                 }
                 self.pass_gate();

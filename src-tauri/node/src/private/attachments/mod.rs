@@ -13,9 +13,10 @@ use crate::runtime::Node;
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::LocalStore;
 use ledger::{Hash, Opening, Party, PublicKey, Time};
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use transport::MAX_DOCUMENT_BYTES;
 
 /// Namespace of the attachments' openings, by record and name.
@@ -78,10 +79,6 @@ pub struct AttachmentIndex {
     restored_at: Option<Time>,
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl AttachmentIndex {
     /// Loads the index from the local store.
     ///
@@ -129,7 +126,7 @@ impl AttachmentIndex {
     /// All attachments, newest first.
     #[must_use]
     pub fn all(&self) -> Vec<Attachment> {
-        let mut all: Vec<Attachment> = lock(&self.attachments).values().cloned().collect();
+        let mut all: Vec<Attachment> = self.attachments.lock().values().cloned().collect();
         all.sort_by_key(|attachment| std::cmp::Reverse(attachment.at));
         all
     }
@@ -137,7 +134,7 @@ impl AttachmentIndex {
     /// A record's attachments, by name.
     #[must_use]
     pub fn for_record(&self, record: &Hash) -> Vec<Attachment> {
-        let attachments = lock(&self.attachments);
+        let attachments = self.attachments.lock();
         let from = attachments.range((*record, String::new())..);
         from.take_while(|((id, _), _)| id == record)
             .map(|(_, attachment)| attachment.clone())
@@ -147,12 +144,12 @@ impl AttachmentIndex {
     /// The error code of a document's last failed download.
     #[must_use]
     pub fn download_error(&self, hash: &Hash) -> Option<String> {
-        lock(&self.download_error).get(hash).cloned()
+        self.download_error.lock().get(hash).cloned()
     }
 
     /// Sets or clears a document's download error; returns whether it changed.
     pub(crate) fn set_download_error(&self, hash: &Hash, code: Option<&str>) -> bool {
-        let mut failed = lock(&self.download_error);
+        let mut failed = self.download_error.lock();
         let before = match code {
             Some(code) => failed.insert(*hash, code.to_owned()),
             None => failed.remove(hash),
@@ -191,7 +188,7 @@ impl AttachmentIndex {
                 opening,
                 deliveries: BTreeMap::new(),
             };
-            self.save(&mut lock(&self.attachments), attachment)?;
+            self.save(&mut self.attachments.lock(), attachment)?;
         }
         Ok(())
     }
@@ -204,7 +201,7 @@ impl AttachmentIndex {
         for attachment in self.for_record(record) {
             let name = attachment.opening.name;
             self.local_store.delete(SPACE, &format!("{record} {name}"))?;
-            lock(&self.attachments).remove(&(*record, name));
+            self.attachments.lock().remove(&(*record, name));
         }
         Ok(())
     }
@@ -222,7 +219,7 @@ impl AttachmentIndex {
             return Ok(());
         }
         node.forget_peer_copies(contact.node)?;
-        let mut attachments = lock(&self.attachments);
+        let mut attachments = self.attachments.lock();
         let delivered = |attachment: &&Attachment| attachment.deliveries.contains_key(&contact.node);
         let delivered: Vec<Attachment> = attachments.values().filter(delivered).cloned().collect();
         for mut attachment in delivered {
@@ -269,7 +266,7 @@ impl AttachmentIndex {
     fn store_received(&self, contact: &Contact, opening: Opening) -> Result<OpeningCheck, NodeError> {
         let known = |attachment: &Attachment| attachment.opening == opening;
         let key = (opening.record, opening.name.clone());
-        if lock(&self.attachments).get(&key).is_some_and(known) {
+        if self.attachments.lock().get(&key).is_some_and(known) {
             return Ok(Ok(()));
         }
         let document = match self.admit(contact, &opening) {
@@ -284,7 +281,7 @@ impl AttachmentIndex {
             opening,
             deliveries: BTreeMap::new(),
         };
-        self.save(&mut lock(&self.attachments), attachment)?;
+        self.save(&mut self.attachments.lock(), attachment)?;
         Ok(Ok(()))
     }
 
@@ -297,7 +294,7 @@ impl AttachmentIndex {
         if !document.readers.contains(&self.own_party) {
             return Err("documents.not-for-us");
         }
-        let attachments = lock(&self.attachments);
+        let attachments = self.attachments.lock();
         let from_contact = attachments
             .values()
             .filter(|attachment| attachment.author == contact.party);
@@ -315,7 +312,7 @@ impl AttachmentIndex {
             if let Some(rule) = &mut opened.rule {
                 *rule = rule.chars().take(MAX_RULE_CHARS).collect();
             }
-            let mut attachments = lock(&self.attachments);
+            let mut attachments = self.attachments.lock();
             let Some(attachment) = attachments.get(&(opened.record, opened.name)) else {
                 continue;
             };
@@ -333,7 +330,7 @@ impl AttachmentIndex {
 
     /// Our attachment with this hash, if `reader` may read it.
     pub(crate) fn for_reader(&self, reader: &Party, hash: &Hash) -> Option<Attachment> {
-        let attachments = lock(&self.attachments);
+        let attachments = self.attachments.lock();
         let mut own = attachments
             .values()
             .filter(|attachment| attachment.author == self.own_party);
@@ -345,7 +342,7 @@ impl AttachmentIndex {
 
     /// Records that a peer has fetched the last chunk.
     pub(crate) fn mark_fetched(&self, node: &PublicKey, attachment: Attachment) -> Result<(), NodeError> {
-        let mut attachments = lock(&self.attachments);
+        let mut attachments = self.attachments.lock();
         let mut attachment = attachments
             .get(&(attachment.opening.record, attachment.opening.name.clone()))
             .cloned()
@@ -356,13 +353,13 @@ impl AttachmentIndex {
 
     /// Whether a document is complete and matches its hash; verified once per start-up.
     pub(crate) fn is_intact(&self, hash: &Hash) -> Result<bool, NodeError> {
-        if lock(&self.verified).contains(hash) {
+        if self.verified.lock().contains(hash) {
             return Ok(true);
         }
         if self.documents.size(hash).is_none() || !self.documents.is_intact(hash)? {
             return Ok(false);
         }
-        lock(&self.verified).insert(*hash);
+        self.verified.lock().insert(*hash);
         Ok(true)
     }
 
