@@ -237,3 +237,10 @@ impl From<transport::SetupError> for NodeError {
         Self::io(error.what)(error.source)
     }
 }
+
+/// Logs the failure of work that is retried or can be done without; `task` completes "failed to …".
+pub(crate) fn warn_on_error<T>(task: &str, result: Result<T, impl std::fmt::Display>) {
+    if let Err(error) = result {
+        tracing::warn!(%error, "failed to {task}");
+    }
+}

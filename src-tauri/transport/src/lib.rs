@@ -40,6 +40,7 @@ use parking_lot::Mutex;
 use tokio::runtime::{Handle, Runtime};
 use tokio::task::JoinHandle;
 use tokio_rustls::TlsAcceptor;
+use tracing::info;
 
 use client::PeerClient;
 use server::ServerState;
@@ -164,6 +165,7 @@ impl Transport {
         let accept_task = server::accept(listener, self.acceptor.clone(), Arc::clone(&self.shared));
         let accept_task = self.threads.spawn(accept_task);
         *listening = Some(Listener { address, accept_task });
+        info!(%address, "listening for peers");
         Ok(())
     }
 
@@ -294,6 +296,7 @@ async fn watch_for_resume(client: Arc<PeerClient>) {
     loop {
         tokio::time::sleep(wake::POLL_INTERVAL).await;
         if detector.poll(Instant::now(), SystemTime::now()) {
+            info!("resumed from sleep; reconnecting");
             client.close_idle();
             client.book().wake();
         }

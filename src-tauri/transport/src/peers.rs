@@ -8,6 +8,7 @@ use ledger::PublicKey;
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
+use tracing::{debug, info, warn};
 
 use super::address::Address;
 use super::wire::Refusal;
@@ -86,6 +87,8 @@ struct PeerEntry {
     touched: Instant,
     failures: u32,
     offline_since: Option<Instant>,
+    /// Whether it was reachable at our last attempt; only changes are logged.
+    reachable: bool,
     retry_at: Option<Instant>,
     /// The shorter end of the back-off that applies if it sends us a request.
     retry_at_if_inbound: Option<Instant>,
@@ -176,6 +179,7 @@ impl PeerEntry {
             touched: now,
             failures: 0,
             offline_since: None,
+            reachable: false,
             retry_at: None,
             retry_at_if_inbound: None,
             refused_by_us: BTreeMap::new(),
@@ -199,13 +203,19 @@ impl PeerEntry {
         }
     }
 
-    fn blame(&mut self, points: u32, now: Instant) {
+    fn blame(&mut self, peer: PublicKey, code: &str, points: u32, now: Instant) {
         if points == 0 {
             return;
         }
         self.points = self.points(now).saturating_add(points);
         self.scored_at = now;
         if self.points >= BAN_THRESHOLD {
+            // Anyone can make new keys and have them banned, so only known peers are worth a warning.
+            if self.source == PeerSource::Invited && remaining(self.banned_until, now).is_zero() {
+                warn!(%peer, code, "banned peer");
+            } else {
+                debug!(%peer, code, "banned peer");
+            }
             self.banned_until = Some(now + BAN_DURATION);
             // Reset the score, so that a minor fault after the ban does not trigger another.
             self.points = 0;
@@ -343,10 +353,11 @@ impl PeerBook {
 
     /// Penalises a peer for something it sent.
     pub fn blame(&self, key: PublicKey, code: &str, points: u32, now: Instant) {
+        debug!(peer = %key, code, points, "refused peer");
         // In a full book an unknown peer evicts another; it goes unrecorded only if all are invited.
         let _full = self.with_entry(key, PeerSource::Asked, now, |entry| {
             count_code(&mut entry.refused_by_us, code);
-            entry.blame(points, now);
+            entry.blame(key, code, points, now);
         });
     }
 
@@ -383,6 +394,9 @@ impl PeerBook {
         if let Some(entry) = self.entries().get_mut(key) {
             (entry.seen, entry.touched) = (Some(now), now);
             (entry.failures, entry.offline_since, entry.retry_at) = (0, None, None);
+            if !std::mem::replace(&mut entry.reachable, true) {
+                info!(peer = %key, %address, "connected to peer");
+            }
             if let Some(place) = entry.addresses.iter().position(|one| one == address) {
                 entry.addresses[..=place].rotate_right(1);
             }
@@ -393,7 +407,12 @@ impl PeerBook {
     pub fn on_failure(&self, key: PublicKey, failure: &RequestFailure<'_>, now: Instant) -> Duration {
         let noted = self.with_entry(key, PeerSource::Asked, now, |entry| {
             count_code(&mut entry.refused_by_peer, failure.code);
-            entry.blame(failure.points, now);
+            if failure.unreachable && std::mem::take(&mut entry.reachable) {
+                info!(peer = %key, code = failure.code, "lost connection to peer");
+            } else {
+                debug!(peer = %key, code = failure.code, "request to peer failed");
+            }
+            entry.blame(key, failure.code, failure.points, now);
             let wait = back_off(entry.failures, failure.jitter).max(failure.retry_after.min(BAN_DURATION));
             entry.failures = entry.failures.saturating_add(1);
             entry.offline_since.get_or_insert(now);

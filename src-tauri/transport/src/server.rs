@@ -15,6 +15,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Semaphore;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::server::TlsStream;
+use tracing::debug;
 
 use super::min_throughput::{MinThroughput, Progress, ThroughputGuard};
 use super::peers::PeerBook;
@@ -105,6 +106,7 @@ impl ServerState {
 
     /// Counts a fault that cannot be attributed to a key.
     pub fn count_fault(&self, code: &'static str) {
+        debug!(code, "dropped a connection");
         let mut faults = self.faults.lock();
         *faults.entry(code).or_default() += 1;
     }
@@ -126,13 +128,15 @@ pub async fn accept(listener: TcpListener, acceptor: TlsAcceptor, shared: Arc<Se
     loop {
         let (stream, address) = match listener.accept().await {
             Ok((stream, address)) => (stream, address.ip()),
-            Err(_) => {
+            Err(error) => {
+                debug!(%error, "failed to accept a connection");
                 // The connection was reset while queued, or the process is out of file handles until others close.
                 tokio::time::sleep(ACCEPT_RETRY_DELAY).await;
                 continue;
             }
         };
         let Some(slot) = shared.slots.acquire(address, &shared.limits) else {
+            debug!(%address, "no free connection slot");
             continue;
         };
         let (acceptor, shared) = (acceptor.clone(), Arc::clone(&shared));
@@ -164,6 +168,7 @@ async fn serve(
         return shared.count_fault(HandshakeFault::Key.code());
     };
     let role = shared.service.role(&peer);
+    debug!(%peer, %address, ?role, "peer connected");
     let surplus = !slot.authenticate(peer, role, &shared.limits);
     let connection = Connection {
         peer,

@@ -11,6 +11,7 @@ use ledger::{CommitCertificate, Hash, Header, PublicKey, Record};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use systems::RuleSet;
+use tracing::info;
 
 /// Without a response in this time, the next peer is asked.
 const REQUEST_TIMEOUT_MILLIS: u64 = 1_000;
@@ -20,6 +21,8 @@ const ANNOUNCE_INTERVAL_MILLIS: u64 = 2_000;
 const MAX_BLOCKS_PER_RESPONSE: u64 = 64;
 /// Maximum peers whose heights are tracked.
 const MAX_PEERS: usize = 256;
+/// Blocks between progress lines in the log.
+const SYNC_LOG_INTERVAL: u64 = 1_000;
 
 /// The peers' reported heights and the outstanding block request.
 #[derive(Debug, Default)]
@@ -202,6 +205,13 @@ impl BftNode {
                 self.note_seen(header.height)?;
                 chain.commit(prepared, Some(certificate))?;
                 self.block_sync.on_block_arrived(header.height);
+                if header.height.is_multiple_of(SYNC_LOG_INTERVAL) {
+                    info!(
+                        height = header.height,
+                        peer_height = self.peer_heights(chain).highest,
+                        "syncing blocks"
+                    );
+                }
                 self.on_committed(chain, now, &records);
                 Ok(())
             }

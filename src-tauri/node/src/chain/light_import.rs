@@ -7,6 +7,7 @@ use crate::store::{HashedSubject, RecordPosition, SubjectRow};
 use crate::types::Head;
 use crate::types::Outcome;
 use ledger::{Hash, Record, Subject, ValidatorSet};
+use tracing::{debug, info};
 
 impl RecordPosition {
     /// The confirmed outcome of the record at this position.
@@ -22,6 +23,14 @@ impl Chain {
     /// Sets the head and the validator set of the next block.
     pub fn set_head(&mut self, head: Option<Head>, validators: ValidatorSet) -> Result<(), NodeError> {
         self.head = head;
+        debug!(height = self.height(), "trusted a new header");
+        if self.validators != validators {
+            info!(
+                height = self.height(),
+                validators = validators.validators().len(),
+                "validator set changed"
+            );
+        }
         self.validators = validators;
         self.reload_rules()?;
         self.next_validators = self.load_next_validators()?;

@@ -30,6 +30,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use systems::{Alliance, BlockContext, RuleSet};
+use tracing::{debug, info};
 
 /// Maximum records per block.
 pub const MAX_BLOCK_RECORDS: usize = ledger::limits::BLOCK_RECORDS;
@@ -394,6 +395,11 @@ impl Chain {
             touched: self.overlay.commit(changed, self.newest_subject),
             marking: marking_records(records),
         });
+        debug!(
+            height = header.height,
+            records = header.records_count,
+            "committed block"
+        );
         self.next_record += header.records_count;
         let switched = self.rule_switch_in(header).is_some();
         self.head = Some(Head {
@@ -403,9 +409,15 @@ impl Chain {
         });
         if header.next_validators != header.validators {
             self.validators = self.next_validators.clone();
+            info!(
+                from_height = header.height + 1,
+                validators = self.validators.validators().len(),
+                "validator set changed"
+            );
         }
         if switched {
             self.reload_rules()?;
+            info!(height = header.height, rules = %header.rules, "rule set in force");
         }
         if validators_changed {
             self.next_validators = self.load_next_validators()?;

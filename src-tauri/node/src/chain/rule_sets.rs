@@ -5,6 +5,7 @@ use crate::error::NodeError;
 use crate::store::Store;
 use ledger::Header;
 use systems::RuleSet;
+use tracing::info;
 
 /// In `meta`: the set under which this node proposes the first block. Ledgers of the first release have none.
 const INITIAL: &str = "initial-rules";
@@ -62,6 +63,7 @@ impl Chain {
         if set > self.rules.approved {
             self.store.set_meta(APPROVED, &set.hash().0)?;
             self.rules.approved = set;
+            info!(rules = %set.hash(), "rule set approved");
         }
         Ok(())
     }

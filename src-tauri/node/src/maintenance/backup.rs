@@ -10,6 +10,7 @@ use rusqlite::Connection;
 use rusqlite::backup::Backup;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use tracing::info;
 
 /// Files backed up with the ledger, including the validator file and the invitation, which are needed to find the peers
 /// again. Votes and derived data are never backed up.
@@ -43,7 +44,9 @@ pub fn write(folder: &Path, to: &Path) -> Result<(), NodeError> {
             format!("the backup does not read back: {}", fault.description),
         ));
     }
-    rename(&draft, to)
+    rename(&draft, to)?;
+    info!(to = %to.display(), "backup written");
+    Ok(())
 }
 
 fn temp_path(to: &Path) -> PathBuf {
@@ -104,6 +107,7 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
         return Err(error);
     }
     rename(&staged, &folder.join(RESTORED))?;
+    info!(from = %backup.display(), "restoring backup");
     finish_restore(folder)
 }
 

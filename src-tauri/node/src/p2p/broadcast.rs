@@ -14,6 +14,7 @@ use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::Instant;
+use tracing::{debug, warn};
 use transport::{Link, Path, Presence, Transport, decode_frames};
 
 /// Maximum queued block requests; further ones are dropped and retried later.
@@ -118,6 +119,7 @@ impl Broadcast for ValidatorLinks {
     fn report_offence(&self, proof: DoubleVote) {
         let mut offences = self.offences.lock();
         if offences.len() < MAX_OFFENCES && !offences.contains(&proof) {
+            warn!(validator = %proof.key(), "validator equivocated");
             offences.push(proof);
         }
     }
@@ -134,6 +136,7 @@ impl Broadcast for ValidatorLinks {
 fn fetch_loop(node: &Weak<Node>, net: &Transport, wanted: &Receiver<(PublicKey, u64)>) {
     while let Ok((peer, from)) = wanted.recv() {
         let query = format!("from={from}");
+        debug!(%peer, from, "requesting blocks");
         let Ok(body) = net.request_blocking(peer, Path::Blocks, &query, Bytes::new()) else {
             continue; // block sync tries another peer
         };

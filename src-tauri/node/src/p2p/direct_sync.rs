@@ -13,6 +13,7 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
+use tracing::warn;
 use transport::{Path, Transport};
 
 /// The interval between sessions while a contact still has records to receive.
@@ -165,7 +166,12 @@ impl Scheduler {
             guard.delay = match context.run_session(&node, &contact, fresh) {
                 Ok(Some(true)) => BUSY_INTERVAL,
                 Ok(Some(false)) => IDLE_INTERVAL,
-                Ok(None) | Err(_) => RETRY_DELAY,
+                Ok(None) => RETRY_DELAY,
+                Err(error) => {
+                    // Only the code: the message could quote a private value.
+                    warn!(peer = %contact.node, code = error.code(), "direct exchange failed");
+                    RETRY_DELAY
+                }
             };
         });
         started.is_ok_and(|thread| self.sessions.insert(key, thread).is_none())

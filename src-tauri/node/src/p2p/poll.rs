@@ -5,7 +5,7 @@ use super::send_window::SendWindows;
 use super::validators::ValidatorDirectory;
 use crate::bft::message::{PeerMessage, encode_records};
 use crate::clock::{Clock as _, SystemClock};
-use crate::error::NodeError;
+use crate::error::{NodeError, warn_on_error};
 use crate::runtime::Node;
 use crate::runtime::light::sync::SyncRound;
 use bytes::Bytes;
@@ -230,7 +230,7 @@ impl Poller {
         } else if self.sync_once(&node, !waiting.is_empty()) && waiting.is_empty() {
             // Refresh one cached file per round, and only while online, because a failed fetch is not retried for a
             // while.
-            let _later = node.refresh_evidence_cache();
+            warn_on_error("refresh the evidence cache", node.refresh_evidence_cache());
         }
         Some(if waiting.is_empty() {
             IDLE_INTERVAL

@@ -7,7 +7,7 @@ use crate::bft::{BftAction, BftEvent, BftNode, Now, PeerHeights};
 use crate::chain::execute::{Candidate, violation};
 use crate::chain::{Chain, begin_with_newest};
 use crate::clock::Clock;
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, warn_on_error};
 use crate::failpoint::Failpoint;
 use crate::light::LightClient;
 use crate::runtime::solo::SoloVoter;
@@ -20,6 +20,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 use systems::Violation;
+use tracing::{error, info};
 
 /// The configuration of a [`Driver`].
 pub struct DriverConfig {
@@ -45,6 +46,17 @@ pub(crate) enum Mode {
     Bft(Box<BftNode>),
     /// Full nodes store the blocks; this node fetches followed subjects from them, with proofs.
     Light(Box<LightClient>),
+}
+
+impl Mode {
+    /// The mode's name in the log.
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Solo(_) => "solo",
+            Self::Bft(_) => "bft",
+            Self::Light(_) => "light",
+        }
+    }
 }
 
 /// The state of the writer loop.
@@ -247,6 +259,7 @@ impl Driver {
             .needs_operator_confirmation(&self.chain, now)
             .then_some(Halt::VotesMissing);
         self.mode = Mode::Bft(Box::new(bft));
+        info!(validators = self.validators().validators().len(), "entered BFT mode");
         Ok(())
     }
 
@@ -269,8 +282,9 @@ impl Driver {
                 .then_some(Halt::VotesMissing),
         };
         if self.halt == Some(Halt::Damaged) {
+            error!(error = outcome.as_ref().err().map(tracing::field::display), reason = ?bft.halted, "consensus failed");
             // A failure here matters only to a crash before the next start.
-            let _ignored = self.chain.store.disable_checkpoints();
+            warn_on_error("disable checkpoints", self.chain.store.disable_checkpoints());
         }
         outcome.unwrap_or_default()
     }

@@ -30,6 +30,7 @@ use std::sync::mpsc::{Receiver, Sender, SyncSender, channel, sync_channel};
 use std::thread::JoinHandle;
 use std::time::Instant;
 use systems::view::Row;
+use tracing::info;
 
 /// The options for opening a node.
 pub struct Options {
@@ -124,6 +125,7 @@ impl Node {
             reload_proved_states(&mut driver, &evidence_cache)?;
         }
         let genesis = driver.chain.genesis.clone();
+        info!(folder = %path.display(), network = %genesis.network(), height = driver.height(), mode = driver.mode.name(), "node started");
         let shared = Arc::new(SharedState::default());
         publish(&driver, &shared);
         let views = Arc::new(Views::open(&path)?);

@@ -2,6 +2,7 @@
 //! them, or their dependencies had not arrived.
 
 use crate::chain::execute::{Candidate, is_missing_dependency};
+use crate::error::warn_on_error;
 use crate::runtime::driver::Driver;
 use crate::runtime::waiters::ReceiptWaiters;
 use crate::types::Outcome;
@@ -94,7 +95,10 @@ impl RetryQueue {
             let named = record.subjects().iter().chain(record.reads()).chain(&authority);
             let mut named = named.filter(|subject| !systems::is_sink(subject));
             if is_duplicate_offence(why) {
-                let _ignored = driver.chain.store.remove_pending(std::iter::once(id));
+                warn_on_error(
+                    "remove a duplicate offence from the outbox",
+                    driver.chain.store.remove_pending(std::iter::once(id)),
+                );
             } else if named.any(|subject| pending_subjects.contains(subject)) {
                 // An earlier record it depends on is still pending, because the mempool was full or it is backing off.
                 self.back_off(id, now);
@@ -104,7 +108,7 @@ impl RetryQueue {
             }
             refused.remove(&id);
         }
-        let _ignored = driver.reject(&refused);
+        warn_on_error("reject refused records", driver.reject(&refused));
     }
 
     /// The backed-off records that `new` depends on, which must be submitted first.

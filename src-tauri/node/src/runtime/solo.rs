@@ -14,6 +14,7 @@ use crate::types::Outcome;
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::{CommitCertificate, Header, SecretKey};
 use std::sync::Arc;
+use tracing::{error, info};
 
 /// The sole validator's vote key and vote log.
 pub struct SoloVoter {
@@ -86,6 +87,7 @@ impl Driver {
     pub(crate) fn enter_solo_mode(&mut self) -> Result<(), NodeError> {
         self.mode = Mode::Solo(None);
         self.halt = self.open_votes()?;
+        info!("entered solo mode");
         Ok(())
     }
 
@@ -177,6 +179,7 @@ impl Driver {
                 Ok(outcomes)
             }
             Err(error) => {
+                error!(%error, "failed to store a block");
                 // Nothing of this block was stored. The OS may have discarded pages it failed to write, including those
                 // of an earlier certificate, so the state on disk is unknown until restart.
                 self.halt = match error {
@@ -216,6 +219,9 @@ impl Driver {
             Mode::Solo(Some(voter)) => voter.certify(&self.chain, header),
             Mode::Solo(None) | Mode::Bft(_) | Mode::Light(_) => Err(NodeError::Halted(Halt::NoVoteKey)),
         };
+        if let Err(error) = &outcome {
+            error!(%error, height = header.height, "failed to certify a block");
+        }
         self.halt = match &outcome {
             Ok(()) => None,
             // Whether or not the vote was saved, the same block gets it once there is disk space again.

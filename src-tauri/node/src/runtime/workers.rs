@@ -4,7 +4,7 @@ use crate::bft::message::{DecidedBlock, PeerMessage};
 use crate::bft::{BftAction, BftEvent, BftNode, Now, Recipient};
 use crate::chain::MAX_BLOCK_RECORDS;
 use crate::chain::execute::{Candidate, violation};
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, warn_on_error};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::receipt::{Receipt, SubmitResult};
 use crate::runtime::retry::RetryQueue;
@@ -23,6 +23,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
+use tracing::{debug, error, info, warn};
 
 /// Incoming records, before signature verification.
 pub struct Submission {
@@ -120,18 +121,29 @@ pub struct Gauges {
 }
 
 fn publish_gauges(driver: &Driver, shared: &SharedState) {
-    *shared.gauges.write() = Gauges {
+    let gauges = Gauges {
         mempool_len: driver.bft().map_or(0, BftNode::mempool_len),
         round: driver.deciding().map(|(_, round)| round),
         validators: driver.validators().validators().len(),
     };
+    let before = std::mem::replace(&mut *shared.gauges.write(), gauges);
+    if let Some(round) = gauges.round.filter(|round| *round > 0 && before.round != Some(*round)) {
+        debug!(height = driver.height() + 1, round, "consensus round changed");
+    }
 }
 
 /// Publishes the driver's head, halt reason, rule status and gauges.
 pub fn publish(driver: &Driver, shared: &SharedState) {
     publish_gauges(driver, shared);
     *shared.head.write() = driver.chain.head;
-    *shared.halt.write() = driver.halt;
+    let before = std::mem::replace(&mut *shared.halt.write(), driver.halt);
+    match driver.halt {
+        halt if halt == before => {}
+        // The normal state of a ledger whose keys are locked.
+        Some(halt @ Halt::NoVoteKey) => info!(code = halt.code(), "not confirming records"),
+        Some(halt) => error!(code = halt.code(), "node halted"),
+        None => info!("node resumed"),
+    }
     *shared.rules.write() = driver.rule_status();
 }
 
@@ -217,19 +229,24 @@ fn publish_changes(driver: &mut Driver, shared: &SharedState, views: Option<&Vie
 
 /// Checkpoints the write-ahead log into ledger.db on request, off the writer thread.
 ///
-/// Failures are ignored: the writer's own checkpoint, which starts once the log has grown further, retries or reports
+/// Failures are only logged: the writer's own checkpoint, which starts once the log has grown further, retries or reports
 /// them.
 pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>) {
-    let Ok(connection) = Connection::open(folder.join(LEDGER)) else {
+    let opened = Connection::open(folder.join(LEDGER));
+    let Ok(connection) = opened.inspect_err(|error| warn!(%error, "background checkpoints are off")) else {
         return;
     };
     // Checkpoint only on request, not on close.
     let _ignored = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true);
-    if crate::store::flush_drive_cache(&connection).is_err() {
+    if let Err(error) = crate::store::flush_drive_cache(&connection) {
+        warn!(%error, "background checkpoints are off");
         return;
     }
     while requests.recv().is_ok() {
-        let _folded_later = connection.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |_| Ok(()));
+        warn_on_error(
+            "checkpoint the ledger",
+            connection.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |_| Ok(())),
+        );
     }
 }
 
@@ -281,11 +298,12 @@ impl Writer<'_> {
             }
         }
         // Unflushed data is rebuilt at the next start.
-        let _derivable = self.driver.flush();
+        warn_on_error("flush the subject index", self.driver.flush());
         if self.driver.halt != Some(Halt::Damaged) {
             // A failed checkpoint is repeated at the next start.
-            let _later = self.driver.chain.store.checkpoint_wal();
+            warn_on_error("checkpoint the ledger", self.driver.chain.store.checkpoint_wal());
         }
+        info!(height = self.driver.height(), "node stopped");
     }
 
     fn now(&self) -> Now {
@@ -303,7 +321,8 @@ impl Writer<'_> {
     }
 
     fn flush(&mut self) {
-        if self.driver.flush().is_err() {
+        if let Err(error) = self.driver.flush() {
+            error!(%error, "failed to flush the subject index");
             self.driver.halt = Some(Halt::Damaged);
             publish(&self.driver, self.shared);
         }
@@ -311,7 +330,8 @@ impl Writer<'_> {
 
     /// Updates the mode and publishes the state after anything that may have changed the ledger.
     fn after_change(&mut self) {
-        if self.driver.update_mode(self.now()).is_err() {
+        if let Err(error) = self.driver.update_mode(self.now()) {
+            error!(%error, "failed to switch mode");
             self.driver.halt = Some(Halt::Damaged);
         }
         publish_changes(&mut self.driver, self.shared, self.views);
@@ -323,7 +343,7 @@ impl Writer<'_> {
         let actions = self.driver.handle(now, event);
         if self.driver.chain.height() != height {
             // A failed read is repeated at the next block.
-            let _later = self.driver.reject_lapsed();
+            warn_on_error("reject lapsed records", self.driver.reject_lapsed());
             self.after_change();
         } else if self.driver.halt != halt {
             publish(&self.driver, self.shared);
@@ -337,7 +357,10 @@ impl Writer<'_> {
         if !refused.is_empty() {
             // A caller that got a refusal signs a corrected record, so the old one must not be confirmed later. A
             // failed removal is retried.
-            let _ignored = self.driver.chain.store.remove_pending(refused.into_iter());
+            warn_on_error(
+                "remove refused records from the outbox",
+                self.driver.chain.store.remove_pending(refused.into_iter()),
+            );
         }
         self.retries.reject_refused(&mut self.driver, &self.waiters, now.millis);
         let candidates = self.retries.due_records(&self.driver, &self.waiters, now.millis);

@@ -30,6 +30,7 @@ use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
 use std::path::Path;
 use std::time::Duration;
+use tracing::info;
 
 /// The schema version of ledger.db. Version 7 has the same tables (see `rule_sets`), so a migration must handle both.
 pub const LEDGER_SCHEMA_VERSION: i64 = 6;
@@ -85,6 +86,9 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
     let found = schema_version(&connection)?;
     let steps = usize::try_from(found).unwrap_or(0);
     for (step, sql) in migrations.iter().enumerate().skip(steps) {
+        if found > 0 {
+            info!(file, version = step + 1, "migrating database");
+        }
         let transaction = connection.transaction()?;
         transaction.execute_batch(sql)?;
         transaction.pragma_update(None, "user_version", i64::try_from(step + 1).unwrap_or(form))?;

@@ -14,7 +14,7 @@ pub use outbox::Tables;
 pub use query::{RowPage, RowQuery};
 
 use crate::chain::execute::BlockChanges;
-use crate::error::NodeError;
+use crate::error::{NodeError, warn_on_error};
 use crate::store::{Store, open_database, open_reader, signed, unsigned};
 use crate::types::CommitEvent;
 use ledger::{Hash, Record, Subject, Time};
@@ -26,6 +26,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use systems::logistics::summary::counts_packages;
 use systems::view::Row;
+use tracing::{error, info};
 
 const FILE: &str = "views.db";
 /// Marker file written next to a views.db that could not be read.
@@ -106,6 +107,7 @@ impl Views {
         let indexed_height = match stored_height(folder, &network) {
             Some(indexed_height) if indexed_height <= newest => indexed_height,
             _ => {
+                info!(height = newest, "building the views from the ledger");
                 recreate(folder, &network)?;
                 0
             }
@@ -181,7 +183,8 @@ impl Views {
                         listener(&committed);
                     }
                 }
-                Err(_) => {
+                Err(error) => {
+                    error!(%error, "indexing failed; the views are rebuilt at the next start");
                     self.mark_damaged();
                     self.progress().failed = true;
                     self.progress_changed.notify_all();
@@ -256,7 +259,10 @@ impl Views {
     /// Marks the file for rebuilding at the next start. A full integrity check at every start would take seconds.
     fn mark_damaged(&self) {
         // If even the marker cannot be written, the next failing query tries again.
-        let _marked = std::fs::write(self.folder.join(DAMAGED_MARKER), b"");
+        warn_on_error(
+            "mark the views for rebuilding",
+            std::fs::write(self.folder.join(DAMAGED_MARKER), b""),
+        );
     }
 
     fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T, NodeError>) -> Result<T, NodeError> {

@@ -2,7 +2,7 @@
 
 use super::side_files::has_no_schema;
 use super::{Checker, SubjectHistory, describe_fault};
-use crate::error::NodeError;
+use crate::error::{NodeError, warn_on_error};
 use crate::store::{LEDGER, Store, open_reader, unsigned};
 use crate::views;
 use ledger::Subject;
@@ -51,7 +51,10 @@ impl Checker {
             Err(error) => describe_fault(folder, error)?,
         };
         // If the marker cannot be written, the next check reports the fault again.
-        let _marked = std::fs::write(folder.join(REBUILD_MARKER), b"");
+        warn_on_error(
+            "mark the views for rebuilding",
+            std::fs::write(folder.join(REBUILD_MARKER), b""),
+        );
         self.report(VIEWS, None, None, format!("{description}: {REBUILD_ADVICE}"));
         Ok(())
     }

@@ -28,6 +28,7 @@ use salvage::Salvage;
 use sources::{BlockSources, FetchedBlock};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use tracing::{info, warn};
 
 /// Maximum repaired blocks that are listed individually; all are counted.
 const MAX_LISTED_BLOCKS: usize = 100;
@@ -120,6 +121,7 @@ pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool, NodeError> {
     };
     // The old file's WAL would be applied to the new file.
     remove_logs(folder.path(), LEDGER)?;
+    warn!("the ledger is missing; refetching it from peers");
     Driver::recreate(folder.path(), &invitation.genesis, true)?;
     Ok(true)
 }
@@ -153,6 +155,7 @@ pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u6
     if report.before.is_empty() {
         return Ok(report);
     }
+    warn!(faults = report.before.len(), "repairing the ledger");
     let quarantine = swap::Quarantine::in_folder(path);
     if report.before.iter().any(|fault| fault.file == LEDGER) {
         let old = Salvage::open(path);
@@ -163,7 +166,8 @@ pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u6
             }
             None => rebuild_ledger(path, invitation.as_ref(), old, &quarantine, &mut report, progress)?,
         }
-        if report.failure.is_some() {
+        if let Some(failure) = report.failure {
+            warn!(code = failure.code(), height = failure.height(), "repair failed");
             return Ok(report);
         }
     }
@@ -175,6 +179,13 @@ pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u6
     report.after = crate::fsck(path)?;
     let proven = report.after.faults.iter().all(|fault| fault.file != LEDGER) && report.head_unchanged != Some(false);
     report.quarantine = quarantine.finish(proven)?;
+    info!(
+        rebuilt = report.rebuilt,
+        votes_reset = report.votes_reset,
+        lost_records = report.lost_records,
+        faults = report.after.faults.len(),
+        "repair finished"
+    );
     Ok(report)
 }
 
@@ -226,6 +237,7 @@ pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Op
     let path = folder.path();
     let invitation = Invitation::load(path)?.ok_or_else(|| NodeError::NoLedger(path.to_path_buf()))?;
     let quarantine = swap::Quarantine::in_folder(path);
+    warn!("resetting the light node after a fork");
     // The old ledger records the fork until it is replaced, so after a crash all of this is repeated.
     HighWaterMark::clear(path)?;
     EvidenceCache::for_folder(path).clear()?;
