@@ -11,7 +11,7 @@ use ledger::commit::CommitSignature;
 use ledger::vote::{DoubleVote, SignedProposal, SignedVote, VoteKind, proposal_bytes, vote_bytes};
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey, ValidatorSet, verify_zip215};
 use malachite::{
-    ConsensusMsg, Effect as Asked, LivenessMsg, MisbehaviorEvidence, Resumable, Resume, SignedConsensusMsg,
+    ConsensusMsg, Effect as EngineEffect, LivenessMsg, MisbehaviorEvidence, Resumable, Resume, SignedConsensusMsg,
 };
 use malachite_types::{
     self as engine, CertificateError, PolkaCertificate, RoundCertificate, RoundCertificateType, SignedMessage, Timeout,
@@ -84,64 +84,66 @@ impl EffectInterpreter {
     /// two states.
     pub(crate) fn handle(
         &mut self,
-        effect: Asked<Tendermint>,
+        effect: EngineEffect<Tendermint>,
         timeouts: &Timeouts,
     ) -> Result<Resume<Tendermint>, Infallible> {
         Ok(match effect {
-            Asked::SignVote(vote, r) => r.resume_with(self.sign_vote(vote)),
-            Asked::SignProposal(proposal, r) => r.resume_with(self.sign_proposal(proposal)),
-            Asked::VerifySignature(signed, key, r) => r.resume_with(self.verify(&signed, &key)),
-            Asked::VerifyCommitCertificate(certificate, _, _, r) => {
+            EngineEffect::SignVote(vote, r) => r.resume_with(self.sign_vote(vote)),
+            EngineEffect::SignProposal(proposal, r) => r.resume_with(self.sign_proposal(proposal)),
+            EngineEffect::VerifySignature(signed, key, r) => r.resume_with(self.verify(&signed, &key)),
+            EngineEffect::VerifyCommitCertificate(certificate, _, _, r) => {
                 r.resume_with(certificate_result(self.verify_commit(&certificate)))
             }
             // The engine never receives blocks that it did not decide itself; `ledger` verifies synced blocks.
-            Asked::VerifyExtendedCommitCertificate(_, _, _, _, r) => r.resume_with(certificate_result(false)),
-            Asked::VerifyPolkaCertificate(polka, _, _, r) => {
+            EngineEffect::VerifyExtendedCommitCertificate(_, _, _, _, r) => r.resume_with(certificate_result(false)),
+            EngineEffect::VerifyPolkaCertificate(polka, _, _, r) => {
                 r.resume_with(certificate_result(self.verify_polka(&polka)))
             }
-            Asked::VerifyRoundCertificate(round, _, _, r) => {
+            EngineEffect::VerifyRoundCertificate(round, _, _, r) => {
                 r.resume_with(certificate_result(self.verify_round(&round)))
             }
-            Asked::ExtendVote(.., r) => r.resume_with(None),
-            Asked::VerifyVoteExtension(.., r) => r.resume_with(Ok(())),
+            EngineEffect::ExtendVote(.., r) => r.resume_with(None),
+            EngineEffect::VerifyVoteExtension(.., r) => r.resume_with(Ok(())),
             other => self.queue_effect(other, timeouts),
         })
     }
 
     /// Queues the effects that need I/O, in order.
-    fn queue_effect(&mut self, effect: Asked<Tendermint>, timeouts: &Timeouts) -> Resume<Tendermint> {
+    fn queue_effect(&mut self, effect: EngineEffect<Tendermint>, timeouts: &Timeouts) -> Resume<Tendermint> {
         match effect {
-            Asked::CancelAllTimeouts(_) => self.effects.push(Effect::CancelAll),
-            Asked::CancelTimeout(timeout, _) => {
+            EngineEffect::CancelAllTimeouts(_) => self.effects.push(Effect::CancelAll),
+            EngineEffect::CancelTimeout(timeout, _) => {
                 let timer = self.timer(timeout);
                 self.effects.extend(timer.map(Effect::Cancel));
             }
-            Asked::ScheduleTimeout(timeout, _) => {
+            EngineEffect::ScheduleTimeout(timeout, _) => {
                 let duration = timeouts.for_step(timeout.kind, timeout.round.as_u32().unwrap_or(0));
                 let timer = self.timer(timeout);
                 self.effects
                     .extend(timer.map(|timer| Effect::Schedule(timer, duration)));
             }
-            Asked::StartRound(height, ..) => self.height = height.0,
-            Asked::PublishConsensusMsg(SignedConsensusMsg::Vote(vote), _)
-            | Asked::PublishLivenessMsg(LivenessMsg::Vote(vote), _)
-            | Asked::RepublishVote(vote, _) => self.effects.push(Effect::Send(Message::Vote(vote_from_engine(&vote)))),
-            Asked::PublishConsensusMsg(SignedConsensusMsg::Proposal(proposal), _) => {
+            EngineEffect::StartRound(height, ..) => self.height = height.0,
+            EngineEffect::PublishConsensusMsg(SignedConsensusMsg::Vote(vote), _)
+            | EngineEffect::PublishLivenessMsg(LivenessMsg::Vote(vote), _)
+            | EngineEffect::RepublishVote(vote, _) => {
+                self.effects.push(Effect::Send(Message::Vote(vote_from_engine(&vote))))
+            }
+            EngineEffect::PublishConsensusMsg(SignedConsensusMsg::Proposal(proposal), _) => {
                 self.effects
                     .push(Effect::Send(Message::Proposal(Box::new(proposal_from_engine(
                         &proposal,
                     )))));
             }
-            Asked::PublishLivenessMsg(LivenessMsg::PolkaCertificate(polka), _) => {
+            EngineEffect::PublishLivenessMsg(LivenessMsg::PolkaCertificate(polka), _) => {
                 self.effects
                     .push(Effect::Send(Message::Polka(polka_from_engine(&polka))));
             }
-            Asked::PublishLivenessMsg(LivenessMsg::SkipRoundCertificate(round), _)
-            | Asked::RepublishRoundCertificate(round, _) => {
+            EngineEffect::PublishLivenessMsg(LivenessMsg::SkipRoundCertificate(round), _)
+            | EngineEffect::RepublishRoundCertificate(round, _) => {
                 self.effects
                     .push(Effect::Send(Message::Round(round_from_engine(&round))));
             }
-            Asked::GetValue(height, round, _, _) => {
+            EngineEffect::GetValue(height, round, _, _) => {
                 let round = round.as_u32().unwrap_or(0);
                 if self.replaying {
                     self.deferred_build = Some((height.0, round));
@@ -152,10 +154,10 @@ impl EffectInterpreter {
                     });
                 }
             }
-            Asked::RestreamProposal(_, _, _, _, block, _) => self.effects.push(Effect::RestreamRecords(block)),
-            Asked::Finalize(certificate, _, evidence, _) => self.on_decided(&certificate, evidence),
+            EngineEffect::RestreamProposal(_, _, _, _, block, _) => self.effects.push(Effect::RestreamRecords(block)),
+            EngineEffect::Finalize(certificate, _, evidence, _) => self.on_decided(&certificate, evidence),
             // Replayed entries are already on disk.
-            Asked::WalAppend(_, input, _) => {
+            EngineEffect::WalAppend(_, input, _) => {
                 if let Some(entry) = WalEntry::from_input(&input) {
                     self.track_log_entry(&entry);
                     if !self.replaying {
@@ -187,7 +189,7 @@ impl EffectInterpreter {
                     self.proposed_rounds.insert(proposed.proposal.round);
                 }
             }
-            WalEntry::Judged { header, .. } => self.store_header(header),
+            WalEntry::Validated { header, .. } => self.store_header(header),
             _ => {}
         }
     }

@@ -87,7 +87,8 @@ pub enum WalEntry {
     /// A polka.
     Polka(Polka),
     /// The result of validating a block.
-    Judged {
+    #[serde(rename = "judged")]
+    Validated {
         /// Its header.
         header: Box<Header>,
         /// Round of its proposal.
@@ -195,7 +196,7 @@ impl WalEntry {
             EngineInput::Vote(vote) => Some(Self::Vote(vote_from_engine(vote))),
             EngineInput::Proposal(proposal) => Some(Self::Proposal(Box::new(proposal_from_engine(proposal)))),
             EngineInput::PolkaCertificate(polka) => Some(Self::Polka(polka_from_engine(polka))),
-            EngineInput::ProposedValue(value, _) => Some(Self::Judged {
+            EngineInput::ProposedValue(value, _) => Some(Self::Validated {
                 header: Box::new(value.value.header.clone()),
                 round: value.round.as_u32().unwrap_or(0),
                 proof_round: value.valid_round.as_u32(),
@@ -215,7 +216,7 @@ impl WalEntry {
             Self::Vote(vote) => EngineInput::Vote(vote_to_engine(&vote)),
             Self::Proposal(proposed) => EngineInput::Proposal(proposal_to_engine(*proposed)),
             Self::Polka(polka) => EngineInput::PolkaCertificate(polka_to_engine(polka)),
-            Self::Judged {
+            Self::Validated {
                 header,
                 round,
                 proof_round,

@@ -109,7 +109,7 @@ fn solo_ledger_reports_self_certified_order_and_time() {
 fn assert_all_refused(sample: &Sample, all: Vec<Lie>) {
     let good = lies::good(sample).to_bytes().unwrap();
     for forgery in all {
-        let bytes = sets::told(&good, &forgery.change);
+        let bytes = sets::apply_change(&good, &forgery.change);
         let trust = if forgery.other_network {
             Trust::Expect(lies::other_anchor())
         } else {
@@ -157,7 +157,7 @@ fn valid_evidence_across_set_changes_passes() {
         } else {
             (Trust::Nothing, Verdict::Consistent)
         };
-        let report = verify(&sets::told(&good, &case.change), &trust, None);
+        let report = verify(&sets::apply_change(&good, &case.change), &trust, None);
         assert_eq!(report.verdict(), verdict, "{}: {:?}", case.name, report.checks().last());
         let codes = serde_json::to_value(report.not_proved()).unwrap();
         assert_eq!(codes, json!(case.not_proved), "{}", case.name);

@@ -110,12 +110,12 @@ struct PartySubjects {
 const MAX_CACHED_PARTIES: usize = 8192;
 
 thread_local! {
-    static OF_PARTIES: RefCell<BTreeMap<Party, PartySubjects>> = const { RefCell::new(BTreeMap::new()) };
+    static PARTY_SUBJECTS: RefCell<BTreeMap<Party, PartySubjects>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 impl PartySubjects {
     fn with(party: &Party, take: impl Fn(&Self) -> Subject) -> Subject {
-        OF_PARTIES.with_borrow_mut(|cached| {
+        PARTY_SUBJECTS.with_borrow_mut(|cached| {
             if cached.len() >= MAX_CACHED_PARTIES && !cached.contains_key(party) {
                 cached.clear();
             }
@@ -221,7 +221,7 @@ impl FromStr for Subject {
     type Err = IdError;
 
     fn from_str(text: &str) -> Result<Self, IdError> {
-        READ.with_borrow_mut(|read| {
+        PARSED_SUBJECTS.with_borrow_mut(|read| {
             read.resize(CACHE_SLOTS, None);
             match &mut read[cache_slot(text)] {
                 Some(cached) if cached.as_str() == text => Ok(cached.clone()),
@@ -240,7 +240,7 @@ const CACHE_SLOTS: usize = 1024;
 thread_local! {
     /// Interns parsed subjects. The records of a trade repeat the same few, so each is validated and allocated once for
     /// all records and states. The cache affects only speed.
-    static READ: RefCell<Vec<Option<Subject>>> = const { RefCell::new(Vec::new()) };
+    static PARSED_SUBJECTS: RefCell<Vec<Option<Subject>>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Returns a text's cache slot (multiplicative hashing; Knuth, TAOCP 3, 6.4). A collision only causes the text to be

@@ -48,17 +48,17 @@ pub struct PublicKey([u8; 32]);
 thread_local! {
     /// Cache of validated keys. Validity depends only on the bytes, so it affects only speed: the subgroup test costs
     /// as much as verifying a signature, and the same keys recur constantly.
-    static GOOD: RefCell<BTreeSet<[u8; 32]>> = const { RefCell::new(BTreeSet::new()) };
+    static VALID_KEYS: RefCell<BTreeSet<[u8; 32]>> = const { RefCell::new(BTreeSet::new()) };
 }
 /// Keys cached per thread before the cache is cleared: 32 KiB per thousand.
 const MAX_CACHED_KEYS: usize = 8192;
 
 thread_local! {
     /// Cache of parsed keys: every record names the same few parties many times.
-    static READ: RefCell<BTreeMap<[u8; MULTIBASE_LENGTH - 1], PublicKey>> = const { RefCell::new(BTreeMap::new()) };
+    static PARSED_KEYS: RefCell<BTreeMap<[u8; MULTIBASE_LENGTH - 1], PublicKey>> = const { RefCell::new(BTreeMap::new()) };
 
     /// Cache of encoded keys: every subject, state and link names its party.
-    static WRITTEN: RefCell<BTreeMap<[u8; 32], [u8; MULTIBASE_LENGTH]>> = const { RefCell::new(BTreeMap::new()) };
+    static ENCODED_KEYS: RefCell<BTreeMap<[u8; 32], [u8; MULTIBASE_LENGTH]>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 impl PublicKey {
@@ -67,7 +67,7 @@ impl PublicKey {
     /// # Errors
     /// Unless they are the canonical encoding of a point of the prime-order subgroup other than the identity.
     pub fn from_bytes(bytes: [u8; 32]) -> Result<Self, KeyError> {
-        if GOOD.with_borrow(|validated| validated.contains(&bytes)) {
+        if VALID_KEYS.with_borrow(|validated| validated.contains(&bytes)) {
             return Ok(Self(bytes));
         }
         let point = CompressedEdwardsY(bytes).decompress().ok_or(KeyError::NotAPoint)?;
@@ -80,7 +80,7 @@ impl PublicKey {
         if !point.is_torsion_free() {
             return Err(KeyError::Torsion);
         }
-        GOOD.with_borrow_mut(|validated| {
+        VALID_KEYS.with_borrow_mut(|validated| {
             if validated.len() >= MAX_CACHED_KEYS {
                 validated.clear();
             }
@@ -102,7 +102,7 @@ impl PublicKey {
     }
 
     fn multibase_bytes(&self) -> [u8; MULTIBASE_LENGTH] {
-        if let Some(encoded) = WRITTEN.with_borrow(|texts| texts.get(&self.0).copied()) {
+        if let Some(encoded) = ENCODED_KEYS.with_borrow(|texts| texts.get(&self.0).copied()) {
             return encoded;
         }
         let mut bytes = [0; 34];
@@ -114,7 +114,7 @@ impl PublicKey {
         let mut encoded = [0; MULTIBASE_LENGTH];
         // With this two-byte prefix every key takes 47 digits.
         encoded.copy_from_slice(text.as_bytes());
-        WRITTEN.with_borrow_mut(|texts| {
+        ENCODED_KEYS.with_borrow_mut(|texts| {
             if texts.len() >= MAX_CACHED_KEYS {
                 texts.clear();
             }
@@ -153,7 +153,7 @@ impl FromStr for PublicKey {
             .and_then(|rest| rest.strip_prefix('z'))
             .ok_or(KeyError::Text)?;
         let digits: [u8; MULTIBASE_LENGTH - 1] = coded.as_bytes().try_into().map_err(|_| KeyError::Text)?;
-        if let Some(key) = READ.with_borrow(|keys| keys.get(&digits).copied()) {
+        if let Some(key) = PARSED_KEYS.with_borrow(|keys| keys.get(&digits).copied()) {
             return Ok(key);
         }
         let bytes: [u8; 34] = base58::decode(coded).ok_or(KeyError::Text)?;
@@ -163,7 +163,7 @@ impl FromStr for PublicKey {
         let mut key = [0; 32];
         key.copy_from_slice(&bytes[2..]);
         let key = Self::from_bytes(key)?;
-        READ.with_borrow_mut(|keys| {
+        PARSED_KEYS.with_borrow_mut(|keys| {
             if keys.len() >= MAX_CACHED_KEYS {
                 keys.clear();
             }

@@ -46,9 +46,11 @@ const BACKOFF_AFTER_INBOUND: Duration = Duration::from_secs(1);
 #[serde(rename_all = "lowercase")]
 pub enum PeerSource {
     /// It sent us a request.
-    Asked,
+    #[serde(rename = "asked")]
+    Inbound,
     /// Another peer shared it.
-    Told,
+    #[serde(rename = "told")]
+    Discovered,
     /// It came from an invitation or from the user.
     Invited,
 }
@@ -302,7 +304,7 @@ impl PeerBook {
         for peer in shared.into_iter().filter(|peer| peer.key != self.own) {
             new += usize::from(!self.entries().contains_key(&peer.key));
             // A full book drops discovered peers; that is not the sender's fault.
-            let _full = self.with_entry(peer.key, PeerSource::Told, now, |entry| {
+            let _full = self.with_entry(peer.key, PeerSource::Discovered, now, |entry| {
                 for address in peer.addresses {
                     if entry.addresses.len() < MAX_ADDRESSES && !entry.addresses.contains(&address) {
                         entry.addresses.push(address);
@@ -355,7 +357,7 @@ impl PeerBook {
     pub fn blame(&self, key: PublicKey, code: &str, points: u32, now: Instant) {
         debug!(peer = %key, code, points, "refused peer");
         // In a full book an unknown peer evicts another; it goes unrecorded only if all are invited.
-        let _full = self.with_entry(key, PeerSource::Asked, now, |entry| {
+        let _full = self.with_entry(key, PeerSource::Inbound, now, |entry| {
             count_code(&mut entry.refused_by_us, code);
             entry.blame(key, code, points, now);
         });
@@ -405,7 +407,7 @@ impl PeerBook {
 
     /// Records a refused or failed request and starts a back-off, whose length it returns.
     pub fn on_failure(&self, key: PublicKey, failure: &RequestFailure<'_>, now: Instant) -> Duration {
-        let noted = self.with_entry(key, PeerSource::Asked, now, |entry| {
+        let noted = self.with_entry(key, PeerSource::Inbound, now, |entry| {
             count_code(&mut entry.refused_by_peer, failure.code);
             if failure.unreachable && std::mem::take(&mut entry.reachable) {
                 info!(peer = %key, code = failure.code, "lost connection to peer");

@@ -15,7 +15,7 @@ use crate::set_change::SetChange;
 use crate::state::State;
 
 mod checks;
-pub use checks::{Follower, PageError, Taken, verify};
+pub use checks::{Follower, PageError, VerifiedSubject, verify};
 
 /// Maximum set changes per response; a client that needs more asks again.
 pub const CHANGES: u32 = 64;
@@ -33,17 +33,17 @@ pub const OFFERS: usize = 500;
 /// A request for the headers above the client's trusted height.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct HeadersAsked {
+pub struct HeadersRequest {
     /// The trusted height; 0 is the genesis.
     pub from: u64,
     /// The trusted BlockId at that height; `None` at 0.
     pub known: Option<Hash>,
 }
 
-/// The response to [`HeadersAsked`]: the path from the trusted height to the newest header.
+/// The response to [`HeadersRequest`]: the path from the trusted height to the newest header.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct HeadersTold {
+pub struct HeadersResponse {
     /// Every change of the set above `from`, oldest first, at most [`CHANGES`].
     pub changes: Vec<SetChange>,
     /// The newest header; `None` if it is not above `from`, is itself the last change, or more changes come first.
@@ -75,7 +75,7 @@ pub struct Offer {
 /// A request for changed offers of any party, newest first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct OffersAsked {
+pub struct OffersRequest {
     /// Only offers that changed above this height are returned.
     pub above: u64,
     /// Pagination cursor: the last offer received; `None` starts at the newest.
@@ -85,7 +85,7 @@ pub struct OffersAsked {
 /// A request for new records of the followed subjects, and for hints about other relevant subjects.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct PageAsked {
+pub struct PageRequest {
     /// Cursor within the first scanned block, for a block with more hints than fit in one response: only subjects after
     /// this one are returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -101,7 +101,7 @@ pub struct PageAsked {
     pub most: Option<u64>,
     /// Also requests offers; `None` requests none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub offers: Option<OffersAsked>,
+    pub offers: Option<OffersRequest>,
     /// Records that name these parties are relevant to the client.
     pub parties: Vec<Party>,
     /// The followed subjects, at most [`SUBJECTS`].
@@ -111,7 +111,7 @@ pub struct PageAsked {
 /// Unproved hints from the server's block scan.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Heard {
+pub struct Hints {
     /// Changed offers, newest first; fewer than [`OFFERS`] means that the list is complete.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub offers: Vec<Offer>,
@@ -154,7 +154,7 @@ pub struct Proved {
     pub proof: IndexProof,
 }
 
-/// The response to [`PageAsked`].
+/// The response to [`PageRequest`].
 #[derive(Clone, Debug)]
 pub struct Page {
     /// The records' blocks other than the head, each with its history proof.
@@ -162,7 +162,7 @@ pub struct Page {
     /// The header against which all proofs are checked.
     pub head: Certified,
     /// Hints about other subjects that may be relevant to the client.
-    pub heard: Heard,
+    pub heard: Hints,
     /// The records of the subjects, each once.
     pub records: Vec<PlacedRecord>,
     /// As many of the requested subjects as fit in the page.
@@ -200,7 +200,7 @@ struct WireSubject {
 struct WirePage {
     blocks: Vec<WireBlock>,
     head: Certified,
-    heard: Heard,
+    heard: Hints,
     records: Vec<WireRecord>,
     subjects: Vec<WireSubject>,
 }
@@ -304,3 +304,10 @@ fn subject_from_wire(wire: WireSubject) -> Result<Shown, Malformed> {
         proved,
     })
 }
+
+// The first names of these types; public items of this crate are never removed.
+#[doc(hidden)]
+pub use self::{
+    HeadersRequest as HeadersAsked, HeadersResponse as HeadersTold, Hints as Heard, OffersRequest as OffersAsked,
+    PageRequest as PageAsked, VerifiedSubject as Taken,
+};

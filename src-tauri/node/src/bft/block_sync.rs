@@ -250,7 +250,7 @@ impl BftNode {
     /// committed.
     pub(super) fn restore_bodies(&mut self, chain: &mut Chain, log: &[WalEntry]) -> Result<(), NodeError> {
         for logged in log {
-            let WalEntry::Judged { header, good: true, .. } = logged else {
+            let WalEntry::Validated { header, good: true, .. } = logged else {
                 continue;
             };
             let block = header.id();

@@ -7,7 +7,7 @@ use crate::chain::execute::violation;
 use crate::error::NodeError;
 use crate::store::{HashedSubject, RecordPosition, Store, SubjectRow};
 use crate::types::Outcome;
-use ledger::light::page::{Page, Taken};
+use ledger::light::page::{Page, VerifiedSubject};
 use ledger::{Hash, Header, Party, PublicKey, Record, Subject, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ impl LightClient {
         now: Time,
         peer: &PublicKey,
         page: &Page,
-        taken: Vec<Taken>,
+        taken: Vec<VerifiedSubject>,
     ) -> Result<AppliedPage, NodeError> {
         let mut applied = AppliedPage::default();
         chain.store.begin()?;
@@ -71,7 +71,7 @@ impl LightClient {
         &mut self,
         peer: &PublicKey,
         page: &Page,
-        taken: &Taken,
+        taken: &VerifiedSubject,
     ) -> (Vec<(Record, RecordPosition)>, Vec<Header>) {
         let before = self.staged.remove(&taken.subject).filter(|staged| staged.from == *peer);
         let (mut records, mut heads) = before.map(|staged| (staged.records, staged.heads)).unwrap_or_default();
@@ -96,7 +96,7 @@ impl LightClient {
         chain: &mut Chain,
         (now, peer, step): (Time, &PublicKey, u64),
         page: &Page,
-        taken: Taken,
+        taken: VerifiedSubject,
         applied: &mut AppliedPage,
     ) -> Result<(), NodeError> {
         let (records, heads) = self.merge_staged(peer, page, &taken);

@@ -18,7 +18,7 @@ use crate::types::Head;
 use crate::types::Outcome;
 use ledger::history::Frontier;
 use ledger::light::Certified;
-use ledger::light::page::{Follower, HeadersAsked, HeadersTold, Known, PageAsked, SUBJECTS};
+use ledger::light::page::{Follower, HeadersRequest, HeadersResponse, Known, PageRequest, SUBJECTS};
 use ledger::{Fork, Genesis, Hash, Header, LightError, Party, PublicKey, Record, Subject, Time, Trusted, ValidatorSet};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -140,8 +140,8 @@ impl LightClient {
     }
 
     /// A request for headers after the trusted one.
-    pub fn headers_request(&self) -> HeadersAsked {
-        HeadersAsked {
+    pub fn headers_request(&self) -> HeadersRequest {
+        HeadersRequest {
             from: self.trusted.height(),
             known: self.trusted.header().map(ledger::Header::id),
         }
@@ -155,7 +155,7 @@ impl LightClient {
         &mut self,
         chain: &mut Chain,
         now: Time,
-        response: &HeadersTold,
+        response: &HeadersResponse,
     ) -> Result<Result<bool, LightError>, NodeError> {
         if let Some(fork) = &self.fork {
             return Ok(Err(LightError::Fork(Box::new(fork.clone()))));
@@ -178,7 +178,7 @@ impl LightClient {
     }
 
     /// Verifies the response step by step; returns the valid steps and the first error.
-    fn verify_steps(&self, now: Time, response: &HeadersTold) -> (Vec<Trusted>, Option<LightError>) {
+    fn verify_steps(&self, now: Time, response: &HeadersResponse) -> (Vec<Trusted>, Option<LightError>) {
         let mut steps: Vec<Trusted> = Vec::new();
         if let Some(Err(error)) = response.rival.as_ref().map(|rival| self.trusted.refuse(rival)) {
             return (steps, Some(error));
@@ -199,7 +199,7 @@ impl LightClient {
     }
 
     /// Whether the response verifies at its own timestamp, in which case it is honest and our clock is behind.
-    pub fn is_valid_at_own_time(&self, response: &HeadersTold) -> bool {
+    pub fn is_valid_at_own_time(&self, response: &HeadersResponse) -> bool {
         let last = response.changes.last().map(|change| &change.header);
         let newest = response.head.as_ref().map(|head| &head.header).or(last);
         newest.is_some_and(|newest| self.verify_steps(newest.time, response).1.is_none())
@@ -360,14 +360,14 @@ pub fn core_subjects(party: Option<&Party>, set: &ValidatorSet) -> Vec<Subject> 
 }
 
 /// Builds the page request for these subjects.
-pub fn page_request(followers: &[Follower]) -> PageAsked {
+pub fn page_request(followers: &[Follower]) -> PageRequest {
     let known = followers.iter().map(|follower| Known {
         have: follower.frontier.count(),
         subject: follower.subject.clone(),
     });
-    PageAsked {
+    PageRequest {
         subjects: known.collect(),
-        ..PageAsked::default()
+        ..PageRequest::default()
     }
 }
 

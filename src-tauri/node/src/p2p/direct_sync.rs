@@ -80,7 +80,7 @@ pub fn start(
         ended: channel(),
     };
     std::thread::Builder::new()
-        .name("desks".to_owned())
+        .name("direct-sync".to_owned())
         .spawn(move || {
             let mut delay = Duration::ZERO;
             loop {
@@ -96,7 +96,7 @@ pub fn start(
             }
             scheduler.join_sessions();
         })
-        .map_err(NodeError::io("start the thread desks"))
+        .map_err(NodeError::io("start the thread direct-sync"))
 }
 
 impl Scheduler {
@@ -160,7 +160,7 @@ impl Scheduler {
         };
         let context = Arc::clone(&self.context);
         let fresh = self.last_notified.elapsed() < IDLE_INTERVAL;
-        let started = std::thread::Builder::new().name("talk".to_owned()).spawn(move || {
+        let started = std::thread::Builder::new().name("exchange".to_owned()).spawn(move || {
             let mut guard = guard;
             // After a storage error the next session retries.
             guard.delay = match context.run_session(&node, &contact, fresh) {

@@ -10,7 +10,7 @@ use crate::runtime::light::server::MAX_PAGE_BYTES;
 use crate::runtime::light::sync::{SyncRequest, UNREADABLE_PENALTY};
 use crate::runtime::workers::ProofProvider;
 use bytes::Bytes;
-use ledger::light::page::PageAsked;
+use ledger::light::page::PageRequest;
 use ledger::{Anchor, Opening, PublicKey, Subject};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Weak};
@@ -59,9 +59,9 @@ impl Poller {
     }
 
     /// Requests a page sized to the peer's adaptive window.
-    fn request_page(&mut self, peer: PublicKey, request: PageAsked) -> Result<Bytes, RequestError> {
+    fn request_page(&mut self, peer: PublicKey, request: PageRequest) -> Result<Bytes, RequestError> {
         let max_bytes = u64::try_from(self.page_windows.size_for(&peer, MAX_PAGE_BYTES)).ok();
-        let request = SyncRequest::Page(PageAsked {
+        let request = SyncRequest::Page(PageRequest {
             most: max_bytes,
             ..request
         });

@@ -7,7 +7,7 @@ use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, records};
 use crate::error::NodeError;
 use crate::runtime::Node;
 use bytes::Bytes;
-use ledger::light::page::{HeadersAsked, KEYS, PARTIES, PageAsked, SUBJECTS};
+use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
 use std::sync::{Arc, Weak};
 use transport::{Path, PeerRequest, PeerService, Reply, Role, decode_frames, encode_frames};
@@ -183,7 +183,7 @@ fn blocks(node: &Node, query: &str) -> Result<Reply, NodeError> {
 }
 
 fn headers(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
-    let Ok(request) = serde_json::from_slice::<HeadersAsked>(body) else {
+    let Ok(request) = serde_json::from_slice::<HeadersRequest>(body) else {
         return Ok(malformed_reply("question"));
     };
     let response = crate::runtime::light::server::headers(node, &request)?;
@@ -192,8 +192,8 @@ fn headers(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
 }
 
 fn follow(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
-    let request = serde_json::from_slice::<PageAsked>(body).ok();
-    let fits = |request: &PageAsked| {
+    let request = serde_json::from_slice::<PageRequest>(body).ok();
+    let fits = |request: &PageRequest| {
         request.subjects.len() <= SUBJECTS && request.parties.len() <= PARTIES && request.keys.len() <= 8 * KEYS
     };
     let Some(request) = request.filter(fits) else {

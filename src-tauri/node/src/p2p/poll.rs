@@ -356,7 +356,7 @@ mod tests {
         let party = Party::of(key.public());
         let draft = RecordDraft {
             network: Hash::of(b"network"),
-            kind: "test.said.1".parse().unwrap(),
+            kind: "test.sample.1".parse().unwrap(),
             party,
             subjects: vec![Subject::party(&party)],
             reads: Vec::new(),

@@ -135,11 +135,11 @@ impl Node {
         let (submissions, submissions_in) = channel();
         let (checkpoint, checkpoint_requests) = sync_channel(1);
         let mut threads = vec![
-            spawn("check", {
+            spawn("verifier", {
                 let (work, backlog) = (work.clone(), Arc::clone(&backlog));
                 move || verify_loop(random, &submissions_in, &work, &backlog)
             })?,
-            spawn("drive", {
+            spawn("writer", {
                 let (shared, views) = (Arc::clone(&shared), has_views.then(|| Arc::clone(&views)));
                 let started = Instant::now();
                 move || {
@@ -155,7 +155,7 @@ impl Node {
                     writer.run(&work_in);
                 }
             })?,
-            spawn("fold", {
+            spawn("checkpointer", {
                 let folder = path.clone();
                 move || checkpoint_loop(&folder, &checkpoint_requests)
             })?,

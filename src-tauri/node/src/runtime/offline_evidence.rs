@@ -138,7 +138,7 @@ mod tests {
         let file = include_bytes!("../../../../docs/vectors/evidence-sets-good.json");
         let evidence = Evidence::parse(file.trim_ascii_end()).unwrap();
         for light in [false, true] {
-            let name = format!("sealroad-lend-{light}-{}", std::process::id());
+            let name = format!("sealroad-adopt-{light}-{}", std::process::id());
             let folder = TempFolder(std::env::temp_dir().join(name));
             std::fs::create_dir_all(&folder.0).unwrap();
             let genesis = evidence.genesis.clone();

@@ -241,7 +241,7 @@ mod tests {
 
     impl TempFolder {
         fn new(name: &str) -> Self {
-            let path = std::env::temp_dir().join(format!("sealroad-finding-{name}-{}", std::process::id()));
+            let path = std::env::temp_dir().join(format!("sealroad-hash-index-{name}-{}", std::process::id()));
             std::fs::create_dir_all(&path).unwrap();
             Self(path)
         }

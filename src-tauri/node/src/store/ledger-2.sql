@@ -1,2 +1,2 @@
--- Form 2: who certifies, where it is not who the genesis names. height: the first that this set certifies.
+-- Version 2: the validator sets after genesis. height: the first block that the set certifies.
 CREATE TABLE sets(height INTEGER PRIMARY KEY, validators BLOB NOT NULL);

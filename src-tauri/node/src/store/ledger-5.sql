@@ -1,9 +1,9 @@
--- Form 5: hashes come in no order, and a table sorted by them is touched on nearly all its pages by every block. What is newest stands in
--- the order in which it came, until there is so much of it that sorting it in is worth the pages it touches (see finding.rs).
+-- Version 5: a two-level hash index. Hashes arrive in random order, so every block touches nearly all pages of a table sorted
+-- by them. New entries are appended in arrival order and merged in once there are enough of them (see hash_index.rs).
 
--- The newest records, until they stand in `records`.
+-- The newest records, until they are merged into `records`.
 CREATE TABLE recent_records(number INTEGER PRIMARY KEY, prefix INTEGER NOT NULL);
--- Where to look for a subject: prefix is the first eight bytes of its index key, as a signed integer, most significant byte first.
+-- Index by subject; prefix is the first eight bytes of its index key, as a signed big-endian integer.
 CREATE TABLE keys(prefix INTEGER NOT NULL, number INTEGER NOT NULL, PRIMARY KEY(prefix, number)) WITHOUT ROWID;
 CREATE TABLE recent_keys(number INTEGER PRIMARY KEY, prefix INTEGER NOT NULL);
 
@@ -18,7 +18,7 @@ INSERT INTO keys SELECT
   | (instr('123456789ABCDEF', substr(hex, 15, 1)) << 4) | instr('123456789ABCDEF', substr(hex, 16, 1)), number
   FROM (SELECT hex(key) AS hex, number FROM subjects) ORDER BY 1, 2;
 
--- As before, but that the key has no index of its own.
+-- Rebuilds `subjects` without the unique index on key.
 CREATE TABLE subjects_5(
   number INTEGER PRIMARY KEY, key BLOB NOT NULL, name TEXT NOT NULL, count INTEGER NOT NULL, turn INTEGER NOT NULL,
   changed INTEGER NOT NULL, frontier BLOB NOT NULL, state BLOB NOT NULL);

@@ -4,13 +4,13 @@
 use super::light::parse_subject;
 use super::{Store, signed, unsigned};
 use crate::error::NodeError;
-use ledger::light::page::{OFFERS, Offer, OffersAsked};
+use ledger::light::page::{OFFERS, Offer, OffersRequest};
 use ledger::{Party, Subject};
 use rusqlite::{ToSql, params};
 
 impl Store {
     /// Listings, products and certificates of any owner that changed in the requested range, newest first.
-    pub(crate) fn offers(&self, request: &OffersAsked) -> Result<Vec<Offer>, NodeError> {
+    pub(crate) fn offers(&self, request: &OffersRequest) -> Result<Vec<Offer>, NodeError> {
         // The type ranges must be written as in the partial index, or SQLite does not use it.
         let mut statement = self.connection.prepare_cached(
             "SELECT changed, name FROM subjects
@@ -139,7 +139,7 @@ mod tests {
         store.commit().unwrap();
         let (mut listed, mut after) = (Vec::new(), None);
         loop {
-            let page = store.offers(&OffersAsked { above: 0, after }).unwrap();
+            let page = store.offers(&OffersRequest { above: 0, after }).unwrap();
             listed.extend(page.iter().cloned());
             if page.len() < OFFERS {
                 break;

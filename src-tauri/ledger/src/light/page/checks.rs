@@ -26,7 +26,7 @@ pub struct Follower {
 
 /// The verified update of one subject from a page.
 #[derive(Clone, Debug)]
-pub struct Taken {
+pub struct VerifiedSubject {
     /// The frontier after appending the new RecordIds.
     pub frontier: Frontier,
     /// Value and state as of the page's head; `None` if the subject has no records.
@@ -109,7 +109,7 @@ pub fn verify(
     trusted: &Trusted,
     followed: &[Follower],
     rng: &mut impl CryptoRng,
-) -> Result<Vec<Taken>, PageError> {
+) -> Result<Vec<VerifiedSubject>, PageError> {
     let head = &page.head.header;
     ensure(trusted.header().is_some_and(|header| header.id() == head.id()), || {
         PageError::WrongHead
@@ -168,7 +168,7 @@ fn is_included(placed: &PlacedRecord, headers: &BTreeMap<u64, &Header>) -> bool 
     })
 }
 
-fn verify_subject(page: &Page, shown: &Shown, follower: &Follower) -> Result<Taken, PageError> {
+fn verify_subject(page: &Page, shown: &Shown, follower: &Follower) -> Result<VerifiedSubject, PageError> {
     let subject = &shown.subject;
     let mut frontier = follower.frontier.clone();
     let mut last = (0, 0);
@@ -180,7 +180,7 @@ fn verify_subject(page: &Page, shown: &Shown, follower: &Follower) -> Result<Tak
         last = (own.height, own.index);
         frontier.push(&own.record.id());
     }
-    let mut update = Taken {
+    let mut update = VerifiedSubject {
         frontier,
         present: None,
         records: shown.records.clone(),

@@ -498,7 +498,7 @@ pub fn truths() -> Vec<Truth> {
 
 /// Returns the bytes of the valid file with `change` applied.
 #[must_use]
-pub fn told(good: &[u8], change: &Change) -> Vec<u8> {
+pub fn apply_change(good: &[u8], change: &Change) -> Vec<u8> {
     match change {
         Change::Patch(operations) => apply(good, operations),
         Change::Text(text) => text.clone().into_bytes(),

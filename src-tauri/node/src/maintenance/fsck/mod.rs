@@ -214,7 +214,7 @@ fn describe_fault(folder: &Path, error: NodeError) -> Result<String, NodeError> 
 
 /// Whether the folder's disk is full.
 fn is_disk_full(folder: &Path) -> bool {
-    let probe = folder.join("fsck.room");
+    let probe = folder.join("fsck.probe");
     let written = std::fs::write(&probe, vec![0; DISK_PROBE_BYTES]);
     let _absent = std::fs::remove_file(&probe);
     written.is_err_and(|error| matches!(NodeError::io("write")(error), NodeError::DiskFull))
@@ -301,7 +301,7 @@ impl Checker {
         }
         self.check_staged_records()?;
         if self.store.count_validator_sets()? != self.set_changes {
-            self.report(LEDGER, None, None, "validators are kept that no block names");
+            self.report(LEDGER, None, None, "a stored validator set is named by no block");
         }
         Ok(self.previous.clone())
     }
@@ -318,7 +318,7 @@ impl Checker {
                 LEDGER,
                 Some(header.height),
                 None,
-                "the validators it names as next are not those kept",
+                "its next validator set differs from the stored one",
             ),
         }
     }

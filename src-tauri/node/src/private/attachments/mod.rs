@@ -60,7 +60,8 @@ struct StoredAttachment {
     author: Party,
     from: Option<PublicKey>,
     opening: Opening,
-    told: BTreeMap<PublicKey, DeliveryStatus>,
+    #[serde(rename = "told")]
+    deliveries: BTreeMap<PublicKey, DeliveryStatus>,
 }
 
 /// Attachments by record and field name.
@@ -102,7 +103,7 @@ impl AttachmentIndex {
                     document,
                     from: stored.from,
                     opening: stored.opening,
-                    deliveries: stored.told,
+                    deliveries: stored.deliveries,
                 },
             );
         }
@@ -163,7 +164,7 @@ impl AttachmentIndex {
             author: attachment.author,
             from: attachment.from,
             opening: attachment.opening.clone(),
-            told: attachment.deliveries.clone(),
+            deliveries: attachment.deliveries.clone(),
         };
         let value = serde_json::to_value(stored).map_err(|error| NodeError::Unknown(error.to_string()))?;
         let (record, name) = (attachment.opening.record, attachment.opening.name.clone());

@@ -5,7 +5,7 @@ use crate::error::{Halt, NodeError};
 use crate::light::LightClient;
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
-use ledger::light::page::{Follower, HeadersAsked, HeadersTold, Page, Taken};
+use ledger::light::page::{Follower, HeadersRequest, HeadersResponse, Page, VerifiedSubject};
 use ledger::{Fork, Hash, LightError, Party, PublicKey, Record, Subject, Time, Trusted};
 
 /// A light node's status, for display.
@@ -182,12 +182,12 @@ impl Driver {
     }
 
     /// A request for headers after the trusted one.
-    pub(crate) fn headers_request(&mut self) -> Result<HeadersAsked, NodeError> {
+    pub(crate) fn headers_request(&mut self) -> Result<HeadersRequest, NodeError> {
         Ok(light_and_chain(self)?.0.headers_request())
     }
 
     /// Advances trust through a peer's headers. The inner error is the failed check.
-    pub(crate) fn apply_headers(&mut self, response: &HeadersTold) -> Result<Result<bool, LightError>, NodeError> {
+    pub(crate) fn apply_headers(&mut self, response: &HeadersResponse) -> Result<Result<bool, LightError>, NodeError> {
         let now = self.time();
         let (light, chain) = light_and_chain(self)?;
         let advanced = light.advance(chain, now, response)?;
@@ -229,7 +229,12 @@ impl Driver {
     }
 
     /// Stores a verified page.
-    pub(crate) fn apply_page(&mut self, peer: &PublicKey, page: &Page, taken: Vec<Taken>) -> Result<(), NodeError> {
+    pub(crate) fn apply_page(
+        &mut self,
+        peer: &PublicKey,
+        page: &Page,
+        taken: Vec<VerifiedSubject>,
+    ) -> Result<(), NodeError> {
         let now = self.time();
         let (light, chain) = light_and_chain(self)?;
         let applied = light.apply_page(chain, now, peer, page, taken)?;
@@ -280,7 +285,7 @@ mod tests {
         subjects.sort();
         let draft = RecordDraft {
             network: Hash::of(b""),
-            kind: "test.said.1".parse().unwrap(),
+            kind: "test.sample.1".parse().unwrap(),
             party: parties[0],
             subjects: subjects.clone(),
             reads: Vec::new(),

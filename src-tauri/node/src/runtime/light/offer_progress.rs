@@ -4,7 +4,7 @@ use super::sync::DriverAccess;
 use crate::error::NodeError;
 use crate::light::store_offers;
 use ledger::PublicKey;
-use ledger::light::page::{OFFERS, Offer, OffersAsked};
+use ledger::light::page::{OFFERS, Offer, OffersRequest};
 use std::collections::BTreeMap;
 
 /// A peer's progress in listing changed offers, newest first.
@@ -39,7 +39,7 @@ impl OfferProgress {
         access: &mut impl DriverAccess,
         peer: &PublicKey,
         head: u64,
-    ) -> Result<Option<OffersAsked>, NodeError> {
+    ) -> Result<Option<OffersRequest>, NodeError> {
         let (above, after) = match self.0.get(peer) {
             Some(progress) => (progress.above, progress.after.clone()),
             None => (access.with(|driver| driver.chain.store.offers_listed())?, None),
@@ -47,7 +47,7 @@ impl OfferProgress {
         if above >= head || access.with(|driver| Ok(!driver.chain.store.offers_due(1)?.is_empty()))? {
             return Ok(None);
         }
-        Ok(Some(OffersAsked { above, after }))
+        Ok(Some(OffersRequest { above, after }))
     }
 
     /// Handles the offers that a peer listed at height `head`.
@@ -55,7 +55,7 @@ impl OfferProgress {
         &mut self,
         access: &mut impl DriverAccess,
         peer: PublicKey,
-        request: &OffersAsked,
+        request: &OffersRequest,
         offers: Vec<Offer>,
         head: u64,
     ) -> Result<(), NodeError> {

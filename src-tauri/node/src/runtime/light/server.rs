@@ -7,7 +7,7 @@ use crate::store::Store;
 use ledger::evidence::ShownBlock;
 use ledger::light::Certified;
 use ledger::light::page::{
-    CHANGES, HeadersAsked, HeadersTold, Heard, Known, Page, PageAsked, PlacedRecord, Proved, Shown, TOUCHED,
+    CHANGES, HeadersRequest, HeadersResponse, Hints, Known, Page, PageRequest, PlacedRecord, Proved, Shown, TOUCHED,
 };
 use ledger::{Hash, Record, Subject, merkle};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -23,13 +23,13 @@ const MAX_SCANNED_RECORDS: u64 = 16_384;
 ///
 /// # Errors
 /// On storage errors.
-pub fn headers(node: &Node, request: &HeadersAsked) -> Result<HeadersTold, NodeError> {
+pub fn headers(node: &Node, request: &HeadersRequest) -> Result<HeadersResponse, NodeError> {
     node.read(|store| headers_response(store, request))
 }
 
-fn headers_response(store: &Store, request: &HeadersAsked) -> Result<HeadersTold, NodeError> {
+fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersResponse, NodeError> {
     let Some(newest) = store.newest()?.filter(|_| !store.light) else {
-        return Ok(HeadersTold {
+        return Ok(HeadersResponse {
             changes: Vec::new(),
             head: None,
             rival: None,
@@ -40,7 +40,7 @@ fn headers_response(store: &Store, request: &HeadersAsked) -> Result<HeadersTold
     let reached = changes.last().map_or(request.from, |change| change.header.height);
     let more = u32::try_from(changes.len()).is_ok_and(|count| count == CHANGES);
     let local = store.certified(request.from)?;
-    Ok(HeadersTold {
+    Ok(HeadersResponse {
         changes,
         head: Some(newest).filter(|_| top > reached && !more),
         rival: local.filter(|local| request.known.is_some_and(|known| known != local.header.id())),
@@ -53,7 +53,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn headers_for(&self, request: &HeadersAsked) -> Result<HeadersTold, NodeError> {
+    pub fn headers_for(&self, request: &HeadersRequest) -> Result<HeadersResponse, NodeError> {
         headers_response(&self.chain.store, request)
     }
 
@@ -61,7 +61,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn page_for(&mut self, request: &PageAsked) -> Result<Option<Page>, NodeError> {
+    pub fn page_for(&mut self, request: &PageRequest) -> Result<Option<Page>, NodeError> {
         match prove_subjects(self, request.subjects.clone())? {
             Some(proved) => build_page(&self.chain.store, proved, request).map(Some),
             None => Ok(None),
@@ -82,7 +82,7 @@ struct ProvedSubject {
 ///
 /// # Errors
 /// On storage errors.
-pub fn page(node: &Node, request: PageAsked) -> Result<Option<Page>, NodeError> {
+pub fn page(node: &Node, request: PageRequest) -> Result<Option<Page>, NodeError> {
     let known = request.subjects.clone();
     let Some(proved) = node.with_driver(move |driver| prove_subjects(driver, known))? else {
         return Ok(None);
@@ -93,11 +93,11 @@ pub fn page(node: &Node, request: PageAsked) -> Result<Option<Page>, NodeError> 
 fn build_page(
     store: &Store,
     (head, proved): (Certified, Vec<ProvedSubject>),
-    request: &PageAsked,
+    request: &PageRequest,
 ) -> Result<Page, NodeError> {
     let mut hints = match request.from {
         Some(from) => scan_blocks(store, from, head.header.height, request)?,
-        None => Heard::default(),
+        None => Hints::default(),
     };
     if let Some(request) = &request.offers {
         hints.offers = store.offers(request)?;
@@ -169,7 +169,7 @@ impl<'a> PageBuilder<'a> {
         }
     }
 
-    fn finish(mut self, proved: Vec<ProvedSubject>, hints: Heard) -> Result<Page, NodeError> {
+    fn finish(mut self, proved: Vec<ProvedSubject>, hints: Hints) -> Result<Page, NodeError> {
         let mut subjects = Vec::with_capacity(proved.len());
         for one in proved {
             if self.bytes >= self.max_bytes {
@@ -260,7 +260,7 @@ impl<'a> PageBuilder<'a> {
 
 /// Scans blocks above `from` for subjects that may concern the requester. A block whose subjects do not fit in the rest
 /// of the response is left for the next request; one that exceeds a whole response is sent in ordered parts.
-fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageAsked) -> Result<Heard, NodeError> {
+fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageRequest) -> Result<Hints, NodeError> {
     let parties: Vec<String> = request.parties.iter().map(ToString::to_string).collect();
     let keys: HashSet<[u8; 4]> = parse_key_prefixes(&request.keys);
     let mut touched = BTreeSet::new();
@@ -287,7 +287,7 @@ fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageAsked) -> Resu
         touched.extend(found);
         until += 1;
     }
-    Ok(Heard {
+    Ok(Hints {
         offers: Vec::new(),
         touched: touched.into_iter().collect(),
         until,

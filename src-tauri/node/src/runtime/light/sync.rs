@@ -10,7 +10,7 @@ use crate::light::page_request;
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
 use ledger::light::page::{
-    Follower, HeadersAsked, HeadersTold, Heard, KEYS, Page, PageAsked, PageError, TOUCHED, verify,
+    Follower, HeadersRequest, HeadersResponse, Hints, KEYS, Page, PageError, PageRequest, TOUCHED, verify,
 };
 use ledger::{LightError, Party, PublicKey, Subject, Trusted};
 use rand::SeedableRng;
@@ -64,9 +64,9 @@ impl DriverAccess for &Node {
 #[derive(Clone, Debug)]
 pub enum SyncRequest {
     /// Requests newer headers.
-    Headers(HeadersAsked),
+    Headers(HeadersRequest),
     /// Requests changes to followed subjects.
-    Page(PageAsked),
+    Page(PageRequest),
 }
 
 impl SyncRequest {
@@ -109,7 +109,7 @@ impl SyncStep {
 
 /// An outstanding page request.
 struct PendingPage {
-    request: PageAsked,
+    request: PageRequest,
     trusted: Trusted,
     followers: Vec<Follower>,
     /// Whether blocks are scanned for all followed subjects, not only for records that name us.
@@ -237,7 +237,7 @@ impl SyncRound {
         (peer, waiting, further, from): (PublicKey, bool, bool, u64),
         body: &[u8],
     ) -> Result<SyncStep, NodeError> {
-        let Ok(response) = serde_json::from_slice::<HeadersTold>(body) else {
+        let Ok(response) = serde_json::from_slice::<HeadersResponse>(body) else {
             return Ok(SyncStep::penalise("light.unreadable", UNREADABLE_PENALTY));
         };
         let more = !response.changes.is_empty() && response.head.is_none();
@@ -378,7 +378,7 @@ impl SyncRound {
             full_scan: all,
             ..
         }: &PendingPage,
-        hints: Heard,
+        hints: Hints,
         head: u64,
     ) -> Result<(), NodeError> {
         let Some(from) = request.from else { return Ok(()) };
@@ -431,7 +431,7 @@ impl SyncRound {
 }
 
 /// Whether a request asks for hints or offers, beyond the followed subjects.
-const fn wants_hints(request: &PageAsked) -> bool {
+const fn wants_hints(request: &PageRequest) -> bool {
     request.from.is_some() || request.offers.is_some()
 }
 
@@ -444,7 +444,7 @@ fn verify_and_apply(
 ) -> Result<Result<(), SyncStep>, NodeError> {
     let mut trusted = pending.trusted.clone();
     if page.head.header.height > trusted.height() {
-        let response = HeadersTold {
+        let response = HeadersResponse {
             changes: Vec::new(),
             head: Some(page.head.clone()),
             rival: None,
