@@ -4,8 +4,7 @@ use super::Chain;
 use crate::chain::execute::Overlay;
 use crate::error::NodeError;
 use crate::store::{HashedSubject, RecordPosition, SubjectRow};
-use crate::types::Head;
-use crate::types::Outcome;
+use crate::types::{Head, Outcome};
 use ledger::{Hash, Record, Subject, ValidatorSet};
 use tracing::{debug, info};
 
