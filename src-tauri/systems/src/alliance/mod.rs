@@ -35,10 +35,8 @@
 pub mod records;
 pub mod rules;
 pub mod state;
-mod subject_state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod validation;
 pub mod view;
 
 pub use state::decided_validator_set;

@@ -1,8 +1,16 @@
 //! Record bodies of alliance governance: membership votes, validator set proposals and double-vote evidence.
 
-use ledger::{DoubleVote, Hash, Party, PublicKey};
+use crate::shared::check;
+use crate::shared::context::{AccessSet, Violation};
+use crate::shared::record_body::RecordBody;
+use ledger::{DoubleVote, Hash, Party, PublicKey, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
+
+/// Maximum number of keys that one proposal may change.
+pub(crate) const MAX_CHANGES: usize = 8;
+/// Maximum number of addresses of one validator.
+const MAX_ADDRESSES: usize = 4;
 
 /// How operators may vote on a party.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
@@ -27,6 +35,17 @@ pub struct MemberVoted {
     pub standing: MemberVote,
     /// Why, 1–200 code points.
     pub reason: String,
+}
+
+impl RecordBody for MemberVoted {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.reason, 1, 200, "reason")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&Subject::member(&self.party));
+        Ok(())
+    }
 }
 
 /// How to reach a new validator, so that the others connect as soon as it is active.
@@ -73,6 +92,34 @@ pub struct ValidatorsProposed {
     pub reason: String,
 }
 
+impl RecordBody for ValidatorsProposed {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.reason, 1, 200, "reason")?;
+        check::list(&self.changes, 1, MAX_CHANGES, "changes")?;
+        let keys: Vec<_> = self.changes.iter().map(|change| change.key).collect();
+        check::sorted(&keys, "changes")?;
+        for (i, change) in self.changes.iter().enumerate() {
+            let weight = i64::try_from(change.weight).unwrap_or(i64::MAX);
+            let max_weight = i64::try_from(ledger::limits::WEIGHT).unwrap_or(i64::MAX);
+            check::range(weight, 0, max_weight, &format!("changes.{i}.weight"))?;
+            if let Some(endpoint) = &change.seat {
+                let field = |name: &str| format!("changes.{i}.seat.{name}");
+                check::text(&endpoint.name, 1, 100, &field("name"))?;
+                check::list(&endpoint.addresses, 1, MAX_ADDRESSES, &field("addresses"))?;
+                for address in &endpoint.addresses {
+                    check::text(address, 3, 260, &field("addresses"))?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&Subject::validators());
+        Ok(())
+    }
+}
+
 /// `alliance.validators-voted.1`: an operator votes on a proposal. Its latest vote counts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -84,6 +131,18 @@ pub struct ValidatorsVoted {
     pub approve: bool,
 }
 
+impl RecordBody for ValidatorsVoted {
+    fn validate(&self) -> Result<(), Violation> {
+        Ok(())
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&Subject::validators());
+        access.refers.push(self.proposal);
+        Ok(())
+    }
+}
+
 /// `alliance.double-voted.1`: a validator signed two different votes where the rules allow one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -91,4 +150,15 @@ pub struct DoubleVoted {
     /// Both votes with their signatures.
     #[ts(type = "unknown")]
     pub proof: DoubleVote,
+}
+
+impl RecordBody for DoubleVoted {
+    fn validate(&self) -> Result<(), Violation> {
+        Ok(())
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&Subject::validator(self.proof.key()));
+        Ok(())
+    }
 }

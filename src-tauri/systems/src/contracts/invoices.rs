@@ -3,8 +3,8 @@
 use super::evaluate::TrustLevel;
 use super::observations::fingerprint;
 use super::records::Condition;
+use super::records::MAX_CLAUSES;
 use super::state::{ContractState, Term};
-use super::validation::MAX_CLAUSES;
 use crate::RuleSet;
 use crate::marketplace::records::Invoiced;
 use crate::shared::context::RecordMeta;

@@ -56,10 +56,8 @@ mod packed;
 pub mod records;
 pub mod rules;
 pub mod state;
-mod subject_state;
 pub mod templates;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod validation;
 pub mod view;
 pub mod wording;

@@ -49,7 +49,6 @@ pub mod score;
 pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod validation;
 pub mod view;
 
 /// `amount × part ÷ whole`, rounded towards 0.

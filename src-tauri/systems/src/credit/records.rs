@@ -1,10 +1,16 @@
 //! Record bodies of the credit system: inquiries, guarantees and invoice financing.
 
-use crate::shared::goods::EventTime;
+use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::goods::{EventTime, PartyRef};
 use crate::shared::money::Bps;
+use crate::shared::record_body::{RecordBody, own_subject};
+use crate::shared::{check, money};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
+
+/// Maximum number of lenders in one request.
+const MAX_LENDERS: usize = 8;
 
 /// The purpose that an inquiry must state (Credit Reporting Regulation of China, 2013, Article 18; Regulation (EU)
 /// 2016/679, Article 5).
@@ -37,6 +43,20 @@ pub struct CreditInquired {
     pub until: Time,
 }
 
+impl RecordBody for CreditInquired {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.about != *author, "credit.own-report", "about")?;
+        access.creates(own_subject("inquiry", author, &self.number)?);
+        access.upserts(own_subject("credit", &self.about, "self")?);
+        access.reads(&Subject::party(&self.about));
+        Ok(())
+    }
+}
+
 /// `credit.answered.1`: the party asked consents and answers, or refuses. Private: `report`, with consent, disclosed to
 /// the inquirer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -52,6 +72,29 @@ pub struct CreditAnswered {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "number")]
     pub as_of: Option<u64>,
+}
+
+impl RecordBody for CreditAnswered {
+    fn validate(&self) -> Result<(), Violation> {
+        inquiry(&self.inquiry)
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.inquiry);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        self.inquiry.owner().map(PartyRef::Party).into_iter().collect()
+    }
+}
+
+fn inquiry(subject: &Subject) -> Result<(), Violation> {
+    check::subject(subject, &["inquiry"], "inquiry")
 }
 
 /// `credit.read.1`: the inquirer's receipt for the answer.
@@ -87,6 +130,22 @@ pub struct GuaranteeOffered {
     pub until: Time,
 }
 
+impl RecordBody for GuaranteeOffered {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        contract(&self.contract)?;
+        money::check_share(self.cap, 1, 10_000, "cap")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("guarantee", author, &self.number)?);
+        access.reads(&self.contract);
+        access.reads(&Subject::party(&self.debtor));
+        access.reads(&Subject::party(&self.creditor));
+        Ok(())
+    }
+}
+
 /// `credit.guarantee-accepted.1`: the beneficiary accepts a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -97,6 +156,23 @@ pub struct GuaranteeAccepted {
     /// Its contract, which subscribes to the guarantee from now on.
     #[ts(type = "string")]
     pub contract: Subject,
+}
+
+impl RecordBody for GuaranteeAccepted {
+    fn validate(&self) -> Result<(), Violation> {
+        guarantee(&self.guarantee)?;
+        contract(&self.contract)
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.guarantee);
+        access.commuting(&self.contract);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
 }
 
 /// `credit.guarantee-called.1`: a claim of the contract is due, undisputed and not met: the guarantor owes it.
@@ -112,6 +188,23 @@ pub struct GuaranteeCalled {
     pub met: Bps,
     /// Share of the contract's value: at most the amount due and not yet called, and within the remaining cap.
     pub share: Bps,
+}
+
+impl RecordBody for GuaranteeCalled {
+    fn validate(&self) -> Result<(), Violation> {
+        guarantee(&self.guarantee)?;
+        money::check_share(self.met, 0, 10_000, "met")?;
+        money::check_share(self.share, 1, 10_000, "share")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.guarantee);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
 }
 
 /// `credit.guarantee-released.1`: the beneficiary confirms that nothing more is owed under it. Before acceptance, this
@@ -140,6 +233,28 @@ pub struct FinanceRequested {
     pub lenders: Vec<Party>,
 }
 
+impl RecordBody for FinanceRequested {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        invoice(&self.invoice)?;
+        check::list(&self.lenders, 1, MAX_LENDERS, "lenders")?;
+        check::sorted(&self.lenders, "lenders")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(!self.lenders.contains(author), "credit.lender", "lenders")?;
+        access.creates(own_subject("finance", author, &self.number)?);
+        access.reads(&self.invoice);
+        let lenders = self.lenders.iter().map(Subject::party);
+        lenders.for_each(|lender| access.reads(&lender));
+        Ok(())
+    }
+
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        self.lenders.iter().copied().map(PartyRef::Party).collect()
+    }
+}
+
 /// `credit.finance-offered.1`: a lender's offer; a later one replaces it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -154,6 +269,21 @@ pub struct FinanceOffered {
     /// Witnessed time until which it can be taken.
     #[ts(type = "string")]
     pub until: Time,
+}
+
+impl RecordBody for FinanceOffered {
+    fn validate(&self) -> Result<(), Violation> {
+        finance(&self.finance)?;
+        money::check_share(self.advance, 1, 10_000, "advance")?;
+        // The buyer's payment must cover both advance and fee.
+        money::check_share(self.fee, 0, 10_000 - self.advance.0, "fee")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting, so that an offer blocks neither other lenders nor the seller's acceptance of another offer.
+        access.commuting(&self.finance);
+        Ok(())
+    }
 }
 
 /// `credit.finance-accepted.1`: the seller takes an offer: the invoice is pledged to this lender and to no other, and is paid to it.
@@ -172,6 +302,25 @@ pub struct FinanceAccepted {
     /// The lender that made the offer.
     #[ts(type = "string")]
     pub lender: Party,
+}
+
+impl RecordBody for FinanceAccepted {
+    fn validate(&self) -> Result<(), Violation> {
+        finance(&self.finance)?;
+        invoice(&self.invoice)
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.finance);
+        // Exclusive, so that only the first of two pledges of an invoice is committed, wherever they were signed.
+        access.exclusive(&self.invoice);
+        access.refers.push(self.offer);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
 }
 
 /// `credit.finance-drawn.1`: the advance is paid to the seller. After the lender reports sending it, the seller cannot
@@ -206,4 +355,54 @@ pub struct FinanceEnded {
     /// The request.
     #[ts(type = "string")]
     pub finance: Subject,
+}
+
+fn guarantee(subject: &Subject) -> Result<(), Violation> {
+    check::subject(subject, &["guarantee"], "guarantee")
+}
+
+fn finance(subject: &Subject) -> Result<(), Violation> {
+    check::subject(subject, &["finance"], "finance")
+}
+
+fn contract(subject: &Subject) -> Result<(), Violation> {
+    check::subject(subject, &["contract"], "contract")
+}
+
+fn invoice(subject: &Subject) -> Result<(), Violation> {
+    check::subject(subject, &["invoice"], "invoice")
+}
+
+/// Implements `RecordBody` for records that advance one subject exclusively, optionally with a time, and propagate to
+/// its subscribers.
+macro_rules! decides {
+    ($($kind:ident($subject:ident $(, $at:ident)?)),+ $(,)?) => {
+        $(impl RecordBody for $kind {
+            fn validate(&self) -> Result<(), Violation> {
+                $(check::event_time(&self.$at, "at")?;)?
+                $subject(&self.$subject)
+            }
+
+            fn declare_access(&self, _author: &Party, touches: &mut AccessSet) -> Result<(), Violation> {
+                touches.exclusive(&self.$subject);
+                Ok(())
+            }
+
+            $(fn event_time(&self) -> Option<&EventTime> {
+                Some(&self.$at)
+            })?
+
+            fn propagates(&self) -> bool {
+                true
+            }
+        })+
+    };
+}
+
+decides! {
+    CreditRead(inquiry),
+    GuaranteeReleased(guarantee),
+    FinanceDrawn(finance, at),
+    FinanceRepaid(finance, at),
+    FinanceEnded(finance),
 }

@@ -45,6 +45,5 @@ pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod trade_documents;
-pub(crate) mod validation;
 pub mod valuation;
 pub mod view;

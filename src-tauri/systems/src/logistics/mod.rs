@@ -27,9 +27,7 @@ pub mod plan;
 pub mod records;
 pub mod rules;
 pub mod state;
-mod subject_state;
 pub mod summary;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod validation;
 pub mod view;

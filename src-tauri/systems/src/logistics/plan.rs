@@ -1,8 +1,8 @@
 //! Shipment plan features of rule set 2: cargo without lots, references, an ETA, amendments and cancellation.
 
 use super::records::ShipmentPlanned;
+use super::records::{MAX_PACKAGE_GRAMS, MAX_PACKAGES};
 use super::state::{ShipmentState, Stage};
-use super::validation::{MAX_PACKAGE_GRAMS, MAX_PACKAGES};
 use crate::shared::amendment::{Amendable, Amendment, Lifecycle, require_unchanged};
 use crate::shared::check;
 use crate::shared::codes::ContainerNumber;

@@ -39,5 +39,4 @@ pub mod rules;
 pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod validation;
 pub mod view;

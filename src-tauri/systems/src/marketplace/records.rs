@@ -10,3 +10,30 @@ mod settlement;
 pub use listing::*;
 pub use order::*;
 pub use settlement::*;
+
+use crate::shared::check;
+use crate::shared::context::{Violation, require};
+use ledger::Subject;
+use std::collections::BTreeSet;
+
+/// Lines per order; this many fit in its state with their quantities.
+const MAX_LINES: usize = 20;
+
+/// Checks that the subject is an order.
+fn check_order(subject: &Subject) -> Result<(), Violation> {
+    check::subject(subject, &["order"], "order")
+}
+
+/// Checks that the subjects are products and that none repeats.
+fn check_unique_products<'a>(products: impl Iterator<Item = &'a Subject>, field: &str) -> Result<(), Violation> {
+    let mut known = BTreeSet::new();
+    for (i, product) in products.enumerate() {
+        check::subject(product, &["product"], &format!("{field}.{i}.product"))?;
+        require(
+            known.insert(product),
+            "marketplace.line-twice",
+            &format!("{field}.{i}.product"),
+        )?;
+    }
+    Ok(())
+}

@@ -1,10 +1,18 @@
 //! Record bodies for parties, partners, keys and mandates.
 
+use crate::shared::amendment::{Amendable, Lifecycle};
+use crate::shared::check;
+use crate::shared::codes::{EuVat, Gln, Lei, Uscc};
+use crate::shared::context::{AccessSet, Violation, require};
 use crate::shared::goods::LocalText;
 use crate::shared::provenance::Provenance;
+use crate::shared::record_body::{RecordBody, own_subject};
 use ledger::{Party, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
+
+/// Kinds per mandate.
+const MAX_MANDATE_KINDS: usize = 20;
 
 /// A public identifier of a firm, checked by the rules of its scheme.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
@@ -77,6 +85,56 @@ pub struct Profile {
     pub roles: Vec<Role>,
 }
 
+impl Profile {
+    fn validate(&self) -> Result<(), Violation> {
+        self.validate_with(true)
+    }
+
+    fn validate_with(&self, has_country: bool) -> Result<(), Violation> {
+        check::local_text(&self.name, 200, "profile.name")?;
+        if has_country {
+            check::country(&self.country, "profile.country")?;
+        }
+        if let Some(address) = &self.address {
+            check::text(address, 1, 300, "profile.address")?;
+        }
+        check::list(&self.identifiers, 0, 10, "profile.identifiers")?;
+        check::sorted(&self.identifiers, "profile.identifiers")?;
+        for (i, identifier) in self.identifiers.iter().enumerate() {
+            let good = is_valid_identifier(identifier.scheme, &identifier.value);
+            require(good, "parties.identifier", &format!("profile.identifiers.{i}.value"))?;
+        }
+        check::list(&self.roles, 1, 9, "profile.roles")?;
+        check::sorted(&self.roles, "profile.roles")
+    }
+}
+
+/// Whether a value is valid for its register and in canonical form.
+fn is_valid_identifier(scheme: IdentifierScheme, value: &str) -> bool {
+    match scheme {
+        IdentifierScheme::Uscc => Uscc::parse(value).is_ok_and(|code| code.as_str() == value),
+        IdentifierScheme::Lei => Lei::parse(value).is_ok_and(|code| code.as_str() == value),
+        IdentifierScheme::EuVat => EuVat::parse(value).is_ok_and(|code| code.as_str() == value),
+        IdentifierScheme::Gln => Gln::parse(value).is_ok_and(|code| code.as_str() == value),
+        // Regulation (EU) 2015/2446 (EORI): country code and up to 15 characters.
+        IdentifierScheme::Eori => {
+            let bytes = value.as_bytes();
+            (3..=17).contains(&bytes.len())
+                && bytes[..2].iter().all(u8::is_ascii_uppercase)
+                && bytes[2..]
+                    .iter()
+                    .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
+        }
+        // GACC order 253 of 2021: ten digits, the last places may be capital letters.
+        IdentifierScheme::CnCustoms => {
+            value.len() == 10
+                && value
+                    .bytes()
+                    .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
+        }
+    }
+}
+
 /// `parties.registered.1`: a firm registers, signed by its root key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -85,12 +143,34 @@ pub struct Registered {
     pub profile: Profile,
 }
 
+impl RecordBody for Registered {
+    fn validate(&self) -> Result<(), Violation> {
+        self.profile.validate()
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(Subject::party(author));
+        Ok(())
+    }
+}
+
 /// `parties.updated.1`: the firm's profile has changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Updated {
     /// The whole new profile.
     pub profile: Profile,
+}
+
+impl RecordBody for Updated {
+    fn validate(&self) -> Result<(), Violation> {
+        self.profile.validate()
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&Subject::party(author));
+        Ok(())
+    }
 }
 
 /// `parties.mandate-granted.1`: authorises a clerk's or device's key to sign for the firm. Signed by the root key.
@@ -111,6 +191,28 @@ pub struct MandateGranted {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub until: Option<Time>,
+}
+
+impl RecordBody for MandateGranted {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.label, 1, 60, "label")?;
+        require(self.holder != Holder::Kit, "parties.kit-apart", "holder")?;
+        check::list(&self.kinds, 1, MAX_MANDATE_KINDS, "kinds")?;
+        check::sorted(&self.kinds, "kinds")?;
+        for (i, pattern) in self.kinds.iter().enumerate() {
+            require(
+                crate::covers_a_kind(pattern),
+                "parties.kinds-pattern",
+                &format!("kinds.{i}"),
+            )?;
+        }
+        Ok(())
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&Subject::party(author));
+        Ok(())
+    }
 }
 
 /// The kind of mandate holder.
@@ -140,6 +242,18 @@ pub struct MandateRevoked {
     pub suspected_since: Option<Time>,
 }
 
+impl RecordBody for MandateRevoked {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.reason, 1, 200, "reason")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting: a lost key must be stopped at once, whatever else has changed the profile meanwhile.
+        access.commuting(&Subject::party(author));
+        Ok(())
+    }
+}
+
 /// `parties.root-replaced.1`: replaces the root key from the next block on. Signed by the current root key or the
 /// recovery kit. The party's did:key never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -156,6 +270,18 @@ pub struct RootReplaced {
     pub suspected_since: Option<Time>,
 }
 
+impl RecordBody for RootReplaced {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.reason, 1, 200, "reason")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting, like a revocation: a thief with the old key must not block it by changing the profile.
+        access.commuting(&Subject::party(author));
+        Ok(())
+    }
+}
+
 /// `parties.recovery-named.1`: sets the recovery kit's key and revokes any earlier kit. Signed by the root key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -163,6 +289,17 @@ pub struct RecoveryNamed {
     /// The kit's key; one that this party never used.
     #[ts(type = "string")]
     pub key: PublicKey,
+}
+
+impl RecordBody for RecoveryNamed {
+    fn validate(&self) -> Result<(), Violation> {
+        Ok(())
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&Subject::party(author));
+        Ok(())
+    }
 }
 
 /// `parties.partner-named.1`: names a firm without a key, so that records can refer to it.
@@ -179,6 +316,31 @@ pub struct PartnerNamed {
     pub brought: Option<Provenance>,
 }
 
+impl RecordBody for PartnerNamed {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        self.profile.validate_with(!self.profile.country.is_empty())
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("partner", author, &self.number)?);
+        Ok(())
+    }
+
+    fn provenance(&self) -> Option<&Provenance> {
+        self.brought.as_ref()
+    }
+}
+
+impl Amendable for PartnerNamed {
+    const TYPE: &'static str = "partner";
+    const INACTIVE: Lifecycle = Lifecycle::Archived;
+
+    fn number(&self) -> &str {
+        &self.number
+    }
+}
+
 /// `parties.partner-linked.1`: links a partner to its own key, so it can confirm records entered on its behalf.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -189,4 +351,17 @@ pub struct PartnerLinked {
     /// The party that the partner represents.
     #[ts(type = "string")]
     pub party: Party,
+}
+
+impl RecordBody for PartnerLinked {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.partner, &["partner"], "partner")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.partner);
+        // The author may be the party linked: its subject is read all the same, because the partner's state links to it.
+        access.reads(&Subject::party(&self.party));
+        Ok(())
+    }
 }

@@ -1,9 +1,11 @@
 //! States and transitions of parties, their mandates, and partners.
 
 use super::records::{Holder, MandateGranted, Profile, RecoveryNamed, Role, RootReplaced};
+use crate::Payload;
 use crate::shared::amendment::Version;
-use crate::shared::context::{BlockContext, RecordMeta};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::goods::LocalText;
+use crate::shared::subject_state::SubjectState;
 use ledger::{Kind, Party, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
 
@@ -242,6 +244,25 @@ impl PartyState {
     }
 }
 
+impl SubjectState for PartyState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
+        match payload {
+            Payload::Registered(record) if type_of(subject) == "party" => {
+                Some(Self::from_registration(&record.profile, meta, at))
+            }
+            _ => None,
+        }
+    }
+
+    fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        next_party_state(self, payload, at)
+    }
+
+    fn links(&self) -> &[Subject] {
+        &self.links
+    }
+}
+
 impl PartnerState {
     /// Creates the initial state from a profile.
     pub(crate) fn from_profile(profile: &Profile) -> Self {
@@ -252,6 +273,31 @@ impl PartnerState {
             name: profile.name.clone(),
             version: None,
         }
+    }
+}
+
+impl SubjectState for PartnerState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
+        match payload {
+            Payload::PartnerNamed(record) if type_of(subject) == "partner" => Some(Self::from_profile(&record.profile)),
+            _ => None,
+        }
+    }
+
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
+        next_partner_state(self, meta, payload)
+    }
+
+    fn links(&self) -> &[Subject] {
+        &self.links
+    }
+
+    fn version(&self) -> Option<Version> {
+        self.version
+    }
+
+    fn linked_party(&self) -> Option<Party> {
+        self.linked
     }
 }
 

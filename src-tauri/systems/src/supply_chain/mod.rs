@@ -29,8 +29,6 @@ pub mod formats;
 pub mod records;
 pub mod rules;
 pub mod state;
-mod subject_state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod validation;
 pub mod view;

@@ -77,7 +77,7 @@ fn check_serial_made(meta: &RecordMeta<'_>, record: &SerialMade, ctx: &Context<'
     let gtin = record
         .gtin
         .as_ref()
-        .map(|text| super::validation::parse_gtin(text, "gtin"))
+        .map(|text| super::records::parse_gtin(text, "gtin"))
         .transpose()?;
     let same = gtin.as_ref().map(|gtin| gtin.as_str()) == product.gtin.as_deref();
     require(same, "supply-chain.gtin-differs", "gtin")?;

@@ -178,7 +178,7 @@ pub fn product(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_
     let gtin = record
         .gtin
         .as_ref()
-        .and_then(|text| super::validation::parse_gtin(text, "").ok());
+        .and_then(|text| super::records::parse_gtin(text, "").ok());
     Some(ProductView {
         subject: subject.to_string(),
         number: record.number.clone(),

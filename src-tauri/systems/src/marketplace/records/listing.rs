@@ -1,9 +1,16 @@
 //! Record bodies for listings, product claims and certificates.
 
+use crate::shared::check;
+use crate::shared::context::{AccessSet, Violation, owned_by, require};
 use crate::shared::goods::LocalText;
+use crate::shared::record_body::{RecordBody, own_subject};
+use crate::shared::state_parts::number;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
+
+/// Maximum mass of one unit in grams: a thousand tonnes.
+const MAX_GRAMS: i64 = 1_000_000_000;
 
 /// An economic operator that must be contactable about a product (Regulation (EU) 2023/988, Article 19).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -17,6 +24,15 @@ pub struct Operator {
     pub country: String,
     /// Electronic address: mail or web page, 3–200 code points.
     pub contact: String,
+}
+
+impl Operator {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.name, 1, 200, "name")?;
+        check::text(&self.address, 1, 300, "address")?;
+        check::country(&self.country, "country")?;
+        check::text(&self.contact, 3, 200, "contact")
+    }
 }
 
 /// Product identifiers that EU customs requires on each line from 1 November 2026 (Delegated Regulation (EU)
@@ -38,6 +54,15 @@ pub struct Identifiers {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub standard: Option<String>,
+}
+
+impl Identifiers {
+    /// Checks the lengths. Customs lines use the same identifiers.
+    pub(crate) fn validate(&self) -> Result<(), Violation> {
+        check::optional_text(self.merchant.as_ref(), 1, 128, "merchant")?;
+        check::optional_text(self.manufacturer.as_ref(), 1, 64, "manufacturer")?;
+        check::optional_text(self.standard.as_ref(), 1, 128, "standard")
+    }
 }
 
 /// A material in the composition of a product.
@@ -138,6 +163,62 @@ pub struct Page {
     pub claims: Vec<Claim>,
 }
 
+impl Page {
+    fn validate(&self) -> Result<(), Violation> {
+        check_long_text(self.text.as_ref(), "text")?;
+        check::optional_text(self.brand.as_ref(), 1, 60, "brand")?;
+        check::optional_text(self.brand_owner.as_ref(), 1, 200, "brand_owner")?;
+        check::country(&self.origin, "origin")?;
+        check_materials(&self.materials)?;
+        if let Some(grams) = self.gross_grams {
+            check::range(grams, 1, MAX_GRAMS, "gross_grams")?;
+        }
+        check::list(&self.pictures, 0, 8, "pictures")?;
+        for (i, picture) in self.pictures.iter().enumerate() {
+            check::local_text(&picture.shows, 200, &format!("pictures.{i}.shows"))?;
+        }
+        for (operator, field) in [(&self.manufacturer, "manufacturer"), (&self.responsible, "responsible")] {
+            if let Some(operator) = operator {
+                operator.validate().map_err(|violation| violation.with_prefix(field))?;
+            }
+        }
+        check_long_text(self.warnings.as_ref(), "warnings")?;
+        let identifiers = self.identifiers.validate();
+        identifiers.map_err(|violation| violation.with_prefix("identifiers"))?;
+        check_claims(&self.claims)
+    }
+
+    fn declare_access(&self, access: &mut AccessSet) {
+        let evidence = self.claims.iter().filter_map(|claim| claim.evidence.as_ref());
+        evidence.for_each(|evidence| access.reads(evidence));
+    }
+}
+
+fn check_claims(claims: &[Claim]) -> Result<(), Violation> {
+    check::list(claims, 0, 12, "claims")?;
+    for (i, claim) in claims.iter().enumerate() {
+        check::local_text(&claim.text, 200, &format!("claims.{i}.text"))?;
+        if let Some(evidence) = &claim.evidence {
+            check::subject(evidence, &["certificate", "lot"], &format!("claims.{i}.evidence"))?;
+        }
+    }
+    Ok(())
+}
+
+fn check_materials(materials: &[Material]) -> Result<(), Violation> {
+    check::list(materials, 0, 12, "materials")?;
+    for (i, material) in materials.iter().enumerate() {
+        check::local_text(&material.name, 50, &format!("materials.{i}.name"))?;
+        check::range(material.percent.into(), 1, 100, &format!("materials.{i}.percent"))?;
+    }
+    let sum: u32 = materials.iter().map(|material| u32::from(material.percent)).sum();
+    require(sum <= 100, "marketplace.materials", "materials").map_err(|violation| violation.with("sum", sum))
+}
+
+fn check_long_text(text: Option<&LocalText>, field: &str) -> Result<(), Violation> {
+    text.map_or(Ok(()), |text| check::local_text(text, 1000, field))
+}
+
 /// `marketplace.listed.1`: goods are on offer. Subject `listing:<us>:<number of the product>`: a product has one page, and its reviews stay
 /// with it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -148,6 +229,29 @@ pub struct Listed {
     pub product: Subject,
     /// The page.
     pub page: Page,
+}
+
+impl Listed {
+    /// `listing:AUTHOR:NUMBER`, the number being that of the product.
+    pub(crate) fn subject(&self, author: &Party) -> Result<Subject, Violation> {
+        own_subject("listing", author, &number(&self.product))
+    }
+}
+
+impl RecordBody for Listed {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.product, &["product"], "product")?;
+        self.page.validate().map_err(|violation| violation.with_prefix("page"))
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.product, author, "product")?;
+        access.creates(self.subject(author)?);
+        // The product records its listing, so that a recall propagates to it.
+        access.commuting(&self.product);
+        self.page.declare_access(access);
+        Ok(())
+    }
 }
 
 /// `marketplace.listing-changed.1`: replaces the whole page and reactivates an ended listing.
@@ -161,6 +265,21 @@ pub struct ListingChanged {
     pub page: Page,
 }
 
+impl RecordBody for ListingChanged {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.listing, &["listing"], "listing")?;
+        self.page.validate().map_err(|violation| violation.with_prefix("page"))
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.listing, author, "listing")?;
+        access.exclusive(&self.listing);
+        access.reads(&own_subject("product", author, &number(&self.listing))?);
+        self.page.declare_access(access);
+        Ok(())
+    }
+}
+
 /// `marketplace.listing-ended.1`: no longer on offer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -168,6 +287,18 @@ pub struct ListingEnded {
     /// The listing.
     #[ts(type = "string")]
     pub listing: Subject,
+}
+
+impl RecordBody for ListingEnded {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.listing, &["listing"], "listing")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.listing, author, "listing")?;
+        access.exclusive(&self.listing);
+        Ok(())
+    }
 }
 
 /// `marketplace.certified.1`: a third party certifies products or lots of another. Subject `certificate:<us>:<number>`.
@@ -200,6 +331,37 @@ pub struct Certified {
     pub document: Option<Hash>,
 }
 
+impl RecordBody for Certified {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        check::text(&self.standard, 1, 100, "standard")?;
+        check::list(&self.scope, 1, 16, "scope")?;
+        check::sorted(&self.scope, "scope")?;
+        for (i, goods) in self.scope.iter().enumerate() {
+            let field = format!("scope.{i}");
+            check::subject(goods, &["product", "lot"], &field)?;
+            require(owned_by(goods, &self.holder), "marketplace.certificate-scope", &field)?;
+        }
+        if let Some(about) = &self.about {
+            check::list(about, 1, 5, "about")?;
+            check::sorted(about, "about")?;
+        }
+        require(
+            self.valid_from < self.valid_until,
+            "marketplace.certificate-dates",
+            "valid_until",
+        )
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.holder != *author, "marketplace.certificate-own", "holder")?;
+        access.creates(own_subject("certificate", author, &self.number)?);
+        // Written like an inspection, so the goods' history shows the certificate.
+        self.scope.iter().for_each(|goods| access.commuting(goods));
+        Ok(())
+    }
+}
+
 /// `marketplace.certificate-revoked.1`: the issuer revokes a certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -209,4 +371,26 @@ pub struct CertificateRevoked {
     pub certificate: Subject,
     /// Why, 1–500 code points.
     pub reason: String,
+}
+
+impl RecordBody for CertificateRevoked {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.certificate, &["certificate"], "certificate")?;
+        check::text(&self.reason, 1, 500, "reason")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.certificate, author, "certificate")?;
+        access.exclusive(&self.certificate);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}
+
+/// Requires the author to own the subject, which the subject's name shows without any state.
+fn require_owner(subject: &Subject, author: &Party, field: &str) -> Result<(), Violation> {
+    require(owned_by(subject, author), "shared.not-yours", field)
 }

@@ -1,7 +1,12 @@
 //! Record bodies for enquiries, quotations, orders and order changes.
 
+use super::{MAX_LINES, check_order, check_unique_products};
+use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::disclosure::order_counterparty;
 use crate::shared::goods::{PartyRef, Place, Quantity};
 use crate::shared::money::Bps;
+use crate::shared::record_body::{RecordBody, own_subject};
+use crate::shared::{check, money};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -108,6 +113,27 @@ pub struct Enquired {
     pub delivery: Delivery,
 }
 
+impl RecordBody for Enquired {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.seller != *author, "marketplace.same-sides", "seller")?;
+        access.creates(own_subject("order", author, &self.number)?);
+        access.upserts(own_subject("credit", author, "self")?);
+        access.reads(&Subject::party(&self.seller));
+        reads_products(&self.lines, access);
+        Ok(())
+    }
+
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        vec![PartyRef::Party(self.seller)]
+    }
+}
+
 /// `marketplace.quoted.1`: the seller names its price. Private: `prices`, `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -126,6 +152,25 @@ pub struct Quoted {
     /// Witnessed time until which the quotation is valid.
     #[ts(type = "string")]
     pub until: Time,
+}
+
+impl RecordBody for Quoted {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)?;
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")?;
+        check_periods(self.periods.as_ref())
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
+        reads_products(&self.lines, access);
+        Ok(())
+    }
+
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
+    }
 }
 
 /// `marketplace.ordered.1`: the buyer orders, with or without a quotation. Subject `order:<us>:<number>`, created
@@ -157,6 +202,35 @@ pub struct Ordered {
     pub until: Option<Time>,
 }
 
+impl RecordBody for Ordered {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")?;
+        check_periods(self.periods.as_ref())
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.seller != *author, "marketplace.same-sides", "seller")?;
+        let order = own_subject("order", author, &self.number)?;
+        match self.quotation {
+            Some(quotation) => {
+                access.exclusive(&order);
+                access.refers.push(quotation);
+            }
+            None => access.creates(order),
+        }
+        access.upserts(own_subject("credit", author, "self")?);
+        access.reads(&Subject::party(&self.seller));
+        reads_products(&self.lines, access);
+        Ok(())
+    }
+
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        vec![PartyRef::Party(self.seller)]
+    }
+}
+
 /// `marketplace.accepted.1`: the seller accepts the order, which binds both sides.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -174,6 +248,23 @@ pub struct Accepted {
     pub prices: Option<Hash>,
 }
 
+impl RecordBody for Accepted {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
+        access.upserts(own_subject("credit", author, "self")?);
+        access.refers.push(self.offer);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}
+
 /// `marketplace.declined.1`: the seller declines or the buyer withdraws an order that is not binding yet. Either side
 /// may also cancel a binding order if nothing has been received 30 days after the deadline. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -183,6 +274,27 @@ pub struct Declined {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
+}
+
+impl RecordBody for Declined {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting: the stage decides whether the order can be cancelled, so neither side can block that by proposing
+        // changes.
+        access.commuting(&self.order);
+        Ok(())
+    }
+
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
 }
 
 /// `marketplace.order-entered.1`: records an order agreed elsewhere with a partner that has no key; one side signs for
@@ -204,6 +316,31 @@ pub struct OrderEntered {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub periods: Option<Periods>,
+}
+
+impl RecordBody for OrderEntered {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        check::party_ref(&self.buyer, "buyer")?;
+        check::party_ref(&self.seller, "seller")?;
+        require(self.buyer != self.seller, "marketplace.same-sides", "seller")?;
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")?;
+        check_periods(self.periods.as_ref())
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("order", author, &self.number)?);
+        access.upserts(own_subject("credit", author, "self")?);
+        access.reads_party(&self.buyer, author);
+        access.reads_party(&self.seller, author);
+        reads_products(&self.lines, access);
+        Ok(())
+    }
+
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        vec![self.buyer.clone(), self.seller.clone()]
+    }
 }
 
 /// A change to a binding order.
@@ -230,6 +367,25 @@ pub struct ChangeOffered {
     pub change: Change,
 }
 
+impl RecordBody for ChangeOffered {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)?;
+        check_change(&self.change, "change")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
+        if let Change::Lines(lines) = &self.change {
+            reads_products(lines, access);
+        }
+        Ok(())
+    }
+
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
+    }
+}
+
 /// `marketplace.change-answered.1`: the other side agrees, or either side ends the proposal. The proposer also answers
 /// for a partner without a key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -245,4 +401,57 @@ pub struct ChangeAnswered {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub agreed: Option<Change>,
+}
+
+impl RecordBody for ChangeAnswered {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)?;
+        self.agreed
+            .as_ref()
+            .map_or(Ok(()), |agreed| check_change(agreed, "agreed"))
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
+        access.refers.push(self.offer);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        self.agreed.is_some()
+    }
+}
+
+fn check_lines(lines: &[Line], field: &str) -> Result<(), Violation> {
+    check::list(lines, 1, MAX_LINES, field)?;
+    check_unique_products(lines.iter().map(|line| &line.product), field)?;
+    for (i, line) in lines.iter().enumerate() {
+        check::positive_quantity(&line.quantity, &format!("{field}.{i}.quantity"))?;
+    }
+    money::check_line_shares(lines.iter().map(|line| line.share), field)
+}
+
+fn check_delivery(delivery: &Delivery, field: &str) -> Result<(), Violation> {
+    check::place(&delivery.place, &format!("{field}.place"))
+}
+
+fn check_periods(periods: Option<&Periods>) -> Result<(), Violation> {
+    let Some(periods) = periods else { return Ok(()) };
+    check::range(i64::from(periods.payment), 0, 180, "periods.payment")?;
+    match periods.withdrawal {
+        0 => Ok(()),
+        days => check::range(i64::from(days), 7, 100, "periods.withdrawal"),
+    }
+}
+
+fn reads_products(lines: &[Line], access: &mut AccessSet) {
+    lines.iter().for_each(|line| access.reads(&line.product));
+}
+
+fn check_change(change: &Change, field: &str) -> Result<(), Violation> {
+    match change {
+        Change::Lines(changed) => check_lines(changed, &format!("{field}.lines")),
+        Change::Delivery(changed) => check_delivery(changed, &format!("{field}.delivery")),
+        Change::Cancel {} => Ok(()),
+    }
 }

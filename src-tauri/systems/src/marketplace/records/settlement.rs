@@ -1,9 +1,15 @@
 //! Record bodies for goods receipts, invoices, payments, returns and reviews.
 
+use super::{MAX_LINES, check_order, check_unique_products};
+use crate::State;
 use crate::shared::check::MAX_MILLIONTHS;
+use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::disclosure::order_counterparty;
 use crate::shared::goods::{EventTime, LocalText, PartyRef, Quantity};
 use crate::shared::money::Bps;
-use ledger::{Hash, Subject, Time};
+use crate::shared::record_body::{RecordBody, own_subject};
+use crate::shared::{check, money};
+use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -70,6 +76,56 @@ impl Received {
     }
 }
 
+impl RecordBody for Received {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)?;
+        check::subject(&self.shipment, &["shipment"], "shipment")?;
+        check_received_lines(&self.lines, "lines")?;
+        if let Some(instead) = &self.instead {
+            check_received_lines(instead, "instead")?;
+            let products =
+                |lines: &[ReceivedLine]| -> Vec<Subject> { lines.iter().map(|line| line.product.clone()).collect() };
+            let same = products(instead) == products(&self.lines);
+            require(same, "marketplace.counted", "instead")?;
+        }
+        check::event_time(&self.at, "at")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting: concurrent receipts for two shipments do not conflict.
+        access.commuting(&self.order);
+        access.reads(&self.shipment);
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
+    }
+}
+
+fn check_received_lines(lines: &[ReceivedLine], field: &str) -> Result<(), Violation> {
+    check::list(lines, 1, MAX_LINES, field)?;
+    check_unique_products(lines.iter().map(|line| &line.product), field)?;
+    for (i, line) in lines.iter().enumerate() {
+        let received = check::quantity(&line.received, &format!("{field}.{i}.received"))?;
+        if let Some(rejected) = &line.rejected {
+            let field = format!("{field}.{i}.rejected");
+            let rejected_amount = check::positive_quantity(rejected, &field)?;
+            let part = rejected_amount <= received && rejected.unit == line.received.unit;
+            require(part, "marketplace.rejected", &field)?;
+        }
+    }
+    Ok(())
+}
+
 /// `marketplace.invoiced.1`: the seller issues an invoice. Subject `invoice:<us>:<number>`; its order is notified.
 /// Private: `amount`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -89,6 +145,30 @@ pub struct Invoiced {
     pub due: Time,
 }
 
+impl RecordBody for Invoiced {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        check_order(&self.order)?;
+        self.buyer
+            .as_ref()
+            .map_or(Ok(()), |buyer| check::party_ref(buyer, "buyer"))
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("invoice", author, &self.number)?);
+        access.commuting(&self.order);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
+    }
+}
+
 /// `marketplace.invoice-answered.1`: the buyer acknowledges or disputes an invoice. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -104,6 +184,25 @@ pub struct InvoiceAnswered {
     pub amount: Option<Hash>,
 }
 
+impl RecordBody for InvoiceAnswered {
+    fn validate(&self) -> Result<(), Violation> {
+        check_invoice(&self.invoice)
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.invoice);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+
+    fn readers(&self, _author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        payees(&self.invoice, lookup)
+    }
+}
+
 /// `marketplace.paid.1`: the payer reports a payment. Private: `amount`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -114,6 +213,30 @@ pub struct Paid {
     pub invoice: Subject,
     /// When the money was sent.
     pub at: EventTime,
+}
+
+impl RecordBody for Paid {
+    fn validate(&self) -> Result<(), Violation> {
+        check_invoice(&self.invoice)?;
+        check::event_time(&self.at, "at")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.invoice);
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+
+    fn readers(&self, _author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        payees(&self.invoice, lookup)
+    }
 }
 
 /// `marketplace.payment-confirmed.1`: the payee (the seller, or the lender while the invoice is pledged) confirms a
@@ -132,6 +255,27 @@ pub struct PaymentConfirmed {
     pub whole: bool,
     /// When the money was received.
     pub at: EventTime,
+}
+
+impl RecordBody for PaymentConfirmed {
+    fn validate(&self) -> Result<(), Violation> {
+        check_invoice(&self.invoice)?;
+        check::event_time(&self.at, "at")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.invoice);
+        access.refers.extend(self.payment);
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
 }
 
 /// The reason for a return.
@@ -176,6 +320,31 @@ pub struct ReturnAsked {
     pub reason: ReturnReason,
 }
 
+impl RecordBody for ReturnAsked {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)?;
+        check::list(&self.lines, 1, MAX_LINES, "lines")?;
+        check_unique_products(self.lines.iter().map(|line| &line.product), "lines")?;
+        let mut lines = self.lines.iter().enumerate();
+        lines.try_for_each(|(i, line)| {
+            check::positive_quantity(&line.quantity, &format!("lines.{i}.quantity")).map(|_| ())
+        })
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.order);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
+    }
+}
+
 /// `marketplace.return-answered.1`: the seller accepts or declines a return, or the buyer cancels it. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -209,6 +378,31 @@ pub struct ReturnClosed {
     pub refund: Bps,
 }
 
+impl RecordBody for ReturnClosed {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)?;
+        if let Some(shipment) = &self.shipment {
+            check::subject(shipment, &["shipment"], "shipment")?;
+        }
+        money::check_share(self.refund, 0, 10_000, "refund")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.order);
+        self.shipment.iter().for_each(|shipment| access.commuting(shipment));
+        access.refers.push(self.request);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
+    }
+}
+
 /// `marketplace.refund-answered.1`: the buyer confirms or denies receiving a reported refund. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -240,6 +434,30 @@ pub struct Reviewed {
     pub text: LocalText,
 }
 
+impl Reviewed {
+    /// `review:AUTHOR:…`, derived from order and listing, which prevents duplicate reviews.
+    pub(crate) fn subject(&self, author: &Party) -> Result<Subject, Violation> {
+        let both = format!("{} {}", self.order, self.listing);
+        own_subject("review", author, &Hash::of(both.as_bytes()).to_string())
+    }
+}
+
+impl RecordBody for Reviewed {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.listing, &["listing"], "listing")?;
+        check::subject(&self.order, &["order"], "order")?;
+        check::range(self.stars.into(), 1, 5, "stars")?;
+        check::local_text(&self.text, 1000, "text")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(self.subject(author)?);
+        access.commuting(&self.listing);
+        access.reads(&self.order);
+        Ok(())
+    }
+}
+
 /// `marketplace.review-answered.1`: the seller's single reply to a review; the listing is notified.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -249,6 +467,22 @@ pub struct ReviewAnswered {
     pub review: Subject,
     /// Text; at most 1,000 code points per language.
     pub text: LocalText,
+}
+
+impl RecordBody for ReviewAnswered {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.review, &["review"], "review")?;
+        check::local_text(&self.text, 1000, "text")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.review);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
 }
 
 /// `marketplace.confirmed.1`: a partner that now has a key confirms an order entered on its behalf.
@@ -266,3 +500,63 @@ pub struct Confirmed {
     #[ts(type = "string")]
     pub partner: Subject,
 }
+
+impl RecordBody for Confirmed {
+    fn validate(&self) -> Result<(), Violation> {
+        check_order(&self.order)?;
+        check::subject(&self.partner, &["partner"], "partner")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.order);
+        access.upserts(own_subject("credit", author, "self")?);
+        // From now on the order also counts in the credit file of the party that entered it.
+        if let Some(other) = self.order.owner() {
+            access.upserts(own_subject("credit", &other, "self")?);
+            access.reads(&Subject::party(&other));
+        }
+        access.reads(&self.partner);
+        access.refers.push(self.record);
+        Ok(())
+    }
+}
+
+fn check_invoice(subject: &Subject) -> Result<(), Violation> {
+    check::subject(subject, &["invoice"], "invoice")
+}
+
+/// The payees: the seller, and the lender if the invoice is pledged.
+fn payees(invoice: &Subject, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+    let lender = match lookup(invoice).as_deref() {
+        Some(State::Invoice(invoice)) => invoice.pledged.as_ref().map(|pledge| pledge.lender),
+        _ => None,
+    };
+    invoice.owner().into_iter().chain(lender).map(PartyRef::Party).collect()
+}
+
+/// Implements `RecordBody` for the answers to a return or refund.
+macro_rules! answers {
+    ($($kind:ident),+) => {
+        $(impl RecordBody for $kind {
+            fn validate(&self) -> Result<(), Violation> {
+                check_order(&self.order)
+            }
+
+            fn declare_access(&self, _author: &Party, touches: &mut AccessSet) -> Result<(), Violation> {
+                touches.commuting(&self.order);
+                touches.refers.push(self.request);
+                Ok(())
+            }
+
+            fn propagates(&self) -> bool {
+                true
+            }
+
+            fn readers(&self, author: &Party, look: &Lookup<'_>) -> Vec<PartyRef> {
+                order_counterparty(&self.order, author, look)
+            }
+        })+
+    };
+}
+
+answers!(ReturnAnswered, RefundAnswered);

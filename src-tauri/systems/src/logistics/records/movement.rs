@@ -1,0 +1,127 @@
+//! Record bodies for departure, arrival and delivery.
+
+use super::{MAX_PACKAGES, check_event};
+use crate::shared::check;
+use crate::shared::context::{AccessSet, Violation};
+use crate::shared::goods::{EventTime, Mode, Place};
+use crate::shared::record_body::RecordBody;
+use ledger::{Party, Subject};
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// `logistics.departed.1` (DCSA transport event DEPA).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Departed {
+    /// The shipment.
+    #[ts(type = "string")]
+    pub shipment: Subject,
+    /// From where.
+    pub place: Place,
+    /// When.
+    pub at: EventTime,
+    /// Mode of transport.
+    pub mode: Mode,
+    /// Train, wagon, vessel and voyage, plate; 1–60 code points.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub conveyance: Option<String>,
+    /// Seal numbers, 0–10.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub seals: Vec<String>,
+}
+
+impl RecordBody for Departed {
+    fn validate(&self) -> Result<(), Violation> {
+        check_event(&self.shipment, &self.place, &self.at)?;
+        check::optional_text(self.conveyance.as_ref(), 1, 60, "conveyance")?;
+        check::list(&self.seals, 0, 10, "seals")?;
+        self.seals
+            .iter()
+            .enumerate()
+            .try_for_each(|(i, seal)| check::text(seal, 1, 40, &format!("seals.{i}")))
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}
+
+/// `logistics.arrived.1` (DCSA transport event ARRI).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Arrived {
+    /// The shipment.
+    #[ts(type = "string")]
+    pub shipment: Subject,
+    /// Where.
+    pub place: Place,
+    /// When.
+    pub at: EventTime,
+    /// Mode of transport.
+    pub mode: Mode,
+}
+
+impl RecordBody for Arrived {
+    fn validate(&self) -> Result<(), Violation> {
+        check_event(&self.shipment, &self.place, &self.at)
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}
+
+/// `logistics.delivered.1`: the goods reached the consignee. Signed by the holder of custody.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Delivered {
+    /// The shipment.
+    #[ts(type = "string")]
+    pub shipment: Subject,
+    /// Where.
+    pub place: Place,
+    /// When.
+    pub at: EventTime,
+    /// How many packages.
+    #[ts(type = "number")]
+    pub packages: u32,
+}
+
+impl RecordBody for Delivered {
+    fn validate(&self) -> Result<(), Violation> {
+        check_event(&self.shipment, &self.place, &self.at)?;
+        check::range(i64::from(self.packages), 0, MAX_PACKAGES, "packages")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}

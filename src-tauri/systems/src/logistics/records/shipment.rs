@@ -1,0 +1,347 @@
+//! Record bodies for planning and packing a shipment.
+
+use super::{MAX_PACKAGE_GRAMS, check_event, same_place};
+use crate::rule_set::deserialize_later_member;
+use crate::shared::check;
+use crate::shared::codes::{ContainerNumber, S10, Sscc};
+use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::goods::{EventTime, Mode, PartyRef, Place, Quantity, Unit};
+use crate::shared::record_body::{RecordBody, own_subject};
+use ledger::{Party, Subject, Time};
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// Orders per shipment. With their contracts and both sides' credit files they take 48 of a record's 64 subjects.
+const MAX_ORDERS: usize = 12;
+
+/// One leg of a planned route.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Leg {
+    /// Where it begins.
+    pub from: Place,
+    /// Where it ends.
+    pub to: Place,
+    /// Mode of transport.
+    pub mode: Mode,
+    /// Planned departure (DCSA event classifier PLN).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub departs: Option<Time>,
+    /// Planned arrival.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub arrives: Option<Time>,
+}
+
+/// `logistics.shipment-planned.1`: goods will go from one party to another. Subject `shipment:<us>:<number>`, and
+/// `container:<number>`, `tracking:<number>` when given. The planner holds custody at first.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct ShipmentPlanned {
+    /// Our own shipment number, 1–60 code points.
+    pub number: String,
+    /// The consignor (shipper).
+    pub consignor: PartyRef,
+    /// The consignee.
+    pub consignee: PartyRef,
+    /// The route, 1–12 legs, each beginning where the one before ends.
+    pub legs: Vec<Leg>,
+    /// Container number, ISO 6346.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub container: Option<String>,
+    /// Postal or carrier tracking number (UPU S10 when it has that form).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub tracking: Option<String>,
+    /// Agreed delivery date.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub due: Option<Time>,
+    /// The orders whose goods it carries; they subscribe to its events. Sorted, 1–12.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "Array<string>")]
+    pub orders: Option<Vec<Subject>>,
+    /// Further containers, 1–19. This and the following members exist from rule set 2 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub more_containers: Option<Vec<String>>,
+    /// Number of the bill of lading or waybill, 1–60 code points.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub bill_of_lading: Option<String>,
+    /// The customer's reference, 1–100 code points.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub reference: Option<String>,
+    /// Name of the carrier, 1–100 code points.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub carrier: Option<String>,
+    /// Vessel and voyage, or train; 1–60 code points.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub conveyance: Option<String>,
+    /// Estimated arrival at the destination (DCSA event classifier EST).
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional, type = "string")]
+    pub eta: Option<Time>,
+    /// Goods that are known only by description.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub cargo: Option<Cargo>,
+}
+
+impl ShipmentPlanned {
+    /// The `tracking:NUMBER` subject, if the plan has a tracking number.
+    pub(crate) fn tracking_code(&self) -> Result<Option<Subject>, Violation> {
+        let code = |number: &String| {
+            Subject::code("tracking", number).map_err(|_| Violation::new("shared.subject-long", "tracking"))
+        };
+        self.tracking.as_ref().map(code).transpose()
+    }
+}
+
+impl RecordBody for ShipmentPlanned {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.number, 1, 60, "number")?;
+        check::party_ref(&self.consignor, "consignor")?;
+        check::party_ref(&self.consignee, "consignee")?;
+        require(self.consignor != self.consignee, "logistics.same-parties", "consignee")?;
+        check::list(&self.legs, 1, 12, "legs")?;
+        for (i, leg) in self.legs.iter().enumerate() {
+            check::place(&leg.from, &format!("legs.{i}.from"))?;
+            check::place(&leg.to, &format!("legs.{i}.to"))?;
+            let in_order = leg
+                .departs
+                .zip(leg.arrives)
+                .is_none_or(|(departs, arrives)| departs <= arrives);
+            require(in_order, "logistics.leg-times", &format!("legs.{i}.arrives"))?;
+        }
+        for (i, pair) in self.legs.windows(2).enumerate() {
+            let field = format!("legs.{}", i + 1);
+            require(
+                same_place(&pair[0].to, &pair[1].from),
+                "logistics.route",
+                &format!("{field}.from"),
+            )?;
+            let in_order = pair[0]
+                .arrives
+                .zip(pair[1].departs)
+                .is_none_or(|(arrives, departs)| arrives <= departs);
+            require(in_order, "logistics.leg-times", &format!("{field}.departs"))?;
+        }
+        if let Some(number) = &self.container {
+            let good = ContainerNumber::parse(number).is_ok_and(|parsed| parsed.as_str() == number);
+            require(good, "logistics.container", "container")?;
+        }
+        if let Some(number) = &self.tracking {
+            check::text(number, 1, 40, "tracking")?;
+            require(is_valid_tracking_number(number), "logistics.tracking", "tracking")?;
+        }
+        if let Some(orders) = &self.orders {
+            check::list(orders, 1, MAX_ORDERS, "orders")?;
+            check::sorted(orders, "orders")?;
+            let mut numbered = orders.iter().enumerate();
+            numbered.try_for_each(|(i, order)| check::subject(order, &["order"], &format!("orders.{i}")))?;
+        }
+        self.validate_details()
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("shipment", author, &self.number)?);
+        self.tracking_code()?;
+        self.codes().iter().for_each(|code| access.commuting(code));
+        access.reads_party(&self.consignor, author);
+        access.reads_party(&self.consignee, author);
+        self.orders.iter().flatten().for_each(|order| access.commuting(order));
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}
+
+/// A tracking number in UPU S10 form (two letters, nine digits, two letters) must have a valid check digit.
+fn is_valid_tracking_number(number: &str) -> bool {
+    let bytes = number.as_bytes();
+    let s10 = bytes.len() == 13
+        && bytes[..2].iter().chain(&bytes[11..]).all(u8::is_ascii_uppercase)
+        && bytes[2..11].iter().all(u8::is_ascii_digit);
+    !s10 || S10::parse(number).is_ok()
+}
+
+/// Goods without lots, as a forwarder knows them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Cargo {
+    /// Description of the goods, 1–500 code points.
+    pub description: String,
+    /// How many packages.
+    pub packages: u32,
+    /// Gross mass of all of them in grams.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "number")]
+    pub gross_grams: Option<i64>,
+}
+
+/// A lot or item in a package.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Content {
+    /// The lot or item.
+    #[ts(type = "string")]
+    pub subject: Subject,
+    /// How much of the lot; for an item one piece.
+    pub quantity: Quantity,
+    /// For goods of another owner: the shipment that delivered them to the author. The amount is deducted from that
+    /// shipment's contents.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub received_in: Option<Subject>,
+}
+
+/// A package: carton, pallet, crate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Package {
+    /// Its mark: an SSCC (18 digits) or our own, 1–40 code points; unique in the shipment.
+    pub mark: String,
+    /// Package type, UN/ECE Recommendation 21 code (`CT` carton, `PX` pallet, `CR` crate, `BX` box, `BG` bag, `RO` roll).
+    pub kind: String,
+    /// Contents, 1–30.
+    pub contents: Vec<Content>,
+    /// Gross mass in grams.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "number")]
+    pub gross_grams: Option<i64>,
+}
+
+/// `logistics.packed.1`: goods were put into packages (EPCIS AggregationEvent, bizStep packing). Takes the amounts from the lots.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Packed {
+    /// The shipment.
+    #[ts(type = "string")]
+    pub shipment: Subject,
+    /// The packages, 1–200.
+    pub packages: Vec<Package>,
+    /// Where.
+    pub place: Place,
+    /// When.
+    pub at: EventTime,
+}
+
+impl RecordBody for Packed {
+    fn validate(&self) -> Result<(), Violation> {
+        check_event(&self.shipment, &self.place, &self.at)?;
+        check::list(&self.packages, 1, 200, "packages")?;
+        let mut marks = Vec::with_capacity(self.packages.len());
+        let mut items = Vec::new();
+        for (i, package) in self.packages.iter().enumerate() {
+            let field = |name: &str| format!("packages.{i}.{name}");
+            check::text(&package.mark, 1, 40, &field("mark"))?;
+            let digits = package.mark.len() == 18 && package.mark.bytes().all(|byte| byte.is_ascii_digit());
+            require(
+                !digits || Sscc::parse(&package.mark).is_ok(),
+                "logistics.sscc",
+                &field("mark"),
+            )?;
+            let code = package.kind.len() == 2
+                && package
+                    .kind
+                    .bytes()
+                    .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
+            require(code, "logistics.package-kind", &field("kind"))?;
+            check::list(&package.contents, 1, 30, &field("contents"))?;
+            for (j, inside) in package.contents.iter().enumerate() {
+                check_content(inside, &self.shipment, &field(&format!("contents.{j}")))?;
+                if crate::shared::context::type_of(&inside.subject) == "item" {
+                    items.push(&inside.subject);
+                }
+            }
+            if let Some(grams) = package.gross_grams {
+                check::range(grams, 1, MAX_PACKAGE_GRAMS, &field("gross_grams"))?;
+            }
+            marks.push(&package.mark);
+        }
+        marks.sort();
+        if let Some(pair) = marks.windows(2).find(|pair| pair[0] == pair[1]) {
+            return Err(Violation::new("logistics.mark-twice", "packages").with("mark", pair[0]));
+        }
+        items.sort();
+        require(
+            items.windows(2).all(|pair| pair[0] != pair[1]),
+            "logistics.item-packed",
+            "packages",
+        )
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        for content in self.packages.iter().flat_map(|package| &package.contents) {
+            access.commuting(&content.subject);
+            if let Some(shipment) = &content.received_in {
+                access.commuting(shipment);
+            }
+        }
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+}
+
+fn check_content(content: &Content, shipment: &Subject, field: &str) -> Result<(), Violation> {
+    check::subject(&content.subject, &["lot", "item"], &format!("{field}.subject"))?;
+    check::positive_quantity(&content.quantity, &format!("{field}.quantity"))?;
+    if crate::shared::context::type_of(&content.subject) == "item" {
+        let one = Quantity {
+            value: 1,
+            scale: 0,
+            unit: Unit::H87,
+        };
+        let is_one = content.quantity.unit == Unit::H87 && content.quantity.millionths() == one.millionths();
+        require(is_one, "logistics.item-is-one", &format!("{field}.quantity"))?;
+    }
+    if let Some(before) = &content.received_in {
+        check::subject(before, &["shipment"], &format!("{field}.received_in"))?;
+        require(
+            before != shipment,
+            "logistics.received-in-itself",
+            &format!("{field}.received_in"),
+        )?;
+    }
+    Ok(())
+}

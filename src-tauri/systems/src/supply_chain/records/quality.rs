@@ -1,0 +1,318 @@
+//! Record bodies for inspections, corrections, recalls and confirmations.
+
+use crate::shared::check;
+use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity};
+use crate::shared::record_body::RecordBody;
+use ledger::{Hash, Party, Subject, Time};
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// Types of subject that an inspection or recall can be about.
+const GOODS_TYPES: [&str; 3] = ["product", "lot", "item"];
+
+/// The outcome of an inspection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum Outcome {
+    /// Conforms.
+    Passed,
+    /// Does not conform.
+    Failed,
+    /// Conforms under conditions that the note names.
+    Conditional,
+}
+
+/// A reference to an external certificate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct CertificateReference {
+    /// The standard or scheme: "OEKO-TEX Standard 100", "EN 71-3:2019"; 1–100 code points.
+    pub standard: String,
+    /// Its number, 1–60 code points.
+    pub number: String,
+    /// The issuer, 1–100 code points.
+    pub issuer: String,
+    /// First day of validity.
+    #[ts(type = "string")]
+    pub valid_from: Time,
+    /// Last moment of validity.
+    #[ts(type = "string")]
+    pub valid_until: Time,
+    /// SHA-256 of the document, when we hold it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub document: Option<Hash>,
+}
+
+impl CertificateReference {
+    fn validate(&self) -> Result<(), Violation> {
+        check::text(&self.standard, 1, 100, "certificate.standard")?;
+        check::text(&self.number, 1, 60, "certificate.number")?;
+        check::text(&self.issuer, 1, 100, "certificate.issuer")?;
+        require(
+            self.valid_from < self.valid_until,
+            "supply-chain.certificate-dates",
+            "certificate.valid_until",
+        )
+    }
+}
+
+/// `supply-chain.inspected.1`: goods were inspected, tested or certified. Commuting, so it blocks no other record.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Inspected {
+    /// The lot, item or product.
+    #[ts(type = "string")]
+    pub about: Subject,
+    /// Outcome.
+    pub outcome: Outcome,
+    /// The inspector, if not the author.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub inspector: Option<PartyRef>,
+    /// The certificate.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub certificate: Option<CertificateReference>,
+    /// The contract for which it was made, which is notified of the outcome.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub contract: Option<Subject>,
+    /// Where.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub place: Option<Place>,
+    /// When.
+    pub at: EventTime,
+    /// 1–1,000 code points.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub note: Option<String>,
+}
+
+impl RecordBody for Inspected {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.about, &GOODS_TYPES, "about")?;
+        if let Some(inspector) = &self.inspector {
+            check::party_ref(inspector, "inspector")?;
+        }
+        if let Some(certificate) = &self.certificate {
+            certificate.validate()?;
+        }
+        if let Some(contract) = &self.contract {
+            check::subject(contract, &["contract"], "contract")?;
+        }
+        if let Some(place) = &self.place {
+            check::place(place, "place")?;
+        }
+        check::event_time(&self.at, "at")?;
+        check::optional_text(self.note.as_ref(), 1, 1000, "note")?;
+        let explained = self.outcome != Outcome::Conditional || self.note.is_some();
+        require(explained, "supply-chain.condition-missing", "note")
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.about);
+        if let Some(inspector) = &self.inspector {
+            access.reads_party(inspector, author);
+        }
+        self.contract.iter().for_each(|contract| access.commuting(contract));
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        self.contract.is_some()
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        Some(&self.at)
+    }
+}
+
+/// Why a record is corrected (after the error reasons of CBV 2.0).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum CorrectionReason {
+    /// Typed or scanned wrongly.
+    IncorrectEntry,
+    /// It did not happen.
+    DidNotOccur,
+    /// Measured again.
+    Remeasured,
+}
+
+/// `supply-chain.corrected.1`: our own earlier record was wrong. Both stay visible.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(rename = "GoodsCorrected")]
+pub struct Corrected {
+    /// The lot or item it is about.
+    #[ts(type = "string")]
+    pub about: Subject,
+    /// The record that was wrong.
+    #[ts(type = "string")]
+    pub record: Hash,
+    /// Why.
+    pub reason: CorrectionReason,
+    /// The corrected quantity, for a lot.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub quantity: Option<Quantity>,
+    /// The corrected place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub place: Option<Place>,
+    /// The corrected time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub at: Option<EventTime>,
+    /// Explanation, 1–1,000 code points.
+    pub note: String,
+}
+
+impl RecordBody for Corrected {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.about, &["lot", "item"], "about")?;
+        if let Some(quantity) = &self.quantity {
+            check::positive_quantity(quantity, "quantity")?;
+        }
+        if let Some(place) = &self.place {
+            check::place(place, "place")?;
+        }
+        if let Some(at) = &self.at {
+            check::event_time(at, "at")?;
+        }
+        check::text(&self.note, 1, 1000, "note")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.about);
+        access.refers.push(self.record);
+        Ok(())
+    }
+
+    fn event_time(&self) -> Option<&EventTime> {
+        self.at.as_ref()
+    }
+}
+
+/// The severity of a recall (based on Regulation (EU) 2023/988, General Product Safety: recalls, and products of
+/// serious risk).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum Hazard {
+    /// Serious risk.
+    Serious,
+    /// Other than serious risk.
+    Other,
+    /// Quality, no risk to people.
+    Quality,
+}
+
+/// `supply-chain.recalled.1`: recalls goods. Commuting; only their owner may sign it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Recalled {
+    /// Products, lots and items; sorted, 1–32.
+    #[ts(type = "Array<string>")]
+    pub about: Vec<Subject>,
+    /// Severity.
+    pub hazard: Hazard,
+    /// Why, 1–1,000 code points.
+    pub reason: LocalText,
+    /// Instructions for holders of the goods.
+    pub instruction: LocalText,
+}
+
+impl RecordBody for Recalled {
+    fn validate(&self) -> Result<(), Violation> {
+        check_goods_list(&self.about)?;
+        check::local_text(&self.reason, 1000, "reason")?;
+        check::local_text(&self.instruction, 1000, "instruction")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        self.about.iter().for_each(|goods| access.commuting(goods));
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}
+
+/// `supply-chain.recall-ended.1`: ends a recall for these goods.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct RecallEnded {
+    /// The recall.
+    #[ts(type = "string")]
+    pub recall: Hash,
+    /// The goods released from the recall; sorted, 1–32.
+    #[ts(type = "Array<string>")]
+    pub about: Vec<Subject>,
+    /// Why, 1–1,000 code points.
+    pub reason: String,
+}
+
+impl RecordBody for RecallEnded {
+    fn validate(&self) -> Result<(), Violation> {
+        check_goods_list(&self.about)?;
+        check::text(&self.reason, 1, 1000, "reason")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        self.about.iter().for_each(|goods| access.commuting(goods));
+        access.refers.push(self.recall);
+        Ok(())
+    }
+
+    fn propagates(&self) -> bool {
+        true
+    }
+}
+
+/// `supply-chain.confirmed.1`: a party confirms a record that was entered on its behalf.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(rename = "GoodsConfirmed")]
+pub struct Confirmed {
+    /// The lot or item it is about.
+    #[ts(type = "string")]
+    pub about: Subject,
+    /// The record entered on our behalf.
+    #[ts(type = "string")]
+    pub record: Hash,
+    /// The partner entry that represents the author, if the record does not name the author's did:key.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub partner: Option<Subject>,
+}
+
+impl RecordBody for Confirmed {
+    fn validate(&self) -> Result<(), Violation> {
+        check::subject(&self.about, &GOODS_TYPES, "about")?;
+        self.partner
+            .as_ref()
+            .map_or(Ok(()), |partner| check::subject(partner, &["partner"], "partner"))
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.about);
+        if let Some(partner) = &self.partner {
+            access.reads(partner);
+        }
+        access.refers.push(self.record);
+        Ok(())
+    }
+}
+
+fn check_goods_list(about: &[Subject]) -> Result<(), Violation> {
+    check::list(about, 1, 32, "about")?;
+    check::sorted(about, "about")?;
+    about
+        .iter()
+        .enumerate()
+        .try_for_each(|(i, goods)| check::subject(goods, &GOODS_TYPES, &format!("about.{i}")))
+}
