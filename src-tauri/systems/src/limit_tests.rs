@@ -1,7 +1,7 @@
 //! Tests that, from rule set 2 on, one party cannot fill a bounded list that it shares with others.
 
 use crate::shared::claims::CodeState;
-use crate::supply_chain::records::Outcome;
+use crate::shared::goods::Outcome;
 use crate::testing::trade::{self, SHIPMENT};
 use crate::testing::{Scenario, Step, World, day, party, place, run_scenario_in};
 use crate::{RuleSet, State};

@@ -14,6 +14,7 @@ use crate::shared::context::{BlockContext, RecordMeta};
 use crate::shared::facts::{
     CertificateFacts, ContractFacts, FilingFacts, GoodsFacts, InvoiceFacts, OrderFacts, ProductFacts, ShipmentFacts,
 };
+use crate::shared::goods::LocalText;
 use crate::shared::state_parts::PendingConfirmation;
 use crate::shared::subject_state::SubjectState;
 use crate::supply_chain::captured::EventState;
@@ -144,6 +145,11 @@ impl State {
     #[must_use]
     pub fn version(&self) -> Option<Version> {
         self.as_subject_state().version()
+    }
+
+    /// Its name, if it is a party, partner or product.
+    pub(crate) fn name(&self) -> Option<&LocalText> {
+        self.as_subject_state().name()
     }
 
     /// The party a named partner has been linked to.

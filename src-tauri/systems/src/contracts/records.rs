@@ -5,10 +5,10 @@
 //! contract's value in basis points, so validators can check them without knowing a price.
 
 use crate::State;
-use crate::marketplace::records::{Incoterm, Line};
 use crate::shared::context::{AccessSet, Lookup, Violation, require};
 use crate::shared::goods::{PartyRef, Place};
 use crate::shared::money::Bps;
+use crate::shared::order_terms::{Incoterm, Line};
 use crate::shared::record_body::{RecordBody, own_subject};
 use crate::shared::{check, money};
 use ledger::{Hash, Party, Subject, Time};

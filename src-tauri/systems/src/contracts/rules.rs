@@ -11,10 +11,10 @@ use super::state::{Claim, ContractState, Stage, Term};
 use crate::marketplace::records::{Change, ChangeAnswered, Invoiced};
 use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::facts::{CertificateFacts, OrderFacts};
-use crate::shared::goods::PartyRef;
+use crate::shared::goods::{Outcome, PartyRef};
 use crate::shared::money::Bps;
 use crate::shared::rules::rule;
-use crate::supply_chain::records::{Inspected, Outcome};
+use crate::supply_chain::records::Inspected;
 use crate::{Payload, RuleSet, State};
 use ledger::{Hash, Subject};
 

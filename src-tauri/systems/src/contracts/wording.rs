@@ -6,8 +6,8 @@ use crate::shared::context::Lookup;
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
 use crate::shared::places;
+use crate::shared::row::name_of;
 use crate::shared::state_parts::StoredPlace;
-use crate::view::name_of;
 use ledger::{Party, Subject, Time};
 
 /// The order's delivery terms that clauses refer to.

@@ -16,7 +16,8 @@ pub use decimal::{Decimal, DecimalError};
 
 use super::records::Regime;
 use super::valuation::{Adjustment, Costs};
-use crate::marketplace::records::{Incoterm, Material};
+use crate::marketplace::records::Material;
+use crate::shared::order_terms::Incoterm;
 use ledger::Hash;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;

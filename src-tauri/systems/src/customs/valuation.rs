@@ -11,8 +11,8 @@ mod tests;
 
 use super::records::Regime;
 use super::trade_documents::{Decimal, Declared};
-use crate::marketplace::records::Incoterm;
 use crate::shared::money::minor_digits;
+use crate::shared::order_terms::Incoterm;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use ts_rs::TS;

@@ -4,10 +4,8 @@ use super::plan::plan_of;
 use super::records::ExceptionCode;
 use super::state::{ShipmentState, Stage};
 use crate::Payload;
-use crate::view::Row;
+use crate::shared::row::{Discrepancy, Row};
 use ledger::{Hash, Record, Subject, Time};
-use serde::{Deserialize, Serialize};
-use ts_rs::TS;
 
 /// Kinds that pack or count the packages of a shipment.
 const COUNTING_KINDS: [&str; 4] = [
@@ -16,17 +14,6 @@ const COUNTING_KINDS: [&str; 4] = [
     "logistics.custody-stated.1",
     "logistics.delivered.1",
 ];
-
-/// Shortage and damage of a shipment's goods.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct Discrepancy {
-    /// Packages missing at the latest handover or delivery count.
-    pub missing: u32,
-    /// Packages are missing, or a reported shortage is not resolved.
-    pub shortage: bool,
-    /// Reported damage is not resolved.
-    pub damage: bool,
-}
 
 /// The number of packages at one moment.
 pub struct PackageCount {

@@ -13,6 +13,7 @@ pub use settlement::*;
 
 use crate::shared::check;
 use crate::shared::context::{Violation, require};
+pub use crate::shared::order_terms::{Incoterm, Line};
 use ledger::Subject;
 use std::collections::BTreeSet;
 

@@ -258,6 +258,10 @@ impl SubjectState for PartyState {
         next_party_state(self, payload, at)
     }
 
+    fn name(&self) -> Option<&LocalText> {
+        Some(&self.name)
+    }
+
     fn links(&self) -> &[Subject] {
         &self.links
     }
@@ -286,6 +290,10 @@ impl SubjectState for PartnerState {
 
     fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         next_partner_state(self, meta, payload)
+    }
+
+    fn name(&self) -> Option<&LocalText> {
+        Some(&self.name)
     }
 
     fn links(&self) -> &[Subject] {

@@ -2,8 +2,8 @@
 
 use super::goods::{LocalText, PartyRef, Unit};
 use super::money::Bps;
+use super::order_terms::{Incoterm, Line};
 use super::state_parts::{Inspection, StoredPlace};
-use crate::marketplace::records::{Incoterm, Line};
 use ledger::{Hash, Party, Subject, Time};
 
 /// The facts of a product.

@@ -217,3 +217,15 @@ pub enum Mode {
     /// Air.
     Air,
 }
+
+/// The outcome of an inspection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum Outcome {
+    /// Conforms.
+    Passed,
+    /// Does not conform.
+    Failed,
+    /// Conforms under conditions that the note names.
+    Conditional,
+}

@@ -1,7 +1,6 @@
 //! Small types and helpers shared by several subject states.
 
-use super::goods::{PartyRef, Place};
-use crate::supply_chain::records::Outcome;
+use super::goods::{Outcome, PartyRef, Place};
 use ledger::{Hash, Party, Subject, SubjectParts};
 use serde::{Deserialize, Serialize};
 

@@ -6,6 +6,7 @@ use super::context::{BlockContext, RecordMeta};
 use super::facts::{
     CertificateFacts, ContractFacts, FilingFacts, GoodsFacts, InvoiceFacts, OrderFacts, ProductFacts, ShipmentFacts,
 };
+use super::goods::LocalText;
 use super::state_parts::PendingConfirmation;
 use crate::Payload;
 use ledger::{Party, Subject, Time};
@@ -42,6 +43,11 @@ pub(crate) trait SubjectState {
 
     /// The record that holds its current details, once it has been amended.
     fn version(&self) -> Option<Version> {
+        None
+    }
+
+    /// Its name, if it is a party, partner or product.
+    fn name(&self) -> Option<&LocalText> {
         None
     }
 

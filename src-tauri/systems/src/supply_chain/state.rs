@@ -1,11 +1,11 @@
 //! States and transitions of products, lots and items. Amounts are integers in millionths of the lot's unit.
 
 use super::captured::EventState;
-use super::records::{CorrectionReason, Hazard, LotMade, Outcome, Processed, ProductDefined, SerialMade};
+use super::records::{CorrectionReason, Hazard, LotMade, Processed, ProductDefined, SerialMade};
 use crate::shared::amendment::Version;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::{GoodsFacts, ProductFacts};
-use crate::shared::goods::{LocalText, PartyRef, Quantity, Unit};
+use crate::shared::goods::{LocalText, Outcome, PartyRef, Quantity, Unit};
 use crate::shared::state_parts::{Inspection, PendingConfirmation, StoredPlace, insert_link, subject_of};
 use crate::shared::subject_state::SubjectState;
 use crate::{Payload, RuleSet};
@@ -299,6 +299,10 @@ impl SubjectState for ProductState {
 
     fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         self.next_state(meta, payload, at.alliance.rules)
+    }
+
+    fn name(&self) -> Option<&LocalText> {
+        Some(&self.name)
     }
 
     fn links(&self) -> &[Subject] {

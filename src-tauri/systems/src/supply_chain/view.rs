@@ -1,9 +1,9 @@
 //! Builds the views of products, lots and items from their states and records.
 
-use super::records::{CertificateReference, CorrectionReason, Hazard, Outcome};
+use super::records::{CertificateReference, CorrectionReason, Hazard};
 use super::state::{GoodsStatus, first_link};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
-use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
+use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Place, Quantity, Unit};
 use crate::shared::state_parts::{number, owner};
 use crate::{Payload, State};
 use ledger::Subject;

@@ -3,76 +3,13 @@
 use super::{MAX_LINES, check_order, check_unique_products};
 use crate::shared::context::{AccessSet, Lookup, Violation, require};
 use crate::shared::disclosure::order_counterparty;
-use crate::shared::goods::{PartyRef, Place, Quantity};
-use crate::shared::money::Bps;
+use crate::shared::goods::{PartyRef, Place};
+use crate::shared::order_terms::{Incoterm, Line};
 use crate::shared::record_body::{RecordBody, own_subject};
 use crate::shared::{check, money};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
-
-/// An order line: a quantity of a product.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-pub struct Line {
-    /// The product.
-    #[ts(type = "string")]
-    pub product: Subject,
-    /// How much.
-    pub quantity: Quantity,
-    /// The line's share of the order value, used to weight shortfalls. Either all lines have one, totalling 10,000, or
-    /// none does and all weigh the same.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub share: Option<Bps>,
-}
-
-impl Line {
-    /// The line's weight relative to the other lines.
-    #[must_use]
-    pub fn weight(&self) -> u32 {
-        self.share.map_or(1, |share| share.0)
-    }
-}
-
-/// Delivery terms by their three-letter codes (Incoterms 2020; the texts are the ICC's).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub enum Incoterm {
-    /// Ex Works.
-    EXW,
-    /// Free Carrier.
-    FCA,
-    /// Carriage Paid To.
-    CPT,
-    /// Carriage and Insurance Paid To.
-    CIP,
-    /// Delivered at Place.
-    DAP,
-    /// Delivered at Place Unloaded.
-    DPU,
-    /// Delivered Duty Paid.
-    DDP,
-    /// Free Alongside Ship.
-    FAS,
-    /// Free on Board.
-    FOB,
-    /// Cost and Freight.
-    CFR,
-    /// Cost, Insurance and Freight.
-    CIF,
-}
-
-impl Incoterm {
-    /// Whether the buyer collects the goods from the named place (the place of departure or the port they are shipped
-    /// to), and so receives them later than they arrive there.
-    #[must_use]
-    pub const fn is_collected_by_buyer(self) -> bool {
-        matches!(
-            self,
-            Self::EXW | Self::FCA | Self::FAS | Self::FOB | Self::CFR | Self::CIF
-        )
-    }
-}
 
 /// Delivery terms: Incoterm, place and deadline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]

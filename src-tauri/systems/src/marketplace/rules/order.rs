@@ -2,12 +2,12 @@
 
 use crate::logistics::records::ShipmentPlanned;
 use crate::marketplace::records::{
-    Accepted, Change, ChangeAnswered, ChangeOffered, Confirmed, Line, OrderEntered, Ordered, Quoted, Received,
-    ReceivedLine,
+    Accepted, Change, ChangeAnswered, ChangeOffered, Confirmed, OrderEntered, Ordered, Quoted, Received, ReceivedLine,
 };
 use crate::marketplace::state::{OrderStage, OrderState, change_hash, line_bytes, stored_terms};
 use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Quantity, Unit};
+use crate::shared::order_terms::Line;
 use crate::shared::record_body::own_subject;
 use crate::shared::rules::rule;
 use crate::shared::state_parts::{StoredPlace, is_party};

@@ -3,11 +3,12 @@
 use super::fulfilment::OrderShipment;
 use super::returns::OpenReturn;
 use crate::Payload;
-use crate::marketplace::records::{Change, Delivery, Incoterm, Line, Periods};
+use crate::marketplace::records::{Change, Delivery, Periods};
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::OrderFacts;
 use crate::shared::goods::PartyRef;
+use crate::shared::order_terms::{Incoterm, Line};
 use crate::shared::record_body::own_subject;
 use crate::shared::state_parts::{PendingConfirmation, StoredPlace, insert_link, subject_of};
 use crate::shared::subject_state::SubjectState;

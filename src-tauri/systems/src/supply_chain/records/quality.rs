@@ -2,7 +2,7 @@
 
 use crate::shared::check;
 use crate::shared::context::{AccessSet, Violation, require};
-use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity};
+use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Place, Quantity};
 use crate::shared::record_body::RecordBody;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -10,18 +10,6 @@ use ts_rs::TS;
 
 /// Types of subject that an inspection or recall can be about.
 const GOODS_TYPES: [&str; 3] = ["product", "lot", "item"];
-
-/// The outcome of an inspection.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum Outcome {
-    /// Conforms.
-    Passed,
-    /// Does not conform.
-    Failed,
-    /// Conforms under conditions that the note names.
-    Conditional,
-}
 
 /// A reference to an external certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]

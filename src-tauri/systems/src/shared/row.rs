@@ -1,0 +1,172 @@
+//! The `Row` that represents a subject in tables and search results. Each system's view fills in its own fields.
+
+use super::context::{Lookup, owned_by, type_of};
+use super::goods::{LocalText, Quantity};
+use super::state_parts::number;
+use ledger::{Party, Subject};
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// A row of a table or search result: enough to recognise a subject.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct Row {
+    /// Subject.
+    pub subject: String,
+    /// `product`, `lot`, `item`, `event`, `shipment`, `party`, `partner`, `code`, `alliance`.
+    pub r#type: String,
+    /// Own number; of a party, member or validator its did:key.
+    pub number: String,
+    /// Name in the languages we have (of the product, the firm, from–to for a shipment, the type of an event).
+    pub name: LocalText,
+    /// The counterparty. Stored rows hold the creator's counterparty; [`Row::for_reader`] replaces it with the reader's
+    /// and uses it as the name of an unnamed subject. For a certificate it is always the holder.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub other: Option<LocalText>,
+    /// Public code (GTIN, container, tracking), if any.
+    pub code: Option<String>,
+    /// Remaining quantity (lots) or packages (shipments); for a product, zero in its unit.
+    pub quantity: Option<Quantity>,
+    /// The status code: a shipment's stage; `recalled`, `single-sourced` or `ok` for goods; `claimed-twice` or `ok` for
+    /// a code; `proposed`, `admitted`, `suspended` or `authority` for a member; `double-voted` for an equivocating
+    /// validator; an order's stage, or `received` once complete; the status of an invoice, contract or customs filing;
+    /// otherwise `ok`.
+    pub status: String,
+    /// The current place, or for unshipped goods where they were made; localised if its UN/LOCODE is known. For shipped
+    /// goods it is filled in at read time, because movements write only the shipment.
+    pub place: Option<LocalText>,
+    /// Country of a party or partner, ISO 3166-1 alpha-2.
+    pub country: Option<String>,
+    /// When it last changed: claimed time of the newest record.
+    pub at: String,
+    /// A shipment's agreed delivery date, or a customs filing's next answer deadline.
+    pub due: Option<String>,
+    /// A shipment's most recently reported ETA, until arrival.
+    pub expected: Option<String>,
+    /// A shipment's open exceptions and customs holds; after delivery, only exceptions that concern the goods.
+    pub exceptions: u32,
+    /// Goods: entered on behalf of a party that has not confirmed it.
+    pub single_sourced: bool,
+    /// It is under recall, directly or through its inputs or contents.
+    pub recalled: bool,
+    /// Goods: the latest shipment that carried all of it.
+    pub shipment: Option<String>,
+    /// The name of the party that created it.
+    pub owner: LocalText,
+    /// Products and listings that are not recalled as a whole: the number of lots with recalled goods.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recalled_lots: Option<u32>,
+    /// Shipments: what is missing or damaged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub discrepancy: Option<Discrepancy>,
+    /// Shipments: number of the bill of lading or waybill.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub bill_of_lading: Option<String>,
+    /// Shipments: the customer's reference.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub reference: Option<String>,
+    /// Products: HS code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub hs: Option<String>,
+    /// Partners: true if an import generated the number, so it is meaningless to users.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub generated_number: Option<bool>,
+    /// True if it includes unconfirmed outbox records.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub pending: Option<bool>,
+}
+
+impl Row {
+    /// A row with only the fields derived from the subject's name.
+    #[must_use]
+    pub fn bare(subject: &Subject) -> Self {
+        let number = match subject.owner().filter(|_| type_of(subject) == "party") {
+            Some(party) => party.to_string(),
+            None => number(subject),
+        };
+        Self {
+            subject: subject.to_string(),
+            r#type: type_of(subject).to_owned(),
+            number,
+            name: LocalText::default(),
+            other: None,
+            code: None,
+            quantity: None,
+            status: String::new(),
+            place: None,
+            country: None,
+            at: String::new(),
+            due: None,
+            expected: None,
+            exceptions: 0,
+            single_sourced: false,
+            recalled: false,
+            shipment: None,
+            owner: LocalText::default(),
+            recalled_lots: None,
+            discrepancy: None,
+            bill_of_lading: None,
+            reference: None,
+            hs: None,
+            generated_number: None,
+            pending: None,
+        }
+    }
+
+    /// Marks goods made of recalled goods, or a shipment that holds some. A shipment keeps its stage as its status.
+    pub fn inherit_recall(&mut self) {
+        self.recalled = true;
+        if self.r#type != "shipment" {
+            "recalled".clone_into(&mut self.status);
+        }
+    }
+
+    /// Sets the counterparty to the first of `sides` that is not the creator.
+    pub(crate) fn set_counterparty(&mut self, sides: impl IntoIterator<Item = Subject>, lookup: &Lookup<'_>) {
+        let creator = self.subject.parse::<Subject>().ok().and_then(|subject| subject.owner());
+        let creator = creator.map(|party| Subject::party(&party));
+        let other = sides.into_iter().find(|side| Some(side) != creator.as_ref());
+        self.other = Some(other.map(|other| name_of(&other, lookup)).unwrap_or_default());
+    }
+
+    /// Adapts the row to a reader, so that it shows the counterparty rather than the reader's own name.
+    #[must_use]
+    pub fn for_reader(mut self, party: &Party) -> Self {
+        let is_owner = self.subject.parse().is_ok_and(|subject| owned_by(&subject, party));
+        if let Some(other) = &mut self.other {
+            if !is_owner && self.r#type != "certificate" {
+                other.clone_from(&self.owner);
+            }
+            if self.name.texts().next().is_none() {
+                self.name.clone_from(other);
+            }
+        }
+        self
+    }
+}
+
+/// Shortage and damage of a shipment's goods.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct Discrepancy {
+    /// Packages missing at the latest handover or delivery count.
+    pub missing: u32,
+    /// Packages are missing, or a reported shortage is not resolved.
+    pub shortage: bool,
+    /// Reported damage is not resolved.
+    pub damage: bool,
+}
+
+/// The name of a party, partner or product.
+#[must_use]
+pub fn name_of(subject: &Subject, lookup: &Lookup<'_>) -> LocalText {
+    lookup(subject)
+        .and_then(|state| state.name().cloned())
+        .unwrap_or_default()
+}
