@@ -12,7 +12,7 @@ use systems::customs::duty::modes::{ExportChoice, Sale};
 use systems::customs::formats::ceb::{KnownUnit, Particulars};
 use systems::customs::packs::Basis;
 use systems::customs::records::{Decision, Regime};
-use systems::customs::trade_documents::{Measure, Papers};
+use systems::customs::trade_documents::{Measure, TradeDocuments};
 use systems::customs::valuation::Valuation;
 use systems::customs::view::FilingClockView;
 use systems::marketplace::state::Validity;
@@ -149,7 +149,7 @@ pub struct CaseHold {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CaseFile {
     /// The contents of each trade document.
-    pub papers: Papers,
+    pub papers: TradeDocuments,
     /// The steps from the invoice to the customs value; null for H7, and without prices or an Incoterm.
     pub valuation: Option<Valuation>,
     /// The landed cost in the EU; null if it cannot be calculated.

@@ -16,7 +16,7 @@ use std::sync::mpsc::{Receiver, channel};
 use std::time::Instant;
 use systems::customs::checks;
 use systems::customs::formats::{self, eu};
-use systems::customs::trade_documents::Papers;
+use systems::customs::trade_documents::TradeDocuments;
 
 /// Number of ledgers on which arrivals are measured.
 const LEDGERS: usize = 3;
@@ -268,7 +268,7 @@ struct CheckTimings {
 
 /// Times parsing a declaration and checking it against order, payment, waybill and packages.
 fn measure_customs_check() -> Result<CheckTimings, UserError> {
-    let documents: Papers = serde_json::from_value(consignment()).map_err(bench_error)?;
+    let documents: TradeDocuments = serde_json::from_value(consignment()).map_err(bench_error)?;
     let file = serde_json::to_vec(&eu::write(&documents)?).map_err(bench_error)?;
     let mut checked = CheckTimings {
         ms: Vec::with_capacity(REPETITIONS),

@@ -11,7 +11,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use systems::customs::formats::{self, FormatError};
-use systems::customs::trade_documents::Papers;
+use systems::customs::trade_documents::TradeDocuments;
 use systems::customs::{checks, checks::Finding};
 
 /// Maximum number of tariff lines shown.
@@ -152,7 +152,7 @@ fn check_files(context: &CliContext, paths: &[PathBuf]) -> Result<Vec<FindingOut
     Ok(found)
 }
 
-fn contradiction_finding(context: &CliContext, documents: &Papers, finding: Finding) -> FindingOutput {
+fn contradiction_finding(context: &CliContext, documents: &TradeDocuments, finding: Finding) -> FindingOutput {
     let declared = documents.declaration.as_ref();
     let declared = declared.and_then(|declaration| declaration.order.as_ref().or(declaration.number.as_ref()));
     let ordered = || documents.orders.first().and_then(|order| order.number.as_ref());

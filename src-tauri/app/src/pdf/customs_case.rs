@@ -7,7 +7,7 @@ use super::page::{Cell, Section, Sheet, Style, left, right};
 use super::{DocumentSource, SourceRecord};
 use ledger::{Hash, Subject, Time};
 use systems::customs::records::FilingLine;
-use systems::customs::trade_documents::{Named, Persons};
+use systems::customs::trade_documents::{NamedParty, Persons};
 use systems::customs::view::{FilingDecisionView, FilingView};
 use systems::shared::goods::{LocalText, Place};
 use systems::shared::money::Prices;
@@ -286,7 +286,7 @@ fn certificates<'s>(f: &LocaleFormat, certificates: impl Iterator<Item = &'s Sub
 }
 
 /// A firm or person as the declaration names it.
-fn person_cell(who: Option<&Named>) -> Cell {
+fn person_cell(who: Option<&NamedParty>) -> Cell {
     let Some(who) = who else {
         return Cell::default();
     };

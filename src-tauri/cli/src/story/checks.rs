@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use systems::contracts::evaluate::outcome;
 use systems::credit::deposit_model::{Trade, propose};
 use systems::customs::checks::{FindingLevel, check};
-use systems::customs::trade_documents::{Decimal, Declared, Papers, Waybill};
+use systems::customs::trade_documents::{Decimal, DeclarationDocument, TradeDocuments, Waybill};
 use systems::{Alliance, BlockContext, Payload, State, apply};
 
 /// The results of the final checks.
@@ -126,8 +126,8 @@ pub(super) fn contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'stat
     };
     let parse = |stored: node::StoredRecord| Payload::parse(stored.record.kind(), stored.record.body_json());
     let declared = match node.record(&state.declaration)?.map(parse).transpose()? {
-        Some(Payload::FilingMade(record)) => Declared::from(&record.declaration),
-        Some(Payload::FilingAmended(record)) => Declared::from(&record.declaration),
+        Some(Payload::FilingMade(record)) => DeclarationDocument::from(&record.declaration),
+        Some(Payload::FilingAmended(record)) => DeclarationDocument::from(&record.declaration),
         _ => return Err(unknown_subject_error(filing)),
     };
     let (mut grams, mut packages) = (0, 0);
@@ -141,14 +141,14 @@ pub(super) fn contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'stat
             packages += record.packages.len();
         }
     }
-    let documents = Papers {
+    let documents = TradeDocuments {
         waybill: Some(Waybill {
             gross: Some(Decimal::from_minor(grams, 3)),
             packages: u32::try_from(packages).ok(),
             ..Waybill::default()
         }),
         declaration: Some(declared),
-        ..Papers::default()
+        ..TradeDocuments::default()
     };
     let found = check(&documents).into_iter();
     let found = found.filter(|finding| finding.level == FindingLevel::Contradiction);

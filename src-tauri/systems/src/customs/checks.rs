@@ -25,7 +25,7 @@ pub use coverage::verified_aspects;
 
 use super::packs::Packs;
 use super::records::Regime;
-use super::trade_documents::{Day, Declared, Papers};
+use super::trade_documents::{Day, DeclarationDocument, TradeDocuments};
 use crate::shared::goods::LocalText;
 use crate::shared::places;
 use ledger::Hash;
@@ -56,7 +56,7 @@ pub struct Finding {
     pub check: &'static str,
     /// Its severity.
     pub level: FindingLevel,
-    /// The field concerned, as a path into [`Papers`]: `declaration.lines.2.net`.
+    /// The field concerned, as a path into [`TradeDocuments`]: `declaration.lines.2.net`.
     pub field: String,
     /// The field that it conflicts with.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -99,19 +99,19 @@ pub const CHECKS: &[&str] = &[
 
 /// Checks the documents with the bundled rule packs.
 #[must_use]
-pub fn check(documents: &Papers) -> Vec<Finding> {
+pub fn check(documents: &TradeDocuments) -> Vec<Finding> {
     check_with_packs(documents, Packs::bundled())
 }
 
 /// Checks the documents with the given rule packs. Contradictions come first.
 #[must_use]
-pub fn check_with_packs(documents: &Papers, packs: &Packs) -> Vec<Finding> {
+pub fn check_with_packs(documents: &TradeDocuments, packs: &Packs) -> Vec<Finding> {
     finish_findings(documents, run_checks(documents, packs, Source::Files))
 }
 
 /// Checks a filing on the ledger. Missing comparison data and missing parts of the customs value are findings too.
 #[must_use]
-pub fn check_filing(documents: &Papers) -> Vec<Finding> {
+pub fn check_filing(documents: &TradeDocuments) -> Vec<Finding> {
     finish_findings(documents, run_checks(documents, Packs::bundled(), Source::Ledger))
 }
 
@@ -122,13 +122,13 @@ enum Source {
     Ledger,
 }
 
-fn finish_findings(documents: &Papers, drafts: Vec<FindingDraft>) -> Vec<Finding> {
+fn finish_findings(documents: &TradeDocuments, drafts: Vec<FindingDraft>) -> Vec<Finding> {
     let mut findings: Vec<Finding> = drafts.into_iter().map(|draft| draft.finish(documents)).collect();
     findings.sort_by_key(|finding| finding.level);
     findings
 }
 
-fn run_checks(documents: &Papers, packs: &Packs, source: Source) -> Vec<FindingDraft> {
+fn run_checks(documents: &TradeDocuments, packs: &Packs, source: Source) -> Vec<FindingDraft> {
     let pairs = pairs::match_lines(documents);
     let mut checker = Checker {
         documents,
@@ -152,7 +152,7 @@ fn run_checks(documents: &Papers, packs: &Packs, source: Source) -> Vec<FindingD
 
 /// The documents under check, the rule packs, and the findings so far.
 struct Checker<'a> {
-    documents: &'a Papers,
+    documents: &'a TradeDocuments,
     packs: &'a Packs,
     pairs: &'a [LineMatch],
     findings: Vec<FindingDraft>,
@@ -161,7 +161,7 @@ struct Checker<'a> {
 /// A declaration with the date and regime that select its rules.
 #[derive(Clone, Copy)]
 struct DeclarationContext<'a> {
-    declaration: &'a Declared,
+    declaration: &'a DeclarationDocument,
     regime: Regime,
     day: Day,
 }
@@ -256,7 +256,7 @@ impl FindingDraft {
         self
     }
 
-    fn finish(self, documents: &Papers) -> Finding {
+    fn finish(self, documents: &TradeDocuments) -> Finding {
         let cells = [Some(&self.field), self.against.as_ref()];
         let mut records: Vec<Hash> = cells
             .into_iter()

@@ -8,7 +8,7 @@ pub mod modes;
 mod tests;
 
 use super::packs::{Confidence, Duty, DutyCalculation, Fee, FeeUnit, Packs, RuleInfo, VatRate, VatScheme};
-use super::trade_documents::{Day, Decimal, Papers};
+use super::trade_documents::{Day, Decimal, TradeDocuments};
 use super::valuation::Cost;
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
@@ -286,7 +286,7 @@ impl Consignment {
 
     /// Builds a consignment from a declaration in euros. The duty rates must still be supplied.
     #[must_use]
-    pub fn from_documents(documents: &Papers) -> Option<Self> {
+    pub fn from_documents(documents: &TradeDocuments) -> Option<Self> {
         let declaration = documents.declaration.as_ref()?;
         let all = || {
             declaration

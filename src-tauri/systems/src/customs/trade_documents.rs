@@ -4,7 +4,7 @@
 //! File readers and the ledger fill it in, [`checks`](super::checks) compare it, exports write it out. A value that a
 //! document lacks is `None`: nothing is guessed, and a missing value contradicts nothing.
 //!
-//! A field is named by its path: `declaration.lines.2.net` is the net mass of the third line. [`Papers::record`] finds
+//! A field is named by its path: `declaration.lines.2.net` is the net mass of the third line. [`TradeDocuments::record`] finds
 //! the record that a field comes from.
 
 mod day;
@@ -41,11 +41,12 @@ macro_rules! document {
 
 document! {
     /// All trade documents of a consignment.
-    Papers {
+    #[ts(rename = "Papers")]
+    TradeDocuments {
         /// The carrier's waybill.
         waybill: Waybill,
         /// The customs declaration.
-        declaration: Declared,
+        declaration: DeclarationDocument,
     }
     lists {
         /// The orders; a consignment may carry goods of several.
@@ -53,18 +54,18 @@ document! {
         /// The payments.
         payments: Payment,
         /// The goods in the packages, according to the ledger.
-        packed: Packed,
+        packed: PackedGoods,
         /// Certificates of the goods.
         certificates: Certificate,
         /// Declarations made before, neither withdrawn nor refused.
-        earlier: Earlier,
+        earlier: EarlierDeclaration,
     }
 }
 
 document! {
     /// A firm or person named in a document.
     #[ts(rename = "PaperParty")]
-    Named {
+    NamedParty {
         /// Name.
         name: String,
         /// Number in a register: EORI, USCC, the ten digits of China's customs.
@@ -80,9 +81,9 @@ document! {
     /// The part of a declaration disclosed only to the authority: its private field `persons`.
     Persons {
         /// The exporter.
-        exporter: Named,
+        exporter: NamedParty,
         /// The consignee.
-        consignee: Named,
+        consignee: NamedParty,
         /// A consumer bought the goods.
         consumer: bool,
         /// IOSS number, under which value added tax was paid with the purchase.
@@ -102,11 +103,11 @@ document! {
         /// Its number.
         number: String,
         /// The buyer.
-        buyer: Named,
+        buyer: NamedParty,
         /// The seller.
-        seller: Named,
+        seller: NamedParty,
         /// The consignee.
-        consignee: Named,
+        consignee: NamedParty,
         /// ISO 4217 code.
         currency: String,
         /// The agreed Incoterm.
@@ -161,9 +162,9 @@ document! {
         /// Number of the order it is for.
         order: String,
         /// The payer.
-        payer: Named,
+        payer: NamedParty,
         /// The payee.
-        payee: Named,
+        payee: NamedParty,
         /// How much.
         amount: Decimal,
         /// ISO 4217 code.
@@ -183,9 +184,9 @@ document! {
         /// Number of the order, where it names one.
         order: String,
         /// The shipper.
-        sender: Named,
+        sender: NamedParty,
         /// The consignee.
-        consignee: Named,
+        consignee: NamedParty,
         /// Country it leaves from, ISO 3166-1 alpha-2.
         from: String,
         /// The description of the contents given to the carrier.
@@ -208,7 +209,7 @@ document! {
 document! {
     /// A customs declaration.
     #[ts(rename = "PaperDeclaration")]
-    Declared {
+    DeclarationDocument {
         /// The record it comes from.
         #[ts(type = "string")]
         record: Hash,
@@ -225,9 +226,9 @@ document! {
         /// Number of the transport document.
         transport_document: String,
         /// The exporter.
-        exporter: Named,
+        exporter: NamedParty,
         /// The consignee.
-        consignee: Named,
+        consignee: NamedParty,
         /// The buyer is a consumer.
         consumer: bool,
         /// Country of destination, ISO 3166-1 alpha-2.
@@ -335,7 +336,7 @@ document! {
 document! {
     /// Goods in the packages, traced to where they were made.
     #[ts(rename = "PaperGoods")]
-    Packed {
+    PackedGoods {
         /// The record of their production.
         #[ts(type = "string")]
         record: Hash,
@@ -380,8 +381,7 @@ document! {
 
 document! {
     /// A declaration made before.
-    #[ts(rename = "EarlierDeclaration")]
-    Earlier {
+    EarlierDeclaration {
         /// Its record.
         #[ts(type = "string")]
         record: Hash,
@@ -394,7 +394,7 @@ document! {
         /// Number of its order.
         order: String,
         /// The consignee.
-        consignee: Named,
+        consignee: NamedParty,
         /// Value of its goods in euros.
         euros: Decimal,
     }
@@ -408,7 +408,7 @@ impl Certificate {
     }
 }
 
-impl Declared {
+impl DeclarationDocument {
     /// Converts an amount to euros, if the declaration is in euros or gives the rate.
     #[must_use]
     pub fn in_euros(&self, amount: Decimal) -> Option<Decimal> {
@@ -429,7 +429,7 @@ impl Declared {
     }
 }
 
-impl Papers {
+impl TradeDocuments {
     /// The record that the field at this path comes from.
     #[must_use]
     pub fn record(&self, field: &str) -> Option<Hash> {

@@ -10,7 +10,7 @@
 mod tests;
 
 use super::records::Regime;
-use super::trade_documents::{Decimal, Declared};
+use super::trade_documents::{Decimal, DeclarationDocument};
 use crate::shared::money::minor_digits;
 use crate::shared::order_terms::Incoterm;
 use serde::{Deserialize, Serialize};
@@ -215,7 +215,7 @@ fn apportion(value: Decimal, prices: &[Decimal], digits: u32) -> Vec<Decimal> {
 impl Valuation {
     /// None where the regime needs no conversion, or the Incoterm or the price of a line is not known.
     #[must_use]
-    pub fn from_declared(declared: &Declared) -> Option<Self> {
+    pub fn from_declared(declared: &DeclarationDocument) -> Option<Self> {
         let (basis, incoterm) = (Basis::for_regime(declared.regime?)?, declared.incoterm?);
         let currency = declared.currency.clone()?;
         let digits = u32::from(minor_digits(&currency));
@@ -266,7 +266,7 @@ impl Valuation {
     }
 }
 
-impl Declared {
+impl DeclarationDocument {
     /// Fills in the customs value, if it can be calculated.
     #[must_use]
     pub fn with_customs_value(mut self) -> Self {

@@ -835,7 +835,7 @@ check: string,
  */
 level: FindingLevel, 
 /**
- * The cell to look at, as a path into [`Papers`]: `declaration.lines.2.net`.
+ * The cell to look at, as a path into [`TradeDocuments`]: `declaration.lines.2.net`.
  */
 field: string, 
 /**

@@ -21,7 +21,7 @@ use systems::customs::checks::{self, FindingLevel};
 use systems::customs::duty::{self, Consignment, LandedCost};
 use systems::customs::packs::Packs;
 use systems::customs::records::{Decision, Regime};
-use systems::customs::trade_documents::{Day, Declared, Papers};
+use systems::customs::trade_documents::{Day, DeclarationDocument, TradeDocuments};
 use systems::customs::valuation::Valuation;
 use systems::customs::view::FilingView;
 use systems::marketplace::state::Validity;
@@ -79,7 +79,7 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase,
         serde_json::from_value(member("values")).ok(),
         serde_json::from_value(member("persons")).ok(),
     );
-    let mut declared = Declared::from_json(&input.declaration)
+    let mut declared = DeclarationDocument::from_json(&input.declaration)
         .with_private_fields(values.as_ref(), persons.as_ref())
         .with_terms(serde_json::from_value(member("valuation")).ok());
     let today = Day::from_time(workspace.clock.now());
@@ -90,7 +90,7 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase,
     let own_filings = newest_filings(workspace, &us)?;
     let earlier = earlier_declarations(workspace, &declared, &own_filings, &us, None)?;
     let cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
-    let documents = Papers {
+    let documents = TradeDocuments {
         earlier,
         ..cargo.documents_with_declaration(workspace, declared)?
     };
@@ -156,7 +156,7 @@ pub(super) fn trade_documents(
     workspace: &Workspace,
     view: &FilingView,
     all: &[FilingView],
-) -> Result<(Cargo, Papers), UserError> {
+) -> Result<(Cargo, TradeDocuments), UserError> {
     let side = BorderSide::from_regime(view.declaration.regime);
     let cargo = Cargo::find(
         workspace,
@@ -176,7 +176,7 @@ pub(super) fn trade_documents(
         latest.map(|version| version.at.as_str()),
     )?;
     let documents = cargo.documents_with_declaration(workspace, declared)?;
-    Ok((cargo, Papers { earlier, ..documents }))
+    Ok((cargo, TradeDocuments { earlier, ..documents }))
 }
 
 fn filing_case(
@@ -210,7 +210,7 @@ fn filing_case(
     })
 }
 
-pub(super) fn findings(documents: &Papers) -> Vec<CaseFinding> {
+pub(super) fn findings(documents: &TradeDocuments) -> Vec<CaseFinding> {
     let weighed = |finding: checks::Finding| CaseFinding {
         points: risk_points(finding.level),
         finding,
@@ -220,7 +220,11 @@ pub(super) fn findings(documents: &Papers) -> Vec<CaseFinding> {
 
 /// Adds, for the declarant, the problems that would stop the export. They have no points, since they do not concern the
 /// goods.
-fn declarant_findings(workspace: &Workspace, cargo: &Cargo, documents: &Papers) -> Result<Vec<CaseFinding>, UserError> {
+fn declarant_findings(
+    workspace: &Workspace,
+    cargo: &Cargo,
+    documents: &TradeDocuments,
+) -> Result<Vec<CaseFinding>, UserError> {
     let mut found = findings(documents);
     let obstacles = ceb::obstacles(workspace, cargo, documents)?.into_iter();
     found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
@@ -264,7 +268,7 @@ fn case_file(
     workspace: &Workspace,
     view: &FilingView,
     cargo: &Cargo,
-    documents: Papers,
+    documents: TradeDocuments,
 ) -> Result<CaseFile, UserError> {
     let today = Day::from_time(workspace.clock.now());
     let day = documents.declaration.as_ref().and_then(|declared| declared.date);
@@ -291,7 +295,7 @@ fn case_file(
 }
 
 /// The landed cost, with the user's overrides.
-fn landed_cost(documents: &Papers, options: &LandedCostOptions, day: Day) -> Option<LandedCost> {
+fn landed_cost(documents: &TradeDocuments, options: &LandedCostOptions, day: Day) -> Option<LandedCost> {
     let mut documents = documents.clone();
     let declaration = documents.declaration.as_mut()?;
     if let Some(rate) = declaration.in_euros(1.into()) {

@@ -15,7 +15,7 @@ use crate::{session, settings};
 use serde_json::json;
 use systems::customs::checks::{Finding, FindingLevel};
 use systems::customs::formats::ceb::{Document, Message, Particulars, known_units, write};
-use systems::customs::trade_documents::{Day, Decimal, DeclaredLine, Measure, Named, Papers};
+use systems::customs::trade_documents::{Day, Decimal, DeclaredLine, Measure, NamedParty, TradeDocuments};
 use systems::shared::goods::{LocalText, Mode, PartyRef};
 
 const NAMESPACE: &str = "customs";
@@ -54,7 +54,7 @@ pub(crate) fn export(app: &App, filing: &str, entered: Option<Particulars>) -> R
 pub(super) fn obstacles(
     workspace: &Workspace,
     cargo: &Cargo,
-    trade_documents: &Papers,
+    trade_documents: &TradeDocuments,
 ) -> Result<Vec<Finding>, UserError> {
     let regime = trade_documents
         .declaration
@@ -95,7 +95,7 @@ struct BuiltMessages {
 
 fn build_messages(
     cargo: &Cargo,
-    mut trade_documents: Papers,
+    mut trade_documents: TradeDocuments,
     particulars: &Particulars,
 ) -> Result<BuiltMessages, UserError> {
     let fob_errors = fob::convert(&mut trade_documents);
@@ -153,7 +153,7 @@ fn generated_file(document: Document) -> GeneratedFile {
 fn default_particulars(
     workspace: &Workspace,
     cargo: &Cargo,
-    trade_documents: &Papers,
+    trade_documents: &TradeDocuments,
 ) -> Result<Particulars, UserError> {
     let us = party_details(
         workspace,
@@ -167,7 +167,7 @@ fn default_particulars(
         sender: us.clone(),
         exchange: String::new(),
         platform: us.clone(),
-        carrier: Named::default(),
+        carrier: NamedParty::default(),
         agent: us.clone(),
         producer: us,
         office: String::new(),
@@ -216,7 +216,7 @@ fn model(goods: &Goods) -> String {
 
 /// Adapts the trade documents for these messages: article numbers instead of subjects, unit prices, and the waybill's
 /// goods description.
-fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: Papers) -> Result<Papers, UserError> {
+fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<TradeDocuments, UserError> {
     let own = |item: &mut Option<String>| -> Result<(), UserError> {
         *item = item.as_deref().map(subject_number).transpose()?;
         Ok(())

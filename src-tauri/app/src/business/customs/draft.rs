@@ -19,7 +19,7 @@ use systems::customs::duty::modes::{Sale, choose};
 use systems::customs::formats;
 use systems::customs::packs::{Buyer, Packs};
 use systems::customs::records::Regime;
-use systems::customs::trade_documents::{Certificate, Day, Decimal, Named, Persons};
+use systems::customs::trade_documents::{Certificate, Day, Decimal, NamedParty, Persons};
 use systems::customs::valuation::Basis;
 use systems::marketplace::records::Identifiers;
 use systems::parties::records::Role;
@@ -211,7 +211,7 @@ impl DraftBuilder<'_> {
             self.cargo.shipment.consignor.clone(),
             self.cargo.shipment.consignee.clone(),
         );
-        let mut person = |who: &PartyRef, cell: &str, pick: fn(&Persons) -> Option<&Named>| {
+        let mut person = |who: &PartyRef, cell: &str, pick: fn(&Persons) -> Option<&NamedParty>| {
             let mut person = party_details(self.workspace, who, self.side)?;
             let (source, addressed) = (
                 creating_record_id(self.workspace, &names::subject_of(who))?,

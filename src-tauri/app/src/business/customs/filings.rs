@@ -9,7 +9,7 @@ use crate::{detail, names};
 use ledger::{Party, Subject};
 use node::RowQuery;
 use systems::State;
-use systems::customs::trade_documents::{Declared, Earlier};
+use systems::customs::trade_documents::{DeclarationDocument, EarlierDeclaration};
 use systems::customs::view::{FilingStatus, FilingView};
 
 /// Filings read per page, and the maximum number of earlier ones compared.
@@ -101,11 +101,11 @@ pub(super) fn undecided(workspace: &Workspace, authority: &Party) -> Result<Vec<
 /// document, then the same firm's among `newest`.
 pub(super) fn earlier_declarations(
     workspace: &Workspace,
-    current: &Declared,
+    current: &DeclarationDocument,
     newest: &[FilingView],
     declarant: &str,
     until: Option<&str>,
-) -> Result<Vec<Earlier>, UserError> {
+) -> Result<Vec<EarlierDeclaration>, UserError> {
     let is_relevant = |filing: &&FilingView| {
         let ended = matches!(filing.status, FilingStatus::Withdrawn | FilingStatus::Refused);
         let before = filing
@@ -129,7 +129,7 @@ pub(super) fn earlier_declarations(
             .iter()
             .flat_map(|state| state.subscribers())
             .map(Subject::as_str);
-        found.push(Earlier {
+        found.push(EarlierDeclaration {
             euros: declaration.goods.and_then(|goods| declaration.in_euros(goods)),
             order: subscribers
                 .find(|subscribers| subscribers.starts_with("order:"))

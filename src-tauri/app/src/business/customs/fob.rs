@@ -1,12 +1,12 @@
 //! Converts an order and declaration to FOB values, as China's customs messages require.
 
 use crate::error::{ErrorCode, UserError};
-use systems::customs::trade_documents::{Decimal, Declared, DeclaredLine, Order, Papers};
+use systems::customs::trade_documents::{Decimal, DeclarationDocument, DeclaredLine, Order, TradeDocuments};
 use systems::customs::valuation::{Cost, Valuation};
 use systems::shared::money::minor_digits;
 
 /// Replaces the invoice prices; returns what is missing for that.
-pub(super) fn convert(documents: &mut Papers) -> Vec<UserError> {
+pub(super) fn convert(documents: &mut TradeDocuments) -> Vec<UserError> {
     // Absent prices are reported by the writer of the messages.
     let Some(declared) = documents
         .declaration
@@ -43,7 +43,7 @@ pub(super) fn convert(documents: &mut Papers) -> Vec<UserError> {
 }
 
 /// An order may be shipped in parts, so its prices change by the same ratio as those of the declared goods.
-fn convert_order(order: &mut Order, declared: &Declared) {
+fn convert_order(order: &mut Order, declared: &DeclarationDocument) {
     let digits = u32::from(minor_digits(order.currency.as_deref().unwrap_or_default()));
     for line in &mut order.lines {
         let same = |other: &&DeclaredLine| other.item == line.item;

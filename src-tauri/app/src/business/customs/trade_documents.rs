@@ -14,7 +14,8 @@ use std::collections::BTreeSet;
 use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::trade_documents::{
-    Certificate, Day, Decimal, Declared, Named, Order, OrderLine, Packed, Papers, Payment, Waybill,
+    Certificate, Day, Decimal, DeclarationDocument, NamedParty, Order, OrderLine, PackedGoods, Payment, TradeDocuments,
+    Waybill,
 };
 use systems::customs::view::FilingView;
 use systems::logistics::view::ShipmentView;
@@ -55,7 +56,7 @@ pub(super) struct Cargo {
     /// Its goods, line by line.
     pub(super) goods: Vec<Goods>,
     /// Its trade documents, without a declaration.
-    pub(super) documents: Papers,
+    pub(super) documents: TradeDocuments,
 }
 
 /// Parses a record id as it appears in a view.
@@ -76,16 +77,16 @@ fn money_decimal(amount: i64, currency: &str) -> Decimal {
 }
 
 /// A firm's name, number and address as the documents of `side` state them.
-pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<Named, UserError> {
+pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<NamedParty, UserError> {
     let Some(party) = detail::party_view(workspace, &names::subject_of(who))? else {
-        return Ok(Named::default());
+        return Ok(NamedParty::default());
     };
     let registers: &[IdentifierScheme] = match side {
         BorderSide::China => &[IdentifierScheme::CnCustoms, IdentifierScheme::Uscc],
         BorderSide::Europe => &[IdentifierScheme::Eori],
     };
     let known = |scheme: &IdentifierScheme| party.profile.identifiers.iter().find(|known| known.scheme == *scheme);
-    Ok(Named {
+    Ok(NamedParty {
         name: Some(names::in_language(&party.profile.name, side.language()).to_owned()),
         number: registers.iter().find_map(known).map(|known| known.value.clone()),
         address: party.profile.address.clone(),
@@ -106,7 +107,7 @@ impl Cargo {
                 .at("shipment")
                 .with("value", subject));
         };
-        let (orders, mut documents) = (shipment_orders(workspace, &subject)?, Papers::default());
+        let (orders, mut documents) = (shipment_orders(workspace, &subject)?, TradeDocuments::default());
         for order in &orders {
             documents.orders.push(order_document(workspace, order, side, enclosed)?);
             documents
@@ -139,8 +140,8 @@ impl Cargo {
     pub(super) fn documents_with_declaration(
         &self,
         workspace: &Workspace,
-        mut declared: Declared,
-    ) -> Result<Papers, UserError> {
+        mut declared: DeclarationDocument,
+    ) -> Result<TradeDocuments, UserError> {
         let mut documents = self.documents.clone();
         if let [order] = documents.orders.as_slice() {
             declared.order.clone_from(&order.number);
@@ -283,9 +284,9 @@ fn waybill_document(
     })
 }
 
-fn packed_line(line: &Goods) -> Packed {
+fn packed_line(line: &Goods) -> PackedGoods {
     let page = line.product.listing_page.as_ref();
-    Packed {
+    PackedGoods {
         record: line.record,
         item: Some(line.product.view.subject.clone()),
         quantity: Some(quantity_decimal(&line.quantity)),
@@ -422,10 +423,13 @@ fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Cert
 }
 
 /// Builds a filing's declaration, including the private fields disclosed to us.
-pub(super) fn declaration_document(workspace: &Workspace, filing: &FilingView) -> Result<Declared, UserError> {
+pub(super) fn declaration_document(
+    workspace: &Workspace,
+    filing: &FilingView,
+) -> Result<DeclarationDocument, UserError> {
     let newest = filing.versions.last();
     let record = newest.and_then(|version| parse_record_id(&version.record));
-    let declaration = Declared::from(&filing.declaration);
+    let declaration = DeclarationDocument::from(&filing.declaration);
     let declaration = match &record {
         Some(record) => {
             let (values, persons) = (
@@ -438,7 +442,7 @@ pub(super) fn declaration_document(workspace: &Workspace, filing: &FilingView) -
         }
         None => declaration,
     };
-    Ok(Declared {
+    Ok(DeclarationDocument {
         record,
         number: Some(filing.number.clone()),
         date: newest.and_then(|version| parse_day(&version.at)),

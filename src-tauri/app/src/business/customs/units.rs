@@ -4,7 +4,7 @@ use crate::error::UserError;
 use crate::workspace::Workspace;
 use serde_json::json;
 use systems::customs::formats::ceb::StatutoryUnits;
-use systems::customs::trade_documents::{Declared, Papers};
+use systems::customs::trade_documents::{DeclarationDocument, TradeDocuments};
 
 const STORE_NAMESPACE: &str = "customs-units";
 
@@ -17,7 +17,7 @@ pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<()
 }
 
 /// Loads one entry per product of a declaration; blank if no units were saved.
-pub(super) fn load(workspace: &Workspace, documents: &Papers) -> Result<Vec<StatutoryUnits>, UserError> {
+pub(super) fn load(workspace: &Workspace, documents: &TradeDocuments) -> Result<Vec<StatutoryUnits>, UserError> {
     let mut found: Vec<StatutoryUnits> = Vec::new();
     for line in documents.declaration.iter().flat_map(|declared| &declared.lines) {
         let blank = StatutoryUnits::blank(line);
@@ -34,7 +34,10 @@ pub(super) fn load(workspace: &Workspace, documents: &Papers) -> Result<Vec<Stat
 }
 
 /// Sets each line's quantities in statutory units and returns the errors of lines that cannot be converted.
-pub(super) fn fill_statutory_quantities(declared: &mut Declared, units: &[StatutoryUnits]) -> Vec<UserError> {
+pub(super) fn fill_statutory_quantities(
+    declared: &mut DeclarationDocument,
+    units: &[StatutoryUnits],
+) -> Vec<UserError> {
     let mut problems = Vec::new();
     for line in &mut declared.lines {
         let key = StatutoryUnits::blank(line).key();

@@ -3,7 +3,7 @@
 use super::samples::{buyer, goods, local_text, pieces, place, record, seller, subject, time};
 use crate::pdf::{CustomsCase, Letterhead, Origin};
 use systems::customs::records::{Decision, Declaration, FilingLine, Regime};
-use systems::customs::trade_documents::{Named, Persons};
+use systems::customs::trade_documents::{NamedParty, Persons};
 use systems::customs::view::{
     FilingAppealView, FilingClockView, FilingDecisionView, FilingRequestView, FilingStatus, FilingVersionView,
     FilingView,
@@ -127,10 +127,10 @@ pub(super) fn customs_case() -> CustomsCase {
             lines: vec![1_234_567; 4],
         }),
         persons: Some(Persons {
-            exporter: Some(Named {
+            exporter: Some(NamedParty {
                 name: Some("Zhao Minghua 赵明华".to_owned()),
                 phone: Some("+86 431 8888 0117".to_owned()),
-                ..Named::default()
+                ..NamedParty::default()
             }),
             ..Persons::default()
         }),

@@ -3,7 +3,7 @@
 use super::text::{NameMatch, compare_names, same_number};
 use super::{Checker, FindingLevel};
 use crate::customs::records::Regime;
-use crate::customs::trade_documents::Named;
+use crate::customs::trade_documents::NamedParty;
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     check_references(checker);
@@ -79,7 +79,7 @@ fn check_same_party(
     checker: &mut Checker<'_>,
     level: FindingLevel,
     code: &'static str,
-    parties: &[(&str, Option<&Named>)],
+    parties: &[(&str, Option<&NamedParty>)],
 ) {
     let named = parties.iter().filter_map(|(field, party)| Some((*field, (*party)?)));
     let next = named.clone().skip(1);
@@ -89,7 +89,7 @@ fn check_same_party(
             NameMatch::Partly => checker.warning("party.partly", field),
             NameMatch::Different => checker.add(level, code, field),
         };
-        let label = |party: &Named| party.name.clone().or_else(|| party.number.clone()).unwrap_or_default();
+        let label = |party: &NamedParty| party.name.clone().or_else(|| party.number.clone()).unwrap_or_default();
         draft
             .against(before)
             .with("one", label(one))
@@ -98,7 +98,7 @@ fn check_same_party(
 }
 
 /// Whether two documents may mean the same party. Numbers from the same register decide, since names vary in spelling.
-pub(super) fn compare_parties(one: &Named, other: &Named) -> NameMatch {
+pub(super) fn compare_parties(one: &NamedParty, other: &NamedParty) -> NameMatch {
     let shape = |number: &str| (number.len(), number.starts_with(|c: char| c.is_ascii_digit()));
     if let (Some(one), Some(other)) = (&one.number, &other.number)
         && shape(one) == shape(other)

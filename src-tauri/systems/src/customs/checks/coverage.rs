@@ -3,7 +3,7 @@
 
 use super::pairs::{amounts, convert_quantity, line_number, sum_quantities};
 use super::{Checker, Finding};
-use crate::customs::trade_documents::{Declared, Papers};
+use crate::customs::trade_documents::{DeclarationDocument, TradeDocuments};
 
 /// Each compared aspect, with the checks that compare it.
 const ASPECTS: [(&str, &[&str]); 6] = [
@@ -18,7 +18,7 @@ const ASPECTS: [(&str, &[&str]); 6] = [
 /// The aspects that were compared and agree, given the findings of [`check_filing`](super::check_filing).
 #[must_use]
 pub fn verified_aspects<'a>(
-    documents: &Papers,
+    documents: &TradeDocuments,
     findings: impl Iterator<Item = &'a Finding> + Clone,
 ) -> Vec<&'static str> {
     let declared = documents
@@ -65,7 +65,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
-fn check_value_coverage(checker: &mut Checker<'_>, declaration: &Declared) {
+fn check_value_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let orders = &checker.documents.orders;
     if orders.is_empty() {
         checker.missing("amount.no-order", "declaration.goods");
@@ -88,7 +88,7 @@ fn check_value_coverage(checker: &mut Checker<'_>, declaration: &Declared) {
     }
 }
 
-fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &Declared) {
+fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let packed = &checker.documents.packed;
     if packed.is_empty() {
         checker.warning("quantity.unpacked", "declaration.lines");

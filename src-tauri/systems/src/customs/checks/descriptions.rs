@@ -3,7 +3,7 @@
 use super::Checker;
 use super::lexicon::Lexicon;
 use super::pairs::{LineMatch, line_number};
-use crate::customs::trade_documents::Declared;
+use crate::customs::trade_documents::DeclarationDocument;
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     let (documents, packs) = (checker.documents, checker.packs);
@@ -35,7 +35,13 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 }
 
 /// Reports a tariff code that does not fit the goods' name, kind or material.
-fn check_tariff(checker: &mut Checker<'_>, lexicon: &Lexicon<'_>, declaration: &Declared, pair: &LineMatch, at: usize) {
+fn check_tariff(
+    checker: &mut Checker<'_>,
+    lexicon: &Lexicon<'_>,
+    declaration: &DeclarationDocument,
+    pair: &LineMatch,
+    at: usize,
+) {
     let documents = checker.documents;
     let line = &declaration.lines[at];
     let Some(code) = line.tariff.as_deref() else { return };

@@ -4,7 +4,7 @@ use super::Checker;
 use super::compare::{compare_parties, is_chinese_regime};
 use super::money::{declared_currency, declared_value};
 use super::text::{NameMatch, compare_names, same_number};
-use crate::customs::trade_documents::{Decimal, Declared, Earlier, Named};
+use crate::customs::trade_documents::{Decimal, DeclarationDocument, EarlierDeclaration, NamedParty};
 
 /// A transport document number may be reused after half a year (China: six months; postal numbers: a year).
 const REUSE_AFTER_DAYS: u64 = 183;
@@ -14,7 +14,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     let Some(declaration) = &documents.declaration else {
         return;
     };
-    let own = |earlier: &Earlier| earlier.number.is_some() && earlier.number == declaration.number;
+    let own = |earlier: &EarlierDeclaration| earlier.number.is_some() && earlier.number == declaration.number;
     let earlier = || {
         documents
             .earlier
@@ -54,13 +54,13 @@ fn normalise(number: &str) -> String {
         .to_ascii_uppercase()
 }
 
-fn days_apart(declaration: &Declared, earlier: &Earlier) -> Option<u64> {
+fn days_apart(declaration: &DeclarationDocument, earlier: &EarlierDeclaration) -> Option<u64> {
     Some(declaration.date?.days_between(earlier.date?))
 }
 
 /// Warns of consignments to one buyer that are each below the low-value limit but together above it. This may be
 /// innocent: people order twice.
-fn check_split(checker: &mut Checker<'_>, declaration: &Declared, earlier: &[(usize, &Earlier)]) {
+fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, earlier: &[(usize, &EarlierDeclaration)]) {
     let Some(case) = checker
         .declaration_context()
         .filter(|case| !is_chinese_regime(case.regime))
@@ -78,7 +78,7 @@ fn check_split(checker: &mut Checker<'_>, declaration: &Declared, earlier: &[(us
         return;
     };
     let threshold = Decimal::from_minor(limit.cents, 2);
-    let near: Vec<&(usize, &Earlier)> = earlier
+    let near: Vec<&(usize, &EarlierDeclaration)> = earlier
         .iter()
         .filter(|(_, earlier)| earlier.euros.is_some_and(|euros| euros <= threshold))
         .filter(|(_, earlier)| days_apart(declaration, earlier).is_some_and(|days| days <= limit.days))
@@ -109,7 +109,7 @@ fn check_split(checker: &mut Checker<'_>, declaration: &Declared, earlier: &[(us
 }
 
 /// Names are not unique, so the address or telephone must match too, where both are known.
-fn same_buyer(one: &Named, other: &Named) -> bool {
+fn same_buyer(one: &NamedParty, other: &NamedParty) -> bool {
     let known = one.name.is_some() || one.number.is_some();
     let moved = matches!((&one.address, &other.address), (Some(one), Some(other)) if compare_names(one, other) != NameMatch::Same);
     let reached = matches!((&one.phone, &other.phone), (Some(one), Some(other)) if normalise(one) == normalise(other));
@@ -117,7 +117,7 @@ fn same_buyer(one: &Named, other: &Named) -> bool {
 }
 
 /// The value of all goods in euros, if declared in euros or with an exchange rate.
-pub(super) fn value_in_euros(declaration: &Declared) -> Option<Decimal> {
+pub(super) fn value_in_euros(declaration: &DeclarationDocument) -> Option<Decimal> {
     match declared_currency(declaration).as_deref() {
         Some("EUR") => declared_value(declaration),
         _ => declaration.in_euros(declared_value(declaration)?),

@@ -3,7 +3,7 @@
 use super::Checker;
 use super::compare::is_chinese_regime;
 use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
-use crate::customs::trade_documents::{Decimal, Declared};
+use crate::customs::trade_documents::{Decimal, DeclarationDocument};
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     let Some(declaration) = &checker.documents.declaration else {
@@ -21,7 +21,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 }
 
 /// Checks that net mass does not exceed gross, nor the lines the total.
-fn check_masses(checker: &mut Checker<'_>, declaration: &Declared) {
+fn check_masses(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let whole = ("declaration".to_owned(), declaration.net, declaration.gross);
     let lines = declaration.lines.iter().enumerate();
     let lines = lines.map(|(at, line)| (format!("declaration.lines.{at}"), line.net, line.gross));
@@ -60,7 +60,7 @@ fn mass_tolerance(mass: Decimal) -> Decimal {
 }
 
 /// Compares mass and package count with the waybill.
-fn check_against_waybill(checker: &mut Checker<'_>, declaration: &Declared) {
+fn check_against_waybill(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let Some(waybill) = &checker.documents.waybill else {
         return;
     };
@@ -107,7 +107,7 @@ fn differ(one: Amount<'_>, other: Amount<'_>) -> Option<(Decimal, Decimal)> {
 }
 
 /// Compares declared with packed quantities, or with ordered ones if the packing is unknown.
-fn check_quantity(checker: &mut Checker<'_>, declaration: &Declared, pair: &LineMatch) {
+fn check_quantity(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pair: &LineMatch) {
     let documents = checker.documents;
     let declared = sum_quantities(amounts!(pair.declared.iter().map(|at| &declaration.lines[*at])));
     let Some(at) = pair.declared.first() else {
@@ -167,7 +167,7 @@ fn report_undeclared(checker: &mut Checker<'_>, pair: &LineMatch) {
 }
 
 /// Compares the declared origin with where the lots were made, regardless of the country of dispatch.
-fn check_origin(checker: &mut Checker<'_>, declaration: &Declared, pair: &LineMatch) {
+fn check_origin(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pair: &LineMatch) {
     let documents = checker.documents;
     let lots = pair
         .packed
@@ -210,7 +210,7 @@ fn check_origin(checker: &mut Checker<'_>, declaration: &Declared, pair: &LineMa
 }
 
 /// Checks that a line's quantities in the same unit are equal.
-fn check_measures(checker: &mut Checker<'_>, declaration: &Declared) {
+fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     for (at, line) in declaration.lines.iter().enumerate() {
         let mut known = vec![(line.quantity, line.unit.as_deref())];
         for (place, next) in amounts!(line.measures.iter()).enumerate() {

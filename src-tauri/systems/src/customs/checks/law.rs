@@ -7,7 +7,7 @@ use super::pairs::line_number;
 use super::{Checker, DeclarationContext, certificates};
 use crate::customs::packs::{Digits, ProductNumbers, SupportingDocument};
 use crate::customs::records::Regime;
-use crate::customs::trade_documents::{Decimal, Declared, DeclaredLine};
+use crate::customs::trade_documents::{Decimal, DeclarationDocument, DeclaredLine};
 use crate::shared::codes::Gtin;
 
 pub(super) fn check(checker: &mut Checker<'_>) {
@@ -29,11 +29,14 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 }
 
 /// The procedure codes of a line, including those that apply to all lines.
-fn procedure_codes<'a>(declaration: &'a Declared, line: &'a DeclaredLine) -> impl Iterator<Item = &'a String> {
+fn procedure_codes<'a>(
+    declaration: &'a DeclarationDocument,
+    line: &'a DeclaredLine,
+) -> impl Iterator<Item = &'a String> {
     declaration.procedures.iter().chain(&line.procedures)
 }
 
-fn has_procedure(declaration: &Declared, code: &str) -> bool {
+fn has_procedure(declaration: &DeclarationDocument, code: &str) -> bool {
     let lines = declaration.lines.iter().flat_map(|line| &line.procedures);
     lines.chain(&declaration.procedures).any(|other| other == code)
 }

@@ -4,7 +4,7 @@ use super::compare::is_chinese_regime;
 use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
 use super::sums::{currency_code, minor_unit};
 use super::{Checker, FindingDraft};
-use crate::customs::trade_documents::{Decimal, Declared, Order, Papers};
+use crate::customs::trade_documents::{Decimal, DeclarationDocument, Order, TradeDocuments};
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     if checker.documents.orders.is_empty() {
@@ -22,7 +22,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 }
 
 /// All payments together, and their currency.
-fn total_paid(documents: &Papers) -> Option<(Decimal, Option<String>)> {
+fn total_paid(documents: &TradeDocuments) -> Option<(Decimal, Option<String>)> {
     let first = documents.payments.first()?;
     let all = documents
         .payments
@@ -136,7 +136,7 @@ fn check_carriage(checker: &mut Checker<'_>) {
 }
 
 /// The currency of a declaration, or of its lines where only they name one.
-pub(super) fn declared_currency(declaration: &Declared) -> Option<String> {
+pub(super) fn declared_currency(declaration: &DeclarationDocument) -> Option<String> {
     let line = declaration.lines.first().and_then(|line| line.currency.as_deref());
     declaration.currency.as_deref().or(line).map(currency_code)
 }
@@ -147,7 +147,7 @@ fn line_value(total: Option<Decimal>, quantity: Option<Decimal>, price: Option<D
 }
 
 /// The declared value of all goods.
-pub(super) fn declared_value(declaration: &Declared) -> Option<Decimal> {
+pub(super) fn declared_value(declaration: &DeclarationDocument) -> Option<Decimal> {
     let lines = declaration
         .lines
         .iter()
@@ -157,7 +157,7 @@ pub(super) fn declared_value(declaration: &Declared) -> Option<Decimal> {
 }
 
 /// The rate from the orders' currency to the declaration's; `None` if it is needed and not given.
-fn exchange_rate(checker: &Checker<'_>, declaration: &Declared) -> Option<Decimal> {
+fn exchange_rate(checker: &Checker<'_>, declaration: &DeclarationDocument) -> Option<Decimal> {
     let ordered = checker
         .documents
         .orders
@@ -169,7 +169,7 @@ fn exchange_rate(checker: &Checker<'_>, declaration: &Declared) -> Option<Decima
 }
 
 /// Reports an order and a declaration in different currencies without a rate.
-fn report_missing_rate(checker: &mut Checker<'_>, declaration: &Declared) {
+fn report_missing_rate(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let order = checker.documents.orders.first();
     let declared = declared_value(declaration);
     let same = declared.filter(|_| declared == order.and_then(|order| order.goods));
@@ -197,7 +197,7 @@ fn report_currency_mismatch<'a>(
 }
 
 /// Checks that goods are declared at their sale price.
-fn check_declared_value(checker: &mut Checker<'_>, declaration: &Declared, rate: Decimal) {
+fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocument, rate: Decimal) {
     let documents = checker.documents;
     let bounds = ValueBounds::new(documents, declaration, rate);
     let mut compared = false;
@@ -237,7 +237,11 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &Declared, rate:
 }
 
 /// The declared value of these goods, and the ordered value of the same quantity.
-fn declared_and_ordered(documents: &Papers, declaration: &Declared, pair: &LineMatch) -> Option<(Decimal, Decimal)> {
+fn declared_and_ordered(
+    documents: &TradeDocuments,
+    declaration: &DeclarationDocument,
+    pair: &LineMatch,
+) -> Option<(Decimal, Decimal)> {
     let lines = || pair.declared.iter().map(|at| &declaration.lines[*at]);
     let orders = || {
         pair.ordered
@@ -276,7 +280,7 @@ struct ValueBounds {
 }
 
 impl ValueBounds {
-    fn new(documents: &Papers, declaration: &Declared, rate: Decimal) -> Self {
+    fn new(documents: &TradeDocuments, declaration: &DeclarationDocument, rate: Decimal) -> Self {
         let all = |pick: fn(&Order) -> Option<Decimal>| documents.orders.iter().filter_map(pick).sum::<Decimal>();
         let goods = all(|order| order.goods);
         // China's declaration lists state the price without freight.

@@ -1,6 +1,6 @@
 //! Matches the lines of declaration, orders and packing list that refer to the same goods.
 
-use crate::customs::trade_documents::{Decimal, DeclaredLine, Order, OrderLine, Papers};
+use crate::customs::trade_documents::{Decimal, DeclaredLine, Order, OrderLine, TradeDocuments};
 use crate::shared::goods::Unit;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,7 +29,7 @@ pub(super) fn line_number(stated: Option<u32>, at: usize) -> u32 {
 
 /// Groups lines by item number. If order and declaration use different item numbers, line numbers are matched instead,
 /// as China's messages require; with several orders no guess is made.
-pub(super) fn match_lines(documents: &Papers) -> Vec<LineMatch> {
+pub(super) fn match_lines(documents: &TradeDocuments) -> Vec<LineMatch> {
     let lines = documents
         .declaration
         .as_ref()

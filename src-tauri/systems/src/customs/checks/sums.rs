@@ -2,7 +2,7 @@
 
 use super::Checker;
 use super::pairs::line_number;
-use crate::customs::trade_documents::{Decimal, Papers};
+use crate::customs::trade_documents::{Decimal, TradeDocuments};
 use crate::shared::money::minor_digits;
 
 /// The amounts that orders and declarations have in common.
@@ -64,7 +64,7 @@ macro_rules! rows {
     }};
 }
 
-fn priced_documents(documents: &Papers) -> Vec<PricedDocument<'_>> {
+fn priced_documents(documents: &TradeDocuments) -> Vec<PricedDocument<'_>> {
     let orders = documents.orders.iter().enumerate().map(|(at, order)| PricedDocument {
         path: format!("orders.{at}"),
         currency: order.currency.as_deref(),

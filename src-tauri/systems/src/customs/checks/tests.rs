@@ -28,7 +28,7 @@ type CheckCase = (
 /// Loads one of three consistent fixtures: `parcel`, T-shirts and a watch for a consumer by post (H7 under IOSS);
 /// `container`, toys for a shop by rail (H1); `retail`, silk scarves out of China (9610). `cells` overrides fields;
 /// `null` removes one.
-fn fixture(documents: &str, cells: &[(&str, Value)]) -> Papers {
+fn fixture(documents: &str, cells: &[(&str, Value)]) -> TradeDocuments {
     let mut all: Value = serde_json::from_str(include_str!("tests/papers.json")).unwrap();
     let mut documents = all[documents].take();
     for (path, value) in cells {
@@ -186,7 +186,7 @@ fn messages_show_country_names() {
 #[test]
 fn long_filings_are_checked_line_by_line() {
     let mut documents = fixture("parcel", &[]);
-    let grow = |documents: &mut Papers| {
+    let grow = |documents: &mut TradeDocuments| {
         let (order, declaration) = (&mut documents.orders[0], documents.declaration.as_mut().unwrap());
         for at in 2..200 {
             let item = Some(format!("TS-{at}"));
@@ -200,7 +200,7 @@ fn long_filings_are_checked_line_by_line() {
                 number: Some(at + 1),
                 ..declaration.lines[0].clone()
             });
-            documents.packed.push(crate::customs::trade_documents::Packed {
+            documents.packed.push(crate::customs::trade_documents::PackedGoods {
                 item,
                 ..documents.packed[0].clone()
             });
@@ -263,7 +263,7 @@ fn ledger_declaration_converts_to_document() {
             "identifiers": {"merchant": "T-9", "manufacturer": "8817"}, "certificates": []}]
     }))
     .unwrap();
-    let document = serde_json::to_value(Declared::from(&declaration)).unwrap();
+    let document = serde_json::to_value(DeclarationDocument::from(&declaration)).unwrap();
     let wanted = json!({
         "regime": "eu-h7", "transport_document": "LX123456785CN", "packages": 1, "gross": "1.25", "procedures": [],
         "lines": [{"number": 1, "item": product, "tariff": "610910", "description": "T-shirt, cotton", "origin": "CN",

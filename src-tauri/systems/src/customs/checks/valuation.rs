@@ -1,13 +1,14 @@
 //! Checks that the customs value can be calculated from the invoice, its Incoterm and the stated costs.
 
 use super::Checker;
-use crate::customs::trade_documents::Declared;
+use crate::customs::trade_documents::DeclarationDocument;
 use crate::customs::valuation::{Basis, Cost, Valuation};
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     let documents = checker.documents;
-    let converted =
-        |document: &&Declared| document.regime.and_then(Basis::for_regime).is_some() && document.goods.is_some();
+    let converted = |document: &&DeclarationDocument| {
+        document.regime.and_then(Basis::for_regime).is_some() && document.goods.is_some()
+    };
     let Some(declaration) = documents.declaration.as_ref().filter(converted) else {
         return;
     };
@@ -29,7 +30,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
-fn check_costs(checker: &mut Checker<'_>, declaration: &Declared, valuation: &Valuation) {
+fn check_costs(checker: &mut Checker<'_>, declaration: &DeclarationDocument, valuation: &Valuation) {
     for cost in valuation.missing() {
         if let Some(amount) = declaration.costs.as_ref().and_then(|costs| costs.get(&cost)) {
             checker

@@ -1,12 +1,12 @@
 //! Groups imported documents into consignments by their reference numbers.
 
-use crate::customs::trade_documents::{Declared, Order, Papers, Payment, Waybill};
+use crate::customs::trade_documents::{DeclarationDocument, Order, Payment, TradeDocuments, Waybill};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The documents read so far, of any number of consignments.
 #[derive(Default)]
 pub(super) struct CollectedDocuments {
-    pub(super) declarations: Vec<Declared>,
+    pub(super) declarations: Vec<DeclarationDocument>,
     pub(super) orders: Vec<Order>,
     /// Each with its transaction number at the payment provider.
     pub(super) payments: Vec<(Option<String>, Payment)>,
@@ -16,7 +16,7 @@ pub(super) struct CollectedDocuments {
 impl CollectedDocuments {
     /// Makes one consignment per declaration, and one per document that no declaration refers to. Of referenced
     /// documents with the same number the last counts, as with corrected messages.
-    pub(super) fn into_consignments(self) -> Vec<Papers> {
+    pub(super) fn into_consignments(self) -> Vec<TradeDocuments> {
         // At most one of each means a single consignment: differing numbers should become findings, not split it.
         let counts = [
             self.declarations.len(),
@@ -32,7 +32,8 @@ impl CollectedDocuments {
         let carried = index_by(&self.waybills, |waybill| waybill.order.as_deref());
         let mut payments = self.payments_by_order();
 
-        let ordered = |declared: &Declared| declared.order.as_deref().and_then(|number| orders.get(number).copied());
+        let ordered =
+            |declared: &DeclarationDocument| declared.order.as_deref().and_then(|number| orders.get(number).copied());
         let declared = self
             .declarations
             .iter()
@@ -55,39 +56,39 @@ impl CollectedDocuments {
             let waybill = waybill.or_else(|| carried.get(number?)).copied();
             used.extend(waybill.and_then(|waybill| waybill.number.as_deref()));
             settled.extend(number);
-            all.push(Papers {
+            all.push(TradeDocuments {
                 declaration: declaration.cloned(),
                 orders: order.cloned().into_iter().collect(),
                 waybill: waybill.cloned(),
                 payments: number
                     .and_then(|number| payments.get(number).cloned())
                     .unwrap_or_default(),
-                ..Papers::default()
+                ..TradeDocuments::default()
             });
         }
         let unused = |waybill: &&Waybill| waybill.number.as_deref().is_none_or(|number| !used.contains(number));
-        all.extend(self.waybills.iter().filter(unused).map(|waybill| Papers {
+        all.extend(self.waybills.iter().filter(unused).map(|waybill| TradeDocuments {
             waybill: Some(waybill.clone()),
-            ..Papers::default()
+            ..TradeDocuments::default()
         }));
         payments.retain(|order, _| !settled.contains(order));
-        all.extend(payments.into_values().map(|payments| Papers {
+        all.extend(payments.into_values().map(|payments| TradeDocuments {
             payments,
-            ..Papers::default()
+            ..TradeDocuments::default()
         }));
         all
     }
 
-    fn into_single_consignment(self) -> Option<Papers> {
+    fn into_single_consignment(self) -> Option<TradeDocuments> {
         let payments = self.payments_by_order().into_values().flatten().collect();
-        let documents = Papers {
+        let documents = TradeDocuments {
             payments,
             declaration: self.declarations.into_iter().next(),
             orders: self.orders,
             waybill: self.waybills.into_iter().next(),
-            ..Papers::default()
+            ..TradeDocuments::default()
         };
-        (documents != Papers::default()).then_some(documents)
+        (documents != TradeDocuments::default()).then_some(documents)
     }
 
     /// Payments grouped by order, deduplicated by transaction number.

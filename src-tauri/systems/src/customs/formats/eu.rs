@@ -8,7 +8,7 @@ use super::consignments::CollectedDocuments;
 use super::field_paths::{field_at, set_field};
 use super::{FormatError, excerpt};
 use crate::customs::records::Regime;
-use crate::customs::trade_documents::{Declared, DeclaredLine, Papers};
+use crate::customs::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
 use ledger::Hash;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -128,7 +128,7 @@ pub(super) fn element_number(regime: Regime, is_line: bool, name: &str) -> Optio
 ///
 /// # Errors
 /// If there is none for the EU.
-pub fn write(documents: &Papers) -> Result<Declaration, FormatError> {
+pub fn write(documents: &TradeDocuments) -> Result<Declaration, FormatError> {
     let declared = documents.declaration.as_ref();
     let data_set = match declared.and_then(|document| document.regime) {
         Some(Regime::EuH7) => DataSet::H7,
@@ -172,7 +172,7 @@ pub fn write(documents: &Papers) -> Result<Declaration, FormatError> {
 }
 
 /// The paths of a line's goods in other documents: production records first, then orders.
-fn related_paths(documents: &Papers, line: &DeclaredLine) -> Vec<String> {
+fn related_paths(documents: &TradeDocuments, line: &DeclaredLine) -> Vec<String> {
     let same = |item: &Option<String>| item.is_some() && *item == line.item;
     let packed = documents.packed.iter().enumerate().filter(|(_, lot)| same(&lot.item));
     let packed = packed.map(|(at, _)| format!("packed.{at}"));
@@ -194,7 +194,7 @@ pub(super) fn read(text: &str, collected: &mut CollectedDocuments) -> Result<Vec
     let lines = (0..).zip(&declaration.items);
     let lines = lines.map(|(at, item)| read_fields(item, LINE_ELEMENTS, &format!("items.{at}"), &mut deviations));
     let lines: Vec<DeclaredLine> = lines.collect();
-    collected.declarations.push(Declared {
+    collected.declarations.push(DeclarationDocument {
         regime: Some(match declaration.data_set {
             DataSet::H7 => Regime::EuH7,
             DataSet::H1 => Regime::EuH1,

@@ -19,7 +19,7 @@ mod field_paths;
 mod tests;
 
 use super::records::Regime;
-use super::trade_documents::Papers;
+use super::trade_documents::TradeDocuments;
 use crate::Violation;
 use consignments::CollectedDocuments;
 
@@ -76,7 +76,7 @@ pub fn element_name(regime: Regime, cell: &str) -> Option<&'static str> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ParsedFiles {
     /// The documents of each consignment.
-    pub consignments: Vec<Papers>,
+    pub consignments: Vec<TradeDocuments>,
     /// Deviations from the format, for which customs would reject the files.
     pub deviations: Vec<FormatError>,
 }

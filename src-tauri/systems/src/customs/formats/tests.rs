@@ -61,7 +61,7 @@ fn with_overrides(mut object: Value, cells: &[(&str, Value)]) -> Value {
 }
 
 fn write_message(message: Message, trade_documents: &Value, more: &Value) -> Result<Document, Vec<FormatError>> {
-    let trade_documents: Papers = serde_json::from_value(trade_documents.clone()).unwrap();
+    let trade_documents: TradeDocuments = serde_json::from_value(trade_documents.clone()).unwrap();
     let more: Particulars = serde_json::from_value(more.clone()).unwrap();
     write(message, &trade_documents, &more)
 }
@@ -96,7 +96,7 @@ fn written_messages_round_trip() {
         assert_eq!(reading.deviations, []);
         assert_eq!(
             reading.consignments,
-            [serde_json::from_value::<Papers>(trade_documents).unwrap()]
+            [serde_json::from_value::<TradeDocuments>(trade_documents).unwrap()]
         );
         assert_eq!(check(&reading.consignments[0]), []);
         let names: BTreeSet<&str> = documents.iter().map(|it| it.name.as_str()).collect();
@@ -165,7 +165,7 @@ fn documents_are_grouped_into_consignments() {
         write_all(&parcel("B"), &particulars()),
     ]
     .concat();
-    let order = |trade_documents: &Papers| trade_documents.orders[0].number.clone().unwrap();
+    let order = |trade_documents: &TradeDocuments| trade_documents.orders[0].number.clone().unwrap();
     let reading = read_back(&both);
     assert_eq!(reading.consignments.iter().map(order).collect::<Vec<_>>(), ["A", "B"]);
     assert!(
@@ -177,7 +177,7 @@ fn documents_are_grouped_into_consignments() {
 
     // Without its declaration, order B is a consignment of its own, as is the waybill, which names no order.
     let reading = read_back(&both[..5]);
-    let parts = |trade_documents: &Papers| {
+    let parts = |trade_documents: &TradeDocuments| {
         (
             trade_documents.declaration.is_some(),
             trade_documents.orders.len(),
@@ -215,7 +215,7 @@ fn parcel() -> Value {
 
 #[test]
 fn eu_declaration_names_elements_and_source_records() {
-    let trade_documents: Papers = serde_json::from_value(parcel()).unwrap();
+    let trade_documents: TradeDocuments = serde_json::from_value(parcel()).unwrap();
     let declaration = eu::write(&trade_documents).unwrap();
     let summary = |element: &eu::Element| {
         (
@@ -255,7 +255,7 @@ fn eu_declaration_names_elements_and_source_records() {
         "format.value at elements.goods",
     ];
     assert_eq!(places, wanted);
-    assert_eq!(eu::write(&Papers::default()).unwrap_err().rule, "format.regime");
+    assert_eq!(eu::write(&TradeDocuments::default()).unwrap_err().rule, "format.regime");
 }
 
 #[test]

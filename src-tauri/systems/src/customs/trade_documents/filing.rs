@@ -1,6 +1,6 @@
 //! Converts a ledger declaration, or an incomplete draft of one, to a trade document.
 
-use super::{Decimal, Declared, DeclaredLine, Persons};
+use super::{Decimal, DeclarationDocument, DeclaredLine, Persons};
 use crate::customs::records::Declaration;
 use crate::customs::valuation::Terms;
 use crate::marketplace::records::Identifiers;
@@ -9,13 +9,13 @@ use crate::shared::money::{Prices, minor_digits};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-impl From<&Declaration> for Declared {
+impl From<&Declaration> for DeclarationDocument {
     fn from(body: &Declaration) -> Self {
         Self::from_json(&json!(body))
     }
 }
 
-impl Declared {
+impl DeclarationDocument {
     /// Reads the public fields of a declaration, as far as they are filled in.
     #[must_use]
     pub fn from_json(body: &Value) -> Self {

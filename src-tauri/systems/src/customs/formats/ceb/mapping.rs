@@ -5,7 +5,7 @@ use super::xml::Element;
 use crate::customs::formats::consignments::CollectedDocuments;
 use crate::customs::formats::field_paths::{field_at, set_field};
 use crate::customs::records::Regime;
-use crate::customs::trade_documents::{Day, Decimal, Declared, DeclaredLine, Measure, Order, OrderLine};
+use crate::customs::trade_documents::{Day, Decimal, DeclarationDocument, DeclaredLine, Measure, Order, OrderLine};
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
@@ -216,15 +216,15 @@ fn read_order(element: &Element) -> Order {
     }
 }
 
-fn read_declaration(element: &Element, exports: bool) -> Declared {
+fn read_declaration(element: &Element, exports: bool) -> DeclarationDocument {
     let Some(head) = element.children_named("InventoryHead").next() else {
-        return Declared::default();
+        return DeclarationDocument::default();
     };
-    let mut document: Declared = read_fields(head, DECLARATION);
+    let mut document: DeclarationDocument = read_fields(head, DECLARATION);
     let lines = element.children_named("InventoryList").take(MAX_ITEMS);
     document.lines = lines.map(|part| read_line(part, exports)).collect();
     if exports {
-        document.destination = read_fields::<Declared>(head, &[DESTINATION]).destination;
+        document.destination = read_fields::<DeclarationDocument>(head, &[DESTINATION]).destination;
         document.regime = match document.mode.as_deref() {
             Some("9710") => Some(Regime::Cn9710),
             Some("9810") => Some(Regime::Cn9810),

@@ -10,7 +10,7 @@ use super::units::StatutoryUnits;
 use crate::customs::formats::FormatError;
 use crate::customs::formats::field_paths::field_at;
 use crate::customs::records::Regime;
-use crate::customs::trade_documents::{Day, Named, Papers};
+use crate::customs::trade_documents::{Day, NamedParty, TradeDocuments};
 use crate::shared::goods::Mode;
 use ledger::{Hash, Time};
 use quick_xml::escape::escape;
@@ -43,17 +43,17 @@ pub struct Particulars {
     #[ts(type = "string")]
     pub at: Time,
     /// The sender, as registered in the customs client.
-    pub sender: Named,
+    pub sender: NamedParty,
     /// The sender's number at the data exchange of China's Electronic Port.
     pub exchange: String,
     /// The platform that sold the goods, or the warehouse abroad. Without a number where it has none in China.
-    pub platform: Named,
+    pub platform: NamedParty,
     /// The carrier.
-    pub carrier: Named,
+    pub carrier: NamedParty,
     /// The declarant: the exporter or its agent.
-    pub agent: Named,
+    pub agent: NamedParty,
     /// The manufacturer or the exporter's supplier. Without a number if it is not registered with customs.
-    pub producer: Named,
+    pub producer: NamedParty,
     /// The customs office of declaration, four digits.
     pub office: String,
     /// Customs office where goods leave the country.
@@ -88,7 +88,11 @@ pub struct Document {
 /// # Errors
 /// One for each value that is missing, too long or has no Chinese customs code. The location is a document field,
 /// `declaration.lines.0.item`, or a member of the particulars, `particulars.port`.
-pub fn write(message: Message, documents: &Papers, particulars: &Particulars) -> Result<Document, Vec<FormatError>> {
+pub fn write(
+    message: Message,
+    documents: &TradeDocuments,
+    particulars: &Particulars,
+) -> Result<Document, Vec<FormatError>> {
     let regime = documents.declaration.as_ref().and_then(|document| document.regime);
     // Supervision mode, and the type of an order: to a consumer, to a firm, to our own warehouse.
     let (mode, order_type) = match regime {
@@ -306,7 +310,7 @@ fn is_forbidden(c: char) -> bool {
     c.is_control() && !matches!(c, '\t' | '\n' | '\r') || matches!(c, '\u{fffe}' | '\u{ffff}')
 }
 
-fn party_values(party: &Named, member: &str, [number, name]: [&'static str; 2]) -> [Candidate; 2] {
+fn party_values(party: &NamedParty, member: &str, [number, name]: [&'static str; 2]) -> [Candidate; 2] {
     [
         (number, party.number.clone(), format!("particulars.{member}.number")),
         (name, party.name.clone(), format!("particulars.{member}.name")),
