@@ -143,7 +143,7 @@ pub mod database_stays_in_node {
 
 /// Within `systems`, a system may use another's records but not its rules, state or view. Within a system the layers
 /// are records, state, rules; `view` reads the first two, and only `lib.rs` reads it.
-pub mod systems_rooms {
+pub mod system_layers {
     use super::super::tree::{Example, Offence, Tree};
 
     pub const BAD: Example = &[
@@ -229,18 +229,18 @@ fn resolve_path(here: &[&str], path: &str) -> Vec<String> {
 fn layer_violation(here: &[&str], system: &str, part: &str) -> Option<&'static str> {
     let decides = matches!(part, "rules" | "state" | "view");
     match here {
-        [own, ..] if *own != system => decides.then_some("another room's rules, state and view are its own"),
-        [_, "records", ..] if decides => Some("records know nothing else of their room"),
-        [_, "state", ..] if matches!(part, "rules" | "view") => Some("a state knows records only"),
+        [own, ..] if *own != system => decides.then_some("another system's rules, state and view are private"),
+        [_, "records", ..] if decides => Some("records may not import their system's rules, state or view"),
+        [_, "state", ..] if matches!(part, "rules" | "view") => Some("a state may not import rules or views"),
         [_, "rules", ..] if part == "view" => Some("only lib.rs reads a view"),
-        [_, "view", ..] if part == "rules" => Some("a view does not decide"),
+        [_, "view", ..] if part == "rules" => Some("a view may not import rules"),
         _ => None,
     }
 }
 
 /// Each system reacts by itself to propagated records. So no system matches on another's state variant, but reads what
 /// it publishes; and code that shows a record's effects treats all systems alike.
-pub mod nobody_lists_the_rooms {
+pub mod state_variants_stay_private {
     use super::super::{
         rust::named_paths,
         tree::{Example, Offence, Tree},
@@ -313,7 +313,7 @@ pub mod nobody_lists_the_rooms {
                         .split("::")
                         .any(|part| owners.values().any(|system| system == part));
                 if named || owner.is_some_and(|owner| system != Some(owner)) {
-                    found.push(source.offence(line, format!("{path}: ask what it publishes, whichever room it is of")));
+                    found.push(source.offence(line, format!("{path}: use the facts it publishes, not its variant")));
                 }
             }
         }
@@ -321,7 +321,7 @@ pub mod nobody_lists_the_rooms {
             for (text, line) in source.product.lines().zip(1..) {
                 let named = |name: &&&str| text.contains(&format!("\"{}\"", name.to_lowercase()));
                 let named = owners.keys().find(named);
-                found.extend(named.map(|name| source.offence(line, format!("{name}: draw all rooms alike"))));
+                found.extend(named.map(|name| source.offence(line, format!("{name}: render all systems alike"))));
             }
         }
         found

@@ -1,7 +1,7 @@
 //! Lint rules for constructs that are banned in product code: panics, impurity in the pure crates, and test-only items.
 
 /// Product code does not panic: errors are values, so user data never depends on an assumption.
-pub mod no_way_to_stop {
+pub mod no_panics {
     use super::super::tree::{Example, Offence, Tree, has_word};
 
     const BANNED: &[&str] = &[".unwrap()", ".expect(", "panic!", "todo!", "unimplemented!"];
