@@ -226,8 +226,8 @@ proptest! {
             let Ok(payload) = world.payload(kind, &body) else { continue };
             let read = Payload::parse(&payload.kind(), &payload.body().to_string()).unwrap();
             prop_assert_eq!(&read, &payload);
-            let Ok(touches) = payload.access_set(&party(who)) else { continue };
-            let record = world.sign(who, &payload, &touches);
+            let Ok(access) = payload.access_set(&party(who)) else { continue };
+            let record = world.sign(who, &payload, &access);
             let alliance = world.alliance.clone();
             let at = BlockContext { height: 9, time: World::now(), alliance: &alliance };
             for (subject, entry) in &world.entries {

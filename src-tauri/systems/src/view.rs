@@ -109,7 +109,7 @@ fn mark_archived(row: &mut Row, state: &State) {
 
 /// The names and UN/LOCODEs of the places in a state, as search terms.
 pub fn place_search_terms(state: &State) -> impl Iterator<Item = &str> {
-    let spots: [Option<&StoredPlace>; 3] = match state {
+    let stored: [Option<&StoredPlace>; 3] = match state {
         State::Lot(lot) => [Some(&lot.place), None, None],
         State::Serial(serial) => [Some(&serial.place), None, None],
         State::Shipment(shipment) => [
@@ -119,8 +119,8 @@ pub fn place_search_terms(state: &State) -> impl Iterator<Item = &str> {
         ],
         _ => [None; 3],
     };
-    let spots = spots.into_iter().flatten();
-    spots.flat_map(|spot| std::iter::once(spot.name.as_str()).chain(spot.locode.as_deref()))
+    let stored = stored.into_iter().flatten();
+    stored.flat_map(|place| std::iter::once(place.name.as_str()).chain(place.locode.as_deref()))
 }
 
 /// Whether a partner's original record has an import-generated number, which ends in the first digits of its name's
@@ -141,7 +141,7 @@ pub struct Packing {
     /// The marks of its packages.
     pub marks: Vec<String>,
     /// Lots and items.
-    pub goods_row: BTreeSet<Subject>,
+    pub goods: BTreeSet<Subject>,
 }
 
 /// Extracts the contents of a packing record; `None` for other kinds.
@@ -151,7 +151,7 @@ pub fn packing(payload: Payload) -> Option<Packing> {
         Payload::Packed(packed) => {
             let contents = packed.packages.iter().flat_map(|package| &package.contents);
             Some(Packing {
-                goods_row: contents.map(|content| content.subject.clone()).collect(),
+                goods: contents.map(|content| content.subject.clone()).collect(),
                 marks: packed.packages.into_iter().map(|package| package.mark).collect(),
                 shipment: packed.shipment,
             })

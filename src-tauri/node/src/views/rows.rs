@@ -131,7 +131,7 @@ impl<'a> RowWriter<'a> {
             for text in &packing.marks {
                 mark.execute(params![text, packing.shipment.as_str()])?;
             }
-            for goods in &packing.goods_row {
+            for goods in &packing.goods {
                 recalls::link(self.views, &packing.shipment, goods)?;
             }
         }

@@ -5,11 +5,11 @@
 //! double vote is self-contained, so any member may submit it.
 //!
 //! ```text
-//! alliance:member/Z      (stranger) ──> 1/3──► admitted ──> 2/3──► suspended ──> 1/3──► admitted …
+//! alliance:member/Z      non-member ──> 1/3──► admitted ──> 2/3──► suspended ──> 1/3──► admitted …
 //!                                              admitted ──> 2/3──► authority ──> 1/3──► admitted …
-//! alliance:validators    proposed ──yes > 2/3──► set decided ──two blocks later──► in force
-//!                           ├─ no ≥ 1/3, or its proposer withdraws ─► gone
-//!                           └─ 14 days ─► gone
+//! alliance:validators    proposed ──yes > 2/3──► set decided ──two blocks later──► active
+//!                           ├─ no ≥ 1/3, or its proposer withdraws ─► dropped
+//!                           └─ 14 days ─► dropped
 //! alliance:validator/Z   double-voted ──► …   (never ends)
 //! ```
 //!

@@ -174,7 +174,7 @@ fn check_double_vote(meta: &RecordMeta<'_>, record: &DoubleVoted, ctx: &Context<
 pub const RULES: &[Rule] = &[
     rule!(
         "alliance.not-a-member",
-        "Several firms keep this ledger; who may write on it is for them to say.",
+        "On a shared ledger, the operators decide who may submit records.",
         "protocol section 13; R53"
     ),
     rule!(
@@ -184,12 +184,12 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "alliance.operator-only",
-        "Only who runs a validator in force answers for the ledger, and votes on it.",
+        "Only the operator of an active validator is responsible for the ledger and may vote.",
         "protocol section 13"
     ),
     rule!(
         "alliance.vote-unchanged",
-        "The last word of an operator counts; said again it changes nothing.",
+        "An operator's latest vote counts; repeating it changes nothing.",
         "protocol section 13"
     ),
     rule!(
@@ -209,27 +209,27 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "alliance.set-size",
-        "Without a validator nothing is confirmed; with more than 40 the state has no room for their votes.",
+        "No block is committed without a validator; the votes of more than 40 do not fit in the state.",
         "protocol sections 6, 7 (16 KiB) and 13"
     ),
     rule!(
         "alliance.change-pending",
-        "A set was decided on and is not in force yet; votes are counted by the weights in force.",
+        "A decided set is not active yet, and votes are counted by the active weights.",
         "protocol section 6, change of the set"
     ),
     rule!(
         "alliance.proposal-open",
-        "An operator has one proposal open at a time, so that none alone takes all the places.",
+        "An operator has one open proposal at a time, so that it cannot use up all slots.",
         "protocol section 13"
     ),
     rule!(
         "alliance.proposals-full",
-        "At most four proposals wait for votes, and fewer if the votes of all had no room.",
+        "At most four proposals are open, and fewer if all their votes would not fit in the state.",
         "protocol section 7 (16 KiB)"
     ),
     rule!(
         "alliance.proposal-unknown",
-        "The proposal was never made, was decided, or has run out after 14 days.",
+        "The proposal does not exist, was decided, or expired after 14 days.",
         "protocol section 13"
     ),
     rule!(
@@ -239,7 +239,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "alliance.not-a-validator",
-        "The key is in no set in force and was not caught before; keys cost nothing, so strangers' keys are not listed.",
+        "The key is in no active set and has no earlier offence; keys cost nothing, so unknown keys are not listed.",
         "protocol section 13"
     ),
     rule!(
@@ -249,7 +249,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "alliance.offences-full",
-        "Sixteen double votes of a validator are kept; the first is reason enough to take it out.",
+        "Sixteen double votes are stored per validator; the first is reason enough to remove it.",
         "protocol section 7 (16 KiB)"
     ),
 ];

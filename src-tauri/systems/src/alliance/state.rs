@@ -378,13 +378,13 @@ pub fn decided_validator_set(state: &State) -> Option<ValidatorSet> {
 macro_rules! impl_subject_state {
     ($state:ty, $first:pat, $($more:tt)*) => {
         impl SubjectState for $state {
-            fn create(subject: &Subject, said: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
-                let founds = type_of(subject) == "alliance" && matches!(payload, $first);
-                founds.then(|| Self::default().next_state(said, payload, at))
+            fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
+                let creates = type_of(subject) == "alliance" && matches!(payload, $first);
+                creates.then(|| Self::default().next_state(meta, payload, at))
             }
 
-            fn apply(&self, _subject: &Subject, said: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
-                self.next_state(said, payload, at)
+            fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+                self.next_state(meta, payload, at)
             }
 
             fn links(&self) -> &[Subject] {

@@ -6,12 +6,12 @@
 //! replays and penalty statements all use the same function.
 //!
 //! ```text
-//! offered ──accepted──► binding ──(the order is cancelled)──► nothing runs up any more
+//! offered ──accepted──► binding ──(the order is cancelled)──► accrual stops
 //!    └─────declined───► declined
 //!
-//! clause: runs up ──claimed──► can be disputed ──time is over──► due ──met──► met
+//! clause: accrues ──claimed──► can be disputed ──period ends───► due ──met──► met
 //!                      ▲              │ disputed ──► settlement offered ──accepted──► due
-//!                      └─ a new claim takes its place
+//!                      └─ a new claim replaces it
 //! ```
 //!
 //! Decisions:

@@ -305,12 +305,12 @@ fn check_order_change(record: &ChangeAnswered, ctx: &Context<'_>) -> Result<(), 
 pub const RULES: &[Rule] = &[
     rule!(
         "contracts.owes",
-        "What is owed fits what it is measured by: days, missing goods, or that it happened.",
+        "The form of the amount must fit the condition: per day, per shortfall, or fixed.",
         "R36: preset instructions, then a penalty"
     ),
     rule!(
         "contracts.stranger",
-        "Only the two sides of a contract speak about it.",
+        "Only the two sides of a contract may act on it.",
         "R44: legal certainty"
     ),
     rule!(
@@ -325,32 +325,32 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "contracts.full",
-        "A contract holds up to 12 clauses and 20 lines as far as 16 KiB hold them: leave out a clause, or make two orders.",
+        "A contract holds up to 12 clauses and 20 lines, within 16 KiB.",
         "protocol section 7"
     ),
     rule!(
         "contracts.invoices-full",
-        "A contract with a clause on late payment follows 100 open invoices; one more would run up no penalty.",
+        "A contract with a late-payment clause tracks 100 open invoices; another would accrue no penalty.",
         "protocol section 22"
     ),
     rule!(
         "contracts.inspections-full",
-        "A contract keeps five failed inspections of each inspector; one more would be lost if those were taken back.",
+        "A contract stores five failed inspections per inspector; another would be lost if those were retracted.",
         "protocol section 22"
     ),
     rule!(
         "contracts.order-open",
-        "A contract is accepted when both are bound by its order.",
+        "A contract can be accepted only when its order is binding.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 23"
     ),
     rule!(
         "contracts.too-late",
-        "A contract is concluded before its goods are put on the way: it knows only what happens after it.",
+        "A contract is concluded before a shipment is planned, because it sees only later records.",
         "R36: preset instructions"
     ),
     rule!(
         "contracts.stage",
-        "A contract is offered, then accepted or declined; only what binds both can be claimed on.",
+        "A contract is offered, then accepted or declined; claims need a binding contract.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 18 and 23"
     ),
     rule!(
@@ -360,27 +360,27 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "contracts.no-such-clause",
-        "The contract has no such clause at this place.",
+        "The contract has no such clause at this index.",
         "protocol section 19"
     ),
     rule!(
         "contracts.not-debtor",
-        "Only who owes by a clause says this.",
+        "Only the clause's debtor may submit this record.",
         "R44: legal certainty"
     ),
     rule!(
         "contracts.not-creditor",
-        "Only who is owed by a clause claims on it, and says that it is met.",
+        "Only the clause's creditor may claim on it or mark it as met.",
         "R44: legal certainty"
     ),
     rule!(
         "contracts.shown-late",
-        "Certificates are shown by the last moment that the clause names.",
+        "Certificates must be presented by the clause's deadline.",
         "R33: filing of standards and certifications"
     ),
     rule!(
         "contracts.certificate",
-        "A certificate counts if it is valid, of the standard that the clause names, and from who may issue it: never from the seller.",
+        "A certificate must be valid, of the clause's standard, and from a permitted issuer, which is never the seller.",
         "R33: filing of standards and certifications"
     ),
     rule!(
@@ -390,47 +390,47 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "contracts.ahead",
-        "Nothing is claimed for a time that has not come.",
+        "A claim cannot be made as of a future time.",
         "R36: the same events bring the same penalty on every node"
     ),
     rule!(
         "contracts.reckoned",
-        "A claim is what the clause has come to; every validator reckons it again.",
+        "A claim must equal the clause's accrued amount, which every validator recomputes.",
         "R36: the same events bring the same penalty on every node"
     ),
     rule!(
         "contracts.claim-stands",
-        "So much is claimed or met already.",
+        "This amount is already claimed or met.",
         "R36: the same events bring the same penalty on every node"
     ),
     rule!(
         "contracts.settled",
-        "A settlement ends what a clause can bring.",
+        "A settlement is final for its clause.",
         "German Civil Code, section 779; Civil Code of China, Article 543"
     ),
     rule!(
         "contracts.claim-gone",
-        "The claim is disputed, settled or met already, or another has taken its place.",
+        "The claim is already disputed, settled, met or replaced.",
         "protocol section 3, `seen`"
     ),
     rule!(
         "contracts.dispute-late",
-        "A claim can be disputed for as many days as the contract says.",
+        "A claim can be disputed only within the contract's dispute period.",
         "R36; R44: legal certainty"
     ),
     rule!(
         "contracts.offer-gone",
-        "The settlement is no longer on offer: a later offer or claim has taken its place.",
+        "A later offer or claim has replaced the settlement offer.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 19"
     ),
     rule!(
         "contracts.settle-most",
-        "Two sides settle on no more than the clause has come to: a guarantor would pay the rest.",
+        "A settlement cannot exceed the accrued amount, because a guarantor would pay the excess.",
         "Civil Code of China (in force 1 January 2021), Article 695"
     ),
     rule!(
         "contracts.inspector",
-        "Who fills a contract's history with inspections that nobody asked for hides those that count.",
+        "Unrequested inspections could flood a contract's history and hide the relevant ones.",
         "R44: legal certainty"
     ),
     rule!(

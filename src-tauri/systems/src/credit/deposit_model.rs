@@ -5,9 +5,9 @@
 //! once, and ends the trade if detected.
 //!
 //! ```text
-//! keep for ever     ½(U − C) · (1 + r) / r        r: a period later is worth 1 / (1 + r); with a discount rate δ and a chance q
-//! break it now      ½(2U − C)                     to be in business next period 1 + r = (1 + δ) / q
-//! kept if           r < 1 − C/U
+//! always honour     ½(U − C) · (1 + r) / r        r: a period later is worth 1 / (1 + r); with a discount rate δ and a chance q
+//! breach now        ½(2U − C)                     to be in business next period 1 + r = (1 + δ) / q
+//! honoured if       r < 1 − C/U
 //! ```
 //!
 //! If a breach is detected with probability p and then forfeits a deposit P, the promise is honoured if **P > U/2p − (U

@@ -5,13 +5,13 @@
 //! computed from the file's whole history.
 //!
 //! ```text
-//! credit     first order, acceptance or inquiry ──► hears for ever
-//! inquiry    asked ──► consented ──► read                   over by time: nobody answered until then
+//! credit     first order, acceptance or inquiry ──► subscribed permanently
+//! inquiry    asked ──► consented ──► read                   expires if unanswered
 //!              └─────► refused
 //! guarantee  offered ──► standing ──called──► standing ──► released
-//!              └───────► declined                           over by time: what was called until then stays owed
+//!              └───────► declined                           expires; amounts already called stay owed
 //! finance    asked ──► pledged ──► sent ──► drawn ──► repaid
-//!              └──────────┴──────────┴────► ended           in arrears by time: drawn, due and not paid
+//!              └──────────┴──────────┴────► ended           in arrears once drawn, due and unpaid
 //! ```
 //!
 //! **Inquiry.** The report is sealed to the inquirer and made as of a height, so that the reader can recompute it.

@@ -375,7 +375,7 @@ fn invoice(subject: &Subject) -> Result<(), Violation> {
 
 /// Implements `RecordBody` for records that advance one subject exclusively, optionally with a time, and propagate to
 /// its subscribers.
-macro_rules! decides {
+macro_rules! exclusive_bodies {
     ($($kind:ident($subject:ident $(, $at:ident)?)),+ $(,)?) => {
         $(impl RecordBody for $kind {
             fn validate(&self) -> Result<(), Violation> {
@@ -383,8 +383,8 @@ macro_rules! decides {
                 $subject(&self.$subject)
             }
 
-            fn declare_access(&self, _author: &Party, touches: &mut AccessSet) -> Result<(), Violation> {
-                touches.exclusive(&self.$subject);
+            fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+                access.exclusive(&self.$subject);
                 Ok(())
             }
 
@@ -399,7 +399,7 @@ macro_rules! decides {
     };
 }
 
-decides! {
+exclusive_bodies! {
     CreditRead(inquiry),
     GuaranteeReleased(guarantee),
     FinanceDrawn(finance, at),

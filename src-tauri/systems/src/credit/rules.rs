@@ -234,22 +234,22 @@ fn check_loan_step(
 pub const RULES: &[Rule] = &[
     rule!(
         "credit.own-report",
-        "A party makes its own report whenever it likes, and asks nobody.",
+        "A party can create its own report at any time and needs no inquiry.",
         "Credit Reporting Regulation of China (in force 15 March 2013), Article 17; R22"
     ),
     rule!(
         "credit.over",
-        "Whoever asks or offers says until when; what is answered, taken or called later is not what was meant.",
+        "A request or offer has an expiry, after which it cannot be answered, accepted or called.",
         "Regulation (EU) 2016/679, Article 5; German Civil Code, sections 148 and 777"
     ),
     rule!(
         "credit.asked",
-        "One question at a time, and one a day: nobody fills another's file with questions.",
+        "One open inquiry at a time and one a day, so that no party can flood another's file.",
         "Regulation (EU) 2016/679, Article 5; R22"
     ),
     rule!(
         "credit.not-asked",
-        "Only who was asked answers.",
+        "Only the addressee of an inquiry may answer it.",
         "Credit Reporting Regulation of China (in force 15 March 2013), Article 18: consent; R22"
     ),
     rule!(
@@ -259,22 +259,22 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "credit.report",
-        "Consent comes with a sealed report and the height it was made at, so that it can be reckoned again; a refusal comes with neither.",
+        "Consent includes a sealed report and its height, so that it can be recomputed; a refusal includes neither.",
         "Regulation (EU) 2016/679, Article 15; C-634/21 of 7 December 2023; R20 and R25"
     ),
     rule!(
         "credit.guarantor",
-        "A guarantor is a third party that stands in for one side of the contract towards the other.",
+        "A guarantor is a third party that covers one side's debt to the other.",
         "Civil Code of China (in force 1 January 2021), Article 681"
     ),
     rule!(
         "credit.not-guaranteed",
-        "Only who is guaranteed accepts, calls and releases; who offers can take back what is not accepted.",
+        "Only the beneficiary accepts, calls and releases; the guarantor can withdraw an unaccepted offer.",
         "Civil Code of China (in force 1 January 2021), Article 685; R23"
     ),
     rule!(
         "credit.not-about",
-        "The contract or invoice is the one that the guarantee or the request is about.",
+        "The contract or invoice must be the one that the guarantee or request names.",
         "protocol section 3"
     ),
     rule!(
@@ -284,17 +284,17 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "credit.call-met",
-        "A call says how much of the clause is met, so that a guarantor does not pay what the debtor has paid.",
+        "A call states how much of the clause is met, so that a guarantor does not pay what the debtor has paid.",
         "Civil Code of China (in force 1 January 2021), Article 681"
     ),
     rule!(
         "credit.call-share",
-        "Nobody pays twice for one claim: what is called is due, was not called before, and stays below the cap.",
+        "A called amount must be due, not called before, and within the cap, so that no claim is paid twice.",
         "Civil Code of China (in force 1 January 2021), Article 691; R23: cap"
     ),
     rule!(
         "credit.invoice-not-owed",
-        "Money is lent on what the buyer itself has said it owes: an invented invoice is worth nothing.",
+        "Only an invoice that the buyer has acknowledged can be financed; an invented invoice is worthless.",
         "Civil Code of China (in force 1 January 2021), Article 763; R30"
     ),
     rule!(
@@ -304,22 +304,22 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "credit.invoice-over",
-        "Money is lent on what is still to be paid and not yet due. Who has sent the seller its money owes a lender nothing.",
+        "Only an unpaid invoice that is not yet due can be financed. A buyer that has paid the seller owes a lender nothing.",
         "Civil Code of China (in force 1 January 2021), Article 761; R30"
     ),
     rule!(
         "credit.lender",
-        "Who lends is neither the seller nor the buyer: it will say whether the invoice was paid.",
+        "The lender confirms payment of the invoice, so it is neither seller nor buyer.",
         "Civil Code of China (in force 1 January 2021), Article 761"
     ),
     rule!(
         "credit.offer-gone",
-        "What is taken is the newest offer of the lender that made it.",
+        "Only a lender's newest offer can be accepted.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 18, by analogy"
     ),
     rule!(
         "credit.loan-sides",
-        "Only seller and lender speak of their loan, and that it was paid back is for the lender to say.",
+        "Only seller and lender may act on their loan, and only the lender confirms repayment.",
         "R29: lending between two desktops"
     ),
 ];

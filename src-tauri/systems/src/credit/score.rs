@@ -15,13 +15,13 @@
 //! promises (Beta prior), which gives a score of 200.
 //! A promise's weight halves every two years (linearly in between), and negative marks expire after 1,825 days.
 //!
-//! | who tries | gets |
+//! | attack | result |
 //! |---|---|
-//! | a ring of firms that trades with nobody else | 200, as a stranger |
-//! | a ring that traded with *g* outsiders | what *g* partners bring, however large it is: 333 for one, 428 for two |
-//! | who comes back under a new name | 200: nobody stands below that, so there is nothing to flee from |
-//! | a partner that disputes, denies and rejects everything | nothing: the loudest of those with whom a firm is at odds is not counted |
-//! | *k* such partners, all borne out | what *k* − 1 broken promises cost |
+//! | a ring of firms that trades with nobody else | 200, like a new firm |
+//! | a ring that traded with *g* outsiders | the score of *g* partners, whatever its size: 333 for one, 428 for two |
+//! | returning under a new name | 200: no score is lower, so there is nothing to gain |
+//! | a partner that disputes, denies and rejects everything | no effect: the partner with the most disputes is not counted |
+//! | *k* such partners, all corroborated | the cost of *k* − 1 broken promises |
 //!
 //! A firm is scored separately as a seller and as a buyer, since paying well does not imply delivering well. Prices are
 //! private, so all deals count alike; small deals cannot farm the score because they need partners, not because they

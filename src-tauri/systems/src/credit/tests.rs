@@ -86,7 +86,7 @@ fn inquiry_validation() -> Scenario {
         step("B", "inquired", one(), "shared.already-exists"),
         step("C", "inquired", one(), ""),
     ];
-    Scenario("who asks says whom, what for and until when", steps)
+    Scenario("an inquiry names its addressee, purpose and expiry", steps)
 }
 
 fn answers_and_receipts() -> Scenario {
@@ -133,7 +133,7 @@ fn answers_and_receipts() -> Scenario {
         expect_value(inquiry_subject, "/stage", json!("read")),
     ];
     Scenario(
-        "only who was asked answers, once, with a report that can be reckoned again",
+        "only the addressee answers, once, with a report that can be recomputed",
         steps,
     )
 }
@@ -158,7 +158,7 @@ fn unanswered_inquiries() -> Scenario {
         // The wait applies however short the deadline was.
         step("B", "inquired", short_deadline_inquiry("4"), "credit.asked"),
     ];
-    Scenario("nobody must answer, and nobody answers too late", steps)
+    Scenario("an answer is optional, and a late one is rejected", steps)
 }
 
 fn first_trade_date() -> Scenario {
@@ -373,8 +373,8 @@ fn pledge_writes_invoice_exclusively() {
     let world = World::default();
     let body = json!({"finance": "finance:@M:F", "invoice": "invoice:@M:R", "offer": "a".repeat(64), "lender": "@E"});
     let payload = world.payload("credit.finance-accepted", &body).unwrap();
-    let touches = payload.access_set(&party("M")).unwrap();
+    let access = payload.access_set(&party("M")).unwrap();
     // Each must have seen the invoice's newest turn, and moves it.
-    assert!(touches.writes.iter().all(|write| write.access == Access::Exclusive));
-    assert!(touches.subjects().contains(&world.subject("invoice:@M:R")));
+    assert!(access.writes.iter().all(|write| write.access == Access::Exclusive));
+    assert!(access.subjects().contains(&world.subject("invoice:@M:R")));
 }

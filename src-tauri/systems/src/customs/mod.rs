@@ -6,13 +6,13 @@
 //! their contracts and both sides' credit files.
 //!
 //! ```text
-//! filed ──► waiting ◄──► requested          the officer asks, the declarant supplies, each request with its own deadline
+//! filed ──► waiting ◄──► requested          each request for a document has its own deadline
 //!              │
 //!              ├──► inspected ◄──► held ◄──► detained ──┐
 //!              │                                        ├──► released
 //!              └────────────────────────────────────────┴──► refused
 //! amended: while waiting, requested or held · withdrawn: while waiting or requested
-//! appealed: each decision that holds goods, once, within 60 days ──► rejected | upheld: it ends, and counts against nobody
+//! appealed: each decision that holds goods, once, within 60 days ──► rejected | upheld: the hold ends without fault
 //! ```
 //!
 //! Threats and their defences:

@@ -229,7 +229,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "customs.mass",
-        "Goods weigh no more without their packing than with it.",
+        "The net mass cannot exceed the gross mass.",
         "Delegated Regulation (EU) 2015/2446, Annex B, data elements 18 01 and 18 04"
     ),
     rule!(
@@ -239,22 +239,22 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "customs.stranger",
-        "Goods are declared by who can present them: who sends, receives, holds them or planned their way.",
+        "Only a party that can present the goods may declare them: the consignor, consignee, holder or planner.",
         "Regulation (EU) No 952/2013, Article 170"
     ),
     rule!(
         "customs.filings-full",
-        "Each who has a part in a shipment has two filings about it, so that none takes the others' places.",
+        "Each participant of a shipment has two filings, so that none can use up the others' slots.",
         "protocol section 3 (64 subjects of a record) and section 7 (16 KiB)"
     ),
     rule!(
         "customs.own-case",
-        "Nobody decides its own case.",
+        "A party cannot decide its own case.",
         "Charter of Fundamental Rights of the EU, Article 41"
     ),
     rule!(
         "customs.no-authority",
-        "An authority is who the alliance has voted to be one: while it holds goods, others lose money.",
+        "The alliance must have recognised the authority, because its holds cost others money.",
         "protocol section 13; R45"
     ),
     rule!(
@@ -264,52 +264,52 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "customs.not-declarant",
-        "Who declares answers for it, and nobody else speaks for it.",
+        "The declarant is responsible for the declaration, and no other party may act for it.",
         "Regulation (EU) No 952/2013, Article 15"
     ),
     rule!(
         "customs.stage",
-        "Nothing is amended while the goods are looked at, nor withdrawn once they are held, nor decided after the last word.",
+        "A declaration cannot be amended during an inspection, withdrawn once held, or decided after a final decision.",
         "Regulation (EU) No 952/2013, Articles 173 and 174"
     ),
     rule!(
         "customs.another",
-        "Another regime or authority is another declaration: nobody looks for the milder officer with the same one.",
+        "Another regime or authority needs a new declaration, so that a declarant cannot switch to a more lenient officer.",
         "Regulation (EU) No 952/2013, Articles 159 and 173"
     ),
     rule!(
         "customs.versions-full",
-        "Who amends without end keeps the officer from deciding.",
+        "Unlimited amendments would keep the officer from deciding.",
         "Regulation (EU) No 952/2013, Article 173"
     ),
     rule!(
         "customs.certificates-full",
-        "A case has 24 certificates.",
+        "A filing holds up to 24 certificates.",
         "protocol section 7, 16 KiB"
     ),
     rule!(
         "customs.deadline",
-        "Who asks leaves time for an answer, and decides in the end: up to 180 days.",
+        "A request's deadline leaves time for an answer, up to 180 days.",
         "Regulation (EU) No 952/2013, Article 22(6)"
     ),
     rule!(
         "customs.requests-full",
-        "Eight requests stand open; wait for an answer or decide.",
+        "At most eight requests are open at a time.",
         "protocol section 7, 16 KiB"
     ),
     rule!(
         "customs.request-gone",
-        "Only what is still asked for can be supplied.",
+        "A document can be supplied only for an open request.",
         "Regulation (EU) No 952/2013, Article 163"
     ),
     rule!(
         "customs.fault",
-        "Goods that may go on are held through nobody's fault.",
+        "A decision that does not hold the goods assigns no fault.",
         "Regulation (EU) No 952/2013, Article 194"
     ),
     rule!(
         "customs.superseded",
-        "A decision is on the declaration in force; this one was amended since the officer read it.",
+        "A decision names the current version; the declaration was amended since the officer read it.",
         "Regulation (EU) No 952/2013, Articles 172 and 173"
     ),
     rule!(
@@ -324,7 +324,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "customs.time-given",
-        "Nothing is refused before the time is over that was given for an answer; it may be held until then.",
+        "Goods cannot be refused before the deadline for an answer; until then they may be held.",
         "Regulation (EU) No 952/2013, Article 22(6), the right to be heard"
     ),
     rule!(
@@ -339,7 +339,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "customs.appeal-gone",
-        "Only an appeal that waits can be answered.",
+        "Only a pending appeal can be answered.",
         "Regulation (EU) No 952/2013, Article 44"
     ),
 ];

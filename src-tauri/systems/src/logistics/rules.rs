@@ -274,12 +274,12 @@ fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>)
 pub const RULES: &[Rule] = &[
     rule!(
         "logistics.cancel",
-        "Lots, orders, filings and whoever has taken the goods over rely on a shipment.",
+        "Lots, orders, filings and any party that has taken custody depend on a shipment.",
         "protocol section 21"
     ),
     rule!(
         "logistics.same-parties",
-        "Goods go from one to another.",
+        "Consignor and consignee must differ.",
         "UN/CEFACT Buy-Ship-Pay, consignor and consignee"
     ),
     rule!(
@@ -289,7 +289,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.route",
-        "Each leg begins where the one before ends, or goods lie where nobody answers for them.",
+        "Each leg begins where the previous one ends, so that the route has no gap.",
         "UN/CEFACT Multi-Modal Transport reference model; R42"
     ),
     rule!(
@@ -319,12 +319,12 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.item-is-one",
-        "A piece with its own number is one piece.",
+        "A serialised item has a quantity of one.",
         "GS1 General Specifications, GTIN with serial number"
     ),
     rule!(
         "logistics.item-packed",
-        "A piece is in one package at a time.",
+        "An item is in one package at a time.",
         "EPCIS 2.0, AggregationEvent; R34"
     ),
     rule!(
@@ -334,7 +334,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.not-received",
-        "Goods of another owner are ours to pack when a shipment to us was delivered.",
+        "Another owner's goods can be packed only after their delivery to the author.",
         "R34: transfers not held show a counterfeit"
     ),
     rule!(
@@ -344,22 +344,22 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.unit-differs",
-        "Amounts of different units cannot be taken from each other.",
+        "Quantities in different units cannot be subtracted.",
         "UN/ECE Recommendation 20"
     ),
     rule!(
         "logistics.never-made",
-        "What was never made cannot be packed.",
+        "Voided goods cannot be packed.",
         "CBV 2.0, error reason did_not_occur"
     ),
     rule!(
         "logistics.shipment-full",
-        "A shipment lists up to 100 lots and pieces as far as 16 KiB hold them; plan another one.",
+        "A shipment lists up to 100 lots and items, within 16 KiB.",
         "protocol section 7"
     ),
     rule!(
         "logistics.custody",
-        "Only who holds the goods moves them; for a holder without a key, who planned the shipment speaks.",
+        "Only the holder moves the goods; the planner acts for a holder without a key.",
         "CMR Article 17, COTIF-CIM Article 23: liability from taking over to delivery; R40"
     ),
     rule!(
@@ -394,10 +394,10 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.offer-open",
-        "While custody is on offer nothing moves: withdraw the offer first.",
+        "A shipment cannot move while custody is on offer.",
         "R40; CMR Article 17"
     ),
-    rule!("logistics.handover-self", "Custody passes to somebody else.", "R40"),
+    rule!("logistics.handover-self", "Custody must pass to another party.", "R40"),
     rule!(
         "logistics.offer-gone",
         "The offer has been accepted, declined or withdrawn: the first committed answer wins.",
@@ -405,17 +405,17 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.offer-not-to-you",
-        "Only who was meant may accept; only who was meant or who offered may end it.",
+        "Only the addressee may accept an offer; only the addressee or its author may end it.",
         "R40: hand-over with two signatures"
     ),
     rule!(
         "logistics.remark-missing",
-        "Fewer packages than offered: say what differs, or the carrier is presumed to have all.",
+        "Accepting fewer packages than offered needs a remark, or the carrier is presumed to have all.",
         "CMR Articles 8 and 9: reservations"
     ),
     rule!(
         "logistics.custody-from",
-        "Custody passes from who holds it: the chain has no gap.",
+        "Custody passes from the current holder, so that the chain has no gap.",
         "R40; CMR Article 34, successive carriers"
     ),
     rule!(
@@ -425,37 +425,37 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.custody-statement",
-        "Custody is stated by who gives it away, by who planned the shipment, or by its consignor or consignee who takes it.",
+        "Custody is stated by the party that hands over, by the planner, or by the consignor or consignee that takes over.",
         "R40; R74"
     ),
     rule!(
         "logistics.statements-full",
-        "Five statements of custody stand unconfirmed; more would not be readable.",
+        "At most five custody statements await confirmation.",
         "protocol section 7, 16 KiB"
     ),
     rule!(
         "logistics.stranger",
-        "Only who has a part in the shipment can raise an exception.",
+        "Only a participant of the shipment can raise an exception.",
         "R43: cargo supervision"
     ),
     rule!(
         "logistics.exceptions-full",
-        "Ten exceptions can stand open, and one place stays free for each party that has none.",
+        "At most ten exceptions are open, and one slot is reserved for each party that has none.",
         "protocol section 7, 16 KiB"
     ),
     rule!(
         "logistics.exception-unknown",
-        "Only an exception that stands open can be resolved.",
+        "Only an open exception can be resolved.",
         "DCSA Track & Trace 3.0, delay reasons"
     ),
     rule!(
         "logistics.exception-resolver",
-        "Who raised it, or who planned the shipment, says that it is over.",
+        "Only its author or the shipment's planner can resolve an exception.",
         "R43"
     ),
     rule!(
         "logistics.correction-empty",
-        "A correction says what is right, or that it did not occur, and not both.",
+        "A correction either gives new values or voids the record.",
         "CBV 2.0, error reasons"
     ),
     rule!(
@@ -465,17 +465,17 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.correct-not-yours",
-        "Only who said it can correct it.",
+        "Only a record's author can correct it.",
         "EPCIS 2.0, ErrorDeclaration"
     ),
     rule!(
         "logistics.correct-newest",
-        "Only the newest departure or arrival can be undone; later ones rest on it.",
+        "Only the newest departure or arrival can be undone, because later movements depend on earlier ones.",
         "CBV 2.0, error reason did_not_occur"
     ),
     rule!(
         "logistics.confirm-unknown",
-        "Only what was entered on behalf of another and still waits can be confirmed.",
+        "Only an unconfirmed record entered on behalf of another party can be confirmed.",
         "R74"
     ),
     rule!(

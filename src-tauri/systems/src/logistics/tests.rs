@@ -188,7 +188,11 @@ fn packing() -> Scenario {
             "logistics.never-made",
         ),
     ];
-    scenario("what is packed is there and is ours", planned_shipment(), steps)
+    scenario(
+        "packed goods must exist and belong to the author",
+        planned_shipment(),
+        steps,
+    )
 }
 
 /// A shipment rejects contents that would exceed its state size limit.
@@ -227,7 +231,7 @@ fn movement() -> Scenario {
     let corrected = |record: &str, reason: &str| json!({"shipment": SHIPMENT, "record": format!("#{record}"), "reason": reason, "note": "n"});
     let at = |record: &str, at: u32| with_field(corrected(record, "incorrect-entry"), "at", day(at));
     scenario(
-        "goods depart, arrive and are delivered in this order, by who holds them",
+        "the holder records departure, arrival and delivery in this order",
         planned_shipment(),
         vec![
             step("M", "departed", event("CNXIA", 10), "logistics.stage"),
@@ -366,7 +370,7 @@ fn keyless_partner_custody() -> Scenario {
             if i < 3 { "" } else { "logistics.statements-full" },
         ));
     }
-    scenario("one firm alone can say who holds its goods", packed_shipment(), more)
+    scenario("one firm alone can state custody of its goods", packed_shipment(), more)
 }
 
 fn exceptions() -> Scenario {
@@ -399,11 +403,7 @@ fn exceptions() -> Scenario {
     }
     more.push(step("M", "exception-raised", raised(), ""));
     more.push(step("M", "exception-raised", raised(), "logistics.exceptions-full"));
-    scenario(
-        "what goes wrong is said by who has a part in it",
-        packed_shipment(),
-        more,
-    )
+    scenario("only participants raise exceptions", packed_shipment(), more)
 }
 
 /// The consignee may consume or forward delivered goods, up to the amount received.

@@ -2,11 +2,11 @@
 //!
 //! ```text
 //! listing      offered ──► changed ──► ended        certificate  issued ──► revoked        review  written ──► answered
-//! order        enquired ──► quoted ──► ordered ──► agreed ──► cancelled        while agreed: goods come, are counted, go back
+//! order        enquired ──► quoted ──► ordered ──► agreed ──► cancelled        while agreed: deliveries, receipts, returns
 //!                  └──────────┴──────────┴──► declined
-//! return       asked ──► agreed ──► refunded, says the seller ──► paid, says the buyer
-//!                └─────────┴──► declined, or kept after all
-//! invoice      open ──► owed | disputed ──► paid, says the buyer ──► settled, says who gets the money
+//! return       asked ──► agreed ──► refunded (by the seller) ──► paid (confirmed by the buyer)
+//!                └─────────┴──► declined, or withdrawn
+//! invoice      open ──► owed | disputed ──► paid (reported by the buyer) ──► settled (confirmed by the payee)
 //! ```
 //!
 //! **Two sides.** A quotation invites an order, the order is an offer, and its acceptance binds; no third party needs

@@ -166,7 +166,7 @@ fn check_partner_linked(meta: &RecordMeta<'_>, record: &PartnerLinked, ctx: &Con
 pub const RULES: &[Rule] = &[
     rule!(
         "parties.identifier",
-        "A register's own check must hold, or the number is not that register's.",
+        "An identifier must pass its register's own check.",
         "GB 32100-2015; ISO 17442-1:2020; GS1 General Specifications, check digit; Regulation (EU) 2015/2446 (EORI); EU VAT Directive 2006/112/EC Article 215"
     ),
     rule!(
@@ -176,37 +176,37 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "parties.root-only",
-        "Who may speak is decided by the root key that stands; a key may only give itself up, a recovery kit only name another root.",
+        "The current root key decides who may sign; another key may only revoke itself, and a recovery kit only replace the root key.",
         "protocol section 3, Mandate; R53"
     ),
     rule!(
         "parties.until-past",
-        "A mandate that has already ended gives nothing.",
+        "A mandate cannot expire in the past.",
         "protocol section 3, Mandate"
     ),
     rule!(
         "parties.key-known",
-        "A key with a mandate that stands gets no second one: only its end can be moved; for another scope revoke it first.",
+        "A key has one active mandate. Only its expiry can change; another scope needs a revocation first.",
         "protocol section 3, Mandate"
     ),
     rule!(
         "parties.key-unknown",
-        "Only a key with a mandate can lose it; of one that has lost it only a theft can be noted, or an earlier one.",
+        "Only a key with a mandate can be revoked; for a revoked key, only a theft or an earlier theft date can be recorded.",
         "protocol section 3, Mandate"
     ),
     rule!(
         "parties.mandates-full",
-        "Old mandates stay, because old records rest on them, and a state has 16 KiB.",
+        "Old mandates remain because old records depend on them, and a state is limited to 16 KiB.",
         "protocol section 7"
     ),
     rule!(
         "parties.root-stays",
-        "Without a root key a party could never speak again; it is replaced, not revoked.",
+        "Without a root key a party could never sign again, so it is replaced, not revoked.",
         "protocol section 2, Party"
     ),
     rule!(
         "parties.key-used",
-        "A root key or recovery kit is a key of its own, never used here for anything before or after.",
+        "A root key or recovery kit is a dedicated key that has no other use for this party, before or after.",
         "protocol section 3, Mandate; NIST SP 800-57 part 1 rev. 5, 5.2 (one key, one use)"
     ),
     rule!(
@@ -216,8 +216,8 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "parties.already-linked",
-        "A partner is one party; another one is another partner.",
+        "A partner is linked to one party only.",
         "R35: integrated and unified information"
     ),
-    rule!("parties.linked-to-itself", "A partner is somebody else.", "R35"),
+    rule!("parties.linked-to-itself", "A party cannot be its own partner.", "R35"),
 ];

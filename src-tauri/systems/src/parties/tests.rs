@@ -71,7 +71,7 @@ fn mandates() -> Scenario {
     let mut past = grant("K", json!(["*"]));
     past["until"] = json!("2026-01-01T00:00:00.000Z");
     Scenario(
-        "a key speaks within its mandate and no longer than that",
+        "a key signs only within the scope and period of its mandate",
         vec![
             Step(
                 "",
@@ -135,7 +135,7 @@ fn partners() -> Scenario {
     let named = |number: &str| json!({"number": number, "profile": profile("Yarn Ltd")});
     let linked = |partner: &str, party: &str| json!({"partner": partner, "party": party});
     Scenario(
-        "a partner is named, and linked once it has come",
+        "a partner is named, and linked once it has joined",
         vec![
             Step("", "M", "parties.partner-named", named("Y"), ""),
             Step("", "M", "parties.partner-named", named("Y"), "shared.already-exists"),

@@ -166,6 +166,6 @@ pub(crate) fn require_unchanged(is_unchanged: bool, field: &str) -> Result<(), V
 /// The rules of every amendment.
 pub const RULES: &[Rule] = &[rule!(
     "shared.amendment-fixed",
-    "What other records rest on is not changed under them.",
+    "Fields on which other records depend cannot be amended.",
     "protocol section 21"
 )];

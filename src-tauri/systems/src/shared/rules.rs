@@ -102,7 +102,7 @@ pub(crate) use rule;
 pub const RULES: &[Rule] = &[
     rule!(
         "shared.hearers",
-        "What happens to goods, orders and contracts is heard by all that depend on it, or they would contradict each other.",
+        "Records about goods, orders and contracts propagate to all subscribers, or their states would contradict each other.",
         "R1: systems that collaborate; protocol section 19"
     ),
     rule!(
@@ -112,7 +112,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "shared.kind-unknown",
-        "What a kind means must be known to every validator.",
+        "Every validator must know the record's kind.",
         "protocol section 3, `kind`"
     ),
     rule!(
@@ -132,7 +132,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "shared.subjects-differ",
-        "The lists in the record are what strangers rely on to see that nothing is withheld.",
+        "Third parties rely on the record's subject lists to verify that nothing is withheld.",
         "protocol sections 3 and 10 (completeness)"
     ),
     rule!(
@@ -147,37 +147,37 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "shared.subject-type",
-        "A record is about things of the right type.",
+        "Each subject must have the expected type.",
         "protocol section 2"
     ),
     rule!(
         "shared.not-registered",
-        "Only who has registered can be held to what it says.",
+        "Only a registered party can be held to its records.",
         "[Liu 3.3] R53; protocol section 3, Mandate"
     ),
     rule!(
         "shared.mandate",
-        "A key speaks for a party only within its mandate.",
+        "A key signs for a party only within its mandate.",
         "protocol section 3, Mandate; R53"
     ),
     rule!(
         "shared.already-exists",
-        "What exists cannot come into being again.",
+        "A subject cannot be created twice.",
         "protocol section 2; GS1 General Specifications (numbers are not used again)"
     ),
     rule!(
         "shared.not-yours",
-        "Only its owner may found it, call it back or take from it.",
+        "Only its owner may create a subject, recall it or take from it.",
         "protocol section 2, owned subjects"
     ),
     rule!(
         "shared.no-such-subject",
-        "Nothing can be said of what does not exist here.",
+        "The subject must exist on this ledger.",
         "R31: evidence back to the raw material"
     ),
     rule!(
         "shared.stale",
-        "Somebody has moved it since its author looked; two edits must not overwrite each other.",
+        "The subject has changed since the author read it; two edits must not overwrite each other.",
         "protocol section 3, `seen`"
     ),
     rule!(
@@ -192,32 +192,32 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "shared.text-length",
-        "Texts are there and short enough to show and print.",
+        "Texts are non-empty and short enough to display and print.",
         "docs of the record's fields"
     ),
     rule!(
         "shared.text-characters",
-        "Only characters every reader shows alike.",
+        "Texts contain only characters that display the same everywhere.",
         "protocol section 1, rules 4 and 5"
     ),
     rule!(
         "shared.list-length",
-        "Lists are long enough to say something and short enough to check.",
+        "Lists have a minimum and a maximum length.",
         "docs of the record's fields"
     ),
     rule!(
         "shared.sorted",
-        "One meaning, one form: lists without order of their own are sorted.",
+        "Unordered lists are sorted, so that each meaning has one encoding.",
         "RFC 8785 in spirit; protocol section 1"
     ),
     rule!(
         "shared.range",
-        "A number that cannot be right is a slip.",
+        "A number outside its range is a mistake.",
         "docs of the record's fields"
     ),
     rule!(
         "shared.name-missing",
-        "People must be able to read it in one language at least.",
+        "A name is required in at least one language.",
         "R24; ISO 639-1 en, zh, de"
     ),
     rule!(
@@ -227,7 +227,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "shared.locode",
-        "A place code that exists in form.",
+        "A UN/LOCODE must be well-formed.",
         "UN/ECE Recommendation 16, UN/LOCODE"
     ),
     rule!(
@@ -237,17 +237,17 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "shared.zone",
-        "The local offset makes sense of a time on the way through many zones.",
+        "The UTC offset gives an event's local time on a route through many time zones.",
         "EPCIS 2.0, eventTimeZoneOffset"
     ),
     rule!(
         "shared.quantity-range",
-        "Amounts are reckoned exactly, in millionths, up to 2^53 − 1.",
+        "Quantities are computed exactly, in millionths, up to 2^53 − 1.",
         "RFC 8785, 3.2.2.3"
     ),
     rule!(
         "shared.quantity-zero",
-        "Nothing is no amount.",
+        "A quantity must be greater than zero.",
         "EPCIS 2.0, QuantityElement"
     ),
     rule!(
@@ -257,12 +257,12 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "shared.brought-from-here",
-        "What stands on this ledger already is referred to, not said again.",
+        "A record of this ledger is referenced, not migrated.",
         "protocol section 18"
     ),
     rule!(
         "shared.brought-later",
-        "What is said again was said before.",
+        "A migrated record's original must be older than the record.",
         "protocol section 18"
     ),
 ];

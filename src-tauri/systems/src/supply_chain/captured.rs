@@ -330,10 +330,7 @@ pub(crate) mod tests {
             step("C", &good, ""),
             step("M", &other, ""),
         ]);
-        Scenario(
-            "an event of another system is kept as it came, once by each party",
-            steps,
-        )
+        Scenario("an external event is stored unchanged, once per party", steps)
     }
 
     #[test]

@@ -9,8 +9,8 @@
 //! product:P:N   product-defined ──► inspected, recalled, recall-ended
 //! lot:P:N       lot-made ─┐
 //!               processed ┴► processed, packed, serial-made (each takes) · inspected · recalled ─► recall-ended
-//!                            corrected (by its author; to nothing: never made) · confirmed (by who it was entered for)
-//! event:P:H     event-captured (nothing more: it is the word of another system)
+//!                            corrected (or voided, by its author) · confirmed (by the party it was entered for)
+//! event:P:H     event-captured (final: it is another system's statement)
 //! item:P:N.S    serial-made ──► packed ─► (delivered) ─► packed again · inspected · recalled · corrected · confirmed
 //! ```
 //!

@@ -362,22 +362,22 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "supply-chain.gtin-differs",
-        "The public code of a piece is that of its product.",
+        "An item's GTIN is that of its product.",
         "GS1 General Specifications, GTIN with serial number"
     ),
     rule!(
         "supply-chain.product-differs",
-        "A piece is of the product its lot is of.",
+        "An item has the same product as its lot.",
         "R35: one product identity"
     ),
     rule!(
         "supply-chain.piece-unit",
-        "Only what is counted can be singled out.",
+        "Only goods in a countable unit can be serialised.",
         "UN/ECE Recommendation 20 (H87, PR, SET)"
     ),
     rule!(
         "supply-chain.unit-differs",
-        "Amounts of different units cannot be added or taken from each other.",
+        "Quantities in different units cannot be added or subtracted.",
         "UN/ECE Recommendation 20; R31 with quantities"
     ),
     rule!(
@@ -402,12 +402,12 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "supply-chain.not-received",
-        "Goods of another owner are ours to use when a shipment to us was delivered.",
+        "Another owner's goods can be used only after their delivery to the author.",
         "R34: transfers not held show a counterfeit"
     ),
     rule!(
         "supply-chain.mass",
-        "More mass came out than went in, and nobody says why.",
+        "Output mass may exceed input mass only with an explanation.",
         "ISO 22095:2020, mass balance; R31"
     ),
     rule!(
@@ -417,22 +417,22 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "supply-chain.event-size",
-        "An event kept whole has at most 30,000 bytes.",
+        "A stored event has at most 30,000 bytes.",
         "protocol section 1, 65,536 bytes of a record"
     ),
     rule!(
         "supply-chain.event-form",
-        "What is kept is one valid event, as JSON text without white space.",
+        "The stored text is one valid event, as JSON without white space.",
         "EPCIS 2.0, event types, and its JSON schema"
     ),
     rule!(
         "supply-chain.event-differs",
-        "Hash, type, time and goods are those of the event that is kept.",
+        "Hash, type, time and goods must match the stored event.",
         "CBV 2.0, event hash ID"
     ),
     rule!(
         "supply-chain.never-made",
-        "Nothing can happen to what was never made.",
+        "Voided goods take no further records.",
         "CBV 2.0, error reason did_not_occur"
     ),
     rule!(
@@ -447,32 +447,32 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "supply-chain.inspector-on-behalf",
-        "Only the owner may enter what an inspector without a key said; everybody may say what it saw itself.",
+        "Only the owner may enter a result for an inspector without a key; any party may record its own inspection.",
         "R74: who speaks is who signs"
     ),
     rule!(
         "supply-chain.statements-full",
-        "Eight statements on behalf of others stand unconfirmed; more would not be readable.",
+        "At most eight records entered on behalf of others await confirmation.",
         "protocol section 7, 16 KiB"
     ),
     rule!(
         "supply-chain.correction-empty",
-        "A correction says what is right, or that it did not occur, and not both.",
+        "A correction either gives new values or voids the record.",
         "CBV 2.0, error reasons"
     ),
     rule!(
         "supply-chain.correct-unknown",
-        "Only what the subject still knows can be corrected: its making and its last inspections.",
+        "Only records that the state still holds can be corrected: the production and the latest inspections.",
         "EPCIS 2.0, ErrorDeclaration"
     ),
     rule!(
         "supply-chain.correct-not-yours",
-        "Only who said it can correct it.",
+        "Only a record's author can correct it.",
         "EPCIS 2.0, ErrorDeclaration"
     ),
     rule!(
         "supply-chain.correct-quantity",
-        "Only the making of a lot has a quantity to correct.",
+        "Only the production record of a lot has a quantity to correct.",
         "EPCIS 2.0, ErrorDeclaration"
     ),
     rule!(
@@ -482,27 +482,27 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "supply-chain.correct-upwards",
-        "What came out of processing was weighed against what went in; a correction may only make it less.",
+        "A processing output was checked against its inputs, so a correction may only reduce it.",
         "ISO 22095:2020, mass balance"
     ),
     rule!(
         "supply-chain.correct-used",
-        "What was used or packed did occur.",
+        "Goods that were used or packed cannot be voided.",
         "CBV 2.0, error reason did_not_occur"
     ),
     rule!(
         "supply-chain.recalls-full",
-        "Sixteen recalls stand; end one first.",
+        "At most sixteen recalls are open.",
         "protocol section 7, 16 KiB"
     ),
     rule!(
         "supply-chain.recall-unknown",
-        "Only a recall that stands can end.",
+        "Only an open recall can be ended.",
         "Regulation (EU) 2023/988, Article 35; R39"
     ),
     rule!(
         "supply-chain.confirm-unknown",
-        "Only what was entered on behalf of another and still waits can be confirmed.",
+        "Only an unconfirmed record entered on behalf of another party can be confirmed.",
         "R74"
     ),
     rule!(

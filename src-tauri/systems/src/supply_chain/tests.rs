@@ -155,7 +155,7 @@ fn serialised_items() -> Scenario {
     let unpriced = |n: &str| with_field(serial(n, "FEW"), "product", json!("product:@M:COVER"));
     let bulk = json!({"serial": "1", "product": "product:@M:YARN", "lot": "lot:@M:YARN", "place": place("CNXIA"), "at": day(6)});
     scenario(
-        "pieces come out of their lot, one unit each",
+        "items come out of their lot, one unit each",
         vec![
             Step(
                 "",
@@ -260,7 +260,7 @@ fn corrections() -> Scenario {
         json!([{"number": "C1", "product": "product:@M:COVER", "quantity": amount(1, "H87")}]),
     );
     scenario(
-        "what was wrong is corrected by who said it, and never below what is gone",
+        "the author corrects a record, never below the quantity already taken",
         vec![
             step("M", yarn("incorrect-entry"), "supply-chain.correction-empty"),
             step("B", to(90), "supply-chain.correct-not-yours"),
@@ -367,7 +367,10 @@ fn inspections() -> Scenario {
         steps.push(step("M", by(json!({"partner": "partner:@M:Y"})), rule));
     }
     steps.push(step("B", about(), ""));
-    scenario("everybody may say what it saw, and the owner what others saw", steps)
+    scenario(
+        "any party records its own inspection, and the owner those of others",
+        steps,
+    )
 }
 
 fn recalls() -> Scenario {
@@ -407,7 +410,7 @@ fn recalls() -> Scenario {
             if i < 16 { "" } else { "supply-chain.recalls-full" },
         ));
     }
-    scenario("who made the goods calls them back", steps)
+    scenario("the maker recalls its goods", steps)
 }
 
 pub(crate) fn scenarios() -> Vec<Scenario> {

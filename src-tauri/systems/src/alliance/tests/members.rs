@@ -12,7 +12,7 @@ fn admission() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
-            "a stranger is refused until more than a third have admitted it",
+            "a non-member is rejected until more than a third admit it",
             vec![
                 registers("S", "alliance.not-a-member"),
                 admits("M", "S", ""),
@@ -55,7 +55,7 @@ fn votes() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &[("M", 1), ("M", 1), ("C", 1), ("B", 1), ("D", 1)],
-            "an operator speaks with all its validators",
+            "an operator votes with the weight of all its validators",
             vec![
                 admits("C", "T", ""),
                 expect_status("T", "proposed"),
@@ -65,7 +65,7 @@ fn votes() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "the last word of an operator counts",
+            "an operator's latest vote counts",
             vec![
                 admits("M", "S", ""),
                 suspends("M", "S", ""),
@@ -99,7 +99,7 @@ fn authorities() -> Vec<AllianceScenario> {
     let recognises = |who, rule| votes_on_member(who, "S", "authority", rule);
     vec![alliance_scenario(
         &FOUR_OPERATORS,
-        "more than two thirds make an authority, and a word of more than a third takes it back",
+        "more than two thirds recognise an authority, and more than a third revoke that",
         vec![
             admits("M", "S", ""),
             admits("C", "S", ""),
@@ -185,7 +185,7 @@ fn stolen_key() -> AllianceScenario {
     };
     alliance_scenario(
         &FOUR_OPERATORS,
-        "a member that is shut out may still shut out a thief, and no thief the member",
+        "a suspended member can still revoke a stolen key, but a thief cannot lock the member out",
         vec![
             admits("M", "S", ""),
             admits("C", "S", ""),
@@ -238,7 +238,7 @@ fn operators() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "an operator speaks and votes even when suspended",
+            "an operator submits and votes even when suspended",
             vec![
                 suspends("M", "D", ""),
                 suspends("C", "D", ""),
@@ -252,7 +252,7 @@ fn operators() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "votes of who runs no validator any more count nothing",
+            "votes of a former operator do not count",
             vec![
                 admits("M", "S", ""),
                 proposes("p", "C", &[("VM", "M", 0)], ""),
@@ -275,7 +275,7 @@ fn solo_to_alliance() -> Vec<AllianceScenario> {
     let solo = |title, steps| (World::with_parties(&["M", "B"]), Scenario(title, steps));
     vec![
         solo(
-            "on the ledger of one firm everybody speaks",
+            "on a single-firm ledger any party may submit",
             vec![
                 registers("S", ""),
                 updates_profile("B", ""),
@@ -286,7 +286,7 @@ fn solo_to_alliance() -> Vec<AllianceScenario> {
             ],
         ),
         solo(
-            "a ledger of one firm becomes one of several by the vote of its founder, and then asks who belongs",
+            "the founder's vote turns a single-firm ledger into an alliance that requires membership",
             vec![
                 proposes("p", "M", &[("VC", "C", 1), ("VD", "D", 1)], ""),
                 expect_decided_size(Some(3)),
@@ -304,7 +304,7 @@ fn solo_to_alliance() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "what is asked is who speaks, before anything else",
+            "membership is checked before any other rule",
             vec![
                 Step(
                     "",
@@ -347,7 +347,7 @@ fn endpoint_published() -> Vec<AllianceScenario> {
         admits("M", "S", ""),
         registers("S", ""),
     ];
-    let title = "a founder who says where it can be reached goes on deciding alone, and who belongs is asked";
+    let title = "a founder that publishes an address still decides alone, and membership is required";
     vec![(World::with_parties(&["M", "B"]), Scenario(title, steps))]
 }
 

@@ -61,7 +61,7 @@ fn valid_proofs() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
-            "a double vote is shown once",
+            "a double vote is reported once",
             vec![
                 reports("M", precommits("VD", 0), ""),
                 expect_value(caught, "/offences/0/kind", json!("precommit")),
@@ -78,7 +78,7 @@ fn valid_proofs() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "any member shows it, a stranger does not",
+            "any member can report it, a non-member cannot",
             vec![
                 reports("S", precommits("VD", 0), "alliance.not-a-member"),
                 admits("M", "S", ""),
@@ -89,14 +89,14 @@ fn valid_proofs() -> Vec<AllianceScenario> {
                 reports("D", precommits("VD", 1), ""),
             ],
         ),
-        alliance_scenario(&FOUR_OPERATORS, "sixteen are kept", {
+        alliance_scenario(&FOUR_OPERATORS, "sixteen offences are stored", {
             let mut steps: Vec<Step> = (0..16).map(|round| reports("M", precommits("VD", round), "")).collect();
             steps.push(reports("M", precommits("VD", 16), "alliance.offences-full"));
             steps
         }),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "the set is changed without the offender, whatever that says to it",
+            "the set is changed without the offender, however it votes",
             vec![
                 reports("M", precommits("VD", 0), ""),
                 proposes("p", "M", &[("VD", "D", 0)], ""),
@@ -136,7 +136,7 @@ fn invalid_proofs() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
-            "nobody is accused by what it did not sign",
+            "a proof needs the accused validator's signatures",
             vec![
                 reports("M", imputed, "alliance.proof"),
                 reports("M", other_network, "alliance.proof"),
@@ -151,7 +151,7 @@ fn invalid_proofs() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "keys of strangers do not fill the ledger",
+            "unknown keys cannot fill the ledger",
             vec![
                 reports("M", precommits("VE", 0), "alliance.not-a-validator"),
                 reports("M", precommits("S", 0), "alliance.not-a-validator"),

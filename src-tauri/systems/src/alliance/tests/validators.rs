@@ -17,7 +17,7 @@ fn invalid_proposals() -> Vec<AllianceScenario> {
         .collect();
     vec![alliance_scenario(
         &FOUR_OPERATORS,
-        "a proposal has a form, and makes a difference",
+        "a proposal must be well-formed and change the set",
         vec![
             wrong(json!({"changes": [], "reason": "r"}), "shared.list-length"),
             wrong(json!({"changes": nine, "reason": "r"}), "shared.list-length"),
@@ -75,7 +75,7 @@ fn quorums() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &[("M", 7), ("C", 2), ("B", 1)],
-            "who has more than two thirds decides alone",
+            "an operator with more than two thirds decides alone",
             vec![
                 proposes("", "C", &[("VE", "E", 1)], ""),
                 proposes("", "M", &[("VC", "C", 1), ("VM", "M", 1)], ""),
@@ -90,7 +90,7 @@ fn no_votes() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
-            "the last word on a proposal counts",
+            "the latest vote on a proposal counts",
             vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
                 votes_on_proposal("M", true, "p", "alliance.vote-unchanged"),
@@ -105,7 +105,7 @@ fn no_votes() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "a third that says no ends a proposal",
+            "a third voting no ends a proposal",
             [
                 vec![
                     proposes("p", "M", &[("VE", "E", 1)], ""),
@@ -122,7 +122,7 @@ fn no_votes() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "whoever made a proposal can withdraw it",
+            "a proposer can withdraw its proposal",
             vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
                 votes_on_proposal("C", true, "p", ""),
@@ -234,7 +234,7 @@ fn changed_sets() -> Vec<AllianceScenario> {
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
-            "an operator goes: it votes no more, and speaks no more unless it is a member",
+            "a removed operator cannot vote, and submits only if it is a member",
             vec![
                 proposes("p", "M", &[("VD", "D", 0)], ""),
                 votes_on_proposal("D", false, "p", ""),

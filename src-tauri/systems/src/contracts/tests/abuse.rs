@@ -30,7 +30,7 @@ fn unnamed_inspector() -> Scenario {
     };
     let failed = once(json!({"failed": {"inspector": "@T"}}), 100);
     scenario_from_parts(
-        "only who is named inspects for a contract",
+        "only the named inspector inspects for a contract",
         vec![
             accepted_contract(json!([failed])),
             vec![
@@ -45,7 +45,7 @@ fn unnamed_inspector() -> Scenario {
 /// A guarantor would have to pay a settlement that both sides inflate.
 fn inflated_settlement() -> Scenario {
     scenario_from_parts(
-        "nobody settles on more than a clause has come to",
+        "a settlement cannot exceed the accrued amount",
         vec![
             accepted_contract(json!([late(0)])),
             carried_by_c(25),
@@ -62,7 +62,7 @@ fn inflated_settlement() -> Scenario {
 
 fn cancelled_by_debtor() -> Scenario {
     scenario_from_parts(
-        "who lets an order go still owes its deposit",
+        "a party that cancels still owes its deposit",
         vec![
             accepted_contract(json!([deposit()])),
             vec![
@@ -75,7 +75,7 @@ fn cancelled_by_debtor() -> Scenario {
 
 fn cancelled_by_creditor() -> Scenario {
     scenario_from_parts(
-        "who lets an order go wants no deposit for it",
+        "a party that cancels cannot claim a deposit",
         vec![
             accepted_contract(json!([deposit()])),
             vec![
@@ -100,7 +100,7 @@ pub(super) fn goods_receipt(quantity: i64, instead: Option<i64>, on: u32) -> Ste
 fn hidden_claim() -> Scenario {
     let met = json!({"contract": CONTRACT, "clause": 0});
     scenario_from_parts(
-        "nobody hides a claim until it can no longer be disputed",
+        "a claim cannot be hidden until its dispute period ends",
         vec![
             accepted_contract(json!([short()])),
             carried_by_c(19),
@@ -122,7 +122,7 @@ fn hidden_claim() -> Scenario {
 /// C reports a timely arrival; B receives the goods two weeks later.
 fn colluding_carrier() -> Scenario {
     scenario_from_parts(
-        "a carrier that is the seller's friend keeps nobody from a claim",
+        "a colluding carrier cannot prevent a claim",
         vec![
             accepted_contract(json!([late(0)])),
             carried_by_c(11),
@@ -138,7 +138,7 @@ fn colluding_carrier() -> Scenario {
 /// C corrects the arrival to a timely one after the penalty has become due.
 fn settlement_after_correction() -> Scenario {
     scenario_from_parts(
-        "what is due can be settled, whatever a carrier says then",
+        "an amount due can be settled despite later carrier reports",
         vec![
             accepted_contract(json!([late(0)])),
             carried_by_c(25),
@@ -161,7 +161,7 @@ fn partly_met_dispute() -> Scenario {
         step("", "B", "contracts.met", body, rule)
     };
     scenario_from_parts(
-        "nobody gets rid of a dispute by saying that a part is met",
+        "marking a part as met does not end a dispute",
         vec![
             accepted_contract(json!([short()])),
             carried_by_c(19),
@@ -192,7 +192,7 @@ fn collected_by_buyer() -> Scenario {
     }
     let left = json!({"shipment": second, "place": place("DEDUI"), "at": day(25), "mode": "rail"});
     scenario_from_parts(
-        "a claim on what the buyer fetches can be disputed before the buyer has counted it",
+        "a claim on collected goods can be disputed before the goods receipt",
         vec![
             accepted_contract(json!([late(0)])),
             vec![

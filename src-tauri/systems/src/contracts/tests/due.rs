@@ -55,7 +55,12 @@ fn late_carrier_correction_does_not_reduce_amount_due() {
     assert_due(
         &late(0),
         vec![
-            ("it says nothing more", came_late(), vec![advance_days(11)], Some(250)),
+            (
+                "it reports nothing more",
+                came_late(),
+                vec![advance_days(11)],
+                Some(250),
+            ),
             (
                 "it corrects itself in time",
                 came_late(),

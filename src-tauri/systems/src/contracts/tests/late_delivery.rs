@@ -55,7 +55,7 @@ fn late_delivery_accrues_per_started_day() {
                 220,
             ),
             (
-                "a shipment of a stranger is none",
+                "a third party's shipment is ignored",
                 vec![plan_event("C", "S1", "B")],
                 "23",
                 60,
@@ -67,7 +67,7 @@ fn late_delivery_accrues_per_started_day() {
                 0,
             ),
             (
-                "who fetches goods says when they were there",
+                "a buyer that collects reports the arrival",
                 vec![
                     plan_event("B", "F1", "B"),
                     movement_event("fetched", "C", "logistics.departed", ("shipment:@B:F1", "DEDUI", "22")),
@@ -76,7 +76,7 @@ fn late_delivery_accrues_per_started_day() {
                 40,
             ),
             (
-                "who buys and counts has them",
+                "a goods receipt proves arrival",
                 vec![
                     plan_event("M", "S1", "B"),
                     receipt_event("counted", SHIPMENT, (20, 0), "22"),
@@ -110,7 +110,7 @@ fn late_delivery_accrues_per_started_day() {
                 100,
             ),
             (
-                "both let the order go: nothing runs up after it",
+                "nothing accrues after mutual cancellation",
                 vec![order_change_event(json!({"cancel": {}}))],
                 "23",
                 60,
@@ -218,7 +218,7 @@ fn customs_holds_count_only_if_seller_is_at_fault() {
                 60,
             ),
             (
-                "held twice each, three filings leave room for a fourth",
+                "three filings held twice each leave capacity for a fourth",
                 concat_events(vec![
                     twice("F"),
                     twice("G"),
@@ -442,7 +442,7 @@ fn carrier_report_must_fit_buyer_receipt_date() {
         ("none were there at first", vec![counted(0, "13"), counted_again()], 200),
         ("nor were those of the second shipment", empty(), 200),
         (
-            "the buyer had said that it has them",
+            "the buyer had reported receipt",
             vec![delivered("13"), counted(20, "30")],
             0,
         ),

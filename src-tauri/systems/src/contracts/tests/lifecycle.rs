@@ -169,7 +169,7 @@ fn invalid_offers() -> Scenario {
         100,
     );
     scenario_from_parts(
-        "a contract has clauses that make sense, and says what its order says",
+        "a contract has valid clauses and matches its order",
         vec![
             trade::agreed(),
             vec![
@@ -271,7 +271,7 @@ fn claims_and_disputes() -> Scenario {
     let two = json!([late(0), once(json!({"late": {"grace": 2, "held_apart": false}}), 100)]);
     let future_claim = json!({"contract": CONTRACT, "clause": 0, "as_of": "2026-03-02T12:00:00.000Z", "share": 250});
     scenario_from_parts(
-        "a claim is what every validator reckons, and can be disputed in time",
+        "every validator recomputes a claim, and it can be disputed in time",
         vec![
             accepted_contract(two),
             carried_by_c(25),
@@ -361,7 +361,7 @@ fn certificates_in_time() -> Scenario {
 
 fn obligations() -> Scenario {
     scenario_from_parts(
-        "a deposit is met by the creditor's word, before or after it is claimed",
+        "the creditor marks a deposit as met, before or after a claim",
         vec![
             accepted_contract(json!([deposit(), deposit(), short()])),
             vec![

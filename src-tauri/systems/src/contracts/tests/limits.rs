@@ -67,7 +67,7 @@ fn hundred_invoices() -> Scenario {
     steps.push(payment("", 1, "2026-03-12T11:00:00.000Z"));
     steps.push(invoice("", 101, LATE, ""));
     steps.push(payment("came", 100, "2026-03-12T12:00:00.000Z"));
-    Scenario("the hundredth open invoice runs up a penalty", steps)
+    Scenario("the hundredth open invoice accrues a penalty", steps)
 }
 
 #[test]

@@ -37,7 +37,7 @@ fn too_many_lines() -> Scenario {
         100,
     );
     scenario_from_parts(
-        "lines that both agree on have room in the contract",
+        "agreed line changes must fit in the contract",
         vec![
             accepted_contract(json!(vec![certified; 8])),
             defined.collect(),

@@ -54,7 +54,7 @@ fn order_row_and_contract_agree_on_delay() {
             0,
         ),
         (
-            "what the buyer fetches is not waited for",
+            "goods that the buyer collects are not awaited",
             sent(25, vec![plan_step("B", "IN")]),
             "there-late",
             5,
@@ -72,7 +72,7 @@ fn order_row_and_contract_agree_on_delay() {
             6,
         ),
         (
-            "half of it came without a word",
+            "half of it arrived unannounced",
             sent(
                 19,
                 vec![

@@ -152,7 +152,7 @@ fn invoice_is_paid_when_seller_confirms() {
                 20,
             ),
             (
-                "by the buyer's own word",
+                "by the buyer's own report",
                 vec![invoice_event("I1", "20"), payment_event("I1", "19")],
                 "25",
                 0,
@@ -207,7 +207,12 @@ fn one_off_conditions_are_owed_once() {
             ("passed", vec![inspects("T", "passed", "12")], "31", 0),
             ("failed", vec![inspects("T", "failed", "12")], "31", 200),
             ("not failed by then", vec![inspects("T", "failed", "12")], "11", 0),
-            ("said by another", vec![inspects("B", "failed", "12")], "31", 0),
+            (
+                "reported by another party",
+                vec![inspects("B", "failed", "12")],
+                "31",
+                0,
+            ),
             (
                 "mended later",
                 vec![inspects("T", "failed", "12"), inspects("T", "passed", "15")],
@@ -215,7 +220,7 @@ fn one_off_conditions_are_owed_once() {
                 200,
             ),
             (
-                "said again, rightly",
+                "reported again, correctly",
                 vec![inspects("T", "failed", "12"), inspects("T", "passed", "12")],
                 "31",
                 0,
@@ -237,7 +242,7 @@ fn one_off_conditions_are_owed_once() {
             ("due", vec![], "11", 2_000),
             ("met", vec![met], "11", 0),
             (
-                "no longer owed once both let the order go",
+                "no longer owed after mutual cancellation",
                 vec![order_change_event(json!({"cancel": {}}))],
                 "03-02",
                 0,

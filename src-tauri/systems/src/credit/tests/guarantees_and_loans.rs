@@ -102,7 +102,7 @@ fn guarantee_lifecycle() -> Scenario {
         step("B", "guarantee-called", call_body(1), "credit.over"),
     ]);
     Scenario(
-        "a guarantor stands in for what is due, undisputed and not met, up to its cap",
+        "a guarantor covers what is due, undisputed and not met, up to its cap",
         steps,
     )
 }
@@ -259,7 +259,7 @@ fn pledge() -> Scenario {
         accepts(acceptance_body(SECOND, "#second", "@T"), ""),
         expect_value(SECOND, "/stage", json!("pledged")),
     ]);
-    Scenario("an invoice is pledged once, to who has offered", steps)
+    Scenario("an invoice is pledged once, to a lender that made an offer", steps)
 }
 
 /// E's offer is taken, and M has the money.
@@ -303,7 +303,7 @@ fn loan() -> Scenario {
         advance_days(30),
         step("M", "finance-asked", request_body("F3", &["T"]), "credit.invoice-over"),
     ]);
-    Scenario("each side of a loan says what is its own to say", steps)
+    Scenario("each side of a loan submits only its own records", steps)
 }
 
 /// B pays M, although the invoice is pledged to E.

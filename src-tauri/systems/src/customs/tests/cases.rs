@@ -37,7 +37,7 @@ fn request_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "nobody supplies what was not asked for, or is not any more",
+            "a document needs an open request",
             vec![
                 supplies("M", "filed", json!([]), "customs.request-gone"),
                 requests_document("asked", 9, ""),
@@ -49,7 +49,7 @@ fn request_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "who was given time has it; until then goods may be held, not refused",
+            "before the deadline goods may be held but not refused",
             vec![
                 requests_document("", 1, "customs.deadline"),
                 Step(
@@ -67,7 +67,7 @@ fn request_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "who has answered may be refused at once",
+            "goods may be refused as soon as the request is answered",
             vec![
                 requests_document("asked", 9, ""),
                 supplies("M", "asked", json!([]), ""),
@@ -86,7 +86,7 @@ fn decision_scenarios() -> Vec<Scenario> {
     ]);
     vec![
         filed_scenario(
-            "the last word is the last",
+            "no decision follows a final one",
             vec![
                 decides("", "inspect", 12, ""),
                 decides("", "release", 11, "customs.time-order"),
@@ -97,7 +97,7 @@ fn decision_scenarios() -> Vec<Scenario> {
                 requests_document("", 9, "customs.stage"),
             ],
         ),
-        filed_scenario("there is always room for the last word", many),
+        filed_scenario("a final decision always fits", many),
         packed_scenario(
             "what is decided on one filing leaves the other as it is",
             vec![
@@ -121,7 +121,7 @@ fn decision_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "a decision counts only from whom it names, for the version it names",
+            "a decision must come from the named authority and name the current version",
             vec![
                 Step(
                     "",
@@ -158,7 +158,7 @@ fn appeal_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "an appeal that is rejected changes nothing, and is heard once",
+            "a rejected appeal changes nothing and cannot be repeated",
             vec![
                 at_fault("held", "hold", 12, ""),
                 appeals("appeal", "held", ""),
@@ -227,7 +227,7 @@ fn arrivals() -> Scenario {
         trade::movement("", "logistics.arrived", "DEDUI", 20),
         expect_value(arrived, day(20)["time"].clone()),
     ]);
-    filed_scenario("customs hears when the goods arrive", steps)
+    filed_scenario("the goods' arrival propagates to the filing", steps)
 }
 
 pub(super) fn scenarios() -> Vec<Scenario> {

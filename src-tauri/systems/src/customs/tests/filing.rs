@@ -76,7 +76,7 @@ fn declarants() -> Vec<Scenario> {
     ]);
     vec![
         packed_scenario(
-            "goods are declared by who sends, receives or holds them",
+            "the consignor, consignee or holder declares goods",
             vec![
                 files("", "T", "1", "customs.stranger"),
                 files("", "D", "1", "customs.own-case"),
@@ -85,9 +85,9 @@ fn declarants() -> Vec<Scenario> {
                 files("", "B", "1", ""),
             ],
         ),
-        packed_scenario("carriers share their places and take nobody else's", carriers),
+        packed_scenario("carriers share their filing slots and cannot use others'", carriers),
         packed_scenario(
-            "the seller cannot keep the buyer from declaring, and who withdraws makes room",
+            "the seller cannot block the buyer's filing, and a withdrawal frees a slot",
             vec![
                 files("filed", "M", "F1", ""),
                 files("", "M", "F2", ""),
@@ -100,7 +100,7 @@ fn declarants() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "nobody speaks for the declarant",
+            "no other party acts for the declarant",
             vec![
                 Step(
                     "",
@@ -134,7 +134,7 @@ fn authorities() -> Vec<Scenario> {
     };
     vec![
         packed_scenario(
-            "a friend who says he is customs holds nothing for a seller who is late",
+            "an accomplice posing as customs cannot excuse a late seller",
             vec![
                 to(json!("@E"), "shared.no-such-subject"),
                 votes("E", "admitted"),
@@ -155,7 +155,7 @@ fn authorities() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "who is an authority no longer decides no longer",
+            "a former authority cannot decide",
             vec![
                 votes("D", "admitted"),
                 decides_as("D", "customs.no-authority"),
@@ -165,7 +165,7 @@ fn authorities() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "nobody takes the same declaration to a milder officer",
+            "a declaration cannot move to another authority",
             vec![
                 votes("T", "authority"),
                 amends("", declaration_with("authority", json!("@T")), "customs.another"),
@@ -216,7 +216,7 @@ fn versions() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "nothing is mended when the boxes are about to be opened",
+            "a declaration is locked once an inspection is ordered",
             vec![
                 decides("", "inspect", 12, ""),
                 amends(
@@ -236,7 +236,7 @@ fn versions() -> Vec<Scenario> {
             many,
         ),
         filed_scenario(
-            "what was taken back is over",
+            "a withdrawn filing is final",
             vec![
                 super::requests_document("asked", 9, ""),
                 withdraws("M", ""),

@@ -32,11 +32,7 @@ pub(super) fn correction_by_former_holder() -> Scenario {
         correct("place", place("DEHAM"), ""),
         step("C", "departed", event("PLMAA", 20), ""),
     ];
-    scenario(
-        "who has the goods says where they are and when they leave",
-        handed_on(),
-        more,
-    )
+    scenario("the holder reports location and departure", handed_on(), more)
 }
 
 #[test]

@@ -535,16 +535,16 @@ fn payees(invoice: &Subject, lookup: &Lookup<'_>) -> Vec<PartyRef> {
 }
 
 /// Implements `RecordBody` for the answers to a return or refund.
-macro_rules! answers {
+macro_rules! return_answer_bodies {
     ($($kind:ident),+) => {
         $(impl RecordBody for $kind {
             fn validate(&self) -> Result<(), Violation> {
                 check_order(&self.order)
             }
 
-            fn declare_access(&self, _author: &Party, touches: &mut AccessSet) -> Result<(), Violation> {
-                touches.commuting(&self.order);
-                touches.refers.push(self.request);
+            fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+                access.commuting(&self.order);
+                access.refers.push(self.request);
                 Ok(())
             }
 
@@ -552,11 +552,11 @@ macro_rules! answers {
                 true
             }
 
-            fn readers(&self, author: &Party, look: &Lookup<'_>) -> Vec<PartyRef> {
-                order_counterparty(&self.order, author, look)
+            fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+                order_counterparty(&self.order, author, lookup)
             }
         })+
     };
 }
 
-answers!(ReturnAnswered, RefundAnswered);
+return_answer_bodies!(ReturnAnswered, RefundAnswered);

@@ -83,32 +83,32 @@ fn check_review_answered(meta: &RecordMeta<'_>, record: &ReviewAnswered, ctx: &C
 pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.materials",
-        "Parts of the mass are together at most all of it.",
+        "The shares of the materials cannot exceed the whole mass.",
         "Regulation (EU) No 1007/2011, Article 9"
     ),
     rule!(
         "marketplace.gross-mass",
-        "Goods with their packing do not weigh less than without it.",
+        "The gross mass cannot be less than the net mass.",
         "Delegated Regulation (EU) 2015/2446, Annex B, gross and net mass"
     ),
     rule!(
         "marketplace.recalled",
-        "What is called back is not put on offer as long as the recall stands.",
+        "Goods cannot be listed while they are under recall.",
         "Regulation (EU) 2023/988, Article 5: only safe products are made available"
     ),
     rule!(
         "marketplace.already-ended",
-        "What has ended cannot end again.",
+        "It has already ended.",
         "ISO/IEC 17065:2012, 7.11"
     ),
     rule!(
         "marketplace.certificate-own",
-        "A certificate is the word of a third party; nobody certifies its own goods.",
+        "A certificate comes from a third party; a party cannot certify its own goods.",
         "R11: certification by a third party; ISO/IEC 17000:2020, third-party conformity assessment"
     ),
     rule!(
         "marketplace.certificate-scope",
-        "A certificate names goods of its holder, or it would lend its name to another's.",
+        "A certificate covers only its holder's goods.",
         "R11: issuer, scope, validity, revocation; ISO/IEC 17065:2012, 7.7"
     ),
     rule!(
@@ -118,7 +118,7 @@ pub(super) const RULES: &[Rule] = &[
     ),
     rule!(
         "marketplace.review-bought",
-        "Only who bought the goods of this seller and has signed for them says how they are.",
+        "Only a buyer that has recorded receipt of this seller's goods can review them.",
         "Directive (EU) 2019/2161, Article 3: reviews by consumers who have used or purchased the product"
     ),
     rule!(

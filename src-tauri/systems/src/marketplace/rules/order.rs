@@ -347,87 +347,87 @@ pub(super) const RULES: &[Rule] = &[
     ),
     rule!(
         "marketplace.line-twice",
-        "One line for each product, so that what came can be compared with what was ordered.",
+        "One line per product, so that received and ordered quantities can be compared.",
         "UN/CEFACT Cross Industry Order, line item"
     ),
     rule!(
         "marketplace.shares",
-        "Either each line says its part of the value, together all of it, or none does.",
+        "Either all lines have a share of the value, totalling the whole, or none has.",
         "protocol section 19"
     ),
     rule!(
         "marketplace.rejected",
-        "No more can be refused than came.",
+        "The rejected quantity cannot exceed the received quantity.",
         "UN/CEFACT Buy-Ship-Pay, receiving advice"
     ),
     rule!(
         "marketplace.order-full",
-        "An order lists up to 20 products as far as 16 KiB hold them with all that comes of them; make another one.",
+        "An order lists up to 20 products, within 16 KiB including its later records.",
         "protocol section 7"
     ),
     rule!(
         "marketplace.unit-differs",
-        "An amount is counted in the unit of its product, and what comes and goes in the unit ordered.",
+        "An order uses the product's unit; receipts and returns use the order's unit.",
         "UN/ECE Recommendation 20"
     ),
     rule!(
         "marketplace.not-seller",
-        "Only who is asked for goods can offer or promise them, invoice them and take them back.",
+        "Only the seller can quote, accept, invoice and take goods back.",
         "R14: buyer and seller without a platform"
     ),
     rule!(
         "marketplace.not-buyer",
-        "Only who buys counts what came and sends it back.",
+        "Only the buyer records receipts and returns goods.",
         "R14: buyer and seller without a platform"
     ),
     rule!(
         "marketplace.stranger",
-        "Only the two sides of an order speak about it and send its goods.",
+        "Only the two sides of an order may act on it and ship its goods.",
         "R14: buyer and seller without a platform"
     ),
     rule!(
         "marketplace.stage",
-        "An enquiry is quoted, a quotation ordered, an order accepted; what both are bound by is changed by both.",
+        "An enquiry is quoted, a quotation ordered, an order accepted; changing a binding order needs both sides.",
         "UN/CEFACT Buy-Ship-Pay, ordering"
     ),
     rule!(
         "marketplace.bound",
-        "Both are bound. One side alone lets go what it has waited for in vain: 30 days after its last day nothing has come.",
+        "The order is binding. One side alone can cancel it only if nothing has arrived 30 days after the deadline.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 49 and 64"
     ),
     rule!(
         "marketplace.uncounted",
-        "Who lets an order go because nothing came has counted what is said to be there.",
+        "Before cancelling for non-delivery, the buyer must count the shipments reported as arrived.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 38 and 49"
     ),
     rule!(
         "marketplace.offer-gone",
-        "What is answered is the newest offer: a later one has taken its place, or it was answered.",
+        "Only the newest offer can be answered, and only once.",
         "protocol section 3, `seen`"
     ),
     rule!(
         "marketplace.offer-over",
-        "A quotation can be taken, and an order accepted, until the time that it names.",
+        "A quotation or order can be accepted only until it expires.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 18"
     ),
     rule!(
         "marketplace.as-quoted",
-        "Who takes a quotation takes it as it stands; another order is one of its own.",
+        "An order on a quotation takes its terms unchanged; other terms need a separate order.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 19"
     ),
     rule!(
         "marketplace.prices",
-        "Both sides mean the same prices: a quotation and a change of lines name them, and an acceptance repeats what they were committed to with.",
+        "A quotation or change of lines commits to prices and an acceptance repeats the commitment, so both sides sign the same prices.",
         "protocol sections 11 and 19"
     ),
     rule!(
         "marketplace.entered-for",
-        "An order is entered for a partner without a key by the other side of it; who has a key signs for itself.",
+        "One side can enter an order only for a partner without a key; a party with a key signs for itself.",
         "R74; protocol section 3"
     ),
     rule!(
         "marketplace.confirm-unknown",
-        "Only what was entered for another and still waits can be confirmed, by that one.",
+        "Only an unconfirmed order can be confirmed, by the party it was entered for.",
         "R74"
     ),
     rule!(
@@ -437,32 +437,32 @@ pub(super) const RULES: &[Rule] = &[
     ),
     rule!(
         "marketplace.came-already",
-        "What has come is sent back, not changed away; and while goods go back the lines stay as they are.",
+        "Received goods are returned, not removed by a change; lines cannot change while a return is open.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 82"
     ),
     rule!(
         "marketplace.day-passed",
-        "More goods, another place and an earlier day are agreed on for a day that has not passed: else the seller would be late at once.",
+        "More goods, another place or an earlier date need a future deadline, or the seller would be late at once.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 29 and 33; Civil Code of China (in force 1 January 2021), Article 695"
     ),
     rule!(
         "marketplace.shipments-full",
-        "An order hears of up to ten shipments by its seller and two by its buyer; make another one.",
+        "An order tracks up to ten shipments by its seller and two by its buyer.",
         "protocol section 7"
     ),
     rule!(
         "marketplace.not-delivered",
-        "Goods are counted when a shipment of this order has come.",
+        "A goods receipt needs a shipment of this order that has arrived.",
         "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 38"
     ),
     rule!(
         "marketplace.counted",
-        "A shipment is counted once. Who counted wrong says what was counted until now and what has really come.",
+        "A shipment has one goods receipt. A correction states the previous and the actual quantities.",
         "UN/CEFACT Buy-Ship-Pay, receiving advice"
     ),
     rule!(
         "marketplace.not-ordered",
-        "Only what was ordered is counted on the order and sent back.",
+        "Only ordered products can be received and returned.",
         "UN/CEFACT Buy-Ship-Pay, receiving advice"
     ),
 ];

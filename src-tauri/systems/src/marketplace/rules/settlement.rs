@@ -167,47 +167,47 @@ fn check_refund_answered(meta: &RecordMeta<'_>, record: &RefundAnswered, ctx: &C
 pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.amount",
-        "Both sides mean the same amount: an invoice names one, and its answer repeats what that was committed to with.",
+        "An invoice commits to an amount and its answer repeats the commitment, so both sides sign the same amount.",
         "protocol sections 11 and 19"
     ),
     rule!(
         "marketplace.invoiced-to",
-        "An invoice goes to who buys.",
+        "An invoice is addressed to the order's buyer.",
         "UN/CEFACT Cross Industry Invoice, buyer"
     ),
     rule!(
         "marketplace.due",
-        "There is time to pay: as many days as the order gives, and never a moment that has passed.",
+        "The due date allows the order's payment period and is not in the past.",
         "Directive 2011/7/EU, Article 3"
     ),
     rule!(
         "marketplace.settled",
-        "Nothing is left to pay on this invoice, and nothing to say.",
+        "The invoice is settled and takes no further records.",
         "UN/CEFACT Buy-Ship-Pay, payment"
     ),
     rule!(
         "marketplace.not-payer",
-        "Only who owes an invoice says so, or reports that it has paid.",
+        "Only the payer acknowledges an invoice or reports a payment.",
         "R30: lenders rely on the buyer's own word"
     ),
     rule!(
         "marketplace.owed",
-        "Who has said that it owes an invoice stays with it: others have lent money on that word.",
+        "Acknowledging an invoice is irrevocable, because lenders rely on it.",
         "R30; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 19"
     ),
     rule!(
         "marketplace.not-payee",
-        "That the money came is said by who gets it: the seller, or the lender to whom the invoice is pledged.",
+        "Only the payee confirms a payment: the seller, or the lender to whom the invoice is pledged.",
         "R30; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 17"
     ),
     rule!(
         "marketplace.not-drawn",
-        "A lender that has not paid could let the invoice go, and a seller that has its advance keep it. So the seller says first that it has the money, or the pledge ends.",
+        "The seller must confirm the advance, or the pledge must end, first. Otherwise a lender that has not paid could waive the invoice, or a seller keep its advance.",
         "R30; Civil Code of China (in force 1 January 2021), Article 761"
     ),
     rule!(
         "marketplace.payment-unknown",
-        "A payment is confirmed that the buyer has reported, and once.",
+        "Only a payment that the buyer has reported can be confirmed, and only once.",
         "UN/CEFACT Buy-Ship-Pay, payment"
     ),
     rule!(
@@ -217,37 +217,37 @@ pub(super) const RULES: &[Rule] = &[
     ),
     rule!(
         "marketplace.return-left",
-        "No more goes back than came and is still there.",
+        "Returns cannot exceed the received quantity that remains.",
         "R41: returns"
     ),
     rule!(
         "marketplace.returns-full",
-        "Eight returns with 40 lines stand open; take one back, or confirm a refund.",
+        "At most eight returns with 40 lines are open.",
         "protocol section 7"
     ),
     rule!(
         "marketplace.return-gone",
-        "This return was declined, taken back or refunded.",
+        "This return was declined, withdrawn or refunded.",
         "R41: returns"
     ),
     rule!(
         "marketplace.return-agreed",
-        "A return that was agreed to stands, and so does a withdrawal in time: it needs no answer, and cannot be declined.",
+        "An agreed return or a timely withdrawal needs no answer and cannot be declined.",
         "Directive 2011/83/EU, Articles 9 and 11a"
     ),
     rule!(
         "marketplace.not-back",
-        "Goods are back when a shipment of the buyer's to the seller that names the order was delivered. It closes one return.",
+        "Goods count as returned once the buyer's shipment that names the order is delivered to the seller. It closes one return.",
         "R41: returns"
     ),
     rule!(
         "marketplace.refund",
-        "For what the seller takes back all is refunded, unless the goods are back and worth less.",
+        "A return is refunded in full, unless the goods are back and have lost value.",
         "Directive 2011/83/EU, Articles 13 and 14"
     ),
     rule!(
         "marketplace.not-refunded",
-        "Whether money came is said of a refund that the seller has reported, until it has come.",
+        "Only a refund that the seller has reported can be answered, until its receipt is confirmed.",
         "R41: returns"
     ),
 ];

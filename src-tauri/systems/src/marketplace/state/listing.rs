@@ -2,9 +2,9 @@
 //!
 //! ```text
 //! product      ──listed──► on offer ──listing-ended──► ended ──listing-changed──► on offer
-//!                recalled: heard from the product; off offer until the recall ends
-//! certificate  ──certified──► early ─time─► valid ─time─► expired; certificate-revoked at any time, heard by the goods and their pages
-//! goods receipt ──reviewed──► review ──review-answered──► answered, heard by the page
+//!                recalled: propagated from the product; suspended until the recall ends
+//! certificate  ──certified──► early ─time─► valid ─time─► expired; certificate-revoked at any time, propagated to goods and listings
+//! goods receipt ──reviewed──► review ──review-answered──► answered, propagated to the listing
 //! ```
 
 use crate::Payload;

@@ -65,7 +65,7 @@ fn partial_deliveries() -> Scenario {
         expect_state(ORDER, "/rejected", json!([1_000_000])),
         expect_state(ORDER, "/shipments/1/arrived", json!("2026-01-25T04:00:00.000Z")),
     ];
-    scenario("what comes in parts is counted part by part, each once", steps, more)
+    scenario("each partial delivery has one goods receipt", steps, more)
 }
 
 fn corrected_count() -> Scenario {
@@ -84,7 +84,7 @@ fn corrected_count() -> Scenario {
         recount(receipt_lines(18, 0), receipt_lines(1, 0), "marketplace.return-left"),
     ];
     scenario(
-        "who counted wrong puts it right, and says from what",
+        "a corrected receipt states the previous quantities",
         steps_to_receipt(),
         more,
     )
@@ -109,7 +109,11 @@ fn invalid_receipts() -> Scenario {
             "marketplace.unit-differs",
         ),
     ]);
-    scenario("only what has come is counted, by who bought it", trade::packed(), more)
+    scenario(
+        "only the buyer records a receipt, and only for goods that arrived",
+        trade::packed(),
+        more,
+    )
 }
 
 fn unreported_delivery() -> Scenario {
@@ -160,7 +164,7 @@ fn arrival_at_other_place() -> Scenario {
         expect_arrival(Some("2026-01-25T04:00:00.000Z")),
     ];
     scenario(
-        "goods that are somewhere are not where they are to be",
+        "arrival elsewhere is not arrival at the delivery place",
         trade::packed(),
         more,
     )
@@ -222,7 +226,7 @@ fn rerouted_in_transit() -> Scenario {
 
 fn third_party_shipment() -> Scenario {
     let more = vec![planned("C", "S0", "marketplace.stranger")];
-    scenario("strangers do not bring goods of an order", trade::agreed(), more)
+    scenario("third parties cannot ship the goods of an order", trade::agreed(), more)
 }
 
 fn shipment_before_agreement() -> Scenario {
@@ -245,7 +249,7 @@ fn shipment_limits() -> Scenario {
     more.extend(NUMBERS.map(|number| planned("M", number, "")));
     more.push(planned("M", "11", "marketplace.shipments-full"));
     scenario(
-        "an order has room for ten shipments and for two of its buyer",
+        "an order tracks ten shipments, and two by its buyer",
         trade::agreed(),
         more,
     )

@@ -106,7 +106,7 @@ fn pages() -> Scenario {
         Step("", "M", "marketplace.listing-changed", changed(600), ""),
         expect_state(LISTING, "/ended", json!(false)),
     ]);
-    scenario("only its owner offers a product, on one page", steps)
+    scenario("only its owner lists a product, in one listing", steps)
 }
 
 fn certificates() -> Scenario {
@@ -147,7 +147,7 @@ fn certificates() -> Scenario {
             "marketplace.already-ended",
         ),
     ];
-    scenario("a third party certifies, and takes back what it said", steps)
+    scenario("a third party issues a certificate and revokes it", steps)
 }
 
 /// B has counted its covers.
@@ -236,7 +236,7 @@ fn reviews() -> Scenario {
         reply("M", "marketplace.review-reply"),
     ]);
     Scenario(
-        "who has signed for the goods reviews them, once, and the seller replies once",
+        "the buyer reviews received goods once, and the seller replies once",
         steps,
     )
 }
@@ -261,7 +261,7 @@ fn recalls() -> Scenario {
         Step("", "M", "supply-chain.recalled", recalled("product:@M:YARN"), ""),
         Step("", "M", "marketplace.listed", other, "marketplace.recalled"),
     ];
-    scenario("a recall takes the page off offer, and nobody says so", steps)
+    scenario("a recall suspends the listing automatically", steps)
 }
 
 #[test]

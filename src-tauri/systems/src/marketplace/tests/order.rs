@@ -133,7 +133,7 @@ fn order_expires() -> Scenario {
         step("", "B", "ordered", again, "marketplace.offer-over"),
         step("", "B", "declined", json!({"order": ORDER}), ""),
     ];
-    scenario("a seller that answers when it likes binds nobody", steps, more)
+    scenario("a late acceptance does not bind", steps, more)
 }
 
 fn counter_offer() -> Scenario {
@@ -146,7 +146,7 @@ fn counter_offer() -> Scenario {
         step("", "M", "accepted", accepted("order", "quoted"), ""),
         expect_state(ORDER, "/lines/0/quantity/value", json!(15)),
     ];
-    scenario("who cannot deliver what was ordered offers what it can", steps, more)
+    scenario("a seller can answer an order with a counter-offer", steps, more)
 }
 
 fn enquiry_withdrawn() -> Scenario {
@@ -174,7 +174,7 @@ fn malformed_orders() -> Scenario {
         wrong("periods", json!({"payment": 0, "withdrawal": 6}), "shared.range"),
         step("", "B", "received", receipt(SHIPMENT, 2, 3), "marketplace.rejected"),
     ];
-    scenario("orders have a form that can be reckoned with", trade::setup(), more)
+    scenario("orders must be well-formed", trade::setup(), more)
 }
 
 /// Product numbers so long that 15 lines exceed the order's byte budget.
@@ -192,7 +192,7 @@ fn order_size_limit() -> Scenario {
         step("", "B", "ordered", order(15), "marketplace.order-full"),
         step("", "B", "ordered", order(14), ""),
     ];
-    scenario("an order says when it is full", steps, more)
+    scenario("a full order is rejected", steps, more)
 }
 
 fn change(change: Value) -> Value {
@@ -253,7 +253,7 @@ fn agreed_changes() -> Scenario {
         ),
         expect_state(ORDER, "/stage", json!("cancelled")),
     ];
-    scenario("what binds both is changed by both", trade::agreed(), more)
+    scenario("changing a binding order needs both sides", trade::agreed(), more)
 }
 
 fn change_after_receipt() -> Scenario {
@@ -272,7 +272,7 @@ fn change_after_receipt() -> Scenario {
         offer(json!({"cancel": {}}), "marketplace.came-already"),
         offer(json!({"lines": covers(18)}), ""),
     ];
-    scenario("what has come cannot be changed away", steps_to_receipt(), more)
+    scenario("a change cannot remove received goods", steps_to_receipt(), more)
 }
 
 fn cancelled_too_late() -> Scenario {
@@ -292,7 +292,7 @@ fn cancelled_too_late() -> Scenario {
         step("", "B", "change-answered", answer("cancel", None), ""),
         expect_state(ORDER, "/change", json!(null)),
     ];
-    scenario("goods that came in the meantime stand against a change", steps, more)
+    scenario("goods received in the meantime block a change", steps, more)
 }
 
 /// Everything arrived on time. A change agreed in March must not make credit file and contract count days late since
@@ -358,7 +358,7 @@ fn buyer_cancels() -> Vec<Step> {
 
 fn cancellation_needs_count() -> Scenario {
     scenario(
-        "who lets go in vain says first that nothing came",
+        "cancelling for non-delivery needs an empty goods receipt first",
         uncounted(),
         buyer_cancels(),
     )
@@ -468,11 +468,7 @@ fn keyless_partner() -> Scenario {
         ),
         step("", "B", "change-answered", about(answer("more", Some(fewer))), ""),
     ];
-    scenario(
-        "for a partner without a key the other side speaks, until it has one",
-        entered(),
-        more,
-    )
+    scenario("the other side acts for a partner until it has a key", entered(), more)
 }
 
 fn partner_resolves_to_author() -> Scenario {

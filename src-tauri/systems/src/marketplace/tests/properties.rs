@@ -138,7 +138,7 @@ proptest! {
     fn accepted_records_preserve_invariants(actions in prop::collection::vec(random_action(), 1..80)) {
         let mut steps = trade::packed();
         steps.extend(trade::transported(25));
-        let mut world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a trade goes on by chance", steps));
+        let mut world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a trade continues with random steps", steps));
         for words in actions {
             let before = world.entries.get(&world.subject(INVOICE)).map(|entry| entry.state.clone());
             let (kind, body) = record_for(words, &world);

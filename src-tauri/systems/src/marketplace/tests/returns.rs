@@ -67,7 +67,7 @@ fn never_refunded() -> Scenario {
         expect_state(ORDER, "/returns", json!([])),
         answer_refund("B", false, "marketplace.not-refunded"),
     ];
-    scenario("that a refund came says who gets it", steps_to_receipt(), more)
+    scenario("the recipient confirms a refund", steps_to_receipt(), more)
 }
 
 const RETURN_SHIPMENT: &str = "shipment:@B:BACK";
@@ -108,7 +108,7 @@ fn fake_return_shipment() -> Scenario {
         refund("asked", 0, Some("shipment:@M:FAKE"), "marketplace.not-back"),
     ];
     scenario(
-        "goods come back from who has them",
+        "the holder of the goods returns them",
         steps_with_withdrawal_period(),
         more,
     )
@@ -132,7 +132,11 @@ fn counted_late() -> Scenario {
         expect_state(ORDER, "/returns/1/stage", json!("asked")),
     ];
     let steps = counted_after_ten_days(steps_with_withdrawal_period());
-    scenario("who counts late has no longer to withdraw", steps, more)
+    scenario(
+        "a late goods receipt does not extend the withdrawal period",
+        steps,
+        more,
+    )
 }
 
 /// M reports the arrival, but B finds no goods until two weeks later.
@@ -167,7 +171,11 @@ fn delivery_reported_by_seller() -> Scenario {
         expect_state(ORDER, "/returns/0/stage", json!("agreed")),
     ];
     let steps = counted_after_ten_days(steps);
-    scenario("a seller's word alone takes no day from the buyer", steps, more)
+    scenario(
+        "the seller's report alone does not shorten the withdrawal period",
+        steps,
+        more,
+    )
 }
 
 /// B ships `count` covers back, and M takes delivery.
@@ -243,7 +251,7 @@ fn withdrawn() -> Scenario {
         refund("withdrawn", 10_000, None, ""),
     ];
     scenario(
-        "a withdrawal in time stands by itself",
+        "a timely withdrawal needs no approval",
         steps_with_withdrawal_period(),
         more,
     )
@@ -269,11 +277,7 @@ fn no_withdrawal_right() -> Scenario {
         answer("M", "asked", false, ""),
         answer("M", "asked", false, "marketplace.return-gone"),
     ];
-    scenario(
-        "who buys for its trade has no right to withdraw",
-        steps_to_receipt(),
-        more,
-    )
+    scenario("a business buyer has no right of withdrawal", steps_to_receipt(), more)
 }
 
 fn return_exceeds_receipt() -> Scenario {
@@ -355,7 +359,7 @@ fn ninth_return_evicts_refund_under_set_1() {
 fn only_buyer_returns() -> Scenario {
     let Step(_, _, kind, body, _) = request_return("", 1, "defect", "");
     let more = vec![Step("", "M", kind, body, "marketplace.not-buyer")];
-    scenario("only who bought sends back", steps_to_receipt(), more)
+    scenario("only the buyer returns goods", steps_to_receipt(), more)
 }
 
 fn no_change_during_return() -> Scenario {

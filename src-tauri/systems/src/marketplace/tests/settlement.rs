@@ -80,7 +80,7 @@ fn confirmed_payment() -> Scenario {
         expect_state(INVOICE, "/settled", json!(true)),
         pay("", "B", "marketplace.settled"),
     ];
-    scenario("paid is what both say", steps_to_acknowledgement(), more)
+    scenario("a payment needs both sides' records", steps_to_acknowledgement(), more)
 }
 
 fn invoice_terms() -> Scenario {
@@ -110,7 +110,7 @@ fn final_acknowledgement() -> Scenario {
         answer("B", true, ""),
         answer("B", false, "marketplace.owed"),
     ];
-    scenario("who has said that it owes an invoice owes it", steps_to_invoice(), more)
+    scenario("acknowledging an invoice is irrevocable", steps_to_invoice(), more)
 }
 
 fn in_instalments() -> Scenario {
@@ -169,7 +169,7 @@ fn keyless_buyer() -> Scenario {
         confirm("M", None, true, ""),
     ];
     scenario(
-        "that a partner without a key has paid its creditor says alone",
+        "the payee alone records payment by a partner without a key",
         trade::setup(),
         more,
     )
@@ -181,7 +181,7 @@ fn waived_invoice() -> Scenario {
         confirm("M", None, true, ""),
         answer("B", true, "marketplace.settled"),
     ];
-    scenario("a wrong invoice is let go", steps_to_invoice(), more)
+    scenario("a wrong invoice is waived", steps_to_invoice(), more)
 }
 
 /// M borrows from E on the invoice.
@@ -213,7 +213,7 @@ fn pledged_invoice() -> Scenario {
         confirm("E", Some("paid"), true, ""),
     ];
     scenario(
-        "who has lent on an invoice says whether it was paid",
+        "the lender confirms payment of a pledged invoice",
         steps_to_loan(),
         more,
     )
@@ -242,7 +242,7 @@ fn invoice_for_cancelled_order() -> Scenario {
         answer("B", false, ""),
     ];
     scenario(
-        "what was done before an order was let go can be invoiced",
+        "deliveries before a cancellation can be invoiced",
         trade::agreed(),
         more,
     )

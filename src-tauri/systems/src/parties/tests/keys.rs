@@ -64,7 +64,7 @@ fn rotation() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "the old root key counts to the end of the block, but decides no more who may speak",
+            "the old root key is valid to the end of the block but cannot change mandates",
             vec![
                 replaces("M", "R", ""),
                 same_block(),
@@ -86,7 +86,7 @@ fn rotation() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "what the old root key said stands, and the new one goes on from there",
+            "the old root key's records stay valid, and the new key continues from them",
             vec![
                 defines("M", ""),
                 replaces("M", "R", ""),
@@ -117,7 +117,7 @@ fn key_succession() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "the root key that stands is replaced, not revoked",
+            "the current root key is replaced, not revoked",
             vec![
                 replaces("M", "R", ""),
                 revokes("M/R", "R", "parties.root-stays"),
@@ -173,7 +173,7 @@ fn theft() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "a theft is noted with its date and unmakes nothing",
+            "a theft is recorded with its date and invalidates no record",
             vec![
                 updates_profile("M", ""),
                 Step("", "M", "parties.root-replaced", stolen.clone(), ""),
@@ -193,7 +193,7 @@ fn theft() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "the kit outdoes a thief who was first, and the thief's key never speaks",
+            "the kit overrides a thief who was first, and the thief's key never becomes valid",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M", "T", ""),
@@ -225,7 +225,7 @@ fn theft() -> Vec<Scenario> {
 fn recovery() -> Vec<Scenario> {
     vec![
         Scenario(
-            "who lost the root key recovers by the kit, and clerks work on meanwhile",
+            "the kit recovers a lost root key, and clerks keep working meanwhile",
             vec![
                 names_kit("M", "E", ""),
                 expect_state("/keys/1/holder", json!("kit")),
@@ -239,7 +239,7 @@ fn recovery() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "a kit says nothing else",
+            "a kit signs nothing else",
             vec![
                 names_kit("M", "E", ""),
                 same_block(),

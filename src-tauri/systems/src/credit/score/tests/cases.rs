@@ -15,9 +15,9 @@ pub(super) struct ScoreCase(
 );
 
 const DELIVERY_CASES: &[ScoreCase] = &[
-    ScoreCase("who is new begins at 200", |_| {}, ("M", Seller, 50), &[]),
+    ScoreCase("a new firm starts at 200", |_| {}, ("M", Seller, 50), &[]),
     ScoreCase(
-        "goods that a carrier brings in time are two promises kept",
+        "a carrier's timely delivery honours two commitments",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "C", 25);
@@ -27,7 +27,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[("Orders delivered", 38), ("Delivered in time", 34)],
     ),
     ScoreCase(
-        "so they are if the buyer says when they came",
+        "so does a timely arrival reported by the buyer",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.receive_goods(&order, 30, true);
@@ -36,7 +36,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[("Orders delivered", 38), ("Delivered in time", 34)],
     ),
     ScoreCase(
-        "the seller's word that it was in time counts if the buyer counts them soon after",
+        "the seller's report of timely arrival counts if the goods receipt follows soon",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "M", 25);
@@ -46,7 +46,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[("Orders delivered and taken", 38), ("Delivered in time", 34)],
     ),
     ScoreCase(
-        "the seller's word that it was in time does not outdo the buyer's",
+        "the seller's report of timely arrival does not override the buyer's",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "M", 25);
@@ -81,7 +81,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "who says that he was late is believed",
+        "a seller's own report of lateness counts",
         |market| {
             market.build_reputation("M");
             let order = market.place_order("B", "M", 10);
@@ -95,7 +95,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "the buyer's word alone that they were late is a dispute",
+        "lateness reported only by the buyer is a dispute",
         |market| {
             market.build_reputation("M");
             let order = market.place_order("B", "M", 10);
@@ -131,7 +131,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[("Orders delivered and taken", 70), ("Delivered in time", 58)],
     ),
     ScoreCase(
-        "an order that both let go is as if it had never been",
+        "a mutually cancelled order does not count",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "C", 35);
@@ -160,7 +160,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[],
     ),
     ScoreCase(
-        "an advance that a lender has back is a promise kept to the lender",
+        "a repaid advance honours a commitment to the lender",
         |market| {
             let order = market.place_order("X", "M", 10);
             market.repay_advance(&order, "V", 50);
@@ -224,7 +224,7 @@ const DISPUTE_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "a buyer that thinks again takes nothing from the seller",
+        "a buyer's withdrawal does not lower the seller's score",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.receive_goods(&order, 26, true);
@@ -234,7 +234,7 @@ const DISPUTE_CASES: &[ScoreCase] = &[
         &[("Orders delivered and taken", 37), ("Delivered in time", 35)],
     ),
     ScoreCase(
-        "one partner with whom the firm is at odds does not count, two count as one",
+        "a dispute with one partner does not count, with two it counts as one",
         |market| {
             market.build_reputation("M");
             for buyer in ["B", "K"] {
@@ -251,7 +251,7 @@ const DISPUTE_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "goods that never came are at odds with what was promised",
+        "goods that never arrived are a dispute",
         |market| {
             market.build_reputation("M");
             market.place_order("B", "M", 10);
@@ -265,7 +265,7 @@ const DISPUTE_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "a penalty agreed on is made good, one disputed is open, one let go is nothing",
+        "a settled penalty is remedied, a disputed one is open, a waived one does not count",
         |market| {
             for (share, buyer) in [(Some(100), "B"), (None, "K"), (Some(0), "R")] {
                 let order = market.place_order(buyer, "M", 10);
@@ -286,7 +286,7 @@ const DISPUTE_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "a claim that nobody disputes and that is met is made good; one that is not answered stands open",
+        "an undisputed claim that is met is remedied; an unanswered one stays open",
         |market| {
             for buyer in ["B", "K"] {
                 let order = market.place_order(buyer, "M", 10);
@@ -309,13 +309,13 @@ const DISPUTE_CASES: &[ScoreCase] = &[
 
 const PAYMENT_CASES: &[ScoreCase] = &[
     ScoreCase(
-        "an invoice of which both say that it was paid in time is two promises kept",
+        "timely payment confirmed by both sides honours two commitments",
         |market| drop(market.complete_trade("B", "K", 10)),
         ("B", Buyer, 41),
         &[("Invoices paid", 38), ("Paid in time", 34)],
     ),
     ScoreCase(
-        "who says that he paid late is believed",
+        "a buyer's own report of late payment counts",
         |market| {
             let order = market.place_order("B", "K", 10);
             market.issue_invoice(&order, 20, 30);
@@ -326,7 +326,7 @@ const PAYMENT_CASES: &[ScoreCase] = &[
         &[("Invoices paid, as both", 38), ("Invoices paid late", -30)],
     ),
     ScoreCase(
-        "what the payee lets go is not paid",
+        "a waived amount does not count as paid",
         |market| {
             let order = market.place_order("B", "K", 10);
             market.issue_invoice(&order, 20, 30);
@@ -336,7 +336,7 @@ const PAYMENT_CASES: &[ScoreCase] = &[
         &[],
     ),
     ScoreCase(
-        "who owes and does not pay is overdue after the days that banks take",
+        "an unpaid invoice is overdue after the days allowed for bank transfers",
         |market| {
             drop(market.complete_trade("B", "K", -40));
             let order = market.place_order("B", "R", 10);
@@ -351,7 +351,7 @@ const PAYMENT_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "who denies an invoice, and who pays and is not heard, are at odds with the payee",
+        "a denied invoice and an unconfirmed payment are disputes with the payee",
         |market| {
             let order = market.place_order("B", "K", 10);
             market.issue_invoice(&order, 20, 30);
@@ -364,7 +364,7 @@ const PAYMENT_CASES: &[ScoreCase] = &[
         &[("Orders in dispute", 0)],
     ),
     ScoreCase(
-        "who has goods and says nothing to their invoice for a month is at odds with the payee",
+        "ignoring the invoice for received goods for a month is a dispute with the payee",
         |market| {
             let order = market.place_order("B", "K", 10);
             market.report_arrival(&order, "C", 20);
@@ -377,7 +377,7 @@ const PAYMENT_CASES: &[ScoreCase] = &[
         &[("Orders in dispute; one partner alone does not count: 1", 0)],
     ),
     ScoreCase(
-        "a seller whose buyer says nothing is at odds with nobody",
+        "a silent buyer causes no dispute for the seller",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "C", 20);
@@ -387,7 +387,7 @@ const PAYMENT_CASES: &[ScoreCase] = &[
         &[],
     ),
     ScoreCase(
-        "who buys well has not sold",
+        "a good record as buyer does not count as seller",
         |market| drop(market.complete_trade("M", "K", 10)),
         ("M", Seller, 41),
         &[],
@@ -408,7 +408,7 @@ const DECAY_CASES: &[ScoreCase] = &[
         &[("Orders delivered and taken", 19), ("Delivered in time", 19)],
     ),
     ScoreCase(
-        "after five years nothing speaks against anybody",
+        "negative events expire after five years",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "C", 40);

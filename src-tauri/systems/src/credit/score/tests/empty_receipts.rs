@@ -26,7 +26,7 @@ pub(super) const EMPTY_RECEIPT_CASES: &[ScoreCase] = &[
         &[],
     ),
     ScoreCase(
-        "who alone sees nothing is at odds with the seller",
+        "an empty receipt that nobody corroborates is a dispute with the seller",
         |market| empty_delivery(market, "K", "C"),
         ("B", Buyer, 61),
         &[("Orders in dispute", 0)],

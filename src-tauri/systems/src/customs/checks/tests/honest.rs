@@ -12,7 +12,7 @@ fn sales() -> Vec<CheckCase> {
         "a parcel under IOSS": parcel {} => [];
         "toys by rail": container {} => [];
         "a parcel out of China": retail {} => [];
-        "names and numbers in other hands": parcel {
+        "names and numbers in other notations": parcel {
             "declaration.consignee.name": "MUELLER, ANNA M.", "waybill.consignee.name": "A. Muller",
             "payments.0.order": "Invoice for w 1001", "declaration.transport_document": "LX 123 456 785 CN",
         } => [];

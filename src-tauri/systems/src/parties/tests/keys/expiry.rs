@@ -37,7 +37,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "a mandate that stands goes on, and takes no more room",
+            "an active mandate is extended without using more space",
             vec![
                 Step("", "M", "parties.mandate-granted", until.clone(), ""),
                 Step("", "M", "parties.mandate-granted", until, "parties.key-known"),
