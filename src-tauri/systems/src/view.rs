@@ -7,7 +7,7 @@ use crate::shared::amendment::Lifecycle;
 use crate::shared::context::{Entry, Lookup};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::places;
-use crate::shared::state_parts::{StoredPlace, subject_of};
+use crate::shared::state_parts::{StoredPlace, number, subject_of};
 use crate::supply_chain::state::{GoodsStatus, first_link};
 use crate::{Payload, State};
 use ledger::{Hash, Record, Subject};

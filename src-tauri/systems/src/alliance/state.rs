@@ -375,6 +375,7 @@ pub fn decided_validator_set(state: &State) -> Option<ValidatorSet> {
     }
 }
 
+/// Implements `SubjectState` for a subject that the first record about it creates.
 macro_rules! impl_subject_state {
     ($state:ty, $first:pat, $($more:tt)*) => {
         impl SubjectState for $state {

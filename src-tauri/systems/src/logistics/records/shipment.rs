@@ -2,6 +2,7 @@
 
 use super::{MAX_PACKAGE_GRAMS, check_event, same_place};
 use crate::rule_set::deserialize_later_member;
+use crate::shared::amendment::Amendable;
 use crate::shared::check;
 use crate::shared::codes::{ContainerNumber, S10, Sscc};
 use crate::shared::context::{AccessSet, Violation, require};

@@ -1,4 +1,7 @@
 //! Record bodies for goods receipts, invoices, payments, returns and reviews.
+//!
+//! Invoice, payment and return records commute: the invoice's or order's state decides what is allowed, so neither side
+//! can block the other's payment or withdrawal by writing first.
 
 use super::{MAX_LINES, check_order, check_unique_products};
 use crate::State;
