@@ -49,7 +49,10 @@ function ImportStatus() {
 /** How often the age of the latest block is recomputed, in milliseconds. */
 const REFRESH_INTERVAL_MS = 15_000;
 
-/** Shows the latest block, its age and the number of agreeing validators: amber when stale, red when too few agree. */
+/**
+ * Shows whether the ledger is up to date. The latest block and the number of agreeing validators are in the tooltip
+ * until they matter: amber when the block is stale, red when too few agree.
+ */
 function SyncStatus() {
   const { t } = useTranslation();
   const f = useFormats();
@@ -65,22 +68,25 @@ function SyncStatus() {
   const asOf = session.time
     ? t("status.as-of", { height: f.number(session.height), time: f.time(session.time) })
     : t("status.no-block");
+  const validators = all > 0 && t(syncState === "lost" ? "status.lost" : "status.validators", { up, count: all });
+  const upToDate = syncState === "fresh" && session.time && t("status.up-to-date", { time: f.recent(session.time) });
+  const tooltip = upToDate ? [asOf, validators].filter(Boolean).join(" · ") : (session.time ?? undefined);
   const late = syncState === "old" ? "sr-status-late" : undefined;
   return (
-    <span className="sr-status-known" data-testid="status-asof" data-stand={syncState}>
-      <a href={routeUrl(["ledger"])} className={late} title={session.time ?? undefined}>
+    <span className="sr-status-known" data-testid="status-asof" data-status={syncState} title={tooltip}>
+      <a href={routeUrl(["ledger"])} className={late}>
         <IconClockHour4 size={14} aria-hidden="true" />
-        {asOf}
+        {upToDate || asOf}
         {session.simulated_clock && ` · ${t("status.simulated")}`}
         {syncState === "old" && session.time && ` · ${t("status.old", { ago: f.ago(session.time) })}`}
       </a>
-      {all > 0 && (
+      {validators && !upToDate && (
         <a
           href={routeUrl(["network"])}
           className={syncState === "lost" ? "sr-status-lost" : undefined}
           data-testid="status-validators"
         >
-          {t(syncState === "lost" ? "status.lost" : "status.validators", { up, count: all })}
+          {validators}
         </a>
       )}
     </span>

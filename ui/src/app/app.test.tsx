@@ -51,6 +51,13 @@ describe("status line", () => {
     expect(screen.getByTestId("status-unsent")).toHaveTextContent("4 records unsent");
   });
 
+  it("says only that the ledger is up to date, with block and validators on hover", async () => {
+    renderApp({ ...READY, time: new Date().toISOString() });
+    const status = await screen.findByTestId("status-asof");
+    expect(status).toHaveTextContent(/^Up to date, \d\d:\d\d$/);
+    expect(status.title).toMatch(/^As of block 48,120, .* · 3 of 4 validators$/);
+  });
+
   it("refreshes on a core event", async () => {
     const transport = renderApp(READY);
     await screen.findByTestId("status-key");

@@ -16,7 +16,7 @@ async function openPalette(session: Session, hash = "#/") {
   const field = await screen.findByTestId("palette-field");
   const type = async (text: string) => {
     await user.clear(field);
-    if (text) await user.type(field, text);
+    if (text) await user.paste(text);
   };
   const found = () => screen.queryAllByRole("option").map((hit) => hit.dataset.testid?.replace("hit-", ""));
   return { user, transport, type, found };

@@ -102,6 +102,8 @@ export interface Formats {
   mass(grams: number): string;
   /** A time in the user's zone without the offset, for table columns. */
   time(iso: string | null | undefined): string;
+  /** The time of day if it is today, otherwise with the date. */
+  recent(iso: string): string;
   /** A time with its offset, in the given IANA zone or else the user's. A date-only value gives only the date. */
   zoned(iso: string | null | undefined, timeZone?: string): string;
   /** A time with year and offset, in the user's zone. */
@@ -149,6 +151,11 @@ function timeFormats(tag: string) {
   };
   return {
     time,
+    recent(iso: string) {
+      const date = new Date(iso);
+      if (date.toDateString() !== currentTime().toDateString()) return time(iso);
+      return dateTimeFormat(tag, { hour: "2-digit", minute: "2-digit" }).format(date);
+    },
     when,
     zoned: (iso: string | null | undefined, timeZone?: string) =>
       iso ? when({ time: iso, zone: utcOffset(new Date(iso), timeZone) }) : "",

@@ -31,7 +31,7 @@ it("repairs a damaged ledger and shows progress and result", async () => {
   expect(await axeViolations()).toEqual([]);
   act(() => finish());
   const result = await screen.findByTestId("mended");
-  expect(result).toHaveTextContent("The ledger is mended.2 blocks came from other validators.");
+  expect(result).toHaveTextContent("The ledger has been repaired.2 blocks came from other validators.");
   await userEvent.click(screen.getByTestId("mended-on"));
   expect(await screen.findByTestId("search-field")).toBeVisible();
   expect(requestsOf(transport, "repair")).toHaveLength(1);

@@ -59,7 +59,7 @@ describe("contract page", () => {
     const openClaim = claim({ claimed: 350 });
     openContract([lateClause({ claim: openClaim })], { as: SELLER });
     const clause = within(await findFirstClause());
-    expect(await clause.findByText(/The claim was 3.5% \(EUR 350.00\).*2.5% \(EUR 250.00\) is left/)).toBeTruthy();
+    expect(await clause.findByText(/The claim was 3.5% \(EUR 350.00\).*2.5% \(EUR 250.00\) remains/)).toBeTruthy();
     expect(clause.getByText(/can be disputed until/)).toBeTruthy();
     fireEvent.click(clause.getByTestId("step-contracts.disputed"));
     expect(((await screen.findByTestId("choice-0")) as HTMLInputElement).checked).toBe(true);

@@ -21,7 +21,7 @@ function ReportCheck(props: { inquiry: string }) {
   if (answer === "same")
     return (
       <p className="sr-line" data-testid="report-same">
-        <StateChip state="confirmed" /> {t("credit.check.same")}
+        <StateChip state="confirmed" subjectType="report" /> {t("credit.check.same")}
       </p>
     );
   return (

@@ -272,7 +272,7 @@ describe("guarantee", () => {
 
   it("shows the called and remaining amounts", async () => {
     renderApp(fresh, page(GUARANTEE), { open });
-    expect(await screen.findByTestId("cap")).toHaveTextContent("Limit10%Called 3%Left 7%");
+    expect(await screen.findByTestId("cap")).toHaveTextContent("Limit 10%Called 3%Remaining 7%");
     expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Owed");
   });
 

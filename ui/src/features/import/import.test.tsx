@@ -66,7 +66,7 @@ describe("an import", () => {
   it("counts a row as corrected once all its cells are", async () => {
     const { user } = await uploadFile("#/import", PREVIEW);
     const button = screen.getByTestId("import-start");
-    expect(screen.getByTestId("import-counts")).toHaveTextContent("4 rows1 good2 with errors");
+    expect(screen.getByTestId("import-counts")).toHaveTextContent("4 rows1 valid2 with errors");
     expect(button).toHaveTextContent("Sign and import 1 row");
     expect(screen.getByText("Number is missing.")).toBeVisible();
     expect(screen.getAllByText(/check digit/)).toHaveLength(2);
@@ -78,7 +78,7 @@ describe("an import", () => {
     expect(button).toHaveTextContent("Sign and import 2 rows");
     await correctCell(user, 4, "number");
     expect(button).toHaveTextContent("Sign and import 3 rows");
-    expect(screen.getByTestId("import-counts")).toHaveTextContent("4 rows1 good2 corrected");
+    expect(screen.getByTestId("import-counts")).toHaveTextContent("4 rows1 valid2 corrected");
     expect(screen.getByDisplayValue("Name (Chinese)")).toBeVisible();
   });
 
@@ -195,7 +195,7 @@ describe("import preview", () => {
     expect(screen.getByTestId("import-partners")).toHaveTextContent(/Shop \(Germany\) · Maker$/);
     expect(screen.getByTestId("import-unread")).toHaveTextContent("Price");
     expect(screen.getByTestId("import-new")).toHaveTextContent("18,500.5 kg");
-    expect(screen.getByTestId("import-changed")).toHaveTextContent("Estimated arrival: 3 Apr 2027 → 9 Apr 2027");
+    expect(screen.getByTestId("import-changed")).toHaveTextContent("ETA: 3 Apr 2027 → 9 Apr 2027");
     expect(screen.getByTestId("import-unchanged")).toHaveTextContent("S-3");
     expect(button).toHaveTextContent("Sign and import 2 rows");
     await user.click(button);

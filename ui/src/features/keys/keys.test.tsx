@@ -234,7 +234,7 @@ describe("recovery with the kit", () => {
     const folder = await screen.findByTestId("field-folder");
     fireEvent.change(folder, { target: { value: "here" } });
     await user.click(screen.getByTestId("restore-do"));
-    expect(await screen.findByText(/here does not say where/)).toBeVisible();
+    expect(await screen.findByText(/here is a relative path/)).toBeVisible();
     expect(folder).toHaveValue("here");
     transport.overrides.restore = () => {
       transport.session = READY;

@@ -50,7 +50,7 @@ describe("pending records", () => {
     expect(card).not.toHaveTextContent("Number of packages");
     await user.click(within(card).getByRole("button", { name: "Details" }));
     expect(card).toHaveTextContent(/Number of packages\s*40/);
-    expect(within(card).getByRole("link", { name: "View record" })).toHaveAttribute("href", `#/record/${M.SHARED}`);
+    expect(within(card).getByRole("link", { name: "See the record" })).toHaveAttribute("href", `#/record/${M.SHARED}`);
   });
 
   it("refetches on a session event", async () => {
@@ -65,7 +65,7 @@ describe("pending records", () => {
 
   it("shows the empty state", async () => {
     renderApp(fresh, PAGE, withPage({}));
-    expect(await screen.findByTestId("desk-waiting")).toHaveTextContent("Nothing is awaiting confirmation");
+    expect(await screen.findByTestId("desk-waiting")).toHaveTextContent("Nothing pending");
     expect(screen.getByTestId("desktops")).toHaveTextContent("No connections yet.");
     for (const part of ["desk-offers", "desk-choices", "desk-aside"]) expect(screen.queryByTestId(part)).toBeNull();
   });

@@ -157,7 +157,8 @@ describe("operator forms", () => {
     });
     await user.click(await screen.findByTestId(`validator-steps-${VOTE_KEYS[1]}`));
     await user.click(await screen.findByTestId("propose-replace"));
-    await user.type(await screen.findByTestId("field-changes.0.next"), NEWCOMER);
+    await user.click(await screen.findByTestId("field-changes.0.next"));
+    await user.paste(NEWCOMER);
     await user.type(screen.getByTestId("field-reason"), "New machine.");
     expect(await screen.findByText(/This key belongs to another company/)).toBeVisible();
     expect(screen.getByTestId("field-changes.0.next")).toHaveAttribute("aria-invalid", "true");
@@ -271,7 +272,7 @@ describe("invitation", () => {
   it("shows no admission banner to an admitted firm", async () => {
     renderApp({ ...fresh, party_view: null });
     await screen.findByTestId("app");
-    await waitFor(() => expect(screen.getByTestId("status-validators")).toBeVisible());
+    await waitFor(() => expect(screen.getByTestId("status-asof").title).toContain("validators"));
     expect(screen.queryByTestId("admission")).toBeNull();
   });
 });
@@ -280,7 +281,7 @@ describe("status line in an alliance", () => {
   it("marks a stale block and links to the network page", async () => {
     renderApp({ ...READY, validators: [4, 4], time: new Date(Date.now() - 300_000).toISOString() });
     const line = await screen.findByTestId("status-asof");
-    expect(line).toHaveAttribute("data-stand", "old");
+    expect(line).toHaveAttribute("data-status", "old");
     expect(line).toHaveTextContent("latest block 5 minutes ago");
     expect(screen.getByTestId("status-validators")).toHaveAttribute("href", PAGE);
   });

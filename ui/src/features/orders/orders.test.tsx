@@ -37,7 +37,7 @@ describe("order page", () => {
     renderApp(READY, page(M.ORDER), withDetail(M.order({}, { owed, actions })));
     const turn = await screen.findByTestId("turn");
     expect(turn.children[0]).toHaveTextContent("Action required: Record goods receipt");
-    expect(turn.children[1]).toHaveTextContent("Rhine Home’s turn: Confirm payment received");
+    expect(turn.children[1]).toHaveTextContent("Waiting for Rhine Home: Confirm payment received");
     expect(screen.getByTestId("action-marketplace.received")).toHaveAttribute("data-variant", "filled");
     expect(await axeViolations()).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { concatBytes } from "../bytes";
 import { readAnchor } from "../commit";
 import { type VerificationResult, FIRST_CHECK, verifyEvidence } from "../evidence";
 import { bytesOf, hashOf, TestLedger, type PlainJson, partyState, Signer, sampleLedger, signRecord, toBase58 } from "./ledger";
-import { bitFlips } from "./random";
+import { bitFlips, caseCount } from "./random";
 
 type Obj = { [key: string]: PlainJson };
 type Rows = Obj[];
@@ -249,11 +249,11 @@ describe("keys", () => {
 });
 
 describe("mutation", () => {
-  test("2,000 flipped bits are refused every time", () => {
-    for (const mutated of bitFlips(validBytes, 2000)) {
+  test("flipped bits are refused every time", () => {
+    for (const mutated of bitFlips(validBytes, caseCount(2000))) {
       expect(["refused", "unreadable"]).toContain(verifyEvidence(mutated, { trusted: [anchor] }).report.verdict);
     }
-  }, 60_000);
+  });
 });
 
 describe("performance", () => {

@@ -15,7 +15,7 @@ import {
 } from "../light";
 import { Refusal } from "../refusal";
 import { bytesOf, certificateOf, TestLedger, type TestValidator, type PlainJson, Signer, validatorSetJson, toJson } from "./ledger";
-import { seededRandom } from "./random";
+import { caseCount, seededRandom } from "./random";
 
 type Obj = { [key: string]: PlainJson };
 
@@ -152,7 +152,7 @@ test("follows random set changes and refuses any gap", () => {
   const next = seededRandom(20_261_121);
   const sets = ["abc", "bcd", "cde", "abcde", "e"].map(validatorsNamed);
   let omitted = 0;
-  for (let i = 0; i < 30; i++) {
+  for (let i = 0; i < caseCount(30); i++) {
     const randomLedger = new TestLedger(signersOf(firstSet), []);
     for (let blocks = 3 + Math.floor(next() * 8); blocks > 0; blocks--) {
       randomLedger.commit([], {}, next() < 0.4 ? (sets[Math.floor(next() * sets.length)] ?? null) : null);
@@ -171,7 +171,7 @@ test("follows random set changes and refuses any gap", () => {
       expect(refusalCode(steps, NOW, from), `ledger ${i} without ${at}`).toBe("validator-set");
     });
   }
-  expect(omitted).toBeGreaterThan(30);
+  expect(omitted).toBeGreaterThan(caseCount(30));
 });
 
 function withDuplicateSignature(certificate: Obj): Obj {

@@ -1,5 +1,8 @@
 // Seeded randomness for the verifier's tests.
 
+/** How many random cases a test tries: all with `SEALROAD_LONG=1`, otherwise the first fifth. */
+export const caseCount = (all: number): number => (process.env.SEALROAD_LONG === "1" ? all : all / 5);
+
 /** A seeded random generator (Mulberry32) for tests, so that failures are reproducible. */
 export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;

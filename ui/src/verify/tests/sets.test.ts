@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { readAnchor } from "../commit";
 import { certificationOf, FIRST_CHECK, type NotProved, verifyEvidence } from "../evidence";
 import { bytesOf, certificateOf, hashOf, TestLedger, type TestValidator, type PlainJson, partyState, Signer, validatorSetJson } from "./ledger";
-import { seededRandom } from "./random";
+import { caseCount, seededRandom } from "./random";
 
 type Obj = { [key: string]: PlainJson };
 
@@ -371,7 +371,7 @@ describe("random changes of the set", () => {
   test("passes valid chains and refuses omitted or under-certified changes", () => {
     const next = seededRandom(20_261_121);
     let changes = 0;
-    for (let i = 0; i < 40; i++) {
+    for (let i = 0; i < caseCount(40); i++) {
       const own = randomLedger(next);
       const evidence = own.evidence(about) as Obj;
       expect(verifyEvidence(bytesOf(evidence), {}).report.verdict, `ledger ${i}`).toBe("consistent");
@@ -393,6 +393,6 @@ describe("random changes of the set", () => {
         expect(verifyEvidence(bytesOf(tampered), {}).report.first_failed, `ledger ${i} without ${at}`).toBe("quorum");
       }
     }
-    expect(changes).toBeGreaterThan(80);
-  }, 60_000);
+    expect(changes).toBeGreaterThan(caseCount(80));
+  });
 });

@@ -18,7 +18,7 @@ import { Refusal } from "../refusal";
 import { doubleVoteError, readVote } from "../votes";
 import { bytesOf, hashOf, type PlainJson, plainOf, roundTrip, toJson } from "./ledger";
 import { type Operation, applyPatch } from "./patch";
-import { bitFlips } from "./random";
+import { bitFlips, caseCount } from "./random";
 
 const VECTORS_DIR = new URL("../../../../docs/vectors/", import.meta.url);
 const readVector = (name: string): Uint8Array => new Uint8Array(readFileSync(new URL(name, VECTORS_DIR)));
@@ -307,11 +307,11 @@ describe("evidence", () => {
     expect(reportOn(good, validCase)).toMatchObject({ verdict, first_failed: null, not_proved: validCase.not_proved });
   });
 
-  test("2,000 flipped bits are refused every time", () => {
+  test("flipped bits are refused every time", () => {
     for (const name of ["evidence-good.json", "evidence-sets-good.json"]) {
-      for (const mutated of bitFlips(readVector(name), 1000)) {
+      for (const mutated of bitFlips(readVector(name), caseCount(1000))) {
         expect(["refused", "unreadable"]).toContain(verifyEvidence(mutated, { trusted: [anchor] }).report.verdict);
       }
     }
-  }, 60_000);
+  });
 });
