@@ -36,6 +36,8 @@ function translationsOf(key: string): string[] {
 
 /** Whether each query word is a prefix of one of the command's terms. Chinese has no spaces, so it matches anywhere. */
 export function matchesQuery(command: Pick<Command, "termKeys">, query: string): boolean {
+  // The palette renders with every page, and an empty query needs no translations.
+  if (query.trim() === "") return true;
   const texts = command.termKeys.flatMap(translationsOf);
   const terms = texts.flatMap((text) => text.split(/[\s,/()（），、]+/));
   return query

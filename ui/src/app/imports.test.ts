@@ -10,12 +10,11 @@ const SRC = join(dirname(fileURLToPath(import.meta.url)), "..");
 
 const ALLOWED_IMPORTS: Record<string, string[]> = {
   components: ["components"],
-  words: ["words"],
-  verify: ["verify", "words"],
+  verify: ["verify"],
   api: ["api"],
   shared: ["shared", "components", "api"],
   features: ["features", "shared", "components", "api"],
-  app: ["app", "features", "shared", "components", "api", "words"],
+  app: ["app", "features", "shared", "components", "api"],
 };
 
 const isTestCode = (path: string) => /^test\/|\.test(\.tsx?)?$|[./]fixtures(\.ts)?$/.test(path);
@@ -31,6 +30,7 @@ function findViolations(path: string, text: string): string[] {
     if (path === "shared/places.ts" && from.endsWith(".tsv?raw")) continue;
     // The verifier page uses the same place names as the app; that list imports no code.
     if (path.startsWith("verify/page/") && target === "shared/places") continue;
+    if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/verifier\.json$/.test(target)) continue;
     // Tests render the whole app and share fixtures, but those of the verifier stand alone as it does.
     if (isTestCode(path) && layer !== "verify" && (layer === "test" || to === "app" || isTestCode(target))) continue;
     if (isTestCode(target) || !ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);

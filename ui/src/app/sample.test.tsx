@@ -69,7 +69,7 @@ it("shows the tour step and opens its prefilled form", async () => {
   ]);
 });
 
-const PREPARED = { said: '{"number":"R1"}', confided: "{}" };
+const PREPARED = { body: '{"number":"R1"}', private: "{}" };
 
 it.each([
   ["with the thread's step if that is ours", OWN_PARTY, PREPARED],
@@ -88,8 +88,8 @@ it.each([
       place: "13",
       of: "27",
       kind: `${kind}.1`,
-      body: PREPARED.said,
-      private: PREPARED.confided,
+      body: PREPARED.body,
+      private: PREPARED.private,
     },
   };
   const sold = { buyer: { party: M.SELLER }, seller: { party: OWN_PARTY }, invoices: [] };

@@ -7,10 +7,10 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type {
-  ReviewPrivateFields as Fields,
   LocalText,
   Payload,
   Review,
+  ReviewPrivateFields,
   ReviewRecord,
   Row,
   SigningEffect,
@@ -89,7 +89,7 @@ function AffectedSubjects(props: { rows: Row[] }) {
  * Shows the private fields with their readers, warns of readers that cannot be reached yet, and lists internal fields
  * separately.
  */
-function PrivateFieldsReview(props: { review: Fields; payload: Payload; names: SubjectNames }) {
+function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payload; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { fields, readers, unknown, internal = [] } = props.review;

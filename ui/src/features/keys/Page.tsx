@@ -3,7 +3,7 @@
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import type { KeyLine, KeysPage as Keys } from "../../api/generated";
+import type { KeyLine, KeysPage as KeysReply } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/ErrorBanner";
@@ -104,7 +104,7 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
   );
 }
 
-function KeyList(props: { page: Keys; mayGrant: boolean }) {
+function KeyList(props: { page: KeysReply; mayGrant: boolean }) {
   const { t } = useTranslation();
   const { page } = props;
   return (
@@ -149,7 +149,7 @@ function ExpiryWarnings(props: { keys: KeyLine[] }) {
   );
 }
 
-function PendingKeyRecords(props: { page: Keys }) {
+function PendingKeyRecords(props: { page: KeysReply }) {
   const { t } = useTranslation();
   if (props.page.pending.length === 0) return null;
   return (

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { IconArrowsExchange, IconMailForward } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import type { NetworkPage as Page } from "../../api/generated";
+import type { NetworkPage as NetworkReply } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Facts, LoadingSkeleton, PageHead } from "../../components/Blocks";
 import { useShortcuts } from "../../components/shortcuts";
@@ -32,7 +32,7 @@ const PROPOSE_KIND = "alliance.validators-proposed";
  * Shows how many more validators may fail. The latest block's signers cannot answer this, because no block follows once
  * quorum is lost.
  */
-function FaultMargin(props: { page: Page }) {
+function FaultMargin(props: { page: NetworkReply }) {
   const { t } = useTranslation();
   const f = useFormats();
   const duration = useDurationFormat();
@@ -69,7 +69,7 @@ function FaultMargin(props: { page: Page }) {
   );
 }
 
-function SyncFacts(props: { page: Page }) {
+function SyncFacts(props: { page: NetworkReply }) {
   const { t } = useTranslation();
   const f = useFormats();
   const duration = useDurationFormat();
@@ -159,7 +159,7 @@ function DirectExchangeLink() {
   );
 }
 
-function NetworkContent(props: { page: Page; onInvite(): void }) {
+function NetworkContent(props: { page: NetworkReply; onInvite(): void }) {
   const { t } = useTranslation();
   const { locked } = useSession();
   const { page } = props;

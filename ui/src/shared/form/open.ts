@@ -1,4 +1,5 @@
-// Navigation helpers that open a form.
+// Navigation helpers that open a form. The URL carries the prefilled body as `said` and the private fields as
+// `confided`; drafts store such URLs, so these names are fixed.
 
 import type { HomeEntry } from "../../api/generated";
 import type { Body } from "../payload";
