@@ -244,7 +244,8 @@ fn call_remote(
     runtime.block_on(async {
         // Building a client needs the node's crypto provider, even without TLS.
         node::transport::install_crypto_provider();
-        let mut builder = reqwest::Client::builder().no_proxy();
+        // The address is plain HTTP on loopback, so loading the system's certificates would only cost time.
+        let mut builder = reqwest::Client::builder().no_proxy().tls_certs_only([]);
         if let Some(timeout) = timeout {
             builder = builder.timeout(timeout);
         }
