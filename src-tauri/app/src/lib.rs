@@ -33,6 +33,7 @@ mod import_reply;
 pub mod keys;
 mod keys_reply;
 mod ledger_pages;
+pub mod logging;
 mod market_reply;
 mod migrate;
 pub mod names;

@@ -12,6 +12,7 @@ mod keys;
 mod keys_output;
 mod maintenance;
 mod migrate;
+mod monitoring;
 mod network;
 mod output;
 mod record_effects;
@@ -25,6 +26,7 @@ use crate::output::{errln, outln};
 use app::alliance::NodeOptions;
 use app::files::{TempFolder, read_file, read_up_to, write_file};
 use app::i18n::{self, Language};
+use app::logging::{self, LevelFilter};
 use app::{ErrorCode, UserError};
 use clap::{Parser, Subcommand};
 use serde::Serialize;
@@ -44,6 +46,9 @@ struct Arguments {
     /// File with the passphrase of the keys; defaults to SEALROAD_PASSPHRASE.
     #[arg(long, global = true, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
+    /// Log level: off, error, warn, info, debug or trace; defaults to SEALROAD_LOG.
+    #[arg(long, global = true, value_name = "LEVEL")]
+    log_level: Option<LevelFilter>,
     #[command(subcommand)]
     command: Command,
 }
@@ -166,6 +171,9 @@ enum Command {
         /// For a validator that lost its votes: confirm that it signed nothing later than what the others have.
         #[arg(long)]
         nothing_later: bool,
+        /// Serve /health and /metrics on this port of 127.0.0.1; 0 for any.
+        #[arg(long, value_name = "PORT")]
+        metrics_port: Option<u16>,
     },
     /// Show the ledger's height, its validators and which of them are reachable.
     Status {
@@ -239,49 +247,62 @@ pub fn run() -> ExitCode {
         data: arguments.data,
         passphrase_file: arguments.passphrase_file,
     };
-    let outcome = match arguments.command {
-        Command::Demo { out, play } => demo::run(&context, &out, play),
-        Command::Serve { port } => serve::serve(&context, port),
+    let log_folder = match arguments.command {
+        Command::Serve { .. } => context.folder().ok(),
+        // A mistyped folder is an error, and must not be created for the log.
+        Command::Validator { .. } => context.folder().ok().filter(|folder| folder.is_dir()),
+        _ => None,
+    };
+    logging::init(arguments.log_level, log_folder.as_deref());
+    match execute(&context, arguments.command).and_then(|code| output::check_written().map(|()| code)) {
+        Ok(code) => ExitCode::from(code),
+        Err(error) => {
+            tracing::error!(code = error.code, "command failed");
+            errln!("sealroad: {}", error.message(context.language));
+            ExitCode::from(2)
+        }
+    }
+}
+
+/// Runs one command and returns its exit code.
+fn execute(context: &CliContext, command: Command) -> Result<u8, UserError> {
+    match command {
+        Command::Demo { out, play } => demo::run(context, &out, play),
+        Command::Serve { port } => serve::serve(context, port),
         Command::Verify {
             file,
             anchor,
             not_before,
             json,
-        } => verify::run(&context, &file, anchor.as_deref(), not_before, json),
-        Command::Fsck { json } => maintenance::fsck(&context, json),
-        Command::Repair { json } => repair::run(&context, json),
-        Command::Import(import) => import_export::import(&context, &import),
-        Command::Template(template) => import_export::template(&context, &template),
-        Command::Export(export) => import_export::export(&context, &export),
-        Command::Network { command } => network::run(&context, command),
-        Command::Documents { command } => documents::run(&context, &command),
-        Command::Contract { command } => contract::run(&context, &command),
-        Command::Moved(args) => record_effects::run(&context, &args),
-        Command::Credit { command } => credit::run(&context, &command),
-        Command::Customs { command } => customs::run(&context, &command),
-        Command::Ceb { command } => customs::run_ceb(&context, &command),
-        Command::Keys { command } => keys::run(&context, command),
+        } => verify::run(context, &file, anchor.as_deref(), not_before, json),
+        Command::Fsck { json } => maintenance::fsck(context, json),
+        Command::Repair { json } => repair::run(context, json),
+        Command::Import(import) => import_export::import(context, &import),
+        Command::Template(template) => import_export::template(context, &template),
+        Command::Export(export) => import_export::export(context, &export),
+        Command::Network { command } => network::run(context, command),
+        Command::Documents { command } => documents::run(context, &command),
+        Command::Contract { command } => contract::run(context, &command),
+        Command::Moved(args) => record_effects::run(context, &args),
+        Command::Credit { command } => credit::run(context, &command),
+        Command::Customs { command } => customs::run(context, &command),
+        Command::Ceb { command } => customs::run_ceb(context, &command),
+        Command::Keys { command } => keys::run(context, command),
         Command::Validator {
             port,
             views,
             nothing_later,
-        } => validator::run(&context, NodeOptions { port, views }, nothing_later),
-        Command::Status { json } => governance::status(&context, json),
-        Command::Backup { out } => maintenance::backup(&context, out.as_deref()),
-        Command::Restore { folder, nothing_later } => maintenance::restore(&context, &folder, nothing_later),
-        Command::Story { out, json } => story::run(&context, out.as_deref(), json),
+            metrics_port,
+        } => validator::run(context, NodeOptions { port, views }, nothing_later, metrics_port),
+        Command::Status { json } => governance::status(context, json),
+        Command::Backup { out } => maintenance::backup(context, out.as_deref()),
+        Command::Restore { folder, nothing_later } => maintenance::restore(context, &folder, nothing_later),
+        Command::Story { out, json } => story::run(context, out.as_deref(), json),
         Command::Sim(simulation) => run_sim(&simulation),
         Command::Bench(bench) if bench.what == "validator" => bench::run_validator(&bench),
         Command::Bench(bench) => bench::run(&bench)
             .and_then(|report| print_report(&report, bench.json))
             .map(|()| 0),
-    };
-    match outcome.and_then(|code| output::check_written().map(|()| code)) {
-        Ok(code) => ExitCode::from(code),
-        Err(error) => {
-            errln!("sealroad: {}", error.message(context.language));
-            ExitCode::from(2)
-        }
     }
 }
 

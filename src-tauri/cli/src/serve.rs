@@ -3,7 +3,7 @@
 //! Requests need the one-time token that is printed at start. The `Host` check blocks DNS rebinding (a foreign name
 //! that resolves to 127.0.0.1), so such a page never learns the token.
 
-use super::{CliContext, print_json};
+use super::{CliContext, monitoring, print_json};
 use crate::output::errln;
 use app::{App, Options};
 use app::{ErrorCode, UserError};
@@ -77,32 +77,35 @@ pub(super) fn serve(context: &CliContext, port: u16) -> Result<u8, UserError> {
         data: Some(context.folder()?),
     })?);
     super::client::unlock_if_known(context, &app)?;
-    serve_app(app, port, |_, url, token| Ok(json!({ "url": url, "token": token })))
+    serve_app(app, port, None, |_, url, token| {
+        Ok(json!({ "url": url, "token": token }))
+    })
 }
 
 /// Builds the line printed once the server is ready, from its address and token.
 type ReadyLine = fn(&App, &str, &str) -> Result<Value, UserError>;
 
 /// Serves `app` on the loopback address until terminated.
-pub(super) fn serve_app(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError> {
+pub(super) fn serve_app(
+    app: Arc<App>,
+    port: u16,
+    metrics_port: Option<u16>,
+    ready: ReadyLine,
+) -> Result<u8, UserError> {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
         .build()
         .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
-    let ended = runtime.block_on(run(Arc::clone(&app), port, ready));
+    let ended = runtime.block_on(run(Arc::clone(&app), port, metrics_port, ready));
     // Let running calls finish before closing the ledger, which joins its own threads.
     drop(runtime);
     drop(app);
     ended
 }
 
-async fn run(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError> {
-    let failed = |error: std::io::Error| UserError::new(ErrorCode::NoPort).with("port", port).with("what", error);
-    let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port))
-        .await
-        .map_err(failed)?;
-    let address = listener.local_addr().map_err(failed)?;
+async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLine) -> Result<u8, UserError> {
+    let (listener, address) = bind_loopback(port).await?;
     let token: Arc<str> = hex::encode(node::random::<32>()?).into();
     let (events, _) = broadcast::channel(256);
     let sender = events.clone();
@@ -111,8 +114,14 @@ async fn run(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError
         let _ignored = sender.send(event);
     }));
     let url = format!("http://127.0.0.1:{}", address.port());
-    let terminated = termination().map_err(failed)?;
-    let line = ready(&app, &url, &token)?;
+    let terminated = termination().map_err(|error| port_error(port, &error))?;
+    let mut line = ready(&app, &url, &token)?;
+    if let Some(port) = metrics_port {
+        let (listener, address) = bind_loopback(port).await?;
+        let guard = middleware::from_fn_with_state(address, guard_host_and_origin);
+        tokio::spawn(accept(listener, monitoring::router(Arc::clone(&app)).layer(guard)));
+        line["metrics"] = format!("http://{address}").into();
+    }
     app.folder().announce(&url, &token)?;
     let state = ServerState {
         app,
@@ -125,6 +134,7 @@ async fn run(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError
         .fallback(get(serve_asset))
         .layer(middleware::from_fn_with_state(address, guard_host_and_origin))
         .with_state(state);
+    tracing::info!(%address, "serving on loopback");
     print_json(&line)?;
     errln!("{url}/?token={token}");
     // Running calls finish on blocking threads, which the runtime waits for; event streams are dropped.
@@ -135,6 +145,16 @@ async fn run(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError
         _ = tokio::signal::ctrl_c() => {}
     }
     Ok(0)
+}
+
+async fn bind_loopback(port: u16) -> Result<(tokio::net::TcpListener, SocketAddr), UserError> {
+    let bound = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
+    let bound = bound.and_then(|listener| listener.local_addr().map(|address| (listener, address)));
+    bound.map_err(|error| port_error(port, &error))
+}
+
+fn port_error(port: u16, error: &std::io::Error) -> UserError {
+    UserError::new(ErrorCode::NoPort).with("port", port).with("what", error)
 }
 
 /// Accepts connections forever, serving each in its own task.

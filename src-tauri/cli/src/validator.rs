@@ -10,7 +10,12 @@ use serde_json::json;
 use std::sync::Arc;
 
 /// Runs the validator. CLI commands on the same folder reach it as they reach `sealroad serve`.
-pub(super) fn run(context: &CliContext, node_options: NodeOptions, nothing_later: bool) -> Result<u8, UserError> {
+pub(super) fn run(
+    context: &CliContext,
+    node_options: NodeOptions,
+    nothing_later: bool,
+    metrics_port: Option<u16>,
+) -> Result<u8, UserError> {
     let folder = context.folder()?;
     client::recreate_lost_ledger(context)?;
     if !folder.join("ledger.db").exists() {
@@ -37,7 +42,7 @@ pub(super) fn run(context: &CliContext, node_options: NodeOptions, nothing_later
     if shown.seated && shown.listen.is_none() {
         errln!("{}", context.translate("terminal.not-listening", &[]));
     }
-    serve::serve_app(Arc::new(app), 0, |app, url, _| {
+    serve::serve_app(Arc::new(app), 0, metrics_port, |app, url, _| {
         let page = page::network(app)?;
         Ok(json!({
             "url": url,

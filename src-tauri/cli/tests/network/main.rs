@@ -6,6 +6,7 @@ mod common;
 mod documents;
 mod guide;
 mod keys;
+mod monitoring;
 #[path = "../../../../tests/ports.rs"]
 mod ports;
 mod proxy;

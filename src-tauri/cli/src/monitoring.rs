@@ -1,0 +1,82 @@
+//! Serves a validator's health (`/health`) and Prometheus metrics (`/metrics`).
+
+use app::App;
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use axum::routing::get;
+use axum::{Json, Router};
+use node::NodeMetrics;
+use prometheus_client::encoding::text::encode;
+use prometheus_client::metrics::gauge::ConstGauge;
+use prometheus_client::registry::Registry;
+use serde_json::json;
+use std::sync::Arc;
+
+const OPEN_METRICS: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+
+/// The routes. They need no token, so they show nothing about parties or records.
+pub(crate) fn router(app: Arc<App>) -> Router {
+    Router::new()
+        .route("/health", get(|State(app)| respond(app, health)))
+        .route("/metrics", get(|State(app)| respond(app, metrics)))
+        .with_state(app)
+}
+
+/// Looks the node up on each request, because a repair replaces it.
+async fn respond(app: Arc<App>, render: fn(&NodeMetrics) -> Response) -> Response {
+    let snapshot = tokio::task::spawn_blocking(move || app.workspace().map(|workspace| workspace.node.metrics()));
+    match snapshot.await {
+        Ok(Ok(snapshot)) => render(&snapshot),
+        Ok(Err(error)) => halted(&error.code),
+        Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
+    }
+}
+
+fn halted(code: &str) -> Response {
+    let body = json!({ "status": "halted", "code": code });
+    (StatusCode::SERVICE_UNAVAILABLE, Json(body)).into_response()
+}
+
+fn health(node: &NodeMetrics) -> Response {
+    match node.halt {
+        Some(halt) => halted(halt.code()),
+        None => Json(json!({ "status": "ok", "height": node.height })).into_response(),
+    }
+}
+
+fn metrics(node: &NodeMetrics) -> Response {
+    let block_time = node
+        .block_time
+        .and_then(|time| u64::try_from(time.millis() / 1_000).ok());
+    let count = |count: usize| Some(count as u64);
+    let gauges = [
+        ("height", "Height of the newest block", Some(node.height)),
+        ("block_timestamp_seconds", "Unix time of the newest block", block_time),
+        ("halted", "1 if the node is halted", Some(node.halt.is_some().into())),
+        ("outbox_records", "Own records not yet in a block", node.outbox_len),
+        ("mempool_records", "Records in the mempool", count(node.mempool_len)),
+        (
+            "consensus_round",
+            "Round in progress, 0 when idle",
+            Some(node.round.unwrap_or(0).into()),
+        ),
+        (
+            "connected_peers",
+            "Other validators online",
+            count(node.connected_peers),
+        ),
+        ("validators", "Size of the validator set", count(node.validators)),
+    ];
+    let mut registry = Registry::with_prefix("sealroad");
+    for (name, help, value) in gauges {
+        if let Some(value) = value {
+            registry.register(name, help, ConstGauge::new(value));
+        }
+    }
+    let mut text = String::new();
+    match encode(&mut text, &registry) {
+        Ok(()) => ([(header::CONTENT_TYPE, OPEN_METRICS)], text).into_response(),
+        Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
+    }
+}
