@@ -1,9 +1,9 @@
 //! Tests of the pending state on an offline light node.
 
 use crate::chain::execute::Candidate;
-use crate::chain::hashing::HashedSubject;
 use crate::clock::{Clock, SimulatedClock};
 use crate::runtime::driver::{Driver, DriverConfig};
+use crate::store::HashedSubject;
 use crate::store::SubjectRow;
 use ledger::{
     Anchor, Clock as GenesisClock, Genesis, Hash, Party, Profile, Record, RecordDraft, SecretKey, Subject, Time,
