@@ -250,7 +250,7 @@ pub mod state_variants_stay_private {
     /// Composes the systems' states.
     const STATES_FILE: &str = "src-tauri/systems/src/state.rs";
     /// Computes a record's effects.
-    const EFFECTS_FILE: &str = "src-tauri/app/src/record_effects.rs";
+    const EFFECTS_FILE: &str = "src-tauri/app/src/features/record_effects.rs";
     /// Renders them.
     const EFFECTS_UI_FILE: &str = "ui/src/features/ledger/RecordEffects.tsx";
     const STATES_EXAMPLE: (&str, &str) = (

@@ -1,14 +1,18 @@
 //! Routes each API call to its handler.
 
-use crate::alliance::{self, page, validator_setup};
-use crate::business::{self, contracts, credit, customs};
-use crate::call::Call;
+use crate::api::Call;
+use crate::business::alliance::{self, page};
+use crate::business::{self, contracts, credit, customs, parties};
+use crate::core::{drafts, settings};
 use crate::error::{ErrorCode, UserError};
-use crate::keys::recover::RecoveryRequest;
-use crate::{
-    App, detail, direct_exchange, documents, drafts, export, home, import, keys, ledger_pages, migrate, record_effects,
-    repair, search, session, settings, sign, storage, tariff, trace, verify,
+use crate::features::{
+    detail, direct_exchange, export, home, import, ledger_pages, migrate, record_effects, review, search, verify,
 };
+use crate::lifecycle::recover::RecoveryRequest;
+use crate::lifecycle::{repair, session, storage, validator_setup};
+use crate::query::trace;
+use crate::reference::tariff;
+use crate::{App, attachments};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -48,8 +52,8 @@ fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
             let (language, limit) = (import::language(app)?, search::check_limit(limit, 100)?);
             json(tariff::search(&text, language, limit as usize))
         }
-        Call::Places(query) => json(crate::gazetteer::calls::places(&query)?),
-        Call::Locate(list) => json(crate::gazetteer::calls::locate(&list)),
+        Call::Places(query) => json(crate::reference::gazetteer::calls::places(&query)?),
+        Call::Locate(list) => json(crate::reference::gazetteer::calls::locate(&list)),
         Call::List {
             table,
             text,
@@ -80,16 +84,16 @@ fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
         Call::SaveDraft { id, form, kind } => json(drafts::save(app, id, kind, form)?),
         Call::Drafts {} => json(drafts::all(&app.workspace()?.local_store)?),
         Call::DiscardDraft { id } => json(drafts::discard(app, &id)?),
-        Call::Check { payload, private } => json(sign::check(app, *payload, private.unwrap_or_default())?),
+        Call::Check { payload, private } => json(review::check(app, *payload, private.unwrap_or_default())?),
         Call::Review {
             payloads,
             attached,
             private,
         } => {
             let (attached, private) = (attached.unwrap_or_default(), private.unwrap_or_default());
-            json(sign::review(app, &payloads, attached, &private)?)
+            json(review::review(app, &payloads, attached, &private)?)
         }
-        Call::Sign { review, draft } => json(sign::sign(app, &review, draft.as_deref())?),
+        Call::Sign { review, draft } => json(review::sign(app, &review, draft.as_deref())?),
         Call::Record { id } => json(ledger_pages::record(app, &id)?),
         Call::Consequences { record } => json(record_effects::for_record(app, &record)?),
         Call::Blocks { below, limit } => json(ledger_pages::blocks(app, below, limit)?),
@@ -124,7 +128,9 @@ fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
             subject,
             language,
             evidence,
-        } => json(business::pdf::export_pdf(app, kind, &subject, &language, evidence)?),
+        } => json(business::pdf_data::export_pdf(
+            app, kind, &subject, &language, evidence,
+        )?),
         Call::ImportPreview {
             name,
             file,
@@ -155,7 +161,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
         Call::ConfirmVotesLost {} => json(session::confirm_votes_lost(app)?),
         Call::Network {} => json(page::network(app)?),
         Call::ApproveRules {} => {
-            crate::upgrade::approve(&*app.workspace()?)?;
+            crate::business::alliance::upgrade::approve(&*app.workspace()?)?;
             json(page::network(app)?)
         }
         Call::OpenToOthers { address } => {
@@ -190,28 +196,28 @@ fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
             json(direct_exchange::dismiss_rejected(app, &id).and_then(|()| direct_exchange::page(app))?)
         }
         Call::DocumentAttach { name, media_type, file } => {
-            json(documents::attach::attach(app, &name, &media_type, &file)?)
+            json(attachments::attach::attach(app, &name, &media_type, &file)?)
         }
-        Call::DocumentDetach { id } => json(documents::attach::detach(app, &id)?),
+        Call::DocumentDetach { id } => json(attachments::attach::detach(app, &id)?),
         Call::PictureKeep { file } => json(business::marketplace::pictures::store(app, &file)?),
         Call::Picture { hash, seller } => json(business::marketplace::pictures::load(app, &hash, &seller)?),
-        Call::Documents {} => json(documents::page(app)?),
-        Call::DocumentSave { record, place, to } => json(documents::save(app, &record, &place, to.as_deref())?),
-        Call::Keys {} => json(keys::page(app)?),
-        Call::KitMake { to, language } => json(keys::kit::create(
+        Call::Documents {} => json(attachments::page(app)?),
+        Call::DocumentSave { record, place, to } => json(attachments::save(app, &record, &place, to.as_deref())?),
+        Call::Keys {} => json(parties::page(app)?),
+        Call::KitMake { to, language } => json(parties::kit::create(
             app,
             to.as_deref(),
             settings::parse_language(&language)?,
         )?),
-        Call::KitTry { words: phrase } => json(keys::kit::test_phrase(app, &phrase)?),
-        Call::KitForget {} => json(keys::kit::delete_sheets(app)?),
-        Call::NextRoot {} => json(keys::next_root_key(app)?),
+        Call::KitTry { words: phrase } => json(parties::kit::test_phrase(app, &phrase)?),
+        Call::KitForget {} => json(parties::kit::delete_sheets(app)?),
+        Call::NextRoot {} => json(parties::next_root_key(app)?),
         Call::Recover {
             words: phrase,
             reason,
             suspected_since,
             passphrase,
-        } => json(keys::recover::recover(
+        } => json(crate::lifecycle::recover::recover(
             app,
             RecoveryRequest {
                 phrase,

@@ -1,13 +1,13 @@
 //! Entry points for fuzzing the parsers of untrusted input; they need no open ledger and store nothing.
 
-use crate::direct_exchange::ContactCard;
 use crate::error::UserError;
-use crate::import;
+use crate::features::direct_exchange::ContactCard;
+use crate::features::import;
 use ledger::Party;
 use systems::Payload;
 
 /// Prefix of an encoded contact card.
-pub const CARD_PREFIX: &str = crate::direct_exchange::CARD_PREFIX;
+pub const CARD_PREFIX: &str = crate::features::direct_exchange::CARD_PREFIX;
 
 /// The result of parsing an import file.
 #[derive(Clone, Debug)]
@@ -31,7 +31,7 @@ pub fn import(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
 /// Reads a scanned GS1 label as pairs of application identifier and value; none if it is other text.
 #[must_use]
 pub fn label(text: &str) -> Option<Vec<(String, String)>> {
-    crate::scan::Label::parse(text).map(|label| label.elements)
+    crate::reference::gs1::Label::parse(text).map(|label| label.elements)
 }
 
 /// Parses a contact card and encodes it again.

@@ -1,83 +1,35 @@
 //! The application layer: every user operation as a JSON request and reply, independent of any UI.
 //!
-//! Every front end (the desktop window, a browser on `sealroad serve`, the CLI) sends a [`call::Call`] and gets the
+//! Every front end (the desktop window, a browser on `sealroad serve`, the CLI) sends a [`api::Call`] and gets the
 //! reply documented there. Sockets and SQL belong to `node`, not to this crate.
 
-pub mod alliance;
-mod amendment;
+pub mod api;
+mod attachments;
 pub mod business;
-pub mod call;
-pub mod compose;
-mod confirmations;
-mod contracts_reply;
-mod credit_reply;
-mod customs_reply;
-mod detail;
-mod direct_exchange;
-mod direct_exchange_reply;
+pub mod core;
 mod dispatch;
-mod documents;
-mod documents_reply;
-mod drafts;
 pub mod error;
-mod export;
-mod export_reply;
-pub mod files;
+pub mod features;
 pub mod fuzzing;
-mod gazetteer;
-mod goods_reply;
-mod home;
 pub mod i18n;
-pub mod import;
-mod import_reply;
-pub mod keys;
-mod keys_reply;
-mod ledger_pages;
-pub mod logging;
-mod market_reply;
-mod migrate;
-pub mod names;
-mod network_reply;
-mod offline_evidence;
-mod package_marks;
+pub mod lifecycle;
 pub mod pdf;
-mod pending;
-mod private;
-mod recalls;
-mod record_effects;
-mod record_reply;
-mod repair;
-mod replies;
-mod reply;
-pub mod sample;
-mod scan;
-mod search;
-mod session;
-pub mod settings;
-pub mod sign;
-mod spelling;
-pub mod storage;
-pub mod tariff;
-mod timeline;
-mod trace;
-mod upgrade;
-pub mod verify;
-pub mod workspace;
+pub mod query;
+pub mod records;
+pub mod reference;
 
-#[cfg(test)]
-mod bindings_tests;
 #[cfg(test)]
 mod tests;
 
 pub use error::{ErrorCode, UserError};
 pub use i18n::Language;
 
-use alliance::NodeOptions;
+use business::alliance::NodeOptions;
+use core::workspace::Workspace;
 use node::{DataFolder, LocalStore};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
-use workspace::Workspace;
 
 /// Options for opening the application.
 #[derive(Clone, Debug, Default)]
@@ -173,7 +125,8 @@ impl App {
         let folder = DataFolder::open(&path)?;
         let local_store = Arc::new(LocalStore::open(&folder)?);
         let listeners = Listeners::default();
-        let stage = session::initial_stage(&folder, &local_store, &listeners, node_options).or_else(on_error)?;
+        let stage =
+            lifecycle::session::initial_stage(&folder, &local_store, &listeners, node_options).or_else(on_error)?;
         Ok(Self {
             folder,
             local_store,
@@ -183,7 +136,7 @@ impl App {
         })
     }
 
-    /// Answers one request, a [`call::Call`] as JSON.
+    /// Answers one request, a [`api::Call`] as JSON.
     ///
     /// # Errors
     /// A [`UserError`] as JSON.

@@ -316,7 +316,7 @@ fn consignment() -> Value {
 mod tests {
     use super::*;
     use app::business::credit::{CreditFileCache, report};
-    use app::files::TempFolder;
+    use app::core::files::TempFolder;
     use ledger::Subject;
     use systems::credit::score::{AsOf, code_hash};
 

@@ -3,7 +3,7 @@
 
 use super::CliContext;
 use crate::output::errln;
-use app::alliance;
+use app::business::alliance;
 use app::{App, Options};
 use app::{ErrorCode, UserError};
 use node::{DataFolder, Invitation, KeyLock};

@@ -2,8 +2,8 @@
 
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
-use app::call::{CreditPage, CreditReport, CreditRole};
-use app::names;
+use app::api::{CreditPage, CreditReport, CreditRole};
+use app::query::names;
 use app::{ErrorCode, UserError};
 use clap::Subcommand;
 use ledger::Party;

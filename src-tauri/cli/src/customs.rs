@@ -4,8 +4,10 @@
 use super::governance::{list, text};
 use super::{CliContext, maintenance, print_json, read_file, write_file};
 use crate::output::{errln, outln};
+use app::core::settings;
+use app::query::names;
+use app::reference::tariff;
 use app::{ErrorCode, UserError};
-use app::{names, settings, tariff};
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use serde_json::{Value, json};

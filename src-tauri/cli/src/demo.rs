@@ -2,7 +2,9 @@
 
 use super::{CliContext, TempFolder, verify, write_file};
 use crate::output::outln;
-use app::{App, Options, names, sample, sign};
+use app::features::{review, sample};
+use app::query::names;
+use app::{App, Options};
 use app::{ErrorCode, UserError};
 use ledger::{Subject, Trust, Verdict};
 use serde_json::{Value, json};
@@ -100,7 +102,7 @@ fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<(), UserErro
     while let Some(next) = sample::next_step(&*app.workspace()?)?.filter(|_| !delivered) {
         delivered = matches!(next.payload, Payload::Delivered(_));
         call(app, json!({ "call": "step-into", "party": next.party }))?;
-        let subjects = sign::written_subjects(&next.payload, &next.party);
+        let subjects = review::written_subjects(&next.payload, &next.party);
         let review = call(
             app,
             json!({ "call": "review", "payloads": [next.payload], "private": [next.private] }),

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::outln;
-use app::alliance;
+use app::business::alliance;
 use app::{ErrorCode, UserError};
 use clap::Args;
 use serde_json::{Map, Value, json};

@@ -3,9 +3,10 @@
 use super::client::Client;
 use super::{CliContext, TempFolder, print_json, read_file, write_file};
 use crate::output::{errln, outln};
-use app::call::ImportOptions;
+use app::api::ImportOptions;
+use app::core::settings;
+use app::lifecycle::storage;
 use app::{ErrorCode, UserError};
-use app::{settings, storage};
 use clap::Args;
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -94,7 +95,7 @@ pub(super) struct TemplateArgs {
 pub(super) fn template(context: &CliContext, template: &TemplateArgs) -> Result<u8, UserError> {
     write_file(
         &template.out,
-        &app::import::template::bytes(&template.kind, context.language)?,
+        &app::features::import::template::bytes(&template.kind, context.language)?,
     )?;
     let path = template.out.display().to_string();
     outln!("{}", context.translate("terminal.written", &[("path", &path)]));

@@ -23,8 +23,8 @@ mod validator;
 mod verify;
 
 use crate::output::{errln, outln};
-use app::alliance::NodeOptions;
-use app::files::{TempFolder, read_file, read_up_to, write_file};
+use app::business::alliance::NodeOptions;
+use app::core::files::{TempFolder, read_file, read_up_to, write_file};
 use app::i18n::{self, Language};
 use app::logging::{self, LevelFilter};
 use app::{ErrorCode, UserError};

@@ -3,8 +3,9 @@
 use super::client::{self, Client};
 use super::{CliContext, print_json, read_file};
 use crate::output::{errln, outln};
+use app::features::sample;
+use app::lifecycle::storage;
 use app::{ErrorCode, UserError};
-use app::{sample, storage};
 use node::{DataFolder, Invitation};
 use serde_json::{Value, json};
 use std::io::ErrorKind;

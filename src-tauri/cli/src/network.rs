@@ -3,9 +3,9 @@
 use super::client::Client;
 use super::{CliContext, client, governance, maintenance, migrate, print_json, read_file, write_file};
 use crate::output::outln;
-use app::alliance::setup::JoinAs;
-use app::alliance::{self, setup};
-use app::settings;
+use app::business::alliance::setup::JoinAs;
+use app::business::alliance::{self, setup};
+use app::core::settings;
 use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand, ValueEnum};
 use node::{DataFolder, Invitation, ValidatorDescriptor};

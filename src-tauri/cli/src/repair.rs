@@ -2,8 +2,8 @@
 
 use super::{CliContext, print_json};
 use crate::output::{errln, outln};
-use app::alliance;
-use app::storage;
+use app::business::alliance;
+use app::lifecycle::storage;
 use app::{ErrorCode, UserError};
 use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};

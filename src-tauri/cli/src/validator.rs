@@ -2,7 +2,7 @@
 
 use super::{CliContext, client, serve};
 use crate::output::errln;
-use app::alliance::{NodeOptions, page};
+use app::business::alliance::{NodeOptions, page};
 use app::{App, Options};
 use app::{ErrorCode, UserError};
 use node::Invitation;

@@ -9,7 +9,7 @@ use super::machine::{CrashPoint, Machine, SimTime as Time, derive_key};
 use super::plan::{Mutant, Plan, Scenario};
 use super::rng::SimRng;
 use super::workload::SimWorkload;
-use app::files::TempFolder;
+use app::core::files::TempFolder;
 use app::{ErrorCode, UserError};
 use bench::traffic::Traffic;
 use ledger::{Clock, Genesis, Hash, Profile, Record, SecretKey, Validator, ValidatorSet};

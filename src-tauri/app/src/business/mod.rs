@@ -1,21 +1,24 @@
 //! Use cases of each business system: available actions, awaited answers, home page notes and system-specific calls.
 
+pub mod alliance;
 pub(crate) mod contracts;
 pub mod credit;
 pub(crate) mod customs;
+mod effects;
+pub(crate) mod logistics;
 pub(crate) mod marketplace;
-pub(crate) mod orders;
-pub(crate) mod pdf;
-mod sign_preview;
+pub mod parties;
+pub(crate) mod pdf_data;
+pub(crate) mod supply_chain;
 mod unread_amount;
 
-pub(crate) use sign_preview::preview_effects;
+pub(crate) use effects::preview_effects;
 pub(crate) use unread_amount::unread_amount_error;
 
-use crate::call::{AwaitedAnswer, View};
-use crate::compose::PrivateValues;
+use crate::api::{AwaitedAnswer, View};
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::workspace::Workspace;
+use crate::records::compose::PrivateValues;
 use ledger::Party;
 use systems::Payload;
 use systems::shared::goods::{LocalText, PartyRef};
@@ -88,8 +91,16 @@ pub(crate) fn actions(view: &View, us: &Party) -> Vec<AvailableAction> {
     match view {
         View::Certificate(view) => marketplace::certificate_actions(view, us),
         View::Review(view) => marketplace::review_actions(view, us),
-        View::Order(view) => [orders::order_actions(view, us), contracts::order_actions(view, us)].concat(),
-        View::Invoice(view) => [orders::invoice_actions(view, us), credit::invoice_actions(view, us)].concat(),
+        View::Order(view) => [
+            marketplace::actions::order_actions(view, us),
+            contracts::order_actions(view, us),
+        ]
+        .concat(),
+        View::Invoice(view) => [
+            marketplace::actions::invoice_actions(view, us),
+            credit::invoice_actions(view, us),
+        ]
+        .concat(),
         View::Contract(view) => [
             contracts::contract_actions(view, us),
             credit::contract_actions(view, us),
@@ -107,8 +118,8 @@ pub(crate) fn actions(view: &View, us: &Party) -> Vec<AvailableAction> {
 /// The answers awaited on a subject of these systems.
 pub(crate) fn pending_actions(view: &View) -> Vec<PendingAction> {
     match view {
-        View::Order(view) => orders::order_pending_actions(view),
-        View::Invoice(view) => orders::invoice_pending_actions(view),
+        View::Order(view) => marketplace::actions::order_pending_actions(view),
+        View::Invoice(view) => marketplace::actions::invoice_pending_actions(view),
         View::Contract(view) => contracts::pending_actions(view),
         View::Filing(view) => customs::pending_actions(view),
         View::Inquiry(view) => credit::inquiry_pending_actions(view),

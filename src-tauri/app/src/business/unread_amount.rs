@@ -2,11 +2,12 @@
 //! see only its commitment.
 
 use super::credit::report::creating_record;
-use super::pdf::read_private_field;
-use super::sign_preview::load_order;
+use super::effects::load_order;
+use super::pdf_data::read_private_field;
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::workspace::Workspace;
-use crate::{names, private};
+use crate::query::names;
+use crate::records::private;
 use ledger::{Hash, Record, Subject};
 use systems::Payload;
 use systems::marketplace::records::Change;

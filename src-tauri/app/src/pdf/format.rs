@@ -1,9 +1,9 @@
 //! Formats labels, numbers, dates and places for PDFs by each language's trade conventions.
 
 use super::page::{Cell, Style};
-use crate::gazetteer::days::whole_day;
 use crate::i18n::{Language, translate};
-use crate::names;
+use crate::query::names;
+use crate::reference::gazetteer::days::whole_day;
 use ledger::Time;
 use serde::Serialize;
 use systems::marketplace::records::Delivery;

@@ -1,15 +1,15 @@
 //! Tests amending products, partners and shipments on a solo ledger.
 
 use super::calls::{TestFolder, app_with_firm, call_ok};
-use super::trade::{pieces, place};
 use crate::App;
-use crate::call::View;
+use crate::api::View;
+use crate::business::marketplace::tests::trade::{pieces, place};
 use crate::pdf::PdfContent;
 use serde_json::{Value, json};
 
 const AT: &str = "2026-01-10T04:00:00.000Z";
 
-pub(super) fn sign(app: &App, payload: Value) {
+pub(crate) fn sign(app: &App, payload: Value) {
     let review = call_ok(app, json!({ "call": "review", "payloads": [payload] }));
     assert_eq!(review["problems"], json!([]));
     let signed = call_ok(
@@ -137,10 +137,10 @@ fn issued_document_keeps_names_as_of_issue() {
     let confirmation = |number: &str| {
         let firm = app.workspace().unwrap();
         let order = own_subject(&app, "order", number).parse().unwrap();
-        let Some(View::Order(order)) = crate::detail::view(&firm, &order).unwrap() else {
+        let Some(View::Order(order)) = crate::features::detail::view(&firm, &order).unwrap() else {
             panic!()
         };
-        let filled = crate::business::orders::pdf::confirmation(&firm, &order).unwrap();
+        let filled = crate::business::marketplace::pdf::confirmation(&firm, &order).unwrap();
         let PdfContent::OrderConfirmation(document) = filled.content else {
             panic!()
         };

@@ -1,10 +1,10 @@
 //! Tests that a party cannot agree to a price or amount that it has not received.
 
 use super::calls::{call_error_code, call_ok, party_with_role};
-use super::trade::{Trade, create_goods, pieces, place};
-use crate::call::View;
+use crate::api::View;
+use crate::business::marketplace::tests::trade::{Trade, create_goods, pieces, place};
+use crate::features::detail;
 use crate::pdf::PdfContent;
-use crate::{business, detail};
 use serde_json::{Value, json};
 
 /// Asserts that an answer is rejected while the private fields of `waits_for` are missing locally, then restores them
@@ -103,7 +103,10 @@ fn deposit_invoice_does_not_deduct_the_deposit() {
         let Some(View::Invoice(view)) = detail::view(&firm, &subject.parse().unwrap()).unwrap() else {
             panic!("{subject}")
         };
-        let PdfContent::Invoice(document) = business::orders::pdf::invoice(&firm, &view).unwrap().content else {
+        let PdfContent::Invoice(document) = crate::business::marketplace::pdf::invoice(&firm, &view)
+            .unwrap()
+            .content
+        else {
             panic!("{subject}")
         };
         document.deductions.iter().map(|(_, amount)| amount).sum::<i64>()

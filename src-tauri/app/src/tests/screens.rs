@@ -1,7 +1,8 @@
 //! Tests the data behind list screens: filter chips, localised names and places.
 
 use super::calls::{STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_ok, follow_tour, table};
-use crate::{App, verify};
+use crate::App;
+use crate::features::verify;
 use ledger::{Evidence, State};
 use serde_json::{Value, json};
 use systems::supply_chain::records::Hazard;

@@ -247,7 +247,7 @@ mod tests {
     use super::*;
     use crate::solo::{create_ledger, ensure_confirmed, set_up_firms};
     use crate::workload::{RECORDS_PER_REQUEST, Workload};
-    use app::files::TempFolder;
+    use app::core::files::TempFolder;
     use std::collections::BTreeSet;
 
     #[test]

@@ -221,7 +221,7 @@ fn list_files(folder: &Path) -> Result<Vec<PathBuf>, UserError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use app::files::TempFolder;
+    use app::core::files::TempFolder;
     use serde_json::json;
 
     #[test]

@@ -12,10 +12,12 @@ use super::demo::subject_number;
 use super::{CliContext, TempFolder, print_json, write_file};
 use crate::output::outln;
 use alliance::LocalAlliance;
-use app::compose::{Composer, PrivateValues};
-use app::sample::{self, MINUTE, ScriptResolver, Step};
+use app::features::review;
+use app::features::sample::{self, MINUTE, ScriptResolver, Step};
+use app::i18n;
+use app::query::names;
+use app::records::compose::{Composer, PrivateValues};
 use app::{ErrorCode, UserError};
-use app::{i18n, names, sign};
 use checks::StoryChecks;
 use effects::{ChangedSubject, Snapshots};
 use ledger::{Hash, Party, Record, SecretKey, Subject};
@@ -288,7 +290,7 @@ impl StoryRunner<'_> {
             .moves
             .iter()
             .filter(|of| moved.iter().all(|moved| moved.of != **of));
-        let mut about = sign::written_subjects(&payload, record.party()).into_iter();
+        let mut about = review::written_subjects(&payload, record.party()).into_iter();
         Ok(StepReport {
             step: payload.kind().without_form().to_owned(),
             about: about.find(|subject| subject.owner().is_some()),

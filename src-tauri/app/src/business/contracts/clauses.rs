@@ -1,8 +1,10 @@
 //! Provides clause templates and clause text previews for drafting a contract.
 
+use crate::App;
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::workspace::Workspace;
-use crate::{App, detail, names};
+use crate::features::detail;
+use crate::query::names;
 use ledger::{Party, Subject};
 use systems::contracts::records::Clause;
 use systems::contracts::templates::{self, Template};

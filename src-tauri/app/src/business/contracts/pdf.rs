@@ -1,13 +1,14 @@
 //! Collects the data for a contract's PDFs: the contract itself and the statement of penalties.
 
-use crate::business::orders::pdf as orders;
-use crate::business::pdf::{PdfData, too_early_error};
-use crate::call::View;
+use crate::api::View;
+use crate::business::marketplace::pdf as orders;
+use crate::business::pdf_data::{PdfData, too_early_error};
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
+use crate::features::detail;
 use crate::pdf::{Claim, ClaimStatus, Contract, PdfContent, Penalties};
-use crate::private::{PRINTED_NOTES, printed_note};
-use crate::workspace::Workspace;
-use crate::{detail, names, timeline};
+use crate::query::{names, timeline};
+use crate::records::private::{PRINTED_NOTES, printed_note};
 use ledger::{Hash, Time};
 use systems::Payload;
 use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};

@@ -1,11 +1,12 @@
 //! Replays a contract from its records alone, so that its result can be audited step by step.
 
-use crate::call::{ContractReplay, ReplayedRecord};
+use crate::App;
+use crate::api::{ContractReplay, ReplayedRecord};
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::session::saturating_u32;
-use crate::timeline::{self, DecodedRecord};
-use crate::workspace::Workspace;
-use crate::{App, names};
+use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
+use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Hash, Subject, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -1,14 +1,14 @@
 //! Previews what signing a contract, or a record under it, can cost or earn.
 
 use super::weights;
-use crate::business::pdf::read_private_field;
-use crate::business::sign_preview::{effect_message, entered_prices, load_order, order_total_by_subject};
-use crate::call::SigningEffect;
-use crate::compose::PrivateValues;
+use crate::api::SigningEffect;
+use crate::business::effects::{effect_message, entered_prices, load_order, order_total_by_subject};
+use crate::business::pdf_data::read_private_field;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::names;
 use crate::pdf::values;
-use crate::workspace::Workspace;
+use crate::query::names;
+use crate::records::compose::PrivateValues;
 use ledger::{Party, Subject, Time};
 use systems::contracts::evaluate::outcome;
 use systems::contracts::records::{Clause, ClauseAmount, Condition, ContractClaimed, Side};

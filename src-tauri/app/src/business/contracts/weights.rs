@@ -1,11 +1,11 @@
 //! Checks the line weights by which a shortage is valued against the prices. Validators cannot see the prices, so the
 //! signer is shown whether the two match.
 
-use crate::business::pdf::read_private_field;
-use crate::business::sign_preview::{effect_message, load_order};
-use crate::call::SigningEffect;
+use crate::api::SigningEffect;
+use crate::business::effects::{effect_message, load_order};
+use crate::business::pdf_data::read_private_field;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::workspace::Workspace;
 use ledger::{Hash, Subject};
 use systems::contracts::records::{Clause, ClauseAmount};
 use systems::marketplace::records::Line;

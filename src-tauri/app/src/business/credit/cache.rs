@@ -1,9 +1,9 @@
 //! Caches credit files, folded incrementally and snapshotted with the views, so that a credit page opens quickly
 //! however long the file is.
 
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::timeline::{self, DecodedRecord};
-use crate::workspace::Workspace;
+use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Hash, Party, Subject};
 use node::{CommitEvent, Node};
 use serde::{Deserialize, Serialize};

@@ -2,12 +2,13 @@
 
 use super::report::{complete_report, inquiry_page, latest_block, require_complete, truncate_citations};
 use super::{cache, parse_party};
-use crate::business::pdf::{PdfData, ShownFields, letterhead, too_early_error};
-use crate::call::{CreditReport, CreditRole, ReportCheck, View};
+use crate::api::{CreditReport, CreditRole, ReportCheck, View};
+use crate::business::pdf_data::{PdfData, ShownFields, letterhead, too_early_error};
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
+use crate::features::detail;
 use crate::pdf::{self, PdfContent, Reason, Score, ScoredRole};
-use crate::workspace::Workspace;
-use crate::{detail, names};
+use crate::query::names;
 use ledger::{Hash, Time};
 use systems::credit::records::Purpose;
 use systems::shared::goods::LocalText;

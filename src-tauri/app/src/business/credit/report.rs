@@ -2,12 +2,14 @@
 
 use super::cache::{self, FilesAtHeight};
 use crate::App;
-use crate::call::{CreditPage, CreditReport, CreditRole, DepositModelPage, ReportCheck, View};
-use crate::compose::PrivateValues;
+use crate::api::{CreditPage, CreditReport, CreditRole, DepositModelPage, ReportCheck, View};
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::timeline::{self, DecodedRecord};
-use crate::workspace::Workspace;
-use crate::{detail, names, private};
+use crate::features::detail;
+use crate::query::names;
+use crate::query::timeline::{self, DecodedRecord};
+use crate::records::compose::PrivateValues;
+use crate::records::private;
 use ledger::{Hash, Party, Record, Subject};
 use node::StoredRecord;
 use serde_json::json;

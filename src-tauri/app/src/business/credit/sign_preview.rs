@@ -1,13 +1,14 @@
 //! Previews the financial effects of signing guarantee and invoice financing records.
 
 use super::parse_party;
-use crate::business::pdf::read_private_field;
-use crate::business::sign_preview::{effect_message, invoice_amount, order_total_by_subject};
-use crate::call::{SigningEffect, View};
+use crate::api::{SigningEffect, View};
+use crate::business::effects::{effect_message, invoice_amount, order_total_by_subject};
+use crate::business::pdf_data::read_private_field;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
+use crate::features::detail;
 use crate::pdf::values;
-use crate::workspace::Workspace;
-use crate::{detail, names};
+use crate::query::names;
 use ledger::{Party, Subject, Time};
 use systems::Payload;
 use systems::credit::records::{FinanceAccepted, FinanceOffered};

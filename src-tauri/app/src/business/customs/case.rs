@@ -5,14 +5,15 @@ use super::enclosed::EnclosedFields;
 use super::filings::{earlier_declarations, newest_filings, undecided};
 use super::trade_documents::{self, BorderSide, Cargo};
 use crate::App;
-use crate::call::{
+use crate::api::{
     CaseCertificate, CaseFile, CaseFinding, CaseHold, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions,
     SigningEffect, View,
 };
-use crate::compose::PrivateValues;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::workspace::Workspace;
-use crate::{detail, names, timeline, trace};
+use crate::features::detail;
+use crate::query::{names, timeline, trace};
+use crate::records::compose::PrivateValues;
 use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::BTreeMap;

@@ -6,12 +6,13 @@ use super::goods::Goods;
 use super::trade_documents::{BorderSide, Cargo, party_details};
 use super::{fob, units};
 use crate::App;
-use crate::business::pdf::subject_number;
-use crate::call::{CebExport, GeneratedFile};
+use crate::api::{CebExport, GeneratedFile};
+use crate::business::pdf_data::subject_number;
+use crate::core::settings;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::i18n::Language;
-use crate::workspace::Workspace;
-use crate::{session, settings};
+use crate::lifecycle::session;
 use serde_json::json;
 use systems::customs::checks::{Finding, FindingLevel};
 use systems::customs::formats::ceb::{Document, Message, Particulars, known_units, write};
@@ -208,7 +209,7 @@ fn model(goods: &Goods) -> String {
         .unwrap_or_else(|| "无品牌".to_owned());
     let materials = page.into_iter().flat_map(|page| &page.materials);
     let material = materials.map(|material| {
-        let name = crate::names::in_language(&material.name, BorderSide::China.language());
+        let name = crate::query::names::in_language(&material.name, BorderSide::China.language());
         format!("{}%{name}", material.percent)
     });
     std::iter::once(brand).chain(material).collect::<Vec<_>>().join("|")
@@ -237,7 +238,7 @@ fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<T
     if let Some(waybill) = &mut trade_documents.waybill {
         let names = cargo.goods.iter().map(|goods| {
             let name = &goods.product.view.name;
-            crate::names::in_language(name, BorderSide::China.language())
+            crate::query::names::in_language(name, BorderSide::China.language())
         });
         let description: String = names
             .collect::<Vec<_>>()

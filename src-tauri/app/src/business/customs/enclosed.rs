@@ -3,11 +3,11 @@
 //! cannot be edited.
 
 use super::trade_documents::{parse_record_id, shipment_orders};
-use crate::business::pdf::read_private_field;
-use crate::compose::PrivateValues;
+use crate::business::pdf_data::read_private_field;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::private::{self, ENCLOSED};
-use crate::workspace::Workspace;
+use crate::records::compose::PrivateValues;
+use crate::records::private::{self, ENCLOSED};
 use ledger::Hash;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

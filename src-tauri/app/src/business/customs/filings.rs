@@ -1,11 +1,12 @@
 //! Queries filings: those that await an authority, and those that a declaration is compared with.
 
 use super::trade_documents::{BorderSide, declaration_document};
-use crate::business::pdf::subject_number;
-use crate::call::View;
+use crate::api::View;
+use crate::business::pdf_data::subject_number;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::workspace::Workspace;
-use crate::{detail, names};
+use crate::features::detail;
+use crate::query::names;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use systems::State;

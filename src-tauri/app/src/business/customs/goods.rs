@@ -1,9 +1,10 @@
 //! Groups the contents of a shipment's packages into customs declaration lines, by product and country of origin.
 
-use crate::call::View;
+use crate::api::View;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::workspace::Workspace;
-use crate::{detail, names, timeline};
+use crate::features::detail;
+use crate::query::{names, timeline};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::records::Package;

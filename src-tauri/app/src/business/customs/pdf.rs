@@ -3,12 +3,13 @@
 use super::case::{findings, origins, trade_documents};
 use super::filings::newest_filings;
 use super::trade_documents::parse_record_id;
-use crate::business::pdf::{PdfData, letterhead, read_private_field, subject_number};
-use crate::call::View;
+use crate::api::View;
+use crate::business::pdf_data::{PdfData, letterhead, read_private_field, subject_number};
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
+use crate::features::detail;
 use crate::pdf::{CustomsCase, Origin, PdfContent};
-use crate::workspace::Workspace;
-use crate::{detail, names, timeline};
+use crate::query::{names, timeline};
 use systems::Payload;
 use systems::customs::view::FilingView;
 use systems::shared::goods::{LocalText, PartyRef};
@@ -37,7 +38,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
             .is_some_and(|about| *about == view.subject);
         let shown = match &decoded.payload {
             Payload::FilingMade(_) | Payload::FilingAmended(_) => {
-                vec![crate::private::ENCLOSED, "persons", "valuation", "values"]
+                vec![crate::records::private::ENCLOSED, "persons", "valuation", "values"]
             }
             Payload::DocumentSupplied(_) => vec!["note"],
             _ if about_this_filing => Vec::new(),

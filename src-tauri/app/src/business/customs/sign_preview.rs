@@ -1,11 +1,11 @@
 //! Previews the effects of signing a customs record on the goods and the orders that wait for them.
 
 use super::case::contradiction_warning;
-use crate::business::sign_preview::effect_message;
-use crate::call::SigningEffect;
-use crate::compose::PrivateValues;
+use crate::api::SigningEffect;
+use crate::business::effects::effect_message;
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::workspace::Workspace;
+use crate::records::compose::PrivateValues;
 use ledger::Subject;
 use systems::Payload;
 use systems::customs::records::{CustomsDecided, Decision};

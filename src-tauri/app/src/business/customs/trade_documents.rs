@@ -3,12 +3,13 @@
 
 use super::enclosed::EnclosedFields;
 use super::goods::{self, Goods, country, creating_record_id};
-use crate::business::pdf::read_private_field;
-use crate::call::View;
+use crate::api::View;
+use crate::business::pdf_data::read_private_field;
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
+use crate::features::detail;
 use crate::i18n::Language;
-use crate::workspace::Workspace;
-use crate::{detail, names, timeline};
+use crate::query::{names, timeline};
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
 use systems::Payload;

@@ -1,7 +1,7 @@
 //! Saves the statutory units of products in the local store, so the user enters them only once.
 
+use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::workspace::Workspace;
 use serde_json::json;
 use systems::customs::formats::ceb::StatutoryUnits;
 use systems::customs::trade_documents::{DeclarationDocument, TradeDocuments};

@@ -2,9 +2,9 @@
 //! seller's desktop.
 
 use crate::App;
-use crate::call::{PictureReply, StoredPicture};
+use crate::api::{PictureReply, StoredPicture};
+use crate::core::settings;
 use crate::error::{ErrorCode, UserError};
-use crate::settings;
 use ledger::{Hash, Party};
 use node::{BlobStore, picture_type};
 

@@ -1,0 +1,500 @@
+//! The application's API: every call that the desktop UI, a browser or the CLI can make. Requests and replies are JSON;
+//! files are base64. The UI uses no other interface.
+
+use super::*;
+use crate::error::UserError;
+use serde::Deserialize;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::contracts::records::Clause;
+use systems::credit::deposit_model::{CurveParameter, Trade};
+use systems::customs::formats::ceb::Particulars;
+use systems::customs::records::Regime;
+use systems::marketplace::view::OfferFilter;
+use ts_rs::TS;
+
+/// An API request.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(tag = "call", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum Call {
+    /// The status line: our identity, how current the ledger is, and unsent records. → [`Session`]
+    Session {},
+    /// First run: create a solo ledger for our firm, or join an alliance. → [`Session`]
+    SetUp {
+        /// The firm.
+        profile: systems::parties::records::Profile,
+        /// Encrypts the keystore where the system has no keychain; at least 8 characters. None: use the keychain.
+        passphrase: Option<String>,
+        /// Invitation file of the network to join, base64; the firm registers once it is admitted. None: create a solo
+        /// ledger.
+        #[serde(default)]
+        #[ts(optional)]
+        invitation: Option<String>,
+    },
+    /// First run: add this machine to a firm that is already on a network. Its key is generated here and gets its
+    /// mandate from the firm's root key ([`KeysPage`]) or recovery kit (`recover`). → [`Session`]
+    JoinFirm {
+        /// The network's invitation file, base64.
+        invitation: String,
+        /// did:key of the firm.
+        party: String,
+        /// Encrypts the keystore, as in `set-up`.
+        passphrase: Option<String>,
+    },
+    /// First run: restore a backup. Its keys stay locked until the passphrase is given or the recovery kit replaces
+    /// them. → [`Session`]
+    Restore {
+        /// The backup's folder, an absolute path.
+        folder: String,
+    },
+    /// First run: load the sample company. → [`Session`]
+    LoadSample {},
+    /// Leave the sample company and go back to the first-run choice (the sample ledger is deleted). → [`Session`]
+    LeaveSample {},
+    /// In the sample only: act as another of its parties. → [`Session`]
+    StepInto {
+        /// did:key.
+        party: String,
+    },
+    /// Unlock the keystore to enable signing. → [`Session`]
+    Unlock {
+        /// The passphrase.
+        passphrase: String,
+    },
+    /// The home page. → [`Home`]
+    Home {},
+    /// Search all subjects. → [`SearchResults`]
+    Search {
+        /// Keywords, codes or scanned labels, including GS1 element strings and Digital Links.
+        text: String,
+        /// 1–100.
+        limit: u32,
+    },
+    /// Search the tariff nomenclature (HS 2022), best match first. → `TariffLine[]`
+    Tariff {
+        /// Keywords in any supported language, or a tariff code or its prefix.
+        text: String,
+        /// 1–100.
+        limit: u32,
+    },
+    /// Places of UN/LOCODE, best first. → `PlaceMatch[]`
+    Places(PlaceQuery),
+    /// Coordinates and time zones of places. → `PlaceLocation[]`
+    Locate(PlaceList),
+    /// One page of a table. → [`Rows`]
+    List {
+        /// Which table.
+        table: Table,
+        /// Text filter; empty for all rows.
+        text: String,
+        /// Only subjects created by this party (did:key).
+        #[serde(default)]
+        #[ts(optional)]
+        by: Option<String>,
+        /// Filter for listings.
+        #[serde(default)]
+        #[ts(optional)]
+        offers: Option<OfferFilter>,
+        /// Filter chip: `all`, `active` (neither archived nor cancelled), `pending`, `recalled`, `single-sourced` for goods, `late` /
+        /// `exception` / `discrepancy` for shipments, `expired` for certificates, else a status.
+        chip: String,
+        /// Column to sort by (a field of [`Row`]).
+        sort: String,
+        /// Largest first.
+        descending: bool,
+        /// First row, from 0.
+        offset: u32,
+        /// 1–500.
+        limit: u32,
+    },
+    /// The detail page of a subject. → [`Detail`]
+    Open {
+        /// The subject.
+        subject: String,
+    },
+    /// Where a lot or item comes from and where it went. → [`Trace`]
+    Trace {
+        /// The subject.
+        subject: String,
+    },
+    /// Parties and partners for pick lists. → `PartyView[]`
+    Parties {},
+    /// Save a draft; also used for autosave. → [`Draft`]
+    SaveDraft {
+        /// None creates a new draft.
+        id: Option<String>,
+        /// The form's contents.
+        form: Value,
+        /// Which form.
+        kind: String,
+    },
+    /// All drafts, newest first. → `Draft[]`
+    Drafts {},
+    /// Discard a draft. → [`Done`]
+    DiscardDraft {
+        /// The draft's id.
+        id: String,
+    },
+    /// Validate a payload without signing it. → [`CheckResult`]
+    Check {
+        /// The payload to validate.
+        payload: Box<Payload>,
+        /// Its private fields: name → value.
+        #[serde(default)]
+        #[ts(optional, type = "Record<string, unknown>")]
+        private: Option<BTreeMap<String, Value>>,
+    },
+    /// Build the bytes to be signed and return them for review. → [`Review`]
+    Review {
+        /// The payloads, in order; 1–1,000.
+        payloads: Vec<Payload>,
+        /// Ids of attached files, at most 8; only for a single bilateral record.
+        #[serde(default)]
+        #[ts(optional)]
+        attached: Option<Vec<String>>,
+        /// The private fields of each payload: name → value. The payload determines their readers.
+        #[serde(default)]
+        #[ts(optional, type = "Array<Record<string, unknown>>")]
+        private: Option<Vec<BTreeMap<String, Value>>>,
+    },
+    /// Sign and submit a review. → [`SignResult`]
+    Sign {
+        /// From [`Review`].
+        review: String,
+        /// The draft this came from, discarded when signed.
+        draft: Option<String>,
+    },
+    /// A record with an explanation of its proof. → [`RecordDetail`]
+    Record {
+        /// RecordId.
+        id: String,
+    },
+    /// A record's effects in all systems, and the records that respond to it. → [`RecordEffects`]
+    Consequences {
+        /// RecordId.
+        record: String,
+    },
+    /// Blocks, newest first. → [`Blocks`]
+    Blocks {
+        /// Below this height; none: from the top.
+        below: Option<u32>,
+        /// 1–200.
+        limit: u32,
+    },
+    /// Records by witnessed time, newest first. → [`Records`]
+    Records {
+        /// RFC 3339, inclusive.
+        from: Option<String>,
+        /// RFC 3339, exclusive.
+        to: Option<String>,
+        /// In this block only.
+        height: Option<u32>,
+        /// How many to skip.
+        offset: u32,
+        /// 1–500.
+        limit: u32,
+    },
+    /// Check evidence. → [`Verdict`]
+    Verify {
+        /// The file, base64.
+        file: String,
+        /// The required anchor, base64; none: any network pinned in this app, including our own.
+        anchor: Option<String>,
+        /// Refuse evidence older than this height.
+        not_before: Option<u32>,
+    },
+    /// Verify a scanned or pasted code against our own ledger. → [`Verdict`]
+    VerifyCode {
+        /// Code or subject.
+        code: String,
+    },
+    /// Pin a network for Verify. → `PinnedNetwork[]`
+    PinNetwork {
+        /// Anchor file, base64.
+        anchor: String,
+    },
+    /// Unpin a network. → `PinnedNetwork[]`
+    UnpinNetwork {
+        /// Network, hex.
+        network: String,
+    },
+    /// List the pinned networks. → `PinnedNetwork[]`
+    Pinned {},
+    /// Export a file for a third party. → [`ExportReply`]
+    Export {
+        /// The subject to export.
+        subject: Option<String>,
+        /// Or one record.
+        record: Option<String>,
+        /// `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
+        /// migrated) and `vc` (the record itself).
+        r#as: String,
+    },
+    /// Render a document as PDF. → [`ExportReply`]
+    Paper {
+        /// The type of document.
+        paper: PdfKind,
+        /// The subject it describes.
+        subject: String,
+        /// Its language: `en`, `zh`, `de`.
+        language: String,
+        /// Embed the evidence, which names every party in the history of the goods.
+        #[ts(optional)]
+        evidence: Option<bool>,
+    },
+    /// Preview an import: detect the file's type and columns, and whether it was imported before. → [`ImportPreview`]
+    ImportPreview {
+        /// File name.
+        name: String,
+        /// The file, base64.
+        file: String,
+        /// `epcis`, `shipments`, `products`; none: guess.
+        r#as: Option<String>,
+        /// Column → field; none: remembered or guessed.
+        mapping: Option<Mapping>,
+        /// Overrides for format detection.
+        #[ts(optional)]
+        options: Option<ImportOptions>,
+    },
+    /// An empty workbook for `shipments` or `products`, with headers in `language`. → [`GeneratedFile`]
+    ImportTemplate {
+        /// `shipments` or `products`.
+        r#as: String,
+        /// `en`, `zh`, `de`.
+        language: String,
+    },
+    /// Start a previewed import in the background. → [`ImportProgress`]
+    ImportStart {
+        /// From [`ImportPreview`].
+        import: String,
+        /// Mapping to use and remember.
+        mapping: Option<Mapping>,
+        /// Cells corrected by hand before signing.
+        mended: Vec<CorrectedCell>,
+    },
+    /// The progress of an import. → [`ImportProgress`]
+    ImportProgress {
+        /// The import's id.
+        import: String,
+    },
+    /// Cancel an import without leaving a partial batch. → [`ImportProgress`]
+    ImportCancel {
+        /// The import's id.
+        import: String,
+    },
+    /// Read the settings. → [`Settings`]
+    Settings {},
+    /// Change settings. → [`Settings`]
+    ChangeSettings {
+        /// The complete new settings.
+        settings: Settings,
+    },
+    /// Write a backup to `backups` in the data folder and verify it by reading it back. → [`GeneratedFile`] without
+    /// content
+    Backup {},
+    /// Check everything stored. → [`Fsck`]
+    Fsck {},
+    /// Close the ledger, repair it from intact data and other validators, and reopen it; emits
+    /// `{"event":"repair","height":…,"of":…}` per block. → [`RepairResult`]
+    Repair {},
+    /// The user confirms that our validator key signed no later blocks elsewhere; needed once after restoring a backup
+    /// (`halted` is `halt.votes-missing`). → [`Session`]
+    ConfirmVotesLost {},
+    /// Network status: validators, sync progress and peers. → [`NetworkPage`]
+    Network {},
+    /// As a validator's operator, approve the newest rule set, after a backup. → [`NetworkPage`]
+    ApproveRules {},
+    /// Open our solo ledger to others, who can then join by invitation and validate. Irreversible. → [`NetworkPage`]
+    OpenToOthers {
+        /// Where others reach this machine, `host:port`.
+        address: String,
+    },
+    /// Create our validator file for an alliance, for an operator to propose. → [`GeneratedFile`]
+    SeatMake {
+        /// The validator's display name.
+        name: String,
+        /// Where others reach this machine, `host:port`.
+        address: String,
+    },
+    /// Create an invitation to our network. → [`InvitationReply`]
+    Invite {},
+    /// Trust the checkpoint of a new invitation to our network, after more than the trusting period without a validator. → [`NetworkPage`]
+    Trust {
+        /// The invitation file, base64.
+        invitation: String,
+    },
+    /// List what can be migrated from a solo ledger to this alliance. → [`MigrationPreview`]
+    BringLook {
+        /// Absolute path of the source ledger's folder, which must not be open elsewhere.
+        folder: String,
+    },
+    /// Migrate products and lots with their dependencies, skipping existing ones. → [`MigrationResult`]
+    Bring {
+        /// As in `bring-look`.
+        folder: String,
+        /// Subjects of the source ledger; empty: all eligible ones.
+        subjects: Vec<String>,
+    },
+    /// The direct exchange page: contacts, pending records and conflicts. → [`DirectExchangeOverview`]
+    Desks {},
+    /// Start listening for peers on this port (0: any free one), or stop. → [`DirectExchangeOverview`]
+    DeskListen {
+        /// The port; none: outbound connections only.
+        port: Option<u16>,
+    },
+    /// Add another firm's desktop as a contact. → [`DirectExchangeOverview`]
+    DeskMeet {
+        /// Its contact card, in the form in which [`DirectExchangeOverview`] shows ours.
+        card: String,
+    },
+    /// Remove a contact. → [`DirectExchangeOverview`]
+    DeskForget {
+        /// did:key of its node.
+        node: String,
+    },
+    /// Resolve a conflict between our record and a peer's. → [`DirectExchangeOverview`]
+    DeskChoose {
+        /// RecordId of the peer's record.
+        rival: String,
+        /// True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
+        /// reaches them first.
+        theirs: bool,
+    },
+    /// Dismiss a rejected record. → [`DirectExchangeOverview`]
+    AsideDone {
+        /// RecordId.
+        id: String,
+    },
+    /// Attach a file to a form; until the review only we can decrypt it. → [`AttachedFile`]
+    DocumentAttach {
+        /// Its file name.
+        name: String,
+        /// Media type, such as `application/pdf`; empty if unknown.
+        media_type: String,
+        /// The file, base64; at most 47 MiB.
+        file: String,
+    },
+    /// Remove an attachment from a form. → [`Done`]
+    DocumentDetach {
+        /// From [`AttachedFile`].
+        id: String,
+    },
+    /// Store a product picture for a listing that is being edited. → [`StoredPicture`]
+    PictureKeep {
+        /// JPEG, PNG or WebP, base64; at most 1 MiB.
+        file: String,
+    },
+    /// Load a listing's picture, locally or from the seller's desktop. → [`PictureReply`]
+    Picture {
+        /// Its SHA-256, as given in the listing.
+        hash: String,
+        /// did:key of the seller.
+        seller: String,
+    },
+    /// Documents attached to records: ours and those disclosed to us. → [`DocumentsPage`]
+    Documents {},
+    /// Decrypt a document and save it as a file; the key never leaves this process. → [`GeneratedFile`] without content
+    DocumentSave {
+        /// RecordId of the record it is attached to.
+        record: String,
+        /// From [`DocumentLine`].
+        place: String,
+        /// Absolute path of the target folder or file; none: the user's downloads. Never overwrites a file.
+        to: Option<String>,
+    },
+    /// The keys of our firm. → [`KeysPage`]
+    Keys {},
+    /// Create a recovery kit and write its recovery sheet, the only copy of the secret. → [`CreatedKit`]
+    KitMake {
+        /// Folder to write to, or the file itself, an absolute path; none: the user's downloads.
+        to: Option<String>,
+        /// Language of the page: `en`, `zh`, `de`.
+        language: String,
+    },
+    /// Check a recovery phrase against our kit; only a tested kit counts as usable. → [`KitTestResult`]
+    KitTry {
+        /// The 24 words, or the text of the QR code.
+        words: String,
+    },
+    /// Delete the recovery sheet files that were written. → [`KeysPage`]
+    KitForget {},
+    /// A local key to replace the root key, for a record to review and sign. → [`NextKey`]
+    NextRoot {},
+    /// Recover with the printed kit: prepares a record in which the kit's key names a new root key. If the keystore
+    /// cannot be unlocked, a new one is created. → [`Review`]
+    Recover {
+        /// The 24 words, or the text of the QR code.
+        words: String,
+        /// The reason, 1–200 characters; it is public.
+        reason: String,
+        /// RFC 3339 in the protocol's form; records signed by the old key since then are suspect.
+        suspected_since: Option<String>,
+        /// Encrypts the new keystore, if one is created.
+        passphrase: Option<String>,
+    },
+    /// Clause templates for a contract on an order. → `ClauseTemplate[]`
+    ContractTemplates {
+        /// The order.
+        order: String,
+    },
+    /// Render a clause of a contract on an order as text. → `LocalText`
+    ContractClause {
+        /// The order.
+        order: String,
+        /// The clause.
+        clause: Clause,
+    },
+    /// Replay a contract from its records alone. → [`ContractReplay`]
+    ContractReplay {
+        /// The contract.
+        contract: String,
+        /// As of this height; none: the newest.
+        height: Option<u32>,
+    },
+    /// A firm's credit report, calculated from our records. → [`CreditPage`]
+    Credit {
+        /// did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
+        about: String,
+    },
+    /// The deposit model: whether a party will perform, and which deposit makes performing pay. → [`DepositModelPage`]
+    Promise {
+        /// The parameters of the trade.
+        trade: Trade,
+        /// The parameter that the curve varies.
+        dragged: CurveParameter,
+        /// Start of its range.
+        #[ts(type = "number")]
+        from: i64,
+        /// End of its range.
+        #[ts(type = "number")]
+        to: i64,
+    },
+    /// Prefill a customs declaration from a shipment's records. → [`FilingDraft`]
+    FilingDraft {
+        /// The shipment.
+        shipment: String,
+        /// The customs regime; none: the best fit.
+        regime: Option<Regime>,
+    },
+    /// Trade documents and risk findings for a draft declaration, for a filing, or else for all filings that await our
+    /// decision. → `CustomsCase[]`
+    CustomsCheck {
+        /// The draft declaration.
+        typed: Option<Box<FilingInput>>,
+        /// A filing.
+        filing: Option<String>,
+    },
+    /// Messages of a filing for China's customs client. → [`CebExport`]
+    CebExport {
+        /// The filing.
+        filing: String,
+        /// Details that only that client needs; none: the last ones used.
+        particulars: Option<Box<Particulars>>,
+    },
+    /// Support information: versions, folder, sizes. → [`About`]
+    About {},
+}
+
+/// The result of a call, as the UI receives it.
+pub type Reply = Result<Value, UserError>;

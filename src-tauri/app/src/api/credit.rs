@@ -1,0 +1,73 @@
+//! Reply types of the credit calls.
+
+use serde::{Deserialize, Serialize};
+use systems::contracts::records::Side;
+use systems::credit::deposit_model::{DepositPoint, DepositProposal};
+use systems::credit::score::{CreditFacts, Score};
+use systems::shared::goods::LocalText;
+use ts_rs::TS;
+
+/// A firm's credit report, the private field `report` of an answer to an inquiry. The same records always give the same
+/// report.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct CreditReport {
+    /// did:key of the firm.
+    pub party: String,
+    /// The block height it is calculated at.
+    #[ts(type = "number")]
+    pub height: u64,
+    /// The witnessed time of that block.
+    pub time: String,
+    /// Its delivery record as a seller.
+    pub merchant: CreditRole,
+    /// Its payment record as a buyer.
+    pub buyer: CreditRole,
+    /// The role whose score is used where a single number is needed.
+    pub overall: Side,
+}
+
+/// A firm's credit rating in one role.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct CreditRole {
+    /// The score; each reason lists the first records behind it.
+    pub score: Score,
+    /// Statistics of the credit file.
+    pub facts: CreditFacts,
+}
+
+/// A credit report calculated locally.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct CreditPage {
+    /// The report.
+    pub report: CreditReport,
+    /// Number of other firms' credit files and contracts that it depends on and that are not held locally. The first
+    /// ones are requested, and the report changes when they arrive.
+    pub missing: u32,
+    /// Our check of the report that answered the inquiry; null if there is none that we can read.
+    pub answer: Option<ReportCheck>,
+}
+
+/// Result of comparing a received report with our own records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ReportCheck {
+    /// Our records give the same report.
+    Same,
+    /// Our records give a different report.
+    Differs,
+    /// It is not calculated at the block of the inquiry, so records may be omitted.
+    OtherBlock,
+    /// Some records that it depends on are not held locally.
+    Unsure,
+}
+
+/// Result of the deposit model: whether a party will perform, and with which deposit.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DepositModelPage {
+    /// The deposit proposed for these parameters.
+    pub proposal: DepositProposal,
+    /// The deposit as a function of one parameter, with the others fixed.
+    pub curve: Vec<DepositPoint>,
+    /// A note for readers of the original publication, which gives different thresholds.
+    pub note: LocalText,
+}

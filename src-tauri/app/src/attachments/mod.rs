@@ -1,0 +1,225 @@
+//! Documents attached to records: encrypted to their readers, fetched from peers and saved as files
+//! (docs/decisions/0013-documents-between-desktops.md).
+
+pub(crate) mod attach;
+
+use crate::App;
+use crate::api::{DocumentLine, DocumentsPage, DownloadStatus, GeneratedFile};
+use crate::business::parties::kit;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::features::direct_exchange::{self, ContactCard};
+use crate::lifecycle::session::saturating_u32;
+use ledger::sealing::{RecipientSecret, SealError};
+use ledger::{Hash, Party};
+use node::{Attachment, AttachmentIndex};
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use systems::shared::goods::LocalText;
+
+/// Keystore name of the key that decrypts documents; it is never used for signing.
+pub(crate) const DECRYPTION_KEY: &str = "reading";
+/// Maximum documents listed, newest first.
+const MAX_LISTED: usize = 200;
+/// Maximum numbered file names tried before reporting that the file exists.
+const MAX_NAME_ATTEMPTS: u32 = 1_000;
+
+/// Our document decryption key.
+fn decryption_key(workspace: &Workspace) -> Result<RecipientSecret, UserError> {
+    let keys = workspace.keys();
+    let keys = keys.as_ref().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    keys.recipient_secret(DECRYPTION_KEY)
+        .ok_or_else(|| UserError::new(ErrorCode::DocumentsNoOwnKey))
+}
+
+/// The public key that peers encrypt documents to; `None` while the keystore is locked.
+pub(crate) fn encryption_key(workspace: &Workspace) -> Option<Hash> {
+    decryption_key(workspace).ok().map(|secret| Hash(secret.public()))
+}
+
+fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>, UserError> {
+    workspace
+        .attachments()
+        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))
+}
+
+/// All documents, newest first.
+pub(crate) fn page(app: &App) -> Result<DocumentsPage, UserError> {
+    let workspace = app.workspace()?;
+    Ok(DocumentsPage {
+        documents: newest(&workspace)?,
+    })
+}
+
+/// The newest documents; empty on a solo ledger.
+pub(crate) fn newest(workspace: &Workspace) -> Result<Vec<DocumentLine>, UserError> {
+    let Some(attachments) = workspace.attachments() else {
+        return Ok(Vec::new());
+    };
+    lines(workspace, attachments, attachments.all().into_iter().take(MAX_LISTED))
+}
+
+/// The documents attached to a record, as far as they are disclosed to us.
+pub(crate) fn for_record(workspace: &Workspace, record: &Hash) -> Result<Vec<DocumentLine>, UserError> {
+    let Some(attachments) = workspace.attachments() else {
+        return Ok(Vec::new());
+    };
+    lines(workspace, attachments, attachments.for_record(record).into_iter())
+}
+
+fn lines(
+    workspace: &Workspace,
+    attachments: &AttachmentIndex,
+    all: impl Iterator<Item = Attachment>,
+) -> Result<Vec<DocumentLine>, UserError> {
+    let mut all = all.peekable();
+    if all.peek().is_none() {
+        return Ok(Vec::new());
+    }
+    let (us, cards) = (workspace.identity().party, direct_exchange::contact_cards(workspace)?);
+    all.map(|attachment| line(workspace, attachments, (&us, &cards), &attachment))
+        .collect()
+}
+
+fn line(
+    workspace: &Workspace,
+    attachments: &AttachmentIndex,
+    (us, cards): (&Party, &[ContactCard]),
+    attachment: &Attachment,
+) -> Result<DocumentLine, UserError> {
+    let document = &attachment.document;
+    let received = attachments.documents().partial_size(&document.hash).min(document.bytes);
+    let (status, have) = match attachments.documents().size(&document.hash) {
+        Some(_) => (DownloadStatus::Here, document.bytes),
+        None if received > 0 => (DownloadStatus::Coming, received),
+        None => (DownloadStatus::Awaited, 0),
+    };
+    let names = |parties: Vec<Party>| -> Result<Vec<LocalText>, UserError> {
+        parties
+            .iter()
+            .map(|party| direct_exchange::party_name(workspace, cards, party))
+            .collect()
+    };
+    let parties_with_status = |fetched: bool| -> Vec<Party> {
+        let mut parties: Vec<Party> = Vec::new();
+        for card in cards {
+            let known = attachment
+                .deliveries
+                .get(&card.node)
+                .filter(|parties_with_status| parties_with_status.rule.is_none());
+            if known.is_some_and(|parties_with_status| parties_with_status.fetched == fetched)
+                && !parties.contains(&card.party)
+            {
+                parties.push(card.party);
+            }
+        }
+        parties
+    };
+    let refused = attachment
+        .deliveries
+        .values()
+        .find_map(|parties_with_status| parties_with_status.rule.as_deref());
+    let failed = attachments
+        .download_error(&document.hash)
+        .filter(|_| status != DownloadStatus::Here);
+    Ok(DocumentLine {
+        record: attachment.opening.record.to_string(),
+        place: attachment.opening.name.clone(),
+        name: document.name.clone(),
+        media_type: document.media_type.clone(),
+        size: saturating_u32(document.size),
+        author: direct_exchange::party_name(workspace, cards, &attachment.author)?,
+        mine: attachment.author == *us,
+        at: attachment.at.to_string(),
+        readers: names(document.readers.iter().filter(|party| *party != us).copied().collect())?,
+        standing: status,
+        have: saturating_u32(have),
+        of: saturating_u32(document.bytes),
+        failed: failed.map(|code| UserError::relayed(&code)),
+        shown_to: names(parties_with_status(false))?,
+        fetched_by: names(parties_with_status(true))?,
+        refused: refused.map(UserError::relayed),
+    })
+}
+
+/// Decrypts a document and saves it as a file.
+pub(crate) fn save(app: &App, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile, UserError> {
+    let workspace = app.workspace()?;
+    let unknown = || UserError::new(ErrorCode::DocumentsUnknown).with("value", place);
+    let id: Hash = record.parse().map_err(|_| unknown())?;
+    let attachments = attachment_index(&workspace)?.for_record(&id);
+    let attachment = attachments
+        .into_iter()
+        .find(|attachment| attachment.opening.name == place);
+    let attachment = attachment.ok_or_else(unknown)?;
+    let document = &attachment.document;
+    let content = decrypt(&workspace, &document.hash, &document.name)?;
+    if content.len() as u64 != document.size {
+        return Err(UserError::new(ErrorCode::DocumentsDamaged).with("value", &document.name));
+    }
+    let path = output_path(app, to, &document.name)?;
+    write_new_file(&path, &content)?;
+    Ok(GeneratedFile {
+        name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
+        content: String::new(),
+        path: Some(path.display().to_string()),
+        size: saturating_u32(document.size),
+    })
+}
+
+/// Decrypts a locally stored document that is encrypted to us.
+fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>, UserError> {
+    let failed = |code: ErrorCode| UserError::new(code).with("value", name);
+    let sealed = attachment_index(workspace)?.documents().get(hash)?;
+    let sealed = sealed.ok_or_else(|| failed(ErrorCode::DocumentsNotHere))?;
+    ledger::sealing::open(&sealed, &decryption_key(workspace)?).map_err(|error| match error {
+        SealError::NotForThisKey => failed(ErrorCode::DocumentsOtherKey),
+        _ => failed(ErrorCode::DocumentsDamaged),
+    })
+}
+
+/// The output path: an unused name in the given folder or in the downloads, or the given file path itself.
+fn output_path(app: &App, to: Option<&str>, name: &str) -> Result<PathBuf, UserError> {
+    let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
+    let place = requested.unwrap_or_else(|| kit::default_folder(app));
+    if !place.is_absolute() {
+        return Err(UserError::new(ErrorCode::KeysPathRelative)
+            .at("to")
+            .with("value", place.display()));
+    }
+    if !place.is_dir() {
+        return Ok(place);
+    }
+    let (stem, extension) = match name.rsplit_once('.') {
+        Some((stem, extension)) if !stem.is_empty() => (stem, format!(".{extension}")),
+        _ => (name, String::new()),
+    };
+    let numbered = (2..MAX_NAME_ATTEMPTS).map(|number| format!("{stem} ({number}){extension}"));
+    let mut names = std::iter::once(name.to_owned()).chain(numbered);
+    let free = names.find(|name| !place.join(name).exists());
+    Ok(place.join(free.unwrap_or_else(|| name.to_owned())))
+}
+
+/// Writes a new file that only the user can read. Never overwrites, and removes a partial file on failure.
+fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
+    let mut options = std::fs::OpenOptions::new();
+    options.write(true).create_new(true);
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::OpenOptionsExt as _;
+        options.mode(0o600);
+    }
+    let mut file = options.open(path).map_err(|error| match error.kind() {
+        std::io::ErrorKind::AlreadyExists => UserError::new(ErrorCode::KeysFileExists)
+            .at("to")
+            .with("path", path.display()),
+        _ => UserError::file(path, &error).at("to"),
+    })?;
+    let written = file.write_all(bytes).and_then(|()| file.sync_all());
+    written.map_err(|error| {
+        // If removal fails too, the write error still reports the incomplete file.
+        let _left = std::fs::remove_file(path);
+        UserError::file(path, &error).at("to")
+    })
+}

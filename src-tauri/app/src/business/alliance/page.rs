@@ -1,0 +1,323 @@
+//! Builds the network status page and invitations.
+
+use super::{current_validators, is_reachable, read_validator_file};
+use crate::App;
+use crate::api::{
+    GeneratedFile, InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine,
+};
+use crate::core::settings;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
+use crate::query::timeline::{self, DecodedRecord};
+use ledger::{Checkpoint, CommitCertificate, Party, Subject, Time, Validator, ValidatorSet};
+use node::transport::{BanStatus, PeerView};
+use node::{Clock as _, Invitation, LightStatus, RowQuery, SystemClock, ValidatorDescriptor};
+use qrcode::render::unicode;
+use qrcode::{EcLevel, QrCode};
+use std::collections::BTreeMap;
+use std::time::Duration;
+use systems::alliance::state::is_operator;
+use systems::alliance::view;
+use systems::shared::goods::LocalText;
+use systems::{Payload, State};
+
+/// Maximum members listed; an alliance admits each by a manual vote.
+const MAX_MEMBERS: u32 = 500;
+
+/// The network page: validators, members, sync progress and peers.
+pub fn network(app: &App) -> Result<NetworkPage, UserError> {
+    let workspace = app.workspace()?;
+    let genesis = workspace.node.genesis();
+    let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
+    let set = current_validators(&workspace.node)?;
+    let newest = workspace.node.blocks(None, 1)?.pop();
+    let time = newest.as_ref().map(|block| block.header.time);
+    let now = SystemClock.now();
+    let age = time.map(|time| u64::try_from(now.millis().saturating_sub(time.millis()) / 1000).unwrap_or(0));
+    let certificate = newest.as_ref().and_then(|block| block.certificate.as_ref());
+    // The latest certificate may be signed by a validator that has just left the set.
+    let signing = match &newest {
+        Some(block) => workspace.node.validators_of(block.header.height)?,
+        None => set.clone(),
+    };
+    let party = workspace.identity().party;
+    let lines = set.validators().iter();
+    let lines = lines.map(|validator| validator_line(&workspace, &descriptors, validator, certificate));
+    let records = timeline::history(&workspace, &Subject::validators())?;
+    let state = validators_state(&workspace)?;
+    let governed = view::validators(&set, state.as_ref(), &as_committed(&records), time.unwrap_or(now));
+    let seen = workspace.network().map(node::Network::status);
+    let following = workspace.node.light_status()?;
+    let (peers, faults) = seen.map_or_else(Default::default, |view| (view.peers, view.faults));
+    Ok(NetworkPage {
+        profile: match workspace.is_alliance() {
+            true => "alliance",
+            false => "solo",
+        }
+        .to_owned(),
+        name: genesis.name().to_owned(),
+        network: workspace.node.network().to_string(),
+        height: saturating_u32(newest.as_ref().map_or(0, |block| block.header.height)),
+        catching_up: sync_target(&workspace)?,
+        time: time.map(|time| time.to_string()),
+        age: age.map(saturating_u32),
+        node: workspace.network().map(|network| network.key().to_string()),
+        listen: workspace
+            .network()
+            .and_then(|network| Some(network.address()?.to_string())),
+        operator: is_operator(&party, &set),
+        seated: read_validator_file(&workspace.path)?.is_some_and(|descriptor| set.get(&descriptor.vote).is_some()),
+        party: party.to_string(),
+        validators: lines.collect::<Result<_, _>>()?,
+        removed: removed_offenders(&workspace, &descriptors, &set, &records)?,
+        quorum: quorum(&signing, certificate),
+        pending: governed.pending,
+        proposals: governed.proposals,
+        members: members(&workspace)?,
+        peers: peers.iter().map(|peer| peer_line(&descriptors, peer)).collect(),
+        faults: faults
+            .into_iter()
+            .map(|(code, times)| (code.to_owned(), saturating_u32(times)))
+            .collect(),
+        unsent: saturating_u32(workspace.node.outbox()?.len() as u64),
+        halted: workspace
+            .node
+            .halted()
+            .filter(|_| !workspace.is_locked())
+            .map(|halt| halt.code().to_owned()),
+        fork: following.as_ref().and_then(fork_proof),
+        following: following.as_ref().map(following_line),
+        rules: crate::business::alliance::upgrade::status(&workspace)?,
+    })
+}
+
+/// The target height while blocks are being synced.
+fn sync_target(workspace: &Workspace) -> Result<Option<u32>, UserError> {
+    let height = workspace.node.head().map_or(0, |head| head.height);
+    let peers = workspace.node.peer_heights()?.filter(|peers| peers.highest > height);
+    Ok(peers.map(|peers| saturating_u32(peers.highest)))
+}
+
+fn fork_proof(following: &LightStatus) -> Option<String> {
+    let fork = following.fork.as_ref()?;
+    Some(String::from_utf8_lossy(&fork.to_bytes()).into_owned())
+}
+
+fn following_line(following: &LightStatus) -> LightNodeStatus {
+    LightNodeStatus {
+        subjects: saturating_u32(following.subjects),
+        waiting: saturating_u32(following.waiting),
+        good_until: following.trusted_until.to_string(),
+    }
+}
+
+fn as_committed(records: &[DecodedRecord]) -> Vec<systems::view::CommittedRecord<'_>> {
+    records.iter().map(DecodedRecord::as_committed).collect()
+}
+
+fn validators_state(workspace: &Workspace) -> Result<Option<systems::alliance::state::ValidatorsState>, UserError> {
+    let entry = workspace.node.entry(&Subject::validators())?;
+    Ok(entry.and_then(|entry| match entry.state.as_ref() {
+        State::Validators(state) => Some(state.clone()),
+        _ => None,
+    }))
+}
+
+fn quorum(set: &ValidatorSet, certificate: Option<&CommitCertificate>) -> Quorum {
+    let signed = certificate.into_iter().flat_map(|certificate| &certificate.signatures);
+    let weight: u64 = signed.filter_map(|one| set.get(&one.key)).map(|one| one.weight).sum();
+    Quorum {
+        weight: saturating_u32(weight),
+        of: saturating_u32(set.weight()),
+        needed: saturating_u32(set.weight() * 2 / 3 + 1),
+    }
+}
+
+fn validator_line(
+    workspace: &Workspace,
+    descriptors: &[ValidatorDescriptor],
+    validator: &Validator,
+    certificate: Option<&CommitCertificate>,
+) -> Result<ValidatorLine, UserError> {
+    let subject = Subject::validator(&validator.key);
+    let entry = workspace.node.entry(&subject)?;
+    let offences = entry.and_then(|entry| view::offences(&subject, &entry));
+    let signed = |certificate: &CommitCertificate| certificate.signatures.iter().any(|one| one.key == validator.key);
+    let descriptor = descriptors.iter().find(|descriptor| descriptor.vote == validator.key);
+    Ok(ValidatorLine {
+        name: party_name(
+            workspace,
+            &validator.party,
+            descriptor.map(|descriptor| descriptor.name.as_str()),
+        )?,
+        party: validator.party.to_string(),
+        key: validator.key.to_string(),
+        weight: saturating_u32(validator.weight),
+        mine: validator.party == workspace.identity().party,
+        agreed: certificate.is_some_and(signed),
+        reached: is_reachable(workspace, certificate, &validator.key),
+        offences: offences.map_or_else(Vec::new, |view| view.offences),
+    })
+}
+
+/// Former validators with a proven double vote; the proof outlives their removal.
+fn removed_offenders(
+    workspace: &Workspace,
+    descriptors: &[ValidatorDescriptor],
+    set: &ValidatorSet,
+    decoded: &[DecodedRecord],
+) -> Result<Vec<ValidatorLine>, UserError> {
+    let mut removed = BTreeMap::new();
+    for decoded in decoded {
+        if let Payload::ValidatorsProposed(proposed) = &decoded.payload {
+            // A removal is valid only for a current validator and must name the party that runs it.
+            let out = proposed.changes.iter().filter(|change| change.weight == 0);
+            removed.extend(out.map(|change| (change.key, change.party)));
+        }
+    }
+    removed.retain(|key, _| set.get(key).is_none());
+    let lines = removed.into_iter().map(|(key, party)| {
+        let weight = 0;
+        validator_line(workspace, descriptors, &Validator { key, party, weight }, None)
+    });
+    let mut lines = lines.collect::<Result<Vec<_>, _>>()?;
+    lines.retain(|line| !line.offences.is_empty());
+    Ok(lines)
+}
+
+/// The party's registered name, read from its state so that it works without indexes; otherwise the name in its
+/// validator file.
+fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) -> Result<LocalText, UserError> {
+    let registered = workspace.node.entry(&Subject::party(party))?;
+    if let Some(State::Party(state)) = registered.as_ref().map(|entry| entry.state.as_ref()) {
+        return Ok(state.name.clone());
+    }
+    Ok(descriptor.map_or_else(LocalText::default, LocalText::in_all_languages))
+}
+
+fn members(workspace: &Workspace) -> Result<Vec<MemberLine>, UserError> {
+    let rows = workspace.node.rows(&RowQuery {
+        type_filter: vec!["alliance".to_owned()],
+        text: String::new(),
+        chip: "all".to_owned(),
+        sort: "number".to_owned(),
+        descending: false,
+        offset: 0,
+        limit: MAX_MEMBERS,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    })?;
+    let mut members = Vec::new();
+    for row in rows.rows {
+        let subject = names::parse_subject(&row.subject)?;
+        let Some(entry) = workspace.node.entry(&subject)? else {
+            continue;
+        };
+        let history = timeline::history(workspace, &subject)?;
+        if let Some(member) = view::member(&subject, &entry, &as_committed(&history)) {
+            let party = member
+                .party
+                .parse()
+                .map_err(|_| UserError::new(ErrorCode::BadReply).with("what", &member.party))?;
+            members.push(MemberLine {
+                name: party_name(workspace, &party, None)?,
+                party: member.party,
+                standing: member.standing,
+                votes: member.votes,
+            });
+        }
+    }
+    Ok(members)
+}
+
+fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
+    let seconds = |time: Duration| saturating_u32(time.as_secs());
+    let (status, remaining) = match peer.ban_status {
+        BanStatus::Allowed => ("heard", peer.wait),
+        BanStatus::Throttled(remaining) => ("slowed", remaining),
+        BanStatus::Banned(remaining) => ("dropped", remaining),
+    };
+    let counts = |counts: &BTreeMap<String, u64>| {
+        let counts = counts.iter();
+        counts
+            .map(|(code, times)| (code.clone(), saturating_u32(*times)))
+            .collect()
+    };
+    PeerLine {
+        key: peer.key.to_string(),
+        name: descriptors
+            .iter()
+            .find(|descriptor| descriptor.node == peer.key)
+            .map(|descriptor| descriptor.name.clone()),
+        addresses: peer.addresses.iter().map(ToString::to_string).collect(),
+        seen: peer.seen.map(seconds),
+        standing: status.to_owned(),
+        wait: seconds(remaining),
+        points: peer.points,
+        refused_by_us: counts(&peer.refused_by_us),
+        refused_by_them: counts(&peer.refused_by_peer),
+    }
+}
+
+/// Creates an invitation to our network, as a file and as a QR code.
+pub(crate) fn invite(app: &App) -> Result<InvitationReply, UserError> {
+    let workspace = app.workspace()?;
+    let mut invitation =
+        Invitation::load(&workspace.path)?.ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
+    invitation.checkpoint = checkpoint(&workspace)?;
+    let set = current_validators(&workspace.node)?;
+    let is_validator = |descriptor: &ValidatorDescriptor| set.get(&descriptor.vote).is_some();
+    if invitation.checkpoint.is_some() && invitation.seats.iter().any(is_validator) {
+        // A new member learns of validator changes before its checkpoint only from this list.
+        invitation.seats.retain(is_validator);
+    }
+    let text = invitation.to_text();
+    let (qr, until) = qr_code(&invitation, workspace.clock.now())?;
+    Ok(InvitationReply {
+        file: GeneratedFile {
+            name: "invitation.json".to_owned(),
+            content: settings::encode_base64(text.as_bytes()),
+            path: None,
+            size: saturating_u32(text.len() as u64),
+        },
+        qr,
+        qr_until: until.to_string(),
+    })
+}
+
+/// The latest header as a checkpoint for new members; `None` if that header changes the validator set.
+fn checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>, UserError> {
+    let Some(newest) = workspace.node.blocks(None, 1)?.pop() else {
+        return Ok(None);
+    };
+    let header = newest.header;
+    let Some(commit) = newest
+        .certificate
+        .filter(|_| header.next_validators == header.validators)
+    else {
+        return Ok(None);
+    };
+    let set = workspace.node.validators_of(header.height)?;
+    Ok(Some(Checkpoint::of(
+        workspace.node.genesis().clone(),
+        header,
+        commit,
+        set,
+    )))
+}
+
+/// The compact invitation as a QR code (ISO/IEC 18004:2024): up to 2,953 bytes at the lowest error correction. The
+/// checkpoint does not fit, so the new member starts from the genesis, which is trusted until the returned time.
+pub(crate) fn qr_code(invitation: &Invitation, now: Time) -> Result<(Option<String>, Time), UserError> {
+    let invitation = Invitation::new(invitation.genesis.clone(), invitation.seats.clone());
+    let until = invitation.trusted()?.good_until();
+    if now > until {
+        return Ok((None, until));
+    }
+    let text =
+        serde_json::to_vec(&invitation).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    let code = QrCode::with_error_correction_level(&text, EcLevel::L).ok();
+    Ok((code.map(|code| code.render::<unicode::Dense1x2>().build()), until))
+}

@@ -1,0 +1,61 @@
+//! Upgrades a ledger to a newer rule set: automatically when solo, by each operator's approval in an alliance.
+
+use crate::api::RuleSetStatus;
+use crate::business::alliance;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::lifecycle::session::saturating_u32;
+use crate::lifecycle::storage;
+use systems::RuleSet;
+
+/// Upgrades a solo ledger at start-up. If the backup fails, the ledger keeps its rule set and the network page offers
+/// the upgrade.
+pub(crate) fn on_start(workspace: &Workspace) {
+    if !workspace.is_alliance() {
+        let _tried_again_at_next_start = approve(workspace);
+    }
+}
+
+/// Approves the newest rule set, after writing a backup that the previous program version can restore.
+pub(crate) fn approve(workspace: &Workspace) -> Result<(), UserError> {
+    if workspace.node.rule_status().approved == RuleSet::NEWEST {
+        return Ok(());
+    }
+    if workspace.is_locked() {
+        return Err(UserError::new(ErrorCode::Locked));
+    }
+    if !runs_validator(workspace)? {
+        return Err(UserError::new(ErrorCode::UpgradeNotAValidator));
+    }
+    if !workspace.is_sample() {
+        storage::write_backup(workspace, &workspace.path)?;
+    }
+    Ok(workspace.node.approve_rules(RuleSet::NEWEST)?)
+}
+
+fn runs_validator(workspace: &Workspace) -> Result<bool, UserError> {
+    if !workspace.is_alliance() {
+        return Ok(true);
+    }
+    let validators = alliance::current_validators(&workspace.node)?;
+    let descriptor = alliance::read_validator_file(&workspace.path)?;
+    Ok(
+        descriptor.is_some_and(|descriptor| validators.get(&descriptor.vote).is_some())
+            && !workspace.node.is_light()?,
+    )
+}
+
+/// Returns the rule set status for the network page.
+pub(crate) fn status(workspace: &Workspace) -> Result<RuleSetStatus, UserError> {
+    let status = workspace.node.rule_status();
+    let approved = status.approved == RuleSet::NEWEST;
+    let waiting = status.current < RuleSet::NEWEST;
+    let weight = workspace.node.approving_weight(RuleSet::NEWEST)?;
+    Ok(RuleSetStatus {
+        current: status.current.number(),
+        newest: RuleSet::NEWEST.number(),
+        approved,
+        can_approve: !approved && runs_validator(workspace)?,
+        approving_weight: weight.filter(|_| waiting).map(saturating_u32),
+    })
+}

@@ -1,0 +1,62 @@
+//! Checks that package marks are unique within a shipment.
+//!
+//! The ledger's rule sees only one packing record, since a shipment's state does not store its marks. Earlier records
+//! are therefore compared here, before signing.
+
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::query::timeline;
+use ledger::{Record, Subject};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::logistics::records::Packed;
+
+const PACKED: &str = "logistics.packed.1";
+
+fn parse_packing(record: &Record) -> Result<Option<Packed>, UserError> {
+    if record.kind().as_str() != PACKED {
+        return Ok(None);
+    }
+    Ok(match Payload::parse(record.kind(), record.body_json())? {
+        Payload::Packed(packed) => Some(packed),
+        _ => None,
+    })
+}
+
+/// The marks in a shipment: confirmed, waiting in the outbox, or in `earlier`.
+fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<BTreeSet<String>, UserError> {
+    let (history, outbox) = (timeline::history(workspace, shipment)?, workspace.node.outbox()?);
+    let records = history
+        .iter()
+        .map(|decoded| &decoded.stored.record)
+        .chain(&outbox)
+        .chain(earlier);
+    let mut marks = BTreeSet::new();
+    for record in records.filter(|record| record.subjects().contains(shipment)) {
+        // A packing also writes the shipments that its goods came with.
+        if let Some(packed) = parse_packing(record)?.filter(|packed| packed.shipment == *shipment) {
+            marks.extend(packed.packages.into_iter().map(|package| package.mark));
+        }
+    }
+    Ok(marks)
+}
+
+/// The error for a packing record that reuses a mark of its shipment. `earlier` are the records signed together with
+/// it.
+pub(crate) fn find_duplicate(
+    workspace: &Workspace,
+    record: &Record,
+    earlier: &[Record],
+) -> Result<Option<UserError>, UserError> {
+    let Some(packed) = parse_packing(record)? else {
+        return Ok(None);
+    };
+    let known = marks(workspace, &packed.shipment, earlier)?;
+    let mut packages = packed.packages.iter().enumerate();
+    let repeated = packages.find(|(_, package)| known.contains(&package.mark));
+    Ok(repeated.map(|(index, package)| {
+        UserError::new(ErrorCode::LogisticsMarkTwice)
+            .at(&format!("packages.{index}.mark"))
+            .with("mark", &package.mark)
+    }))
+}

@@ -1,0 +1,60 @@
+//! Tests that a package mark is unique within a shipment, across all packing records.
+
+use crate::business::marketplace::tests::trade::{pieces, place};
+use crate::tests::amendments::sign;
+use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
+use serde_json::{Value, json};
+
+#[test]
+fn rejects_duplicate_mark_and_names_it() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let us = app.workspace().unwrap().identity().party;
+    let own = |of: &str, number: &str| format!("{of}:{us}:{number}");
+    let record = |kind: &str, body: Value| json!({ "kind": format!("{kind}.1"), "body": body });
+    let (here, at) = (
+        place("Ningbo", "CNNBO"),
+        json!({ "time": "2026-01-10T04:00:00.000Z", "zone": "+08:00" }),
+    );
+    let lot = json!({ "number": "L", "product": own("product", "P"), "quantity": pieces(50), "origin": "CN", "place": here, "at": at });
+    sign(&app, product("P"));
+    sign(&app, record("supply-chain.lot-made", lot));
+    sign(
+        &app,
+        record("parties.partner-named", json!({ "number": "K", "profile": profile() })),
+    );
+    for number in ["S1", "S2"] {
+        let plan = json!({ "number": number, "consignor": { "party": us }, "consignee": { "partner": own("partner", "K") },
+            "legs": [{ "from": here, "to": place("Hamburg", "DEHAM"), "mode": "vessel" }] });
+        sign(&app, record("logistics.shipment-planned", plan));
+    }
+    let pack = |shipment: &str, marks: &[&str]| {
+        let package = |mark: &&str| json!({ "mark": mark, "kind": "CT", "contents": [{ "subject": own("lot", "L"), "quantity": pieces(1) }] });
+        let packages: Vec<Value> = marks.iter().map(package).collect();
+        let body = json!({ "shipment": own("shipment", shipment), "packages": packages, "place": here, "at": at });
+        record("logistics.packed", body)
+    };
+    let field_and_mark = |problem: &Value| {
+        assert_eq!(problem["code"], "logistics.mark-twice");
+        json!([problem["field"], problem["values"]["mark"]])
+    };
+    let review = |payloads: &[Value]| app.call(json!({ "call": "review", "payloads": payloads }));
+    sign(&app, pack("S1", &["C-1", "C-2"]));
+
+    let later = review(&[pack("S1", &["C-3", "C-2"])]).unwrap();
+    assert_eq!(field_and_mark(&later["problems"][0]), json!(["packages.1.mark", "C-2"]));
+    let signing = json!({ "call": "sign", "review": later["review"], "draft": null });
+    assert_eq!(call_error_code(&app, signing), "logistics.mark-twice");
+    let together = review(&[pack("S1", &["C-3"]), pack("S1", &["C-3"])]).unwrap();
+    assert_eq!(
+        field_and_mark(&together["problems"][0]),
+        json!(["packages.0.mark", "C-3"])
+    );
+    let in_one = review(&[pack("S1", &["C-4", "C-4"])]).unwrap_err();
+    assert_eq!(field_and_mark(&in_one), json!(["packages", "C-4"]));
+
+    sign(&app, pack("S1", &["C-3"]));
+    sign(&app, pack("S2", &["C-1"]));
+    let page = call_ok(&app, json!({ "call": "open", "subject": own("shipment", "S1") }));
+    assert_eq!(page["view"]["packages"].as_array().unwrap().len(), 3);
+}

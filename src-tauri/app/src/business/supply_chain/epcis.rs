@@ -1,0 +1,349 @@
+//! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
+
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::query::timeline::DecodedRecord;
+use crate::reference::gs1::escape;
+use ledger::{Subject, SubjectParts};
+use serde_json::{Value, json};
+use systems::logistics::records::{Package, Packed};
+use systems::shared::codes::normalise;
+use systems::shared::goods::{EventTime, Place, Quantity, Unit};
+use systems::supply_chain::formats::epcis::parse;
+use systems::supply_chain::records::{Inspected, SerialMade};
+use systems::{Payload, State};
+
+const CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld";
+/// Maximum document size, equal to our import limit.
+const MAX_DOCUMENT_BYTES: usize = 64 * 1024 * 1024;
+/// Packages in one event of a shipment, so that the event stays within the size that an import takes.
+const PACKAGES_PER_EVENT: usize = 50;
+
+/// Builds a capture document from the records that map to events, and validates it by parsing it back.
+pub(crate) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String, UserError> {
+    let mut events = Vec::new();
+    for decoded in records {
+        match &decoded.payload {
+            Payload::EventCaptured(foreign) => events.push(foreign.event.clone()),
+            _ => events.extend(self::events(workspace, decoded)?.iter().map(Value::to_string)),
+        }
+    }
+    if events.is_empty() {
+        return Err(UserError::new(ErrorCode::ExportNoEvents));
+    }
+    let mut document = json!({
+        "@context": [CONTEXT, { "sealroad": "urn:sealroad:" }],
+        "type": "EPCISDocument",
+        "schemaVersion": "2.0",
+        "creationDate": workspace.clock.now(),
+    })
+    .to_string();
+    // Concatenated by hand so that a captured event retains its exact text, including numbers.
+    document.pop();
+    let text = format!("{document},\"epcisBody\":{{\"eventList\":[{}]}}}}", events.join(","));
+    match parse(text.as_bytes(), MAX_DOCUMENT_BYTES) {
+        Ok(_) => Ok(text),
+        Err(errors) => {
+            let first = errors
+                .first()
+                .map(|error| format!("{} {}", error.path, error.value))
+                .unwrap_or_default();
+            Err(UserError::new(ErrorCode::ExportInvalid).with("what", first))
+        }
+    }
+}
+
+/// The EPCIS events for a record; empty if EPCIS has no equivalent.
+fn events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>, UserError> {
+    let record = decoded.stored.record.id().to_string();
+    let party = decoded.stored.record.party();
+    let own = |kind: &str, number: &str| {
+        Subject::owned(kind, party, number).map_err(|_| UserError::new(ErrorCode::BadSubject))
+    };
+    Ok(match &decoded.payload {
+        Payload::LotMade(made) => {
+            let element = quantity_element(&epc_class(workspace, &own("lot", &made.number)?)?, &made.quantity);
+            vec![object_event(
+                &record,
+                "ADD",
+                "commissioning",
+                &made.at,
+                Some(&made.place),
+                json!({ "quantityList": [element] }),
+            )]
+        }
+        Payload::SerialMade(made) => vec![serial_event(decoded, made)],
+        Payload::Processed(processed) => {
+            let mut inputs = Vec::new();
+            for input in &processed.inputs {
+                inputs.push(quantity_element(&epc_class(workspace, &input.lot)?, &input.quantity));
+            }
+            let mut outputs = Vec::new();
+            for output in &processed.outputs {
+                outputs.push(quantity_element(
+                    &epc_class(workspace, &own("lot", &output.number)?)?,
+                    &output.quantity,
+                ));
+            }
+            let mut event = base_event(
+                "TransformationEvent",
+                &record,
+                "commissioning",
+                &processed.at,
+                Some(&processed.place),
+            );
+            merge(
+                &mut event,
+                json!({ "inputQuantityList": inputs, "outputQuantityList": outputs }),
+            );
+            vec![event]
+        }
+        Payload::Packed(packed) => packing_events(workspace, &record, packed)?,
+        Payload::Inspected(one) => vec![inspection_event(workspace, &record, one)?],
+        other => movement_event(&record, other).into_iter().collect(),
+    })
+}
+
+/// The commissioning event of a serialised item.
+fn serial_event(decoded: &DecodedRecord, made: &SerialMade) -> Value {
+    let record = &decoded.stored.record;
+    let of = |start: &str| {
+        record
+            .subjects()
+            .iter()
+            .find(|subject| subject.as_str().starts_with(start))
+    };
+    let epc = of("gs1:").or_else(|| of("item:")).map(identifier).unwrap_or_default();
+    let goods = json!({ "epcList": [epc] });
+    object_event(
+        &record.id().to_string(),
+        "ADD",
+        "commissioning",
+        &made.at,
+        Some(&made.place),
+        goods,
+    )
+}
+
+/// The event of an inspection.
+fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Result<Value, UserError> {
+    let goods = if one.about.as_str().starts_with("item:") {
+        json!({ "epcList": [epc(workspace, &one.about)?] })
+    } else {
+        json!({ "quantityList": [{ "epcClass": epc_class(workspace, &one.about)? }] })
+    };
+    Ok(object_event(
+        record,
+        "OBSERVE",
+        "inspecting",
+        &one.at,
+        one.place.as_ref(),
+        goods,
+    ))
+}
+
+/// The event of a shipment movement.
+fn movement_event(record: &str, payload: &Payload) -> Option<Value> {
+    Some(match payload {
+        Payload::Departed(one) => shipment_event(record, &one.shipment, "departing", &one.at, Some(&one.place)),
+        Payload::Arrived(one) => shipment_event(record, &one.shipment, "arriving", &one.at, Some(&one.place)),
+        Payload::Delivered(one) => shipment_event(record, &one.shipment, "receiving", &one.at, Some(&one.place)),
+        Payload::HandoverAccepted(one) => shipment_event(record, &one.shipment, "accepting", &one.at, None),
+        _ => return None,
+    })
+}
+
+fn base_event(kind: &str, record: &str, step: &str, at: &EventTime, place: Option<&Place>) -> Value {
+    let mut event = json!({
+        "type": kind,
+        "eventTime": at.time,
+        "eventTimeZoneOffset": at.zone,
+        "bizStep": step,
+        "sealroad:record": record,
+    });
+    if let Some(place) = place {
+        event["readPoint"] = json!({ "id": location(place) });
+    }
+    event
+}
+
+fn merge(event: &mut Value, members: Value) {
+    if let (Value::Object(event), Value::Object(members)) = (event, members) {
+        event.extend(members);
+    }
+}
+
+fn object_event(record: &str, action: &str, step: &str, at: &EventTime, place: Option<&Place>, goods: Value) -> Value {
+    let mut event = base_event("ObjectEvent", record, step, at, place);
+    event["action"] = json!(action);
+    merge(&mut event, goods);
+    event
+}
+
+fn shipment_event(record: &str, shipment: &Subject, step: &str, at: &EventTime, place: Option<&Place>) -> Value {
+    object_event(
+        record,
+        "OBSERVE",
+        step,
+        at,
+        place,
+        json!({ "epcList": [identifier(shipment)] }),
+    )
+}
+
+/// Goods go into packages, and those into the shipment, which is what later events observe.
+fn packing_events(workspace: &Workspace, record: &str, packed: &Packed) -> Result<Vec<Value>, UserError> {
+    let mut events = Vec::new();
+    for package in &packed.packages {
+        events.push(aggregation_event(workspace, record, package, packed)?);
+    }
+    for packages in packed.packages.chunks(PACKAGES_PER_EVENT) {
+        let children: Vec<String> = packages
+            .iter()
+            .map(|package| package_id(package, &packed.shipment))
+            .collect();
+        let mut event = base_event("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
+        merge(
+            &mut event,
+            json!({ "action": "ADD", "parentID": identifier(&packed.shipment), "childEPCs": children }),
+        );
+        events.push(event);
+    }
+    Ok(events)
+}
+
+/// A package by its SSCC. Any other mark is unique only within its shipment.
+fn package_id(package: &Package, shipment: &Subject) -> String {
+    let mark = escape(&package.mark);
+    normalise(&format!("https://id.gs1.org/00/{mark}"))
+        .unwrap_or_else(|| format!("urn:sealroad:package:{shipment}:{mark}"))
+}
+
+fn aggregation_event(
+    workspace: &Workspace,
+    record: &str,
+    package: &Package,
+    packed: &Packed,
+) -> Result<Value, UserError> {
+    let parent = package_id(package, &packed.shipment);
+    let (mut children, mut quantities) = (Vec::new(), Vec::new());
+    for content in &package.contents {
+        if content.subject.as_str().starts_with("item:") {
+            children.push(epc(workspace, &content.subject)?);
+        } else {
+            quantities.push(quantity_element(
+                &epc_class(workspace, &content.subject)?,
+                &content.quantity,
+            ));
+        }
+    }
+    let mut event = base_event("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
+    merge(&mut event, json!({ "action": "ADD", "parentID": parent }));
+    if !children.is_empty() {
+        event["childEPCs"] = json!(children);
+    }
+    if !quantities.is_empty() {
+        event["childQuantityList"] = json!(quantities);
+    }
+    Ok(event)
+}
+
+/// The EPC of an item, using its public code if it has one.
+fn epc(workspace: &Workspace, item: &Subject) -> Result<String, UserError> {
+    let entry = workspace.node.entry(item)?;
+    let links = entry.map(|entry| entry.state.links()).unwrap_or_default();
+    Ok(identifier(
+        links
+            .iter()
+            .find(|link| link.as_str().starts_with("gs1:"))
+            .unwrap_or(item),
+    ))
+}
+
+/// A lot by GTIN and lot number where its product has a GTIN, a product by its GTIN.
+fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String, UserError> {
+    let state = |subject: &Subject| -> Result<Option<std::sync::Arc<State>>, UserError> {
+        Ok(workspace.node.entry(subject)?.map(|entry| entry.state))
+    };
+    let product = match state(goods)?.as_deref() {
+        Some(State::Lot(lot)) => lot
+            .links
+            .iter()
+            .find(|link| link.as_str().starts_with("product:"))
+            .cloned(),
+        Some(State::Product(_)) => Some(goods.clone()),
+        _ => None,
+    };
+    let gtin = match product.as_ref().map(state).transpose()?.flatten().as_deref() {
+        Some(State::Product(product)) => product.gtin.clone(),
+        _ => None,
+    };
+    Ok(match (gtin, goods.parts()) {
+        // A lot number that is too long for AI (10), or has other characters than it allows, has no Digital Link.
+        (
+            Some(gtin),
+            SubjectParts::Owned {
+                type_name: "lot",
+                local,
+                ..
+            },
+        ) => {
+            let number = escape(&ledger::ids::decode(local));
+            normalise(&format!("https://id.gs1.org/01/{gtin}/10/{number}")).unwrap_or_else(|| identifier(goods))
+        }
+        (
+            Some(gtin),
+            SubjectParts::Owned {
+                type_name: "product", ..
+            },
+        ) => format!("https://id.gs1.org/01/{gtin}"),
+        _ => identifier(goods),
+    })
+}
+
+/// A subject as a URI: a GS1 Digital Link, or else a `urn:sealroad:` name.
+fn identifier(subject: &Subject) -> String {
+    match subject.parts() {
+        SubjectParts::Code { scheme: "gs1", code } => format!("https://id.gs1.org/{code}"),
+        _ => format!("urn:sealroad:{subject}"),
+    }
+}
+
+fn location(place: &Place) -> String {
+    match (&place.gln, &place.locode, &place.point) {
+        (Some(gln), ..) => format!("https://id.gs1.org/414/{gln}"),
+        (_, Some(locode), _) => format!("urn:sealroad:locode:{locode}"),
+        (.., Some(point)) => format!("geo:{},{}", degrees(point.lat_e6), degrees(point.lon_e6)),
+        _ => format!("urn:sealroad:place:{}", escape(&place.name)),
+    }
+}
+
+/// Millionths of a degree as decimal text.
+fn degrees(millionths: i64) -> String {
+    let sign = if millionths < 0 { "-" } else { "" };
+    format!(
+        "{sign}{}.{:06}",
+        millionths.unsigned_abs() / 1_000_000,
+        millionths.unsigned_abs() % 1_000_000
+    )
+}
+
+fn quantity_element(class: &str, quantity: &Quantity) -> Value {
+    let mut element = json!({ "epcClass": class, "quantity": json_number(quantity) });
+    if quantity.unit != Unit::H87 {
+        element["uom"] = json!(quantity.unit);
+    }
+    element
+}
+
+/// A quantity as a JSON number, the only form EPCIS allows. It is never used in calculations.
+fn json_number(quantity: &Quantity) -> Value {
+    if quantity.scale == 0 {
+        return json!(quantity.value);
+    }
+    let digits = format!("{:0>width$}", quantity.value, width = usize::from(quantity.scale) + 1);
+    let (whole, part) = digits.split_at(digits.len() - usize::from(quantity.scale));
+    format!("{whole}.{part}")
+        .parse::<f64>()
+        .map_or(json!(quantity.value), |value| json!(value))
+}

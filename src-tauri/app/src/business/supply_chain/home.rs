@@ -1,0 +1,172 @@
+//! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
+
+use crate::api::{Home, HomeEntry, View};
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::features::detail;
+use crate::features::home::{MAX_OPEN_SUBJECTS, MAX_ROWS, entry, open_subjects};
+use crate::lifecycle::offline_evidence;
+use crate::query::{names, recalls, timeline};
+use ledger::{Subject, Time};
+use std::collections::BTreeSet;
+use systems::shared::goods::PartyRef;
+use systems::supply_chain::records::Hazard;
+use systems::supply_chain::view::{InspectionView, RecallView};
+use systems::view::Row;
+use systems::{Payload, State};
+
+/// How long before its expiry a certificate is flagged: 90 days.
+const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
+/// Maximum recalled goods examined, newest first.
+const MAX_RECALLED: u32 = 500;
+
+/// Adds the entries about goods.
+pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+    let lots = offline_evidence::newest_rows(workspace, &["lot"], "all", MAX_ROWS)?;
+    add_recalls(workspace, &lots, home)?;
+    for row in lots {
+        let subject = names::parse_subject(&row.subject)?;
+        let Some(View::Lot(lot)) = detail::view(workspace, &subject)? else {
+            continue;
+        };
+        let Some(until) = upcoming_expiry(&lot.inspections, now) else {
+            continue;
+        };
+        if handled_goods(workspace, &subject)? {
+            home.watch
+                .push(entry("certificate-expiring", Some(row), Some(until.to_string()), &[]));
+        }
+    }
+    Ok(())
+}
+
+/// Adds our recalled goods, and our lots made from recalled goods.
+fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(), UserError> {
+    let direct = offline_evidence::newest_rows(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
+    let derived = offline_evidence::newest_rows(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
+    if direct.len().max(derived.len()) >= MAX_RECALLED as usize {
+        home.watch.push(entry("more-recalls", None, None, &[]));
+    }
+    let mut shown = BTreeSet::new();
+    for row in direct {
+        let subject = names::parse_subject(&row.subject)?;
+        if handled_goods(workspace, &subject)? || handled_product(workspace, &subject, lots)? {
+            shown.insert(row.subject.clone());
+            home.watch
+                .push(recall_entry("recall", row, &recalls::direct(workspace, &subject)?));
+        }
+    }
+    for row in derived {
+        let subject = names::parse_subject(&row.subject)?;
+        if !handled_goods(workspace, &subject)? {
+            continue;
+        }
+        let links = workspace.state(&subject).map(|state| state.links()).unwrap_or_default();
+        let own_product =
+            |source: &str| source.starts_with("product:") && links.iter().any(|link| link.as_str() == source);
+        let mut inherited = recalls::inherited(workspace, &subject)?;
+        // The entry of a recalled product covers all its lots.
+        inherited.retain(|(source, _)| !(own_product(source) && shown.contains(source)));
+        let (sources, found): (Vec<String>, Vec<RecallView>) = inherited.into_iter().unzip();
+        let Some(source) = sources.first() else { continue };
+        let code = if own_product(source) {
+            "recall"
+        } else {
+            "recall-inherited"
+        };
+        let mut line = recall_entry(code, row, &found);
+        let source = names::row(workspace, &names::parse_subject(source)?)?;
+        line.values.insert("source_number".to_owned(), source.number);
+        line.names.insert("source".to_owned(), source.name);
+        home.watch.push(line);
+    }
+    Ok(())
+}
+
+fn recall_entry(code: &str, row: Row, recalls: &[RecallView]) -> HomeEntry {
+    let since = recalls.iter().map(|recall| recall.since.clone()).max();
+    let mut line = entry(code, Some(row), since, &[]);
+    if recalls.iter().any(|recall| recall.hazard == Hazard::Serious) {
+        line.values.insert("hazard".to_owned(), "serious".to_owned());
+    }
+    line
+}
+
+/// Whether we made the goods or were involved in shipping them. Needed because a full node holds every firm's goods.
+fn handled_goods(workspace: &Workspace, goods: &Subject) -> Result<bool, UserError> {
+    let us = workspace.party();
+    if goods.owner() == Some(us) {
+        return Ok(true);
+    }
+    let mut shipments = BTreeSet::new();
+    for decoded in timeline::history(workspace, goods)? {
+        match &decoded.payload {
+            Payload::LotMade(made) if made.maker == Some(PartyRef::Party(us)) => return Ok(true),
+            Payload::Packed(packed) => {
+                shipments.insert(packed.shipment.clone());
+            }
+            // A lot is not notified of the shipments of items serialised from it.
+            Payload::SerialMade(_) => {
+                let pieces = decoded.stored.record.subjects().iter();
+                let sent = pieces.filter_map(|piece| match &*workspace.state(piece)? {
+                    State::Serial(piece) => piece.shipment().cloned(),
+                    _ => None,
+                });
+                shipments.extend(sent);
+            }
+            _ => {}
+        }
+    }
+    Ok(shipments.iter().any(|shipment| is_involved_in(workspace, shipment)))
+}
+
+/// Whether we planned, send, hold or receive a shipment, or bought or sold what it carries.
+fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> bool {
+    let us = workspace.party();
+    if shipment.owner() == Some(us) {
+        return true;
+    }
+    let traded = |order: &Subject| {
+        let state = workspace.state(order);
+        let order = state.as_deref().and_then(State::order);
+        order.is_some_and(|order| order.counterparty(&us).is_some())
+    };
+    let state = workspace.state(shipment);
+    let shipment = state.as_deref().and_then(State::shipment);
+    shipment.is_some_and(|shipment| {
+        let sides = [shipment.consignor, shipment.holder, shipment.consignee];
+        sides.contains(&&PartyRef::Party(us)) || shipment.subscribers.iter().any(traded)
+    })
+}
+
+/// Whether a product is on one of our orders, or we handled one of these lots of it.
+fn handled_product(workspace: &Workspace, product: &Subject, lots: &[Row]) -> Result<bool, UserError> {
+    if !product.as_str().starts_with("product:") {
+        return Ok(false);
+    }
+    for row in open_subjects(workspace, &["order"], MAX_OPEN_SUBJECTS)?.rows {
+        let state = workspace.state(&names::parse_subject(&row.subject)?);
+        let order = state.as_deref().and_then(State::order);
+        if order.is_some_and(|order| order.lines.iter().any(|line| line.product == *product)) {
+            return Ok(true);
+        }
+    }
+    for row in lots {
+        let lot = names::parse_subject(&row.subject)?;
+        let is_of_it = workspace
+            .state(&lot)
+            .is_some_and(|state| state.links().contains(product));
+        if is_of_it && handled_goods(workspace, &lot)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The expiry of the newest certificate, if it is past or within 90 days.
+fn upcoming_expiry(inspections: &[InspectionView], now: Time) -> Option<Time> {
+    let newest = inspections
+        .iter()
+        .find_map(|inspection| inspection.certificate.as_ref())?;
+    (newest.valid_until <= now.plus_millis(EXPIRY_WARNING_MILLIS)).then_some(newest.valid_until)
+}

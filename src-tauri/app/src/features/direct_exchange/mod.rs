@@ -1,0 +1,539 @@
+//! Direct exchange between desktops: contacts, pending records, bilateral agreement and conflict resolution.
+
+pub(crate) mod confirmations;
+#[cfg(test)]
+pub(crate) mod tests;
+
+use crate::api::{
+    ConflictLine, ContactLine, DirectExchangeOverview, ExchangeStatus, PendingRecordLine, RejectedRecordLine,
+};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
+use crate::query::pending::PendingView;
+use crate::records::private;
+use crate::{App, attachments, business};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ledger::{Hash, Party, PublicKey, Record, Subject};
+use node::transport::Address;
+use node::{Clock as _, Contact, Invitation, PeerCopy, PeerRefusal, SystemClock};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::Arc;
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::{Access, Payload};
+
+/// Local store namespace of the contacts, keyed by node key.
+const CONTACTS_NAMESPACE: &str = "desks";
+/// Local store namespace of our own direct exchange settings.
+const SETTINGS_NAMESPACE: &str = "own-desk";
+/// The port we listen on.
+const PORT: &str = "port";
+/// Prefix of an encoded contact card.
+pub(crate) const CARD_PREFIX: &str = "sealroad-desk:";
+/// Maximum number of contacts.
+const MAX_CONTACTS: usize = 200;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+enum CardVersion {
+    #[serde(rename = "sealroad-desk.1")]
+    One,
+}
+
+/// A desktop's contact card. The link between node and firm is taken on trust from the sender; the firm's records are
+/// trusted only by their signatures.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ContactCard {
+    addresses: Vec<Address>,
+    form: CardVersion,
+    name: LocalText,
+    network: Hash,
+    pub(crate) node: PublicKey,
+    pub(crate) party: Party,
+    /// The X25519 key that documents are encrypted to; `None` if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) reading: Option<Hash>,
+}
+
+impl ContactCard {
+    pub(crate) fn to_text(&self) -> Result<String, UserError> {
+        let json = serde_json::to_vec(self).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+        Ok(format!("{CARD_PREFIX}{}", URL_SAFE_NO_PAD.encode(json)))
+    }
+
+    pub(crate) fn parse(text: &str) -> Result<Self, UserError> {
+        let bad = || UserError::new(ErrorCode::DeskBadCard).at("card");
+        let coded = text.trim().strip_prefix(CARD_PREFIX).ok_or_else(bad)?;
+        let json = URL_SAFE_NO_PAD.decode(coded).map_err(|_| bad())?;
+        serde_json::from_slice(&json).map_err(|_| bad())
+    }
+
+    fn contact(&self) -> Contact {
+        Contact {
+            addresses: self.addresses.clone(),
+            node: self.node,
+            party: self.party,
+        }
+    }
+}
+
+/// The cards of all contacts.
+pub(crate) fn contact_cards(workspace: &Workspace) -> Result<Vec<ContactCard>, UserError> {
+    let stored = workspace.local_store.list(CONTACTS_NAMESPACE)?;
+    // A card that an older build stored in another format must be added again.
+    Ok(stored
+        .into_iter()
+        .filter_map(|(_, card, _)| serde_json::from_value(card).ok())
+        .collect())
+}
+
+/// Restores the contacts and the listening port after the ledger is opened. If binding fails, the user can retry.
+pub(crate) fn open(workspace: &Workspace) -> Result<(), UserError> {
+    let Some(network) = workspace.network() else {
+        return Ok(());
+    };
+    if let Some(attachments) = workspace.attachments() {
+        network.enable_disclosure(Arc::clone(attachments), Arc::clone(&workspace.private));
+    }
+    network.set_contacts(contact_cards(workspace)?.iter().map(ContactCard::contact).collect())?;
+    if network.address().is_none()
+        && let Some(port) = workspace
+            .local_store
+            .get(SETTINGS_NAMESPACE, PORT)?
+            .and_then(|port| u16::try_from(port.as_u64()?).ok())
+    {
+        // The page shows that we are not listening.
+        let _taken = network.listen(Some(SocketAddr::from((Ipv4Addr::UNSPECIFIED, port))));
+    }
+    Ok(())
+}
+
+/// Listens on a port (0 for any), or stops listening.
+pub(crate) fn listen(app: &App, port: Option<u16>) -> Result<(), UserError> {
+    let workspace = app.workspace()?;
+    let network = workspace
+        .network()
+        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
+    let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
+    if descriptors.iter().any(|descriptor| descriptor.node == *network.key()) {
+        // Peers expect the validator on its advertised port.
+        return Err(UserError::new(ErrorCode::DeskValidatorListens).at("port"));
+    }
+    let at = port.map(|port| SocketAddr::from((Ipv4Addr::UNSPECIFIED, port)));
+    network.listen(at).map_err(|error| {
+        let what = error.to_string();
+        let value = port.map_or_else(String::new, |port| port.to_string());
+        UserError::new(ErrorCode::DeskCannotListen)
+            .at("port")
+            .with("value", value)
+            .with("what", what)
+    })?;
+    match network.address().filter(|_| port.is_some()) {
+        Some(address) => workspace
+            .local_store
+            .put(SETTINGS_NAMESPACE, PORT, &json!(address.port()))?,
+        None => workspace.local_store.delete(SETTINGS_NAMESPACE, PORT)?,
+    }
+    Ok(())
+}
+
+/// Adds a contact from its card.
+pub(crate) fn add_contact(app: &App, card: &str) -> Result<(), UserError> {
+    let workspace = app.workspace()?;
+    let network = workspace
+        .network()
+        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
+    let card = ContactCard::parse(card)?;
+    if card.network != workspace.node.network() {
+        return Err(UserError::new(ErrorCode::DeskOtherNetwork)
+            .at("card")
+            .with("expected", workspace.node.genesis().name()));
+    }
+    if card.party == workspace.identity().party || card.node == *network.key() {
+        return Err(UserError::new(ErrorCode::DeskOwnCard).at("card"));
+    }
+    let known = contact_cards(&workspace)?;
+    if known.len() >= MAX_CONTACTS && known.iter().all(|one| one.node != card.node) {
+        return Err(UserError::new(ErrorCode::DeskTooMany).with("expected", MAX_CONTACTS));
+    }
+    let value = serde_json::to_value(&card).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    workspace
+        .local_store
+        .put(CONTACTS_NAMESPACE, &card.node.to_string(), &value)?;
+    open(&workspace)
+}
+
+/// Removes a contact.
+pub(crate) fn remove_contact(app: &App, node: &str) -> Result<(), UserError> {
+    let workspace = app.workspace()?;
+    workspace.local_store.delete(CONTACTS_NAMESPACE, node)?;
+    open(&workspace)?;
+    Ok(workspace.private.remove_peer(node)?)
+}
+
+/// Resolves a conflict between our record and a peer's.
+pub(crate) fn resolve_conflict(app: &App, conflicting: &str, accept_theirs: bool) -> Result<(), UserError> {
+    let workspace = app.workspace()?;
+    match workspace
+        .node
+        .resolve_conflict(parse_record_id(conflicting)?, accept_theirs)?
+    {
+        true => {
+            if let Some(network) = workspace.network() {
+                network.notify_outbox();
+            }
+            Ok(())
+        }
+        false => Err(UserError::new(ErrorCode::DeskSettled)),
+    }
+}
+
+/// Dismisses a rejected record.
+pub(crate) fn dismiss_rejected(app: &App, id: &str) -> Result<(), UserError> {
+    match app.workspace()?.node.dismiss_rejected(parse_record_id(id)?)? {
+        true => Ok(()),
+        false => Err(UserError::new(ErrorCode::DeskSettled)),
+    }
+}
+
+fn parse_record_id(text: &str) -> Result<Hash, UserError> {
+    text.parse()
+        .map_err(|_| UserError::new(ErrorCode::BadRecord).at("id").with("value", text))
+}
+
+/// The data from which the direct exchange page is built.
+struct PageContext<'a> {
+    workspace: &'a Workspace,
+    pending: PendingView<'a>,
+    own_party: Party,
+    contact_cards: Vec<ContactCard>,
+    held: Vec<PeerCopy>,
+    outbox: Vec<Record>,
+    to_confirm: BTreeMap<Hash, Payload>,
+    peer_refusals: BTreeMap<Hash, PeerRefusal>,
+}
+
+/// Counts of actions required, by home page code: custody offers, confirmations, conflicts and rejected records. Other
+/// pending answers have their own pages and Home entries.
+pub(crate) fn action_counts(workspace: &Workspace) -> Result<Vec<(&'static str, usize)>, UserError> {
+    let context = PageContext::new(workspace)?;
+    let offers = context.outbox.iter().filter(|record| {
+        let payload = parse_payload(record);
+        payload.is_some_and(|payload| context.is_open_custody_offer(&record.id(), &payload))
+    });
+    let counts = [
+        ("desk-offers", offers.count()),
+        ("desk-statements", context.to_confirm.len()),
+        ("desk-choices", context.conflicts()?.len()),
+        ("aside", workspace.node.rejected_records()?.len()),
+    ];
+    Ok(counts.into_iter().filter(|(_, count)| *count > 0).collect())
+}
+
+/// Builds the direct exchange page.
+pub(crate) fn page(app: &App) -> Result<DirectExchangeOverview, UserError> {
+    let workspace = app.workspace()?;
+    let exchanges = workspace
+        .network()
+        .map(node::Network::contact_statuses)
+        .unwrap_or_default();
+    let context = PageContext::new(&workspace)?;
+    let now = SystemClock.now();
+    let mut contacts = Vec::new();
+    for card in &context.contact_cards {
+        let exchange = exchanges.get(&card.node);
+        let last_seen = exchange.and_then(|exchange| exchange.last_seen);
+        let ago = |time: ledger::Time| u64::try_from(now.millis().saturating_sub(time.millis()) / 1000).unwrap_or(0);
+        contacts.push(ContactLine {
+            node: card.node.to_string(),
+            party: card.party.to_string(),
+            name: context.name(&card.party)?,
+            addresses: card.addresses.iter().map(ToString::to_string).collect(),
+            heard: last_seen.map(|time| saturating_u32(ago(time))),
+            failed: exchange.and_then(|exchange| exchange.last_error.clone()),
+            reads: card.reading.is_some(),
+        });
+    }
+    contacts.sort_by(|one, other| {
+        names::any_language(&one.name)
+            .cmp(names::any_language(&other.name))
+            .then(one.node.cmp(&other.node))
+    });
+    let waiting = context.outbox.iter().map(|record| context.pending_line(record));
+    let card = own_card(&workspace)?.map(|card| card.to_text()).transpose()?;
+    Ok(DirectExchangeOverview {
+        listening: public_address(&workspace).map(|address| address.to_string()),
+        card,
+        desks: contacts,
+        waiting: waiting.collect::<Result<_, _>>()?,
+        choices: context.conflicts()?,
+        aside: context.rejected_lines()?,
+        documents: attachments::newest(&workspace)?,
+    })
+}
+
+/// A firm's registered name, or else the name on its card.
+pub(crate) fn party_name(workspace: &Workspace, cards: &[ContactCard], party: &Party) -> Result<LocalText, UserError> {
+    let registered = names::party_name(workspace, party)?;
+    if registered.texts().next().is_some() {
+        return Ok(registered);
+    }
+    let card = cards.iter().find(|card| card.party == *party);
+    Ok(card.map_or_else(
+        || LocalText::in_all_languages(&party.to_string()),
+        |card| card.name.clone(),
+    ))
+}
+
+/// The address at which peers reach this desktop.
+fn public_address(workspace: &Workspace) -> Option<SocketAddr> {
+    let address = workspace.network()?.address()?;
+    Some(match address.ip().is_unspecified() {
+        true => SocketAddr::new(node::transport::own_address(), address.port()),
+        false => address,
+    })
+}
+
+fn own_card(workspace: &Workspace) -> Result<Option<ContactCard>, UserError> {
+    let Some(network) = workspace.network() else {
+        return Ok(None);
+    };
+    let party = workspace.identity().party;
+    Ok(Some(ContactCard {
+        addresses: public_address(workspace).map(Address::from).into_iter().collect(),
+        form: CardVersion::One,
+        name: names::party_name(workspace, &party)?,
+        network: workspace.node.network(),
+        node: *network.key(),
+        party,
+        reading: attachments::encryption_key(workspace),
+    }))
+}
+
+/// Whether a payload accepts or confirms another party's record.
+fn is_acceptance(payload: &Payload) -> bool {
+    match payload {
+        Payload::HandoverAccepted(_)
+        | Payload::ShipmentConfirmed(_)
+        | Payload::GoodsConfirmed(_)
+        | Payload::OrderAccepted(_)
+        | Payload::OrderConfirmed(_) => true,
+        Payload::ChangeAnswered(answer) => answer.agreed.is_some(),
+        _ => false,
+    }
+}
+
+impl<'a> PageContext<'a> {
+    fn new(workspace: &'a Workspace) -> Result<Self, UserError> {
+        let exchanges = workspace
+            .network()
+            .map(node::Network::contact_statuses)
+            .unwrap_or_default();
+        let refused = exchanges.into_values().flat_map(|exchange| exchange.refused);
+        let pending = PendingView::new(workspace);
+        Ok(Self {
+            own_party: workspace.identity().party,
+            contact_cards: contact_cards(workspace)?,
+            held: workspace.node.peer_copies()?,
+            outbox: pending.outbox()?.to_vec(),
+            pending,
+            to_confirm: confirmations::pending_confirmations(workspace)?,
+            peer_refusals: refused.map(|one| (one.id, one)).collect(),
+            workspace,
+        })
+    }
+
+    fn name(&self, party: &Party) -> Result<LocalText, UserError> {
+        party_name(self.workspace, &self.contact_cards, party)
+    }
+
+    /// Firms whose desktops also hold a record.
+    fn holders(&self, id: &Hash) -> BTreeSet<Party> {
+        let nodes = self.held.iter().filter(|held| held.id == *id);
+        let cards = nodes.filter_map(|held| self.contact_cards.iter().find(|card| card.node == held.node));
+        cards.map(|card| card.party).collect()
+    }
+
+    /// Both sides have both records.
+    fn is_agreed(&self, answer: &Record, payload: &Payload) -> bool {
+        if !is_acceptance(payload) {
+            return false;
+        }
+        if *answer.party() != self.own_party {
+            return true;
+        }
+        // A third firm holding the record does not make it agreed.
+        let mut others = answer.refers().iter().filter_map(|id| self.author(id));
+        let holders = self.holders(&answer.id());
+        others.any(|author| holders.contains(&author))
+    }
+
+    /// The author of a pending or confirmed record.
+    fn author(&self, id: &Hash) -> Option<Party> {
+        let pending = self.outbox.iter().find(|record| record.id() == *id);
+        pending.map(|record| *record.party()).or_else(|| {
+            let confirmed = self.workspace.node.record(id).ok().flatten()?;
+            Some(*confirmed.record.party())
+        })
+    }
+
+    fn progress(&self, record: &Record, payload: &Payload) -> ExchangeStatus {
+        let answers = self
+            .outbox
+            .iter()
+            .filter(|answer| answer.refers().contains(&record.id()));
+        let mut answers = answers.filter_map(|answer| Some((answer, parse_payload(answer)?)));
+        if self.is_agreed(record, payload)
+            || answers.any(|(answer, answer_payload)| self.is_agreed(answer, &answer_payload))
+        {
+            ExchangeStatus::Agreed
+        } else if *record.party() != self.own_party || !self.holders(&record.id()).is_empty() {
+            ExchangeStatus::Shared
+        } else {
+            ExchangeStatus::Signed
+        }
+    }
+
+    fn pending_line(&self, record: &Record) -> Result<PendingRecordLine, UserError> {
+        let payload = Payload::parse(record.kind(), record.body_json())?;
+        let id = record.id();
+        let to_confirm = self.to_confirm.get(&id).cloned();
+        let mine = *record.party() == self.own_party;
+        // Peers never accept a third firm's records from us.
+        let refusal = self.peer_refusals.get(&id).filter(|_| mine);
+        let refusal = refusal.map(|why| violation_error(why.rule.clone(), why.field.clone(), why.values.clone()));
+        let holders = self.holders(&id);
+        Ok(PendingRecordLine {
+            id: id.to_string(),
+            party: record.party().to_string(),
+            name: self.name(record.party())?,
+            mine,
+            claimed: record.claimed().to_string(),
+            progress: self.progress(record, &payload),
+            held_by: holders.iter().map(|party| self.name(party)).collect::<Result<_, _>>()?,
+            to_answer: to_confirm.is_some()
+                || self.is_open_custody_offer(&id, &payload)
+                || self.awaits_our_answer(record)?,
+            to_confirm,
+            subject: names::row(self.workspace, &main_subject(record)?)?,
+            not_kept: refusal,
+            payload,
+            documents: attachments::for_record(self.workspace, &id)?,
+            private: private::readable_fields(self.workspace, &id)?,
+        })
+    }
+
+    /// Whether a record is an unanswered offer of custody to us.
+    fn is_open_custody_offer(&self, id: &Hash, payload: &Payload) -> bool {
+        let to_us = matches!(payload, Payload::HandoverOffered(offer) if offer.to == PartyRef::Party(self.own_party));
+        to_us && !self.outbox.iter().any(|answer| answer.refers().contains(id))
+    }
+
+    /// Whether this is the latest record on a subject, is by another firm, and awaits our answer.
+    fn awaits_our_answer(&self, record: &Record) -> Result<bool, UserError> {
+        let about = main_subject(record)?;
+        let last = self.outbox.iter().rfind(|one| one.subjects().contains(&about));
+        if *record.party() == self.own_party || last.map(Record::id) != Some(record.id()) {
+            return Ok(false);
+        }
+        let view = self.pending.view(&about)?;
+        let owed = view.as_ref().map(business::pending_actions).unwrap_or_default();
+        Ok(owed.iter().any(|owed| owed.by == PartyRef::Party(self.own_party)))
+    }
+
+    fn conflicts(&self) -> Result<Vec<ConflictLine>, UserError> {
+        let mut conflicts = Vec::new();
+        for conflicting in self
+            .workspace
+            .node
+            .conflicting_records()?
+            .into_iter()
+            .filter(|conflicting| !conflicting.dismissed)
+        {
+            if let Some(ours) = self.outbox.iter().find(|record| record.id() == conflicting.against) {
+                conflicts.push(ConflictLine {
+                    ours: self.pending_line(ours)?,
+                    theirs: self.pending_line(&conflicting.record)?,
+                });
+            }
+        }
+        Ok(conflicts)
+    }
+
+    fn rejected_lines(&self) -> Result<Vec<RejectedRecordLine>, UserError> {
+        let mut lines = Vec::new();
+        for one in self.workspace.node.rejected_records()? {
+            let subject = names::row(self.workspace, &main_subject(&one.record)?)?;
+            let history = subject
+                .subject
+                .parse()
+                .ok()
+                .map(|subject: Subject| latest_record_id(self.workspace, &subject));
+            lines.push(RejectedRecordLine {
+                id: one.record.id().to_string(),
+                payload: Payload::parse(one.record.kind(), one.record.body_json())?,
+                subject,
+                why: parse_violation(&one.violation),
+                at: one.at.to_string(),
+                instead: history.transpose()?.flatten().map(|id| id.to_string()),
+                private: private::readable_fields(self.workspace, &one.record.id())?,
+            });
+        }
+        Ok(lines)
+    }
+}
+
+/// The main subject that a record creates or changes, as opposed to those it only notifies.
+pub(crate) fn main_subject(record: &Record) -> Result<Subject, UserError> {
+    let access_set = parse_payload(record).and_then(|payload| payload.access_set(record.party()).ok());
+    let writes = access_set.into_iter().flat_map(|access_set| access_set.writes);
+    let own = writes.filter(|write| write.access != Access::Upsert && write.subject.owner().is_some());
+    let first = own.min_by_key(|write| match write.access {
+        Access::Create => 0,
+        Access::Exclusive => 1,
+        _ => 2,
+    });
+    let about = first.map(|write| write.subject);
+    let about = about.or_else(|| record.subjects().first().cloned());
+    about.ok_or_else(|| UserError::new(ErrorCode::BadRecord))
+}
+
+/// The newest confirmed record about a subject.
+fn latest_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>, UserError> {
+    let count = workspace.node.entry(subject)?.map_or(0, |entry| entry.count);
+    let last = workspace.node.history(subject, count.saturating_sub(1), 1)?.pop();
+    Ok(last.map(|stored| stored.record.id()))
+}
+
+fn parse_payload(record: &Record) -> Option<Payload> {
+    Payload::parse(record.kind(), record.body_json()).ok()
+}
+
+/// A rule violation, local or reported by a peer, as an error.
+fn violation_error(rule: String, field: String, values: BTreeMap<String, String>) -> UserError {
+    UserError {
+        code: rule,
+        field: (!field.is_empty()).then_some(field),
+        values,
+        retry: false,
+    }
+}
+
+/// Parses the violation that was stored with a rejected record.
+fn parse_violation(stored: &[u8]) -> UserError {
+    #[derive(Deserialize)]
+    struct StoredViolation {
+        field: String,
+        rule: String,
+        values: BTreeMap<String, String>,
+    }
+    match serde_json::from_slice::<StoredViolation>(stored) {
+        Ok(stored) => violation_error(stored.rule, stored.field, stored.values),
+        Err(_) => UserError::new(ErrorCode::BadReply),
+    }
+}

@@ -1,0 +1,99 @@
+//! Tests ordering listed goods by direct exchange while no validator is reachable.
+
+use super::{LaneFixture, pending_of_kind, sign, wait_for_exchange_page, wait_until, wait_until_confirmed};
+use crate::App;
+use crate::tests::calls::{call_ok, product};
+use ledger::Subject;
+use serde_json::{Value, json};
+
+const ORDERED: &str = "marketplace.ordered.1";
+const ACCEPTED: &str = "marketplace.accepted.1";
+
+/// Subject and status of the best search result for a number.
+fn top_result(app: &App, number: &str) -> (Value, Value) {
+    let found = call_ok(app, json!({ "call": "search", "text": number, "limit": 10 }));
+    (found["rows"][0]["subject"].clone(), found["rows"][0]["status"].clone())
+}
+
+/// Home's action-required entries for a subject or for received offers.
+fn required_actions(app: &App, subject: &Subject) -> Vec<[Value; 3]> {
+    let home = call_ok(app, json!({ "call": "home" }));
+    let now = home["now"].as_array().unwrap().iter();
+    let relevant = now.filter(|entry| entry["code"] == "desk-offers" || entry["subject"] == json!(subject));
+    relevant
+        .map(|entry| [&entry["code"], &entry["values"]["kind"], &entry["row"]["number"]].map(Value::clone))
+        .collect()
+}
+
+/// Lists a product of the seller's and waits until the other firm sees it.
+fn list_product(lane: &LaneFixture) -> Subject {
+    let seller = LaneFixture::party(&lane.seller);
+    let goods = Subject::owned("product", &seller.parse().unwrap(), "P-1").unwrap();
+    let page = json!({ "origin": "CN", "materials": [], "pictures": [], "identifiers": {}, "claims": [] });
+    let listed = json!({ "kind": "marketplace.listed.1", "body": { "product": goods, "page": page } });
+    sign(&lane.seller, &[product("P-1")]);
+    sign(&lane.seller, &[listed]);
+    // No record about it names the buyer.
+    let open = json!({ "call": "open", "subject": goods });
+    wait_until(&lane.carrier, &open, "what is on offer is known", |page| {
+        page["view"].is_object()
+    });
+    goods
+}
+
+#[test]
+fn order_of_listed_goods_is_agreed_offline() {
+    let mut lane = LaneFixture::new();
+    lane.introduce();
+    let [seller, buyer] = [&lane.seller, &lane.carrier].map(LaneFixture::party);
+    let goods = list_product(&lane);
+    let wanted = |kind: &str, number: &str| {
+        json!({ "kind": kind, "body": { "number": number, "seller": seller,
+            "lines": [{ "product": goods, "quantity": { "value": 20, "unit": "H87", "scale": 0 } }],
+            "delivery": { "incoterm": "DAP", "place": { "name": "Duisburg", "locode": "DEDUI" }, "by": "2027-01-20T23:59:59.000Z" } } })
+    };
+    let [enquiry, order] =
+        ["E-1", "O-1"].map(|number| Subject::owned("order", &buyer.parse().unwrap(), number).unwrap());
+    sign(&lane.carrier, &[wanted("marketplace.enquired.1", "E-1")]);
+    let orders = json!({ "call": "list", "table": "orders", "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 9 });
+    wait_until(&lane.seller, &orders, "the enquiry is confirmed", |page| {
+        page["total"] == 1 && page["chips"]["pending"] == 0
+    });
+    lane.stop();
+    let declined = json!({ "kind": "marketplace.declined.1", "body": { "order": enquiry } });
+    sign(&lane.seller, &[declined]);
+    assert_eq!(top_result(&lane.seller, "E-1"), (json!(enquiry), json!("declined")));
+    let offer = sign(&lane.carrier, &[wanted(ORDERED, "O-1")]).remove(0);
+    wait_for_exchange_page(&lane.seller, "the order is handed over", |page| {
+        pending_of_kind(page, ORDERED).len() == 1
+    });
+    // The order's page exists before any validator knows of it, and shows the pending action.
+    let page = call_ok(&lane.seller, json!({ "call": "open", "subject": order }));
+    assert_eq!(
+        (&page["view"]["stage"], &page["row"]["status"], &page["owed"][0]["kind"]),
+        (&json!("ordered"), &json!("ordered"), &json!("marketplace.accepted"))
+    );
+    assert_eq!(top_result(&lane.seller, "o-1"), (json!(order), json!("ordered")));
+    let owed = ["answer-owed", "marketplace.accepted", "O-1"].map(|text| json!(text));
+    assert_eq!(required_actions(&lane.seller, &order), [owed]);
+    let page = call_ok(&lane.seller, json!({ "call": "desks" }));
+    let line = pending_of_kind(&page, ORDERED)[0];
+    assert_eq!(
+        (&line["to_answer"], &line["subject"]["subject"]),
+        (&json!(true), &json!(order))
+    );
+    let accepted = json!({ "kind": ACCEPTED, "body": { "order": order, "offer": offer } });
+    let answer = sign(&lane.seller, &[accepted]).remove(0);
+    for app in [&lane.seller, &lane.carrier] {
+        wait_for_exchange_page(app, "both are agreed", |page| {
+            let lines = [pending_of_kind(page, ORDERED), pending_of_kind(page, ACCEPTED)].concat();
+            lines.len() == 2 && lines.iter().all(|line| line["progress"] == "agreed")
+        });
+        assert_eq!(top_result(app, "O-1"), (json!(order), json!("agreed")));
+    }
+    lane.start();
+    for app in [&lane.seller, &lane.carrier] {
+        wait_until_confirmed(app, &answer);
+    }
+}

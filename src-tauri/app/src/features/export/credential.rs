@@ -1,0 +1,113 @@
+//! W3C Verifiable Credentials (VC Data Model 2.0) secured with `eddsa-jcs-2022`, as `docs/protocol.md` describes them.
+//!
+//! A `did:key` document holds one key and never changes, so the issuer is the key that signs. The credential's `evidence` proves
+//! for which firm that key acts.
+
+use crate::business::parties;
+use crate::core::settings;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::features::detail;
+use crate::query::timeline::{self, DecodedRecord};
+use crate::records::compose::Signer;
+use ledger::{Hash, Party, PublicKey, Subject, canonical};
+use serde_json::{Value, json};
+
+/// Prefix of the evidence `id`; the evidence file follows in base64.
+pub(super) const EVIDENCE_URL: &str = "data:application/json;base64,";
+/// URLs only: verifiers compare the proof's context with the document's entry by entry, and some fail on objects.
+const CONTEXT: [&str; 2] = [
+    "https://www.w3.org/ns/credentials/v2",
+    "https://www.w3.org/ns/credentials/undefined-terms/v2",
+];
+/// Maximum JSON nesting: the deepest record plus the credential's own levels.
+const MAX_DEPTH: usize = 24;
+
+/// Issues a credential on a subject's state in our ledger.
+pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>, UserError> {
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", subject)
+    };
+    let view = detail::view(workspace, subject)?.ok_or_else(unknown)?;
+    let head = workspace.node.head().ok_or_else(unknown)?;
+    let history = timeline::history(workspace, subject)?;
+    let records: Vec<Hash> = history.iter().map(|decoded| decoded.stored.record.id()).collect();
+    let claims = json!({
+        "id": format!("urn:sealroad:{subject}"),
+        "network": workspace.node.network(),
+        "height": head.height,
+        "block": head.block,
+        "records": records,
+        "view": view,
+    });
+    issue(workspace, claims)
+}
+
+/// Issues a credential that a record is in our ledger. The record retains its author's signature.
+pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
+    let stored = &decoded.stored;
+    let record: Value = serde_json::from_str(stored.record.text()).map_err(|_| UserError::new(ErrorCode::BadRecord))?;
+    let claims = json!({
+        "id": format!("urn:sealroad:record:{}", stored.record.id()),
+        "network": workspace.node.network(),
+        "height": stored.height,
+        "witnessed": stored.time,
+        "record": record,
+    });
+    issue(workspace, claims)
+}
+
+/// Evidence of the firm's keys, among which `key` must have a valid mandate.
+fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Result<Value, UserError> {
+    let now = workspace.clock.now();
+    let mut mandates = parties::party_state(workspace, party)?
+        .into_iter()
+        .flat_map(|state| state.keys);
+    if !mandates.any(|one| one.key == *key && one.is_active(now)) {
+        return Err(UserError::new(ErrorCode::ExportNoMandate));
+    }
+    let file = super::evidence(&workspace.node, &Subject::party(party), Vec::new())?;
+    Ok(json!({
+        "id": format!("{EVIDENCE_URL}{}", settings::encode_base64(&file)),
+        "type": "MandateEvidence",
+        "party": party,
+    }))
+}
+
+fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>, UserError> {
+    let identity = workspace.identity();
+    let issuer = Signer::new(workspace, &identity).key()?.public();
+    let now = workspace.clock.now().to_string();
+    let seconds = format!("{}Z", now.get(..19).unwrap_or(&now));
+    let mut document = json!({
+        "@context": CONTEXT,
+        "type": ["VerifiableCredential"],
+        "issuer": issuer,
+        "validFrom": seconds,
+        "evidence": [mandate_evidence(workspace, &identity.party, &issuer)?],
+    });
+    document["credentialSubject"] = claims;
+    // The proof repeats the context: VC-DI-EDDSA 1.0, section 3.3.1.
+    let mut proof = json!({
+        "@context": CONTEXT,
+        "type": "DataIntegrityProof",
+        "cryptosuite": "eddsa-jcs-2022",
+        "created": seconds,
+        "proofPurpose": "assertionMethod",
+        "verificationMethod": format!("{issuer}#{}", issuer.multibase()),
+    });
+    let bytes = |value: &Value| {
+        canonical::to_bytes_within(value, MAX_DEPTH)
+            .map_err(|error| UserError::new(ErrorCode::BadText).with("what", error))
+    };
+    let signed = [
+        *Hash::of(&bytes(&proof)?).as_bytes(),
+        *Hash::of(&bytes(&document)?).as_bytes(),
+    ];
+    let signature = Signer::new(workspace, &identity).key()?.sign(&signed.concat());
+    proof["proofValue"] = json!(format!("z{}", bs58::encode(signature).into_string()));
+    document["proof"] = proof;
+    bytes(&document)
+}

@@ -1,0 +1,108 @@
+//! Scans exported JSON (evidence, credentials, EPCIS, customs data) for disclosed information. Values are recognised by
+//! shape, so new record kinds need no change here.
+
+use super::DisclosureScan;
+use crate::core::settings;
+use crate::features::export::credential::EVIDENCE_URL;
+use ledger::{Party, Subject};
+use serde::Deserialize;
+use serde_json::{Map, Value};
+use systems::shared::goods::LocalText;
+
+pub(super) const DIGITAL_LINK: &str = "https://id.gs1.org/";
+/// Private fields that hold money.
+const MONEY_FIELDS: [&str; 4] = ["prices", "amount", "values", "enclosed"];
+
+impl DisclosureScan {
+    /// Scans a JSON file.
+    pub(crate) fn scan_json(&mut self, bytes: &[u8]) {
+        if let Ok(value) = serde_json::from_slice(bytes) {
+            self.scan_value(&value);
+        }
+    }
+
+    fn scan_value(&mut self, value: &Value) {
+        match value {
+            Value::String(text) => self.scan_text(text),
+            Value::Array(list) => {
+                self.scan_customs_elements(list);
+                list.iter().for_each(|one| self.scan_value(one));
+            }
+            Value::Object(members) => self.scan_object(members),
+            _ => {}
+        }
+    }
+
+    fn scan_object(&mut self, members: &Map<String, Value>) {
+        let has_address = members.get("address").is_some_and(Value::is_string);
+        match members.get("name") {
+            Some(Value::String(field)) if members.contains_key("salt") => {
+                match MONEY_FIELDS.contains(&field.as_str()) {
+                    true => self.prices = true,
+                    false => self.confidential = true,
+                }
+            }
+            Some(name) if members.contains_key("roles") => {
+                self.add_firm(&LocalText::deserialize(name).unwrap_or_default(), has_address);
+            }
+            _ => {}
+        }
+        for (member, value) in members {
+            match (member.as_str(), value.get("name").and_then(Value::as_str)) {
+                // Keys that sign are not firms.
+                ("key" | "issuer" | "verificationMethod", _) if value.is_string() => {}
+                // The persons of a declaration.
+                ("exporter" | "consignee", Some(name)) => {
+                    let has_address = value.get("address").is_some_and(Value::is_string);
+                    self.add_firm(&LocalText::in_all_languages(name), has_address);
+                }
+                _ => self.scan_value(value),
+            }
+        }
+    }
+
+    fn scan_text(&mut self, text: &str) {
+        let bare = text.strip_prefix("urn:sealroad:").unwrap_or(text);
+        if let Some(encoded) = text.strip_prefix(EVIDENCE_URL) {
+            self.scan_json(&settings::decode_base64(encoded, "evidence").unwrap_or_default());
+        } else if text.starts_with('{') {
+            // A captured EPCIS event is stored as text.
+            self.scan_json(text.as_bytes());
+        } else if text.starts_with(DIGITAL_LINK) {
+            self.links.insert(text.to_owned());
+        } else if text.starts_with("urn:epc:") {
+            self.add_number("code", text);
+        } else if let Ok(party) = bare.parse::<Party>() {
+            self.add_subject(&Subject::party(&party));
+        } else if let Ok(subject) = bare.parse::<Subject>() {
+            self.add_identifier(&subject);
+        }
+    }
+
+    /// The data elements of a declaration or of one of its lines: a list of `{name, value}`.
+    fn scan_customs_elements(&mut self, list: &[Value]) {
+        let element = |name: &str| {
+            let found = list.iter().find(|one| one.get("name").is_some_and(|its| its == name));
+            found.and_then(|one| one.get("value")).filter(|value| !value.is_null())
+        };
+        let text = |name: &str| element(name).and_then(Value::as_str);
+        for side in ["exporter", "consignee"] {
+            if let Some(name) = text(&format!("{side}.name")) {
+                self.add_firm(
+                    &LocalText::in_all_languages(name),
+                    text(&format!("{side}.address")).is_some(),
+                );
+            }
+        }
+        if let Some(description) = text("description") {
+            self.add_number("product", text("item").unwrap_or(description)).name =
+                Some(LocalText::in_all_languages(description));
+        }
+        for (name, r#type) in [("order", "order"), ("transport_document", "shipment")] {
+            if let Some(number) = text(name) {
+                self.add_number(r#type, number);
+            }
+        }
+        self.prices |= element("goods").or_else(|| element("total")).is_some();
+    }
+}

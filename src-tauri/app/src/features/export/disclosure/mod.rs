@@ -1,0 +1,139 @@
+//! Determines from an exported file's content what it discloses to its reader (decision 0028).
+
+mod json;
+mod pdf;
+
+use crate::api::{DisclosedFirm, DisclosedGroup, DisclosedSubject, Disclosure};
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
+use ledger::{Subject, SubjectParts};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::LocalText;
+use systems::view::Row;
+
+/// Maximum subjects listed per type; the rest are only counted.
+const MAX_LISTED: usize = 50;
+
+/// The subjects found under one number; two firms may use the same number.
+#[derive(Default)]
+struct NumberedSubjects {
+    subjects: BTreeSet<Subject>,
+    name: Option<LocalText>,
+}
+
+/// Accumulates what a file discloses while it is scanned.
+#[derive(Default)]
+pub(crate) struct DisclosureScan {
+    /// Firms that appear by name, keyed by that name.
+    named: BTreeMap<String, DisclosedFirm>,
+    /// Parties and partners that appear by identifier.
+    identified: BTreeSet<Subject>,
+    /// By type and number.
+    numbered: BTreeMap<String, BTreeMap<String, NumberedSubjects>>,
+    /// GS1 Digital Links, which may resolve to goods that we know.
+    links: BTreeSet<String>,
+    prices: bool,
+    confidential: bool,
+}
+
+impl DisclosureScan {
+    fn add_firm(&mut self, name: &LocalText, address: bool) {
+        let key = names::any_language(name);
+        if key.is_empty() {
+            return;
+        }
+        let workspace = self.named.entry(key.to_owned()).or_insert_with(|| DisclosedFirm {
+            name: name.clone(),
+            named: true,
+            address: false,
+        });
+        workspace.address |= address;
+    }
+
+    fn add_number(&mut self, r#type: &str, number: &str) -> &mut NumberedSubjects {
+        let group = self.numbered.entry(r#type.to_owned()).or_default();
+        group.entry(number.to_owned()).or_default()
+    }
+
+    /// Adds a subject whose number appears in the file.
+    pub(crate) fn add_subject(&mut self, subject: &Subject) {
+        let row = Row::bare(subject);
+        let r#type = match subject.parts() {
+            SubjectParts::Code { scheme: "alliance", .. } => return,
+            SubjectParts::Code { .. } => "code",
+            SubjectParts::Owned {
+                type_name: "party" | "partner",
+                ..
+            } => {
+                self.identified.insert(subject.clone());
+                return;
+            }
+            SubjectParts::Owned { .. } => &row.r#type,
+        };
+        self.add_number(r#type, &row.number).subjects.insert(subject.clone());
+    }
+
+    /// Adds a subject whose full identifier appears, which also identifies its owner.
+    fn add_identifier(&mut self, subject: &Subject) {
+        self.add_subject(subject);
+        self.identified.extend(subject.owner().as_ref().map(Subject::party));
+    }
+
+    /// The summary; none if nothing was found.
+    pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>, UserError> {
+        for link in std::mem::take(&mut self.links) {
+            let known = crate::features::search::resolve(workspace, &link)?.known;
+            if known.is_empty() {
+                self.add_number("code", link.trim_start_matches(json::DIGITAL_LINK));
+            }
+            known.iter().for_each(|subject| self.add_subject(subject));
+        }
+        let mut unnamed = Vec::new();
+        for subject in &self.identified {
+            let name = names::row(workspace, subject)?.name;
+            if !self.named.contains_key(names::any_language(&name)) {
+                unnamed.push(DisclosedFirm {
+                    name,
+                    named: false,
+                    address: false,
+                });
+            }
+        }
+        let groups = self
+            .numbered
+            .into_iter()
+            .map(|(r#type, found)| group(workspace, r#type, found));
+        let disclosure = Disclosure {
+            firms: self.named.into_values().chain(unnamed).collect(),
+            groups: groups.collect::<Result<_, _>>()?,
+            prices: self.prices,
+            confidential: self.confidential,
+        };
+        let nothing = disclosure.firms.is_empty() && disclosure.groups.is_empty() && !self.prices && !self.confidential;
+        Ok((!nothing).then_some(disclosure))
+    }
+}
+
+fn group(
+    workspace: &Workspace,
+    r#type: String,
+    found: BTreeMap<String, NumberedSubjects>,
+) -> Result<DisclosedGroup, UserError> {
+    let count: usize = found.values().map(|one| one.subjects.len().max(1)).sum();
+    let mut first = Vec::new();
+    for (number, one) in found.into_iter().take(MAX_LISTED) {
+        let name = match (one.name, one.subjects.first()) {
+            (Some(name), _) => name,
+            (None, Some(subject)) if r#type == "product" => names::row(workspace, subject)?.name,
+            _ => LocalText::default(),
+        };
+        first.push(DisclosedSubject { number, name });
+    }
+    Ok(DisclosedGroup {
+        r#type,
+        count: saturating_u32(count as u64),
+        first,
+    })
+}

@@ -1,0 +1,246 @@
+//! Exports files for third parties: evidence, the anchor, EPCIS and verifiable credentials.
+
+mod credential;
+mod disclosure;
+#[cfg(test)]
+pub(crate) mod tests;
+
+pub(crate) use disclosure::DisclosureScan;
+
+use crate::api::{ExportReply, GeneratedFile};
+use crate::core::settings;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
+use crate::query::timeline::{self, DecodedRecord};
+use crate::records::private;
+use crate::{App, business};
+use ledger::{Hash, Opening, Subject, Trust, Verdict};
+use node::{BlobStore, Node};
+use std::collections::BTreeSet;
+
+/// The standalone page with which a buyer verifies evidence; missing if the UI was not built.
+#[derive(rust_embed::Embed)]
+#[folder = "../../ui/dist"]
+#[include = "verify.html"]
+#[allow_missing = true]
+struct VerifierAssets;
+
+/// Exports a subject or record and reports what the file discloses.
+pub(crate) fn export(
+    app: &App,
+    subject: Option<String>,
+    record: Option<String>,
+    kind: &str,
+) -> Result<ExportReply, UserError> {
+    let workspace = app.workspace()?;
+    let (name, content) = build_file(app, &workspace, subject, record, kind)?;
+    let mut findings = DisclosureScan::default();
+    // The anchor is the network's public genesis document.
+    if !matches!(kind, "anchor" | "verifier") {
+        findings.scan_json(&content);
+    }
+    export_reply(&workspace, name, &content, findings)
+}
+
+/// Wraps a file and its disclosure summary as a reply.
+pub(crate) fn export_reply(
+    workspace: &Workspace,
+    name: String,
+    content: &[u8],
+    findings: DisclosureScan,
+) -> Result<ExportReply, UserError> {
+    Ok(ExportReply {
+        file: GeneratedFile {
+            name,
+            content: settings::encode_base64(content),
+            path: None,
+            size: saturating_u32(content.len() as u64),
+        },
+        disclosure: findings.finish(workspace)?,
+    })
+}
+
+/// Builds the file's name and content.
+fn build_file(
+    app: &App,
+    workspace: &Workspace,
+    subject: Option<String>,
+    record: Option<String>,
+    kind: &str,
+) -> Result<(String, Vec<u8>), UserError> {
+    Ok(match (kind, subject, record) {
+        ("anchor", None, None) => ("anchor.json".to_owned(), workspace.node.anchor().to_bytes()),
+        ("anchor", ..) => return Err(UserError::new(ErrorCode::ExportAnchorAlone)),
+        ("verifier", ..) => {
+            let page = VerifierAssets::get("verify.html").ok_or_else(|| UserError::new(ErrorCode::ExportNoVerifier))?;
+            ("verify.html".to_owned(), page.data.into_owned())
+        }
+        ("evidence", Some(subject), None) => {
+            let subject = names::parse_subject(&subject)?;
+            (
+                file_name(&subject, "evidence.json"),
+                evidence(&workspace.node, &subject, Vec::new())?,
+            )
+        }
+        // Exporting a single record deliberately discloses its private fields too.
+        ("evidence", None, Some(record)) => {
+            let decoded = verified_record(workspace, &record)?;
+            let subject = crate::features::ledger_pages::display_subject(&decoded.stored.record).cloned();
+            let subject = subject.ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
+            let openings = openings(workspace, &decoded.stored.record.id())?;
+            (
+                file_name(&subject, "evidence.json"),
+                evidence(&workspace.node, &subject, openings)?,
+            )
+        }
+        ("first-evidence", None, Some(record)) => {
+            let decoded = verified_record(workspace, &record)?;
+            (short_name(&record, "evidence.json"), migration_evidence(app, &decoded)?)
+        }
+        ("epcis", Some(subject), None) => {
+            let subject = names::parse_subject(&subject)?;
+            verify_subject(workspace, &subject)?;
+            let text =
+                crate::business::supply_chain::epcis::document(workspace, &related_records(workspace, &subject)?)?;
+            (file_name(&subject, "epcis.json"), text.into_bytes())
+        }
+        ("epcis", None, Some(record)) => {
+            let text =
+                crate::business::supply_chain::epcis::document(workspace, &[verified_record(workspace, &record)?])?;
+            (short_name(&record, "epcis.json"), text.into_bytes())
+        }
+        ("credential", None, Some(record)) => {
+            let decoded = verified_record(workspace, &record)?;
+            (
+                short_name(&record, "vc.json"),
+                credential::for_record(workspace, &decoded)?,
+            )
+        }
+        // Scripts read this as a plain record and without a passphrase, so the format must not change.
+        ("vc", None, Some(record)) => {
+            let decoded = verified_record(workspace, &record)?;
+            (short_name(&record, "json"), decoded.stored.record.bytes().to_vec())
+        }
+        ("credential" | "vc", Some(subject), None) => {
+            let subject = names::parse_subject(&subject)?;
+            verify_subject(workspace, &subject)?;
+            (
+                file_name(&subject, "vc.json"),
+                credential::for_subject(workspace, &subject)?,
+            )
+        }
+        ("customs-data", filing, None) => business::customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
+        ("evidence" | "first-evidence" | "epcis" | "credential" | "vc", ..) => {
+            return Err(UserError::new(ErrorCode::ExportOne).at("subject"));
+        }
+        _ => return Err(unknown_format(kind)),
+    })
+}
+
+fn unknown_format(kind: &str) -> UserError {
+    let expected = "evidence, first-evidence, epcis, credential, vc, customs-data, anchor, verifier";
+    let error = UserError::new(ErrorCode::UnknownChoice).at("as");
+    error.with("value", kind).with("expected", expected)
+}
+
+/// Builds evidence for a subject and verifies it as the recipient will, so that a damaged ledger cannot export false
+/// claims. Internal notes are never disclosed.
+pub(crate) fn evidence(node: &Node, subject: &Subject, mut openings: Vec<Opening>) -> Result<Vec<u8>, UserError> {
+    openings.retain(|opening| !private::is_internal(opening));
+    let bytes = node.evidence(subject, openings)?;
+    let report = ledger::verify(&bytes, &Trust::Expect(node.anchor()), None);
+    if report.verdict() == Verdict::Accepted {
+        return Ok(bytes);
+    }
+    let failed = report.checks().iter().find(|check| !check.passed);
+    let what = failed.map_or_else(String::new, |check| {
+        format!("{}: {}", check.name, check.reason.as_deref().unwrap_or_default())
+    });
+    Err(UserError::new(ErrorCode::ExportDoesNotHold)
+        .with("subject", subject)
+        .with("what", what))
+}
+
+/// The evidence that was stored when a record was migrated from another ledger.
+fn migration_evidence(app: &App, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
+    let provenance = decoded
+        .payload
+        .provenance()
+        .ok_or_else(|| UserError::new(ErrorCode::NotBrought))?;
+    let stored = BlobStore::for_folder(&app.folder).get(&provenance.evidence)?;
+    stored.ok_or_else(|| UserError::new(ErrorCode::FirstEvidenceElsewhere).with("hash", provenance.evidence))
+}
+
+/// Verifies a subject's evidence before it is exported in another format. A history too long for one evidence file is
+/// still exported.
+pub(crate) fn verify_subject(workspace: &Workspace, subject: &Subject) -> Result<(), UserError> {
+    match evidence(&workspace.node, subject, Vec::new()) {
+        Err(error) if error.code != ErrorCode::NodeUnknown => Err(error),
+        _ => Ok(()),
+    }
+}
+
+/// A file name from the first digits of a RecordId, enough to be distinct.
+fn short_name(record: &str, extension: &str) -> String {
+    format!("{}.{extension}", record.get(..12).unwrap_or("record"))
+}
+
+/// A file name from a subject's own number.
+pub(crate) fn file_name(subject: &Subject, extension: &str) -> String {
+    let last = subject.as_str().rsplit(':').next().unwrap_or_default();
+    let plain: String = last
+        .chars()
+        .map(|c| {
+            if c.is_ascii_alphanumeric() || "-._".contains(c) {
+                c
+            } else {
+                '-'
+            }
+        })
+        .collect();
+    format!("{plain}.{extension}")
+}
+
+fn verified_record(workspace: &Workspace, id: &str) -> Result<DecodedRecord, UserError> {
+    let unknown = || UserError::new(ErrorCode::UnknownRecord).at("record").with("value", id);
+    let hash: Hash = id.parse().map_err(|_| unknown())?;
+    let stored = workspace.node.record(&hash)?.ok_or_else(unknown)?;
+    if let Err(error) = stored.record.verify_signature() {
+        let what = format!("record {id} in block {}: {error}", stored.height);
+        return Err(UserError::new(ErrorCode::ExportDoesNotHold)
+            .with("subject", id)
+            .with("what", what));
+    }
+    timeline::decode(stored)
+}
+
+/// The openings we hold for a record's private fields.
+fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserError> {
+    let mut openings = private::openings(workspace, record)?;
+    let documents = workspace
+        .attachments()
+        .into_iter()
+        .flat_map(|attachments| attachments.for_record(record));
+    openings.extend(documents.map(|one| one.opening));
+    openings.sort_by(|one, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
+    Ok(openings)
+}
+
+/// The records of a subject, its source goods and its shipments, oldest first and deduplicated.
+fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>, UserError> {
+    let mut subjects = crate::query::trace::origins(workspace, subject)?;
+    subjects.push(subject.clone());
+    subjects.extend(crate::query::trace::shipments(workspace, subject)?);
+    let mut seen = BTreeSet::new();
+    let mut records = Vec::new();
+    for subject in subjects {
+        let fresh = timeline::history(workspace, &subject)?
+            .into_iter()
+            .filter(|decoded| seen.insert(decoded.stored.record.id()));
+        records.extend(fresh);
+    }
+    records.sort_by_key(|decoded| (decoded.stored.height, decoded.stored.index));
+    Ok(records)
+}

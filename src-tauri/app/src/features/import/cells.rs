@@ -1,0 +1,181 @@
+//! Parses a row's cells as codes, dates, numbers and weights, using the conventions of their file.
+
+use super::rows::RowParser;
+use super::values::{self, CodeWarning, Decimal, DecimalMark};
+use super::vocabulary::{self, GRAM, KILOGRAM};
+use super::{dates, notes, zones};
+use crate::i18n::Language;
+use crate::reference::gazetteer::days;
+use chrono::NaiveTime;
+use ledger::Time;
+use systems::shared::goods::{Place, Unit};
+
+/// Message code for a negative number. Scripts still see it as `import.not-a-number`.
+pub(super) const NEGATIVE: &str = "import.negative";
+
+impl RowParser<'_> {
+    /// A code as written. A damaged code that identifies the row or its goods is an error.
+    pub(super) fn code(&mut self, field: &str) -> Option<String> {
+        let (text, warning) = values::code(self.cell(field)?);
+        match warning {
+            Some(CodeWarning::Scientific) if matches!(field, "number" | "gtin") => {
+                self.error(field, &text, "import.code-scientific");
+                None
+            }
+            Some(CodeWarning::Scientific) => {
+                self.discard_cell(field, &text, "import.code-scientific");
+                None
+            }
+            Some(CodeWarning::Number) if field == "gtin" && ![8, 12, 13, 14].contains(&text.len()) => {
+                self.discard_cell(field, &text, "import.zeros-lost");
+                None
+            }
+            Some(CodeWarning::Number) | None => Some(text),
+        }
+    }
+
+    /// Parses a date as its last moment at `place`; a time without an offset is local to `place` too.
+    pub(super) fn date(&mut self, field: &'static str, place: Option<&Place>) -> Option<Time> {
+        let text = self.text(field)?;
+        let Some(written) = dates::parse_cell(self.cell(field)?) else {
+            self.discard_cell(field, &text, "import.not-a-date");
+            return None;
+        };
+        let Some(mut day) = self.conventions.day(field, &written) else {
+            self.discard_cell(field, &text, "import.date-ambiguous");
+            return None;
+        };
+        if !written.has_year {
+            let Some(complete) = self.with_year(field, day) else {
+                self.discard_cell(field, &text, "import.not-a-date");
+                return None;
+            };
+            day = complete;
+            self.note(field, &format!("{text} → {day}"), notes::YEAR_ASSUMED);
+        }
+        let local = day.and_time(written.time.unwrap_or(NaiveTime::MIN));
+        let (utc, warning) = match written.offset {
+            Some(offset) => (local - offset, None),
+            // Spreadsheets store a day as its midnight.
+            None if local.time() == NaiveTime::MIN => (zones::utc(day.and_time(days::last_moment()), place).0, None),
+            None => zones::utc(local, place),
+        };
+        let time = Time::from_millis(utc.and_utc().timestamp_millis()).ok();
+        match (time, warning) {
+            (None, _) => self.discard_cell(field, &text, "import.not-a-date"),
+            (_, Some(code)) => self.warn(field, &text, code),
+            _ => {}
+        }
+        time
+    }
+
+    /// A number, which may be followed by a unit of pieces, or by the type of its packages.
+    pub(super) fn number(&mut self, field: &'static str) -> Option<Decimal> {
+        self.amount(field, |unit| {
+            let pieces = vocabulary::unit(unit) == Some(Unit::H87);
+            let packages = field == "packages" && unit.chars().all(char::is_alphabetic);
+            let volume = field == "volume" && vocabulary::unit(unit) == Some(Unit::MTQ);
+            (unit.is_empty() || packages || volume || (field == "quantity" && pieces)).then_some(1)
+        })
+        .map(|(number, _)| number)
+    }
+
+    /// A weight in micrograms, and whether its unit is metric. The unit is that of the cell, the header, or the field.
+    pub(super) fn mass(&mut self, field: &'static str) -> Option<(i128, bool)> {
+        let column = match (self.conventions.mass_units.get(field), field, self.text("net_unit")) {
+            (Some(unit), ..) => Some(*unit),
+            (None, "net_g", _) => Some(GRAM),
+            (None, _, Some(unit)) => vocabulary::mass(&unit),
+            (None, _, None) => Some(KILOGRAM),
+        };
+        let (number, unit) = self.amount(field, |unit| {
+            if unit.is_empty() {
+                column
+            } else {
+                vocabulary::mass(unit)
+            }
+        })?;
+        let micrograms = i128::from(number.digits) * unit / 10_i128.pow(u32::from(number.scale));
+        Some((micrograms, unit % GRAM == 0))
+    }
+
+    /// A weight in kilograms.
+    pub(super) fn kilograms(&mut self, field: &'static str) -> Option<Decimal> {
+        let kilograms = Decimal::kilograms(self.mass(field)?.0);
+        if kilograms.is_none() {
+            self.discard_cell(field, &self.text(field)?, "import.not-a-number");
+        }
+        kilograms
+    }
+
+    /// The number of a cell, and the factor of the text that follows it.
+    fn amount(&mut self, field: &'static str, factor: impl Fn(&str) -> Option<i128>) -> Option<(Decimal, i128)> {
+        let cell = self.cell(field)?.clone();
+        let (digits, unit) = values::split_unit(&cell.text);
+        let amount = if cell.is_numeric {
+            values::stored_decimal(&cell.text).zip(factor(""))
+        } else if let Some(number) = values::parse_machine_number(&cell.text) {
+            Some(number).zip(factor(""))
+        } else {
+            match factor(unit) {
+                // Scripts for the first release rely on the Chinese reading. The UI still asks the user.
+                Some(factor) if self.is_ambiguous(field, digits) && self.conventions.language == Language::Zh => {
+                    self.warn(field, digits, "import.number-ambiguous");
+                    values::decimal(digits, DecimalMark::Dot).zip(Some(factor))
+                }
+                Some(_) if self.is_ambiguous(field, digits) => {
+                    self.discard_cell(field, digits, "import.number-ambiguous");
+                    return None;
+                }
+                factor => factor.and_then(|factor| Some((self.decimal(field, digits)?, factor))),
+            }
+        };
+        if amount.is_none() {
+            let unsigned = digits.strip_prefix(['-', '−']).map(str::trim_start);
+            let is_negative = unsigned.is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
+            let code = if is_negative { NEGATIVE } else { "import.not-a-number" };
+            self.discard_cell(field, &cell.text, code);
+        }
+        amount
+    }
+
+    /// Whether a number has two readings and nothing in the file decides between them.
+    fn is_ambiguous(&self, field: &'static str, text: &str) -> bool {
+        let readings = values::decimal(text, DecimalMark::Dot).zip(values::decimal(text, DecimalMark::Comma));
+        readings.is_some_and(|(dot, comma)| dot != comma)
+            && values::package_count(field, text).is_none()
+            && self
+                .conventions
+                .decimal_marks
+                .get(field)
+                .is_none_or(|points| points.is_empty())
+    }
+
+    fn decimal(&mut self, field: &'static str, text: &str) -> Option<Decimal> {
+        let (dot, comma) = (
+            values::decimal(text, DecimalMark::Dot),
+            values::decimal(text, DecimalMark::Comma),
+        );
+        if dot.is_none() || comma.is_none() || dot == comma {
+            return dot.or(comma).or_else(|| values::parse_machine_number(text));
+        }
+        if let Some(whole) = values::package_count(field, text) {
+            return Some(whole);
+        }
+        let points: Vec<DecimalMark> = self
+            .conventions
+            .decimal_marks
+            .get(field)
+            .into_iter()
+            .flatten()
+            .copied()
+            .collect();
+        match points[..] {
+            [point] => values::decimal(text, point),
+            _ => {
+                self.warn(field, text, "import.number-mixed");
+                if text.contains('.') { dot } else { comma }
+            }
+        }
+    }
+}

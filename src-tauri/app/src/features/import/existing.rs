@@ -1,0 +1,309 @@
+//! Compares imported rows with the ledger, so that a repeated import completes the first one and amends what has
+//! changed.
+
+use super::field_values::{self, FieldValues};
+use super::fields::lacks_agreed_date;
+use super::history::FieldHistory;
+use super::matching::PartnerDirectory;
+use super::partners::COUNTRY_NEEDED;
+use super::rows::{Remark, ValidRow};
+use super::{ImportFile, amend, notes, row_problem};
+use crate::api::{ImportChange, ImportNote, ImportOptions, ImportReport, ImportValue};
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::features::review;
+use crate::i18n::{self, Language};
+use crate::query::amendment;
+use crate::query::pending::{PendingSubject, PendingView};
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::logistics::plan::plan_of;
+use systems::logistics::state::Stage;
+use systems::parties::records::PartnerNamed;
+use systems::shared::amendment::Lifecycle;
+use systems::shared::goods::{Mode, PartyRef};
+use systems::{Payload, RuleSet, State};
+
+/// Maximum rows listed in one note.
+const MAX_LISTED: usize = 100;
+
+/// A row whose number is stored already.
+pub(super) struct ExistingRow {
+    pub(super) row: u32,
+    pub(super) id: String,
+    /// The fields in which it differs.
+    pub(super) changes: Vec<ImportChange>,
+}
+
+/// Drops unchanged rows and, under rule set 1, rows whose new partner has no country. A changed row becomes an
+/// amendment, with a note listing the fields; under rule set 1 it is left for the rules to reject.
+pub(super) fn reconcile(
+    workspace: &Workspace,
+    file: &ImportFile,
+    rows: Vec<ValidRow>,
+    language: Language,
+    report: &mut ImportReport,
+) -> Result<(Vec<ValidRow>, Vec<ExistingRow>), UserError> {
+    let (party, pending) = (workspace.identity().party, PendingView::new(workspace));
+    let directory = match rows.iter().any(|row| !row.partners.is_empty()) {
+        true => PartnerDirectory::load(workspace, language)?,
+        false => PartnerDirectory::default(),
+    };
+    let mut reconciler = Reconciler {
+        workspace,
+        file,
+        language,
+        can_amend: workspace.node.rule_status().current >= RuleSet::Two,
+        existing: Vec::new(),
+        summary: Summary::default(),
+    };
+    let (mut remaining, mut seen) = (Vec::new(), BTreeSet::new());
+    for mut row in rows {
+        let subject = review::created_subjects(&row.payload, &party).into_iter().next();
+        let subject = subject.filter(|subject| seen.insert(subject.clone()));
+        let found = subject.map(|subject| pending.find_with_outbox(&subject));
+        let found = found.transpose()?.flatten();
+        let current = found
+            .as_ref()
+            .and_then(|found| amendment::initial(&found.entry.state, &found.records));
+        let ambiguous = directory.resolve(&mut row, current.as_ref().and_then(plan_of), language);
+        report.doubtful.extend(ambiguous);
+        // For scripts, the first ETA is the date promised to the customer; later ones do not change it.
+        if let Payload::ShipmentPlanned(plan) = &mut row.payload
+            && file.options.eta_only != Some(true)
+            && lacks_agreed_date(&file.mapping)
+            && (found.is_none() || !reconciler.can_amend)
+        {
+            plan.due = plan.due.or(plan.eta);
+        }
+        reconciler.summary.reduced |= !reconciler.can_amend && amend::reduce_to_set_1(&mut row.payload);
+        let is_signed = match found.zip(current) {
+            Some((found, current)) => reconciler.convert_to_amendment(&found, current, &mut row)?,
+            None => true,
+        };
+        if is_signed && (reconciler.can_amend || row.warnings.iter().all(|warning| warning.code != COUNTRY_NEEDED)) {
+            remaining.push(row);
+            continue;
+        }
+        for remark in &row.warnings {
+            let list = if remark.code == COUNTRY_NEEDED {
+                &mut report.refused
+            } else {
+                &mut report.doubtful
+            };
+            list.push(row_problem(row.row, &row.id, remark, language));
+        }
+    }
+    let has_cargo = |row: &ValidRow| plan_of(&row.payload).is_some_and(|plan| plan.cargo.is_some());
+    reconciler.summary.cargo_is_public = workspace.is_alliance() && remaining.iter().any(has_cargo);
+    report.notes.extend(reconciler.summary.notes(language));
+    Ok((remaining, reconciler.existing))
+}
+
+/// One pass over the rows of a file.
+struct Reconciler<'a> {
+    workspace: &'a Workspace,
+    file: &'a ImportFile,
+    language: Language,
+    can_amend: bool,
+    existing: Vec<ExistingRow>,
+    summary: Summary,
+}
+
+impl Reconciler<'_> {
+    /// Turns a row into an amendment of its subject. Returns false if there is nothing to sign; the row then retains
+    /// only warnings about unusable cells.
+    fn convert_to_amendment(
+        &mut self,
+        found: &PendingSubject,
+        mut amendment: Payload,
+        row: &mut ValidRow,
+    ) -> Result<bool, UserError> {
+        let mut existing = ExistingRow {
+            row: row.row,
+            id: row.id.clone(),
+            changes: Vec::new(),
+        };
+        let version = found.entry.state.version();
+        if version.is_some_and(|version| version.lifecycle != Lifecycle::Active) {
+            self.summary.inactive.push(row.id.clone());
+            self.existing.push(existing);
+            row.warnings.clear();
+            return Ok(false);
+        }
+        let history = FieldHistory::load(self.workspace, found, &amendment)?;
+        let mut incoming = field_values::private(&row.private);
+        incoming.extend(field_values::public(&row.payload));
+        let mut stored = field_values::private(&history.current_private);
+        stored.extend(field_values::public(&amendment));
+        self.note_emptied(row, &incoming, &stored);
+        let delivered = matches!(&*found.entry.state, State::Shipment(state) if state.stage == Stage::Delivered);
+        existing.changes = compare(&history, &mut amendment, row, &self.file.options, delivered);
+        let [applied, conflicts] = [true, false].map(|applied| labels(&existing.changes, applied, self.language));
+        self.summary.unchanged += u32::from(existing.changes.is_empty());
+        let conflicts = conflicts.map(|labels| format!("{} ({labels})", row.id));
+        self.summary.edited.extend(conflicts);
+        self.existing.push(existing);
+        let Some(labels) = applied else {
+            row.warnings.retain(|warning| {
+                warning.code != COUNTRY_NEEDED && !incoming.contains_key(value_field(&warning.field))
+            });
+            return Ok(false);
+        };
+        if self.can_amend {
+            self.summary.amended.push(format!("{} ({labels})", row.id));
+            row.warnings.retain(|warning| warning.field != "mode");
+            // A conflict may have left the stored firm in place.
+            let firms = plan_of(&amendment).map(|plan| [&plan.consignor, &plan.consignee]);
+            let party = self.workspace.identity().party;
+            row.partners.retain(|partner| {
+                let who = Subject::owned("partner", &party, &partner.number).map(PartyRef::Partner);
+                who.is_ok_and(|who| firms.is_some_and(|firms| firms.contains(&&who)))
+            });
+            row.payload = amendment;
+        } else {
+            row.warnings = vec![Remark::new("", &labels, "import.row-differs")];
+        }
+        Ok(true)
+    }
+
+    /// Notes the columns in which the row has nothing although a value is stored.
+    fn note_emptied(&mut self, row: &ValidRow, incoming: &FieldValues, stored: &FieldValues) {
+        for column in self.file.mapping.columns.values() {
+            let has_warning = row.warnings.iter().any(|warning| warning.field == *column);
+            let is_emptied = match value_field(column) {
+                // Road is the default for a missing mode, in the row and possibly in the stored shipment.
+                "mode" => has_warning && stored.get("mode") != Some(&ImportValue::Mode(Mode::Truck)),
+                field => !has_warning && stored.contains_key(field) && !incoming.contains_key(field),
+            };
+            if is_emptied {
+                let rows = self.summary.emptied.entry(column.clone()).or_default();
+                rows.push(row.id.clone());
+            }
+        }
+    }
+}
+
+/// The field under which the value of a column is shown.
+fn value_field(column: &str) -> &str {
+    match column {
+        "net_g" => "net_kg",
+        other => other,
+    }
+}
+
+/// The localised name of a field.
+pub(super) fn label(field: &str, language: Language) -> String {
+    i18n::translate(language, &format!("import.fields.{field}"), &[])
+}
+
+/// The names of the fields that are applied, or of those that are not; none if there are none.
+fn labels(changes: &[ImportChange], applied: bool, language: Language) -> Option<String> {
+    let changes = changes.iter().filter(|change| change.applied == applied);
+    let labels: Vec<String> = changes.map(|change| label(&change.field, language)).collect();
+    (!labels.is_empty()).then(|| labels.join(", "))
+}
+
+/// Data for the notes that cover the whole file.
+#[derive(Default)]
+struct Summary {
+    unchanged: u32,
+    /// Each row's number with its fields that differ.
+    amended: Vec<String>,
+    edited: Vec<String>,
+    /// The numbers of cancelled shipments and archived products.
+    inactive: Vec<String>,
+    /// Field → the numbers of the rows in which it is empty although a value is stored.
+    emptied: BTreeMap<String, Vec<String>>,
+    reduced: bool,
+    cargo_is_public: bool,
+}
+
+impl Summary {
+    fn notes(&self, language: Language) -> impl Iterator<Item = ImportNote> {
+        let list = |rows: &[String], separator: &str| {
+            let more = (rows.len() > MAX_LISTED).then(|| format!("… +{}", rows.len() - MAX_LISTED));
+            let listed: Vec<String> = rows.iter().take(MAX_LISTED).cloned().chain(more).collect();
+            (!rows.is_empty()).then(|| listed.join(separator))
+        };
+        let emptied = self.emptied.iter();
+        let emptied: Vec<String> = emptied
+            .filter_map(|(field, rows)| Some(format!("{} ({})", label(field, language), list(rows, ", ")?)))
+            .collect();
+        let notes = [
+            ("import.rows-amended", list(&self.amended, "; ")),
+            ("import.rows-edited", list(&self.edited, "; ")),
+            ("import.rows-inactive", list(&self.inactive, ", ")),
+            ("import.cells-emptied", list(&emptied, "; ")),
+            (
+                "import.rows-unchanged",
+                (self.unchanged > 0).then(|| self.unchanged.to_string()),
+            ),
+            ("import.needs-upgrade", self.reduced.then(String::new)),
+            ("import.cargo-public", self.cargo_is_public.then(String::new)),
+        ];
+        let note = move |(code, value): (&str, Option<String>)| Some(notes::note(code, &value?, language));
+        notes.into_iter().filter_map(note)
+    }
+}
+
+/// Applies a row to `amendment`, which holds the stored details, and returns the differences. A field that was
+/// corrected by hand, or would revert to an earlier value, is a conflict, as is any change to a delivered shipment. A
+/// conflict is applied only if the user chose the file's value.
+fn compare(
+    history: &FieldHistory,
+    amendment: &mut Payload,
+    row: &mut ValidRow,
+    options: &ImportOptions,
+    delivered: bool,
+) -> Vec<ImportChange> {
+    let mut wanted = amendment.clone();
+    let public = amend::apply(row, &mut wanted, &[]);
+    let change = |field: &str, old: &FieldValues, new: &FieldValues, conflict: bool| {
+        let conflict = conflict || delivered;
+        let mut chosen = options.overwrite.iter().flatten();
+        let chosen = options.overwrite_all == Some(true) || chosen.any(|cell| cell.0 == row.row && cell.1 == field);
+        ImportChange {
+            field: field.to_owned(),
+            old: old.get(field).cloned(),
+            new: new
+                .get(field)
+                .cloned()
+                .map(|value| with_partner_name(value, &row.partners)),
+            conflict,
+            applied: !conflict || chosen,
+        }
+    };
+    let (mut changes, edited) = (Vec::new(), history.edited_by_hand());
+    let (old, new) = (field_values::public(amendment), field_values::public(&wanted));
+    for field in &public {
+        let reverts = |value: &ImportValue| old.get(*field) != Some(value) && history.had_value(field, value);
+        let conflict = edited.contains(field) || new.get(*field).is_some_and(reverts);
+        changes.push(change(field, &old, &new, conflict));
+    }
+    let stored = &history.current_private;
+    let (old, new) = (field_values::private(stored), field_values::private(&row.private));
+    for (field, value) in &row.private {
+        if stored.get(field) != Some(value) && !public.contains(&field.as_str()) {
+            let reverts = new
+                .get(field)
+                .is_some_and(|value| history.had_private_value(field, value));
+            changes.push(change(field, &old, &new, reverts));
+        }
+    }
+    let protected = changes.iter().filter(|change| !change.applied);
+    let protected: Vec<&str> = protected.map(|change| change.field.as_str()).collect();
+    amend::apply(row, amendment, &protected);
+    row.private.retain(|name, _| !protected.contains(&name.as_str()));
+    changes
+}
+
+/// Fills in a partner's name from the row, since a partner that loses a conflict is never created.
+fn with_partner_name(mut value: ImportValue, partners: &[PartnerNamed]) -> ImportValue {
+    if let ImportValue::Firm { subject, name, country } = &mut value
+        && let Some(partner) = partners.iter().find(|partner| subject.ends_with(&partner.number))
+    {
+        (*name, *country) = (partner.profile.name.clone(), partner.profile.country.clone());
+    }
+    value
+}

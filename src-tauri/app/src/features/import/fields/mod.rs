@@ -1,0 +1,174 @@
+//! Defines the fields that a sheet can fill, and maps columns to them from headers in three languages.
+
+mod definitions;
+mod headers;
+
+use crate::api::Mapping;
+use definitions::{PRODUCTS, SHIPMENTS};
+pub(crate) use headers::{language, mass_unit};
+
+/// The type of a sheet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SheetKind {
+    /// One shipment per row.
+    Shipments,
+    /// One product per row.
+    Products,
+}
+
+/// How a cell is parsed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CellType {
+    /// Plain text.
+    Text,
+    /// A code: text with leading zeros preserved.
+    Code,
+    /// A number.
+    Number,
+    /// A weight, with its unit in the cell or the header.
+    Mass,
+    /// A date.
+    Date,
+}
+
+/// An importable field.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Field {
+    /// Its name in mappings and reports.
+    pub(crate) name: &'static str,
+    /// A row without it is refused.
+    pub(crate) required: bool,
+    /// How its cells are read.
+    pub(crate) cell_type: CellType,
+    /// The value is confidential: the record holds a commitment (protocol, section 11) and the local store holds the
+    /// opening.
+    pub(crate) private: bool,
+}
+
+const fn field(name: &'static str, required: bool, cell_type: CellType) -> Field {
+    Field {
+        name,
+        required,
+        cell_type,
+        private: false,
+    }
+}
+
+const fn private(name: &'static str, cell_type: CellType) -> Field {
+    Field {
+        name,
+        required: false,
+        cell_type,
+        private: true,
+    }
+}
+
+impl SheetKind {
+    /// Its fields.
+    pub(crate) const fn fields(self) -> &'static [Field] {
+        match self {
+            Self::Shipments => SHIPMENTS,
+            Self::Products => PRODUCTS,
+        }
+    }
+
+    /// Its name in API calls.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Shipments => "shipments",
+            Self::Products => "products",
+        }
+    }
+
+    /// Parses its name in API calls.
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
+        [Self::Shipments, Self::Products]
+            .into_iter()
+            .find(|sheet| sheet.name() == name)
+    }
+
+    /// The field of this name.
+    pub(crate) fn field(self, name: &str) -> Option<&'static Field> {
+        self.fields().iter().find(|field| field.name == name)
+    }
+
+    /// Guesses the sheet type by which one recognises more of the headers.
+    pub(crate) fn guess(headers: &[String]) -> Self {
+        let (products, shipments) = (Self::Products.mapping(headers), Self::Shipments.mapping(headers));
+        let more = products.columns.len() > shipments.columns.len();
+        if !has_required_fields(Self::Shipments, &shipments) && (more || has_required_fields(Self::Products, &products))
+        {
+            Self::Products
+        } else {
+            Self::Shipments
+        }
+    }
+
+    /// Whether these headers cover every required field.
+    pub(crate) fn has_required_fields(self, headers: &[String]) -> bool {
+        has_required_fields(self, &self.mapping(headers))
+    }
+
+    /// Guesses the mapping from the headers: each field gets its best matching column, and each column at most one
+    /// field.
+    pub(crate) fn mapping(self, headers: &[String]) -> Mapping {
+        headers::mapping(self, headers)
+    }
+}
+
+/// Whether the sheet has an ETA but no agreed delivery date, so that the first ETA serves as that date.
+pub(crate) fn lacks_agreed_date(mapping: &Mapping) -> bool {
+    let has = |name: &str| {
+        mapping
+            .columns
+            .values()
+            .chain(mapping.defaults.keys())
+            .any(|field| field == name)
+    };
+    has("eta") && !has("due")
+}
+
+fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
+    let named = || mapping.columns.values().chain(mapping.defaults.keys());
+    let mut required = sheet.fields().iter().filter(|field| field.required);
+    required.all(|field| named().any(|name| name == field.name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn headers(text: &str) -> Vec<String> {
+        text.split('|').map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn recognises_headers_in_three_languages() {
+        for text in [
+            "Shipment No.|Consignor|Consignee|From|To",
+            "Sendungsnummer|Absender|Empfänger|Von|Nach",
+            "货运编号|发货人|收货人|起运地|目的地",
+        ] {
+            let headers = headers(text);
+            assert_eq!(SheetKind::guess(&headers), SheetKind::Shipments, "{text}");
+            let mapping = SheetKind::Shipments.mapping(&headers);
+            let fields: Vec<_> = headers.iter().map(|header| mapping.columns[header].as_str()).collect();
+            assert_eq!(fields, ["number", "consignor", "consignee", "from", "to"], "{text}");
+        }
+        for text in [
+            "SKU|Name|Unit|EAN",
+            "Artikelnummer|Bezeichnung|Einheit|EAN",
+            "货号|名称|单位|条码",
+        ] {
+            assert_eq!(SheetKind::guess(&headers(text)), SheetKind::Products, "{text}");
+        }
+    }
+
+    #[test]
+    fn column_maps_to_one_field_only() {
+        let mapping = SheetKind::Shipments.mapping(&headers("ID|Country|Vendor|Project Code|Manufacturing Site"));
+        let mut fields: Vec<_> = mapping.columns.values().collect();
+        fields.dedup();
+        assert_eq!(fields.len(), 5);
+    }
+}

@@ -1,0 +1,121 @@
+//! Matches firm names in a sheet to our own firm or our existing partners.
+
+use super::partners::{COUNTRY_NEEDED, SIDES};
+use super::rows::ValidRow;
+use crate::api::RowProblem;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::i18n::{self, Language};
+use crate::query::names;
+use crate::reference::spelling;
+use ledger::Subject;
+use node::RowQuery;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::logistics::records::ShipmentPlanned;
+use systems::shared::goods::PartyRef;
+
+const AMBIGUOUS: &str = "import.partner-ambiguous";
+
+struct KnownParty {
+    /// Its name and number, as a warning lists it.
+    label: String,
+    archived: bool,
+}
+
+/// Our own firm and our partners.
+#[derive(Default)]
+pub(super) struct PartnerDirectory {
+    firms: BTreeMap<PartyRef, KnownParty>,
+    /// By the [`spelling::key`] of each current name and of each partner's number.
+    by_key: BTreeMap<String, BTreeSet<PartyRef>>,
+}
+
+impl PartnerDirectory {
+    pub(super) fn load(workspace: &Workspace, language: Language) -> Result<Self, UserError> {
+        let us = workspace.identity().party;
+        let query = RowQuery {
+            type_filter: vec!["party".to_owned(), "partner".to_owned()],
+            limit: u32::MAX,
+            ..RowQuery::default()
+        };
+        workspace.node.wait_for_views();
+        let mut all = Self::default();
+        for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
+            let subject = names::parse_subject(&row.subject)?;
+            let name = names::in_language(&row.name, language);
+            let (who, label, number) = if subject == Subject::party(&us) {
+                (PartyRef::Party(us), name.to_owned(), "")
+            } else if row.r#type == "partner" && subject.owner() == Some(us) {
+                let label = format!("{name} ({})", row.number);
+                (PartyRef::Partner(subject), label, row.number.as_str())
+            } else {
+                continue;
+            };
+            let keys = row.name.texts().map(spelling::key);
+            for key in keys.chain([spelling::key(number)]).filter(|key| !key.is_empty()) {
+                all.by_key.entry(key).or_default().insert(who.clone());
+            }
+            let archived = row.status == "archived";
+            all.firms.insert(who, KnownParty { label, archived });
+        }
+        Ok(all)
+    }
+
+    /// The firms that match a name. `derived` is the partner that an import would create for it, which may have been
+    /// renamed since.
+    fn candidates(&self, name: &str, derived: &PartyRef, stored: Option<&PartyRef>) -> Vec<(&PartyRef, &KnownParty)> {
+        let named = self.by_key.get(&spelling::key(name)).into_iter().flatten();
+        let all: BTreeSet<&PartyRef> = named.chain([derived]).collect();
+        let mut found: Vec<_> = all.iter().filter_map(|who| self.firms.get_key_value(*who)).collect();
+        if stored.is_some_and(|stored| found.iter().any(|(who, _)| *who == stored)) {
+            found.retain(|(who, _)| Some(*who) == stored);
+        } else if found.iter().any(|(_, known)| !known.archived) {
+            found.retain(|(_, known)| !known.archived);
+        }
+        found
+    }
+
+    /// Substitutes known firms into a shipment and leaves in `row.partners` only those to be created. A firm of the
+    /// `stored` shipment is preferred if it matches. Returns a warning for each ambiguous name.
+    pub(super) fn resolve(
+        &self,
+        row: &mut ValidRow,
+        stored: Option<&ShipmentPlanned>,
+        language: Language,
+    ) -> Vec<RowProblem> {
+        let mut warnings = Vec::new();
+        let Payload::ShipmentPlanned(plan) = &mut row.payload else {
+            return warnings;
+        };
+        let ends = [
+            (&mut plan.consignor, stored.map(|plan| &plan.consignor)),
+            (&mut plan.consignee, stored.map(|plan| &plan.consignee)),
+        ];
+        for ((side, (who, stored)), partner) in SIDES.iter().zip(ends).zip(std::mem::take(&mut row.partners)) {
+            let name = names::any_language(&partner.profile.name);
+            match self.candidates(name, who, stored).as_slice() {
+                [] => {}
+                [(only, _)] => *who = (*only).clone(),
+                several => {
+                    let labels: Vec<&str> = several.iter().map(|(_, known)| known.label.as_str()).collect();
+                    warnings.push(RowProblem {
+                        row: row.row,
+                        id: row.id.clone(),
+                        field: side.name_field.to_owned(),
+                        value: name.to_owned(),
+                        code: AMBIGUOUS.to_owned(),
+                        reason: i18n::translate(language, AMBIGUOUS, &[("value", name), ("firms", &labels.join("; "))]),
+                    });
+                }
+            }
+            if self.firms.contains_key(who) {
+                row.warnings
+                    .retain(|warning| warning.field != side.country_field || warning.code != COUNTRY_NEEDED);
+            } else {
+                row.partners.push(partner);
+            }
+        }
+        warnings
+    }
+}

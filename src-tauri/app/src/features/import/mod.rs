@@ -1,0 +1,478 @@
+//! Imports spreadsheets and EPCIS files: parses them into records, validates those, then signs them in batches.
+
+mod amend;
+mod cells;
+mod container;
+mod conventions;
+mod countries;
+mod dates;
+mod detect;
+mod epcis;
+mod existing;
+mod field_values;
+mod fields;
+mod history;
+mod immutable_fields;
+mod legs;
+mod matching;
+mod notes;
+mod partners;
+mod places;
+mod preview;
+mod product;
+mod questions;
+mod route;
+mod rows;
+mod run;
+mod shipment;
+mod table;
+pub mod template;
+#[cfg(test)]
+pub(crate) mod tests;
+mod values;
+mod vocabulary;
+mod years;
+mod zones;
+
+use super::detail;
+use crate::App;
+use crate::api::{
+    CorrectedCell, ImportOptions, ImportPreview, ImportProgress, ImportValues, Mapping, RowProblem, SourceFile,
+};
+use crate::core::settings;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::fuzzing::ParsedImport;
+use crate::i18n::{self, Language};
+use crate::query::timeline::DecodedRecord;
+use chrono::{DateTime, NaiveDate};
+use detect::DetectedFile;
+use fields::SheetKind;
+use ledger::{Hash, Party, Subject};
+use node::LocalStore;
+use rows::{Importer, Remark};
+use run::ImportJob;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, PoisonError};
+use table::{ReadOptions, Table};
+
+/// Largest file: 64 MiB.
+const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
+/// Rows shown as a sample.
+const SAMPLE_ROWS: usize = 20;
+/// Maximum import jobs retained for later queries.
+const MAX_JOBS: usize = 8;
+const IMPORTED_NAMESPACE: &str = "imported-files";
+const MAPPINGS_NAMESPACE: &str = "mappings";
+/// Local store namespace for the source file of each imported event or amendment: RecordId → [`SourceFile`].
+const SOURCES_NAMESPACE: &str = "sources";
+
+/// Previewed or started import jobs, oldest first.
+pub(crate) type Imports = Vec<(String, Arc<ImportJob>)>;
+
+/// A parsed import file.
+#[derive(Clone)]
+pub(crate) struct ImportFile {
+    /// Its name.
+    name: String,
+    /// SHA-256.
+    hash: Hash,
+    /// Its parsed content.
+    content: Content,
+    /// The mapping in use.
+    mapping: Mapping,
+    /// The user's import options.
+    options: ImportOptions,
+}
+
+impl ImportFile {
+    /// The key under which it is recorded as imported; each later sheet of a workbook counts as a separate file.
+    fn key(&self) -> String {
+        if let Content::Sheet(_, table) = &self.content
+            && let (Some(sheet), Some(first)) = (&table.source.sheet, table.source.sheets.first())
+            && *sheet != first.name
+        {
+            return format!("{}:{}", self.hash, Hash::of(sheet.as_bytes()));
+        }
+        self.hash.to_string()
+    }
+}
+
+#[derive(Clone)]
+enum Content {
+    Sheet(SheetKind, Arc<Table>),
+    Epcis(Arc<Vec<u8>>),
+}
+
+impl Content {
+    fn name(&self) -> &'static str {
+        match self {
+            Self::Sheet(sheet, _) => sheet.name(),
+            Self::Epcis(_) => "epcis",
+        }
+    }
+}
+
+/// Previews an import: detects the file's type and columns and reports what would be imported.
+pub(crate) fn preview(
+    app: &App,
+    name: String,
+    file: &str,
+    kind: Option<&str>,
+    mapping: Option<Mapping>,
+    options: ImportOptions,
+) -> Result<ImportPreview, UserError> {
+    let workspace = app.workspace()?;
+    let bytes = settings::decode_base64(file, "file")?;
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(UserError::new(ErrorCode::ImportTooLarge).with("expected", MAX_FILE_BYTES));
+    }
+    questions::check(&options)?;
+    let mapping = mapping.map(table::normalized);
+    let choices = ReadOptions {
+        kind,
+        mapping: mapping.as_ref(),
+        sheet: options.sheet.as_deref(),
+        encoding: options.encoding.as_deref(),
+        header_row: options.header_row,
+    };
+    let file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
+    let language = match &options.language {
+        Some(tag) => Language::from_locale(tag),
+        None => language(app)?,
+    };
+    let plan = run::plan(&workspace, &file, &[], language)?;
+    let values = match (&file.content, options.corrections.as_deref()) {
+        (Content::Epcis(_), _) => None,
+        (_, None | Some([])) => Some(preview::values(&workspace, &plan)?),
+        (_, Some(cells)) => Some(preview::values(
+            &workspace,
+            &run::plan(&workspace, &file, cells, language)?,
+        )?),
+    };
+    let id = hex::encode(node::random::<8>()?);
+    let job = Arc::new(ImportJob::new(file.clone(), language, plan.ready_count()));
+    let mut imports = workspace.imports.lock().unwrap_or_else(PoisonError::into_inner);
+    if imports.len() >= MAX_JOBS {
+        let done = imports.iter().position(|(_, job)| !job.is_running()).unwrap_or(0);
+        imports.remove(done);
+    }
+    imports.push((id.clone(), job));
+    Ok(build_preview(id, &file, plan, values))
+}
+
+/// Parses a file with a detected type and mapping, without validating it against a ledger.
+///
+/// # Errors
+/// It cannot be imported.
+pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(UserError::new(ErrorCode::ImportTooLarge).with("expected", MAX_FILE_BYTES));
+    }
+    let (sheet, table) = match detect::detect("", bytes, &ReadOptions::default())? {
+        DetectedFile::Table(sheet, table) => (sheet, table),
+        DetectedFile::Epcis => {
+            let read = epcis::read(bytes);
+            return Ok(ParsedImport {
+                lines: read.events,
+                valid: read.valid.into_iter().map(|valid| valid.payload).collect(),
+                errors: read.errors.len(),
+            });
+        }
+    };
+    // Without a ledger there is no clock, and the result must depend on the bytes alone.
+    let importer = Importer {
+        party,
+        today: NaiveDate::default(),
+    };
+    let read = rows::read(
+        sheet,
+        &table,
+        &sheet.mapping(&table.headers),
+        &[],
+        &ImportOptions::default(),
+        &importer,
+    );
+    Ok(ParsedImport {
+        lines: table.rows.len(),
+        valid: read.valid.into_iter().map(|valid| valid.payload).collect(),
+        errors: read.invalid.len(),
+    })
+}
+
+fn parse_file(
+    local_store: &LocalStore,
+    name: String,
+    bytes: Vec<u8>,
+    choices: &ReadOptions<'_>,
+    options: ImportOptions,
+) -> Result<ImportFile, UserError> {
+    let hash = Hash::of(&bytes);
+    let (sheet, table) = match detect::detect(&name, &bytes, choices)? {
+        DetectedFile::Table(sheet, table) => (sheet, table),
+        DetectedFile::Epcis => {
+            return Ok(ImportFile {
+                name,
+                hash,
+                content: Content::Epcis(Arc::new(bytes)),
+                mapping: Mapping::default(),
+                options,
+            });
+        }
+    };
+    let mapping = match choices.mapping {
+        Some(mapping) => mapping.clone(),
+        None => match saved_mapping(local_store, sheet, &table.headers)? {
+            Some(mapping) => mapping,
+            None => {
+                detect::check_sheet_kind(sheet, &table.headers)?;
+                sheet.mapping(&table.headers)
+            }
+        },
+    };
+    check_mapping(sheet, &table.headers, &mapping)?;
+    Ok(ImportFile {
+        name,
+        hash,
+        content: Content::Sheet(sheet, Arc::new(table)),
+        mapping,
+        options,
+    })
+}
+
+fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<(), UserError> {
+    let column = mapping.columns.keys().find(|column| !headers.contains(column));
+    if let Some(column) = column {
+        return Err(UserError::new(ErrorCode::ImportNoSuchColumn)
+            .at("mapping")
+            .with("value", column));
+    }
+    let mut taken = BTreeSet::new();
+    if let Some(field) = mapping.columns.values().find(|field| !taken.insert(*field)) {
+        return Err(UserError::new(ErrorCode::ImportFieldTwice)
+            .at("mapping")
+            .with("value", field));
+    }
+    let fields = mapping.columns.values().chain(mapping.defaults.keys());
+    match fields.into_iter().find(|field| sheet.field(field).is_none()) {
+        Some(field) => Err(UserError::new(ErrorCode::ImportNoSuchField)
+            .at("mapping")
+            .with("value", field)),
+        None => Ok(()),
+    }
+}
+
+/// The key of a remembered mapping, independent of header order.
+fn sheet_key(sheet: SheetKind, headers: &[String]) -> String {
+    let mut sorted = headers.to_vec();
+    sorted.sort();
+    format!("{}:{}", sheet.name(), Hash::of(sorted.join("\u{1f}").as_bytes()))
+}
+
+fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String]) -> Result<Option<Mapping>, UserError> {
+    let stored = local_store.get(MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
+    let stored: Option<Mapping> = stored.and_then(|value| serde_json::from_value(value).ok());
+    let Some(mut stored) = stored.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
+        return Ok(None);
+    };
+    // Earlier releases had no field for an ETA, and remembered such a column as the agreed date.
+    let guessed = sheet.mapping(headers).columns;
+    if stored.columns.values().all(|field| field != "eta")
+        && let Some((column, _)) = guessed.iter().find(|(_, field)| *field == "eta")
+        && let Some(field) = stored.columns.get_mut(column).filter(|field| *field == "due")
+    {
+        "eta".clone_into(field);
+    }
+    Ok(Some(stored))
+}
+
+/// Remembers that this file was imported, and how its columns were read.
+fn mark_imported(workspace: &Workspace, file: &ImportFile) -> Result<(), UserError> {
+    let when = workspace.clock.now();
+    workspace.local_store.put(
+        IMPORTED_NAMESPACE,
+        &file.key(),
+        &json!({ "name": file.name, "as": file.content.name(), "when": when }),
+    )?;
+    if let Content::Sheet(sheet, table) = &file.content {
+        workspace.local_store.put(
+            MAPPINGS_NAMESPACE,
+            &sheet_key(*sheet, &table.headers),
+            &json!(file.mapping),
+        )?;
+    }
+    Ok(())
+}
+
+/// Stores the source file of these records.
+fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<Item = Hash>) -> Result<(), UserError> {
+    let source = json!(SourceFile {
+        name: file.name.clone(),
+        hash: file.hash.to_string(),
+        when: workspace.clock.now().to_string(),
+    });
+    Ok(workspace
+        .local_store
+        .put_all(SOURCES_NAMESPACE, records.map(|id| (id.to_string(), source.clone())))?)
+}
+
+/// The file a record was taken from.
+pub(crate) fn source(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>, UserError> {
+    let Some(decoded) = decoded else { return Ok(None) };
+    let stored = workspace
+        .local_store
+        .get(SOURCES_NAMESPACE, &decoded.stored.record.id().to_string())?;
+    Ok(stored.and_then(|value| serde_json::from_value(value).ok()))
+}
+
+/// When this exact file was imported before.
+fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option<String>, UserError> {
+    let stored = local_store.get(IMPORTED_NAMESPACE, &file.key())?;
+    Ok(stored.and_then(|value| value.get("when")?.as_str().map(str::to_owned)))
+}
+
+fn build_preview(
+    import: String,
+    file: &ImportFile,
+    plan: run::ImportPlan,
+    values: Option<ImportValues>,
+) -> ImportPreview {
+    let (columns, fields, sample) = match &file.content {
+        Content::Epcis(_) => (Vec::new(), Vec::new(), Vec::new()),
+        Content::Sheet(sheet, table) => {
+            let fields = sheet
+                .fields()
+                .iter()
+                .map(|field| (field.name.to_owned(), field.required))
+                .collect();
+            let texts = |cells: &Vec<table::Cell>| cells.iter().map(|cell| cell.text.clone()).collect();
+            let sample = table
+                .rows
+                .iter()
+                .take(SAMPLE_ROWS)
+                .map(|(_, cells)| texts(cells))
+                .collect();
+            (table.headers.clone(), fields, sample)
+        }
+    };
+    let source = match &file.content {
+        Content::Sheet(_, table) => Some(&table.source),
+        Content::Epcis(_) => None,
+    };
+    ImportPreview {
+        sheets: source.map(|source| source.sheets.clone()),
+        sheet: source.and_then(|source| source.sheet.clone()),
+        encoding: source.and_then(|source| source.encoding).map(str::to_owned),
+        header_row: source.map(|source| source.header_row),
+        import,
+        r#as: file.content.name().to_owned(),
+        columns,
+        fields,
+        mapping: file.mapping.clone(),
+        sample,
+        report: plan.report,
+        values,
+        questions: plan.questions,
+    }
+}
+
+/// Starts a previewed import in the background.
+pub(crate) fn start(
+    app: &App,
+    import: &str,
+    mapping: Option<Mapping>,
+    corrections: Vec<CorrectedCell>,
+) -> Result<ImportProgress, UserError> {
+    let workspace = app.workspace()?;
+    let job = find_job(&workspace, import)?;
+    let mapping = mapping.map(table::normalized);
+    if let (Some(mapping), Content::Sheet(sheet, table)) = (&mapping, &job.file().content) {
+        check_mapping(*sheet, &table.headers, mapping)?;
+    }
+    if let Content::Sheet(sheet, _) = &job.file().content
+        && let Some(cell) = corrections.iter().find(|cell| sheet.field(&cell.field).is_none())
+    {
+        return Err(UserError::new(ErrorCode::ImportNoSuchField)
+            .at("mended")
+            .with("value", &cell.field));
+    }
+    run::start(&workspace, &job, import, mapping, corrections)?;
+    Ok(job.progress())
+}
+
+/// The progress of an import.
+pub(crate) fn progress(app: &App, import: &str) -> Result<ImportProgress, UserError> {
+    Ok(find_job(&*app.workspace()?, import)?.progress())
+}
+
+/// Cancels an import after the current batch and waits for it to stop.
+pub(crate) fn cancel(app: &App, import: &str) -> Result<ImportProgress, UserError> {
+    let job = find_job(&*app.workspace()?, import)?;
+    job.cancel();
+    job.join();
+    Ok(job.progress())
+}
+
+/// Stops all imports before the ledger is closed.
+pub(crate) fn stop_all(workspace: &Workspace) {
+    let jobs = std::mem::take(&mut *workspace.imports.lock().unwrap_or_else(PoisonError::into_inner));
+    for (_, job) in jobs {
+        job.cancel();
+        job.join();
+    }
+}
+
+fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>, UserError> {
+    let imports = workspace.imports.lock().unwrap_or_else(PoisonError::into_inner);
+    let found = imports.iter().find(|(id, _)| id == import);
+    found
+        .map(|(_, job)| Arc::clone(job))
+        .ok_or_else(|| UserError::new(ErrorCode::ImportGone).at("import"))
+}
+
+/// The user's language.
+pub(crate) fn language(app: &App) -> Result<Language, UserError> {
+    if let Some(language) = Language::current_override() {
+        return Ok(language);
+    }
+    let setting = settings::read(&app.local_store)?.language;
+    Ok(if setting == "system" {
+        Language::from_environment()
+    } else {
+        Language::from_locale(&setting)
+    })
+}
+
+/// The importing party, which must be registered, and today's date.
+fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
+    let party = workspace.identity().party;
+    let view = detail::party_view(workspace, &Subject::party(&party))?;
+    view.ok_or_else(|| UserError::new(ErrorCode::SharedNotRegistered))?;
+    let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();
+    Ok(Importer {
+        party,
+        today: now.date_naive(),
+    })
+}
+
+/// Converts a remark into a localised report entry.
+fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProblem {
+    // A column has a display name; a path in a document is shown unchanged.
+    let label = i18n::catalog(language).get(&format!("import.fields.{}", remark.field));
+    let values = BTreeMap::from([
+        ("value".to_owned(), remark.value.clone()),
+        ("field".to_owned(), label.unwrap_or(&remark.field).clone()),
+    ]);
+    RowProblem {
+        row,
+        id: id.to_owned(),
+        field: remark.field.clone(),
+        value: remark.value.clone(),
+        code: match remark.code {
+            cells::NEGATIVE => "import.not-a-number".to_owned(),
+            code => code.to_owned(),
+        },
+        reason: i18n::format_message(language, remark.code, &values),
+    }
+}

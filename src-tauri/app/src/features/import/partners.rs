@@ -1,0 +1,156 @@
+//! Turns a shipment's firms into partners, each with the country given in the file, or else that of its place.
+
+use super::rows::{Importer, RowParser};
+use super::vocabulary::is_han;
+use super::{countries, places};
+use crate::reference::spelling;
+use ledger::Subject;
+use std::collections::BTreeMap;
+use systems::parties::records::{PartnerNamed, Profile, Role};
+use systems::shared::goods::{LocalText, PartyRef};
+
+/// Maximum characters of a firm's name; the rest is cut off.
+const MAX_NAME_CHARS: usize = 200;
+/// A new partner has no country. Rule set 1 requires one, so there this warning rejects the row.
+pub(super) const COUNTRY_NEEDED: &str = "import.country-needed";
+
+/// The fields of one end of a shipment.
+pub(super) struct ShipmentSide {
+    /// The field of the firm's name.
+    pub(super) name_field: &'static str,
+    /// The field of the firm's country.
+    pub(super) country_field: &'static str,
+    place_field: &'static str,
+    role: Role,
+}
+
+/// Consignor and consignee.
+pub(super) const SIDES: [ShipmentSide; 2] = [
+    ShipmentSide {
+        name_field: "consignor",
+        country_field: "consignor_country",
+        place_field: "from",
+        role: Role::Exporter,
+    },
+    ShipmentSide {
+        name_field: "consignee",
+        country_field: "consignee_country",
+        place_field: "to",
+        role: Role::Buyer,
+    },
+];
+
+/// The firms of a file with their countries, by the [`key`] of the name.
+pub(super) type PartnerCountries = BTreeMap<String, MentionedPartner>;
+
+/// A firm that appears in a file.
+pub(super) struct MentionedPartner {
+    /// As its first row spells it.
+    name: String,
+    /// Its country, and whether that was stated and not taken from a place.
+    country: Option<(String, bool)>,
+}
+
+/// Normalises a name so that its spelling variants are equal.
+fn key(name: &str) -> String {
+    let key = spelling::key(name);
+    if key.is_empty() { name.to_owned() } else { key }
+}
+
+impl RowParser<'_> {
+    /// Collects this row's countries of firms, so that other rows can use them.
+    pub(super) fn collect_countries(&self, known: &mut PartnerCountries) {
+        for side in &SIDES {
+            let Some(name) = self.text(side.name_field) else {
+                continue;
+            };
+            let stated = self
+                .text(side.country_field)
+                .and_then(|text| countries::parse_exact(&text));
+            let mentioned = known
+                .entry(key(&name))
+                .or_insert(MentionedPartner { name, country: None });
+            let found = match (&mentioned.country, stated) {
+                (None | Some((_, false)), Some(country)) => Some((country, true)),
+                (None, None) => self.country_at(side.place_field).map(|country| (country, false)),
+                _ => None,
+            };
+            mentioned.country = found.or(mentioned.country.take());
+        }
+    }
+
+    fn country_at(&self, field: &str) -> Option<String> {
+        places::parse(&self.text(field)?, self.conventions.locode_fields.contains(field))
+            .0
+            .country
+    }
+
+    /// The partner of the firm's name.
+    pub(super) fn partner(
+        &mut self,
+        side: &ShipmentSide,
+        known: &PartnerCountries,
+        importer: &Importer,
+    ) -> Option<(PartyRef, PartnerNamed)> {
+        let name = self.text(side.name_field)?;
+        if name.chars().count() > MAX_NAME_CHARS {
+            self.warn(side.name_field, &name, "import.cut-short");
+        }
+        if let Some(text) = self
+            .text(side.country_field)
+            .filter(|text| countries::parse_exact(text).is_none())
+        {
+            self.error(side.country_field, &text, "import.country-unknown");
+        }
+        let mentioned = known.get(&key(&name));
+        let country = mentioned.and_then(|mentioned| Some(mentioned.country.as_ref()?.0.clone()));
+        // A missing place is already reported as an error.
+        if country.is_none() && self.text(side.place_field).is_some() {
+            self.warn(side.country_field, &name, COUNTRY_NEEDED);
+        }
+        let spelt = mentioned.map_or(&name, |mentioned| &mentioned.name);
+        let partner = new_partner(spelt, side.role, country.unwrap_or_default());
+        let Ok(subject) = Subject::owned("partner", &importer.party, &partner.number) else {
+            self.error(side.name_field, &name, "shared.subject-long");
+            return None;
+        };
+        Some((PartyRef::Partner(subject), partner))
+    }
+}
+
+/// A partner whose number is derived from its name, so it is the same in every sheet.
+fn new_partner(name: &str, role: Role, country: String) -> PartnerNamed {
+    let hash = ledger::Hash::of(name.to_lowercase().as_bytes()).to_string();
+    let plain: String = name
+        .chars()
+        .map(|c| if c.is_ascii_alphanumeric() { c } else { '-' })
+        .collect();
+    let words: Vec<&str> = plain.split('-').filter(|word| !word.is_empty()).collect();
+    let start: String = words.join("-").chars().take(24).collect();
+    let number = format!("{start}-{}", hash.get(..8).unwrap_or_default())
+        .trim_start_matches('-')
+        .to_owned();
+    let name: String = name.chars().take(MAX_NAME_CHARS).collect();
+    let local = if name.contains(is_han) {
+        LocalText {
+            zh: Some(name),
+            ..LocalText::default()
+        }
+    } else {
+        LocalText {
+            en: Some(name),
+            ..LocalText::default()
+        }
+    };
+    PartnerNamed {
+        number,
+        profile: Profile {
+            name: local,
+            country,
+            address: None,
+            identifiers: vec![],
+            roles: vec![role],
+        },
+        brought: None,
+    }
+}

@@ -1,0 +1,423 @@
+//! Parses sheet rows into payloads, private fields, errors and warnings.
+
+use super::conventions::Conventions;
+use super::fields::{CellType, Field, SheetKind, lacks_agreed_date};
+use super::partners::PartnerCountries;
+use super::table::{self, Cell, Table};
+use super::values::{self, Decimal};
+use super::{product, shipment};
+use crate::api::{CorrectedCell, ImportOptions, ImportQuestion, Mapping};
+use crate::records::compose::PrivateValues;
+use chrono::NaiveDate;
+use ledger::Party;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::parties::records::PartnerNamed;
+use systems::shared::codes::Gtin;
+
+/// Maximum rule violations collected per row.
+const MAX_VIOLATIONS: usize = 16;
+
+/// An error or warning that is not tied to a row number yet.
+pub(crate) struct Remark {
+    /// Field.
+    pub(crate) field: String,
+    /// The offending value.
+    pub(crate) value: String,
+    /// Message code.
+    pub(crate) code: &'static str,
+}
+
+impl Remark {
+    /// A remark on a field; on the whole row or file where `field` is empty.
+    pub(crate) fn new(field: &str, value: &str, code: &'static str) -> Self {
+        Self {
+            field: field.to_owned(),
+            value: value.to_owned(),
+            code,
+        }
+    }
+}
+
+/// A row that parsed without errors.
+pub(crate) struct ValidRow {
+    /// Row of the sheet.
+    pub(crate) row: u32,
+    /// Its own id.
+    pub(crate) id: String,
+    /// The payload to sign.
+    pub(crate) payload: Payload,
+    /// Fields for commitments.
+    pub(crate) private: PrivateValues,
+    /// Partners that must be created first.
+    pub(crate) partners: Vec<PartnerNamed>,
+    /// Its warnings.
+    pub(crate) warnings: Vec<Remark>,
+}
+
+/// A row with errors.
+pub(crate) struct InvalidRow {
+    /// Row of the sheet.
+    pub(crate) row: u32,
+    /// Its own id as far as it could be read.
+    pub(crate) id: String,
+    /// Its errors.
+    pub(crate) errors: Vec<Remark>,
+    /// Its warnings, which remain after the errors are corrected.
+    pub(crate) warnings: Vec<Remark>,
+}
+
+/// The result of parsing a sheet.
+#[derive(Default)]
+pub(crate) struct ParsedSheet {
+    /// Valid rows, in sheet order.
+    pub(crate) valid: Vec<ValidRow>,
+    /// Invalid rows, in sheet order.
+    pub(crate) invalid: Vec<InvalidRow>,
+    /// Rows skipped without an error: row number, id and reason.
+    pub(crate) skipped: Vec<(u32, String, Remark)>,
+    /// Remarks on cells that the report gives once for the file.
+    pub(crate) notes: Vec<Remark>,
+    /// Columns that can be read in more than one way.
+    pub(crate) questions: Vec<ImportQuestion>,
+}
+
+/// The importing party and the import date.
+pub(crate) struct Importer {
+    /// Our party.
+    pub(crate) party: Party,
+    /// The day of the import.
+    pub(crate) today: NaiveDate,
+}
+
+/// The cells of one row by field.
+pub(super) struct RowParser<'a> {
+    sheet: SheetKind,
+    /// Its row of the sheet.
+    pub(super) line: u32,
+    cells: BTreeMap<&'static str, Cell>,
+    corrected: BTreeSet<&'static str>,
+    /// The formats inferred for the file.
+    pub(super) conventions: &'a Conventions,
+    errors: Vec<Remark>,
+    warnings: Vec<Remark>,
+    notes: Vec<Remark>,
+}
+
+/// Reads all rows with this mapping.
+pub(crate) fn read(
+    sheet: SheetKind,
+    table: &Table,
+    mapping: &Mapping,
+    corrections: &[CorrectedCell],
+    options: &ImportOptions,
+    importer: &Importer,
+) -> ParsedSheet {
+    let columns = columns(sheet, table, mapping);
+    let conventions = Conventions::infer(sheet, table, &columns, options, importer.today);
+    let eta_is_due = options.eta_only != Some(true) && lacks_agreed_date(mapping);
+    let nameless: Vec<usize> = (0..columns.len())
+        .filter(|i| columns[*i].is_none() && table.headers[*i] == table::placeholder_header(*i))
+        .collect();
+    let row_of = |number: u32, cells: &[Cell]| {
+        let mut row = RowParser::new(sheet, number, &conventions);
+        for (field, value) in &mapping.defaults {
+            row.put(sheet.field(field), Cell::from_text(value));
+        }
+        for (field, cell) in columns.iter().zip(cells).filter(|(field, _)| field.is_some()) {
+            row.put(*field, cell.clone());
+        }
+        // A separator inside a text puts every cell after it into the wrong column, and the last under no header.
+        for cell in nameless.iter().filter_map(|i| cells.get(*i)) {
+            if !cell.text.is_empty() {
+                row.warn("", &cell.text, "import.no-header");
+            }
+        }
+        for cell in corrections.iter().filter(|cell| cell.row == number) {
+            let is_eta = eta_is_due && cell.field == "due";
+            row.correct(if is_eta { "eta" } else { &cell.field }, &cell.value);
+        }
+        row
+    };
+    let mut countries = PartnerCountries::new();
+    if sheet == SheetKind::Shipments {
+        for (number, cells) in &table.rows {
+            row_of(*number, cells).collect_countries(&mut countries);
+        }
+    }
+    let mut parsed = ParsedSheet::default();
+    let (mut gtins, mut groups) = (Gtins::new(), Groups::new());
+    for (number, cells) in &table.rows {
+        let mut row = row_of(*number, cells);
+        if options.hidden_rows != Some(true) && table.source.hidden.contains(number) {
+            let id = row.text("number").unwrap_or_default();
+            parsed
+                .skipped
+                .push((*number, id, Remark::new("", "", "import.row-hidden")));
+        } else if row.join_group(&mut groups, mapping) {
+            row.finish(*number, importer, &countries, &mut parsed, &mut gtins);
+        }
+    }
+    warn_duplicate_gtins(&gtins, &mut parsed);
+    shipment::merge_container_lines(&mut parsed);
+    if eta_is_due {
+        report_eta_as_due(&mut parsed);
+    }
+    parsed.questions = conventions.questions;
+    parsed
+}
+
+/// The field of each column.
+fn columns(sheet: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
+    let field = |header: &String| sheet.field(mapping.columns.get(header)?);
+    table.headers.iter().map(field).collect()
+}
+
+/// Scripts know the only arrival column of a sheet as the field `due`.
+fn report_eta_as_due(parsed: &mut ParsedSheet) {
+    let valid = parsed.valid.iter_mut().flat_map(|row| &mut row.warnings);
+    let invalid = parsed
+        .invalid
+        .iter_mut()
+        .flat_map(|row| row.errors.iter_mut().chain(&mut row.warnings));
+    for remark in valid.chain(invalid).filter(|remark| remark.field == "eta") {
+        "due".clone_into(&mut remark.field);
+    }
+}
+
+/// The names and description in the first row of each group of variants.
+type Groups = BTreeMap<String, BTreeMap<&'static str, Cell>>;
+
+/// The rows of one file that claim a GTIN, by its fourteen digits.
+type Gtins = BTreeMap<String, BTreeSet<u32>>;
+
+/// Warns about products that share a GTIN, which makes scans ambiguous. The ledger accepts both claims.
+fn warn_duplicate_gtins(gtins: &Gtins, parsed: &mut ParsedSheet) {
+    let of_row: BTreeMap<u32, &String> = gtins
+        .iter()
+        .filter(|(_, rows)| rows.len() > 1)
+        .flat_map(|(gtin, rows)| rows.iter().map(move |row| (*row, gtin)))
+        .collect();
+    let valid = parsed.valid.iter_mut().map(|row| (row.row, &mut row.warnings));
+    let invalid = parsed.invalid.iter_mut().map(|row| (row.row, &mut row.warnings));
+    for (row, warnings) in valid.chain(invalid) {
+        if let Some(gtin) = of_row.get(&row) {
+            warnings.push(Remark::new("gtin", gtin, "import.gtin-twice"));
+        }
+    }
+}
+
+/// Maps a path in a record body (`legs.0.from.name`) to its sheet field; `has` reports which fields have a cell.
+pub(super) fn field_of(path: &str, has: impl Fn(&str) -> bool) -> String {
+    let parts: Vec<&str> = path.split('.').collect();
+    match parts.as_slice() {
+        ["legs", _, end @ ("from" | "to" | "departs"), ..] => (*end).to_owned(),
+        ["name", language] if has(&format!("name.{language}")) => format!("name.{language}"),
+        ["name", ..] => ["name", "name.en", "name.zh", "name.de"]
+            .into_iter()
+            .find(|name| has(name))
+            .unwrap_or("name")
+            .to_owned(),
+        ["cargo", "description"] => "goods".to_owned(),
+        ["cargo", "gross_grams"] => "weight".to_owned(),
+        ["cargo", ..] => "packages".to_owned(),
+        ["net_grams", ..] if has("net_g") && !has("net_kg") => "net_g".to_owned(),
+        ["net_grams", ..] => "net_kg".to_owned(),
+        [first, ..] => (*first).to_owned(),
+        [] => String::new(),
+    }
+}
+
+impl<'a> RowParser<'a> {
+    const fn new(sheet: SheetKind, line: u32, conventions: &'a Conventions) -> Self {
+        Self {
+            sheet,
+            line,
+            cells: BTreeMap::new(),
+            corrected: BTreeSet::new(),
+            conventions,
+            errors: Vec::new(),
+            warnings: Vec::new(),
+            notes: Vec::new(),
+        }
+    }
+
+    fn put(&mut self, field: Option<&'static Field>, mut cell: Cell) {
+        let Some(field) = field.filter(|_| !cell.text.is_empty()) else {
+            return;
+        };
+        if field.cell_type != CellType::Text {
+            // A code with Chinese characters keeps its full-width brackets.
+            let narrow = values::half_width(&cell.text);
+            if narrow.is_ascii() || field.cell_type != CellType::Code {
+                cell.text = narrow;
+            }
+        }
+        if let Some(digits) = values::whole_digits(&cell.text).filter(|_| matches!(field.name, "gtin" | "hs")) {
+            (cell.text, cell.is_numeric) = (digits, true);
+        }
+        self.cells.insert(field.name, cell);
+    }
+
+    /// Shops name a product only in the row of its first variant. `false` for a further row that holds no variant, such as
+    /// that of a picture.
+    fn join_group(&mut self, groups: &mut Groups, mapping: &Mapping) -> bool {
+        let Some(group) = self.text("group") else { return true };
+        let Some(shared) = groups.get(&group) else {
+            let mut shared = self.cells.clone();
+            shared.retain(|field, _| field.starts_with("name") || matches!(*field, "description" | "material"));
+            groups.insert(group, shared);
+            return true;
+        };
+        let own = |field: &&str| *field != "group" && !mapping.defaults.contains_key(*field);
+        let is_variant = self.cells.keys().any(own);
+        for (field, cell) in shared {
+            self.cells.entry(*field).or_insert_with(|| cell.clone());
+        }
+        is_variant
+    }
+
+    /// Applies a user's correction; an empty value clears the cell.
+    fn correct(&mut self, field: &str, value: &str) {
+        let Some(field) = self.sheet.field(field) else { return };
+        self.corrected.insert(field.name);
+        self.cells.remove(field.name);
+        self.put(Some(field), Cell::from_text(value));
+    }
+
+    fn finish(
+        mut self,
+        number: u32,
+        importer: &Importer,
+        countries: &PartnerCountries,
+        parsed: &mut ParsedSheet,
+        gtins: &mut Gtins,
+    ) {
+        let id = self.text("number").unwrap_or_default();
+        self.remove_unreadable();
+        for field in self.sheet.fields().iter().filter(|field| field.required) {
+            if !self.cells.contains_key(field.name) && !self.errors.iter().any(|error| error.field == field.name) {
+                self.error(field.name, "", "import.missing");
+            }
+        }
+        let mut parsed_row = match self.sheet {
+            SheetKind::Shipments => self.shipment(importer, countries),
+            SheetKind::Products => Some((self.product(), Vec::new())),
+        };
+        let private = self.private_fields();
+        if let Some((Payload::ShipmentPlanned(plan), _)) = &mut parsed_row {
+            plan.cargo = self.cargo(&private);
+        }
+        if let Some((payload, _)) = &mut parsed_row {
+            if let Payload::ProductDefined(product) = payload
+                && let Some(Ok(gtin)) = product.gtin.as_deref().map(Gtin::parse)
+            {
+                gtins.entry(gtin.as_str().to_owned()).or_default().insert(number);
+            }
+            self.validate(payload, importer);
+        }
+        parsed.notes.append(&mut self.notes);
+        match parsed_row {
+            Some((payload, partners)) if self.errors.is_empty() => {
+                parsed.valid.push(ValidRow {
+                    row: number,
+                    id,
+                    payload,
+                    private,
+                    partners,
+                    warnings: self.warnings,
+                });
+            }
+            _ => parsed.invalid.push(InvalidRow {
+                row: number,
+                id,
+                errors: self.errors,
+                warnings: self.warnings,
+            }),
+        }
+    }
+
+    /// Removes and reports cells with a spreadsheet error such as `#N/A`, or with undecodable bytes.
+    fn remove_unreadable(&mut self) {
+        let cells = std::mem::take(&mut self.cells);
+        let (broken, cells): (BTreeMap<_, _>, BTreeMap<_, _>) = cells.into_iter().partition(|(_, cell)| cell.broken);
+        self.cells = cells;
+        for (field, cell) in broken {
+            if cell.text.contains(char::REPLACEMENT_CHARACTER) {
+                self.error(field, &cell.text, "import.cell-unreadable");
+            } else if self.sheet.field(field).is_some_and(|field| field.required) {
+                self.error(field, &cell.text, "import.cell-error");
+            } else {
+                self.warn(field, &cell.text, "import.cell-error");
+            }
+        }
+    }
+
+    /// Collects every stateless rule violation of the row, not just the first. A row with an error is never signed, so
+    /// invalid values can be replaced to continue; a valid payload is not changed.
+    fn validate(&mut self, payload: &mut Payload, importer: &Importer) {
+        for _ in 0..MAX_VIOLATIONS {
+            let Err(violation) = payload.access_set(&importer.party) else {
+                return;
+            };
+            let field = field_of(&violation.field, |name| self.cells.contains_key(name));
+            let value = self.text(&field).unwrap_or_default();
+            self.error(&field, &value, violation.rule);
+            let replaced = match payload {
+                Payload::ProductDefined(product) => product::replace_invalid(product, &violation.field),
+                Payload::ShipmentPlanned(shipment) => shipment::replace_invalid(shipment, &violation.field),
+                _ => false,
+            };
+            if !replaced {
+                return;
+            }
+        }
+    }
+
+    pub(super) fn error(&mut self, field: &str, value: &str, code: &'static str) {
+        self.errors.push(Remark::new(field, value, code));
+    }
+
+    pub(super) fn warn(&mut self, field: &str, value: &str, code: &'static str) {
+        self.warnings.push(Remark::new(field, value, code));
+    }
+
+    /// A remark that the report gives once for all rows.
+    pub(super) fn note(&mut self, field: &str, value: &str, code: &'static str) {
+        self.notes.push(Remark::new(field, value, code));
+    }
+
+    /// Reports an unusable cell: as a warning, or as an error if the value is the user's own correction.
+    pub(super) fn discard_cell(&mut self, field: &str, value: &str, code: &'static str) {
+        if self.corrected.contains(field) {
+            self.error(field, value, code);
+        } else {
+            self.warn(field, value, code);
+        }
+    }
+
+    pub(super) fn text(&self, field: &str) -> Option<String> {
+        self.cells.get(field).map(|cell| cell.text.clone())
+    }
+
+    pub(super) fn cell(&self, field: &str) -> Option<&Cell> {
+        self.cells.get(field)
+    }
+
+    /// Fields that become commitments; dates and numbers as text, since a commitment's value holds no fractions.
+    fn private_fields(&mut self) -> PrivateValues {
+        let mut fields = PrivateValues::new();
+        for field in self.sheet.fields().iter().filter(|field| field.private) {
+            let value = match field.cell_type {
+                CellType::Text => self.text(field.name),
+                CellType::Code => self.code(field.name),
+                CellType::Number => self.number(field.name).map(Decimal::text),
+                CellType::Mass => self.kilograms(field.name).map(Decimal::text),
+                CellType::Date => self.date(field.name, None).map(|time| time.to_string()),
+            };
+            fields.extend(value.map(|value| (field.name.to_owned(), json!(value))));
+        }
+        fields
+    }
+}

@@ -1,0 +1,90 @@
+//! Looks up units and transport modes in the word lists of `assets/import`.
+
+pub(super) use crate::reference::spelling::{is_han, key, tokens};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+use systems::shared::goods::{Mode, Unit};
+
+type Index = LazyLock<BTreeMap<String, &'static str>>;
+
+static UNITS: Index = LazyLock::new(|| index(include_str!("../../../../../assets/import/units.tsv")));
+static MODES: Index = LazyLock::new(|| index(include_str!("../../../../../assets/import/modes.tsv")));
+
+/// A gram in micrograms, the unit in which weights are converted.
+pub(super) const GRAM: i128 = 1_000_000;
+/// A kilogram in micrograms.
+pub(super) const KILOGRAM: i128 = 1_000 * GRAM;
+
+/// The cells of each line of a list.
+pub(super) fn lines(list: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
+    let lines = list.lines().filter(|line| !line.starts_with('#'));
+    lines.map(|line| line.split('\t').collect())
+}
+
+/// The first cell of each line, by the key of each word in the other cells.
+pub(super) fn index(list: &'static str) -> BTreeMap<String, &'static str> {
+    let mut index = BTreeMap::new();
+    for cells in lines(list) {
+        let words = cells[1..].iter().flat_map(|cell| cell.split('|'));
+        index.extend(words.map(|word| (key(word), cells[0])));
+    }
+    index
+}
+
+/// Whether the text is a placeholder for a missing value.
+pub(super) fn is_placeholder(text: &str) -> bool {
+    let words = [
+        "", "na", "tba", "tbd", "tbc", "none", "null", "false", "folgt", "无", "待定", "暂无",
+    ];
+    words.contains(&key(text).as_str())
+}
+
+/// The meaning of the whole text, or else the one that all its known words share: `件 PCS`, `by sea`.
+fn meaning(index: &Index, text: &str, every_word: bool) -> Option<&'static str> {
+    let tokens = tokens(text);
+    index.get(&tokens.concat()).copied().or_else(|| {
+        let known: Vec<&str> = tokens.iter().filter_map(|token| index.get(token).copied()).collect();
+        let agreed = known.windows(2).all(|pair| pair[0] == pair[1]) && (!every_word || known.len() == tokens.len());
+        known.first().copied().filter(|_| agreed)
+    })
+}
+
+/// The unit of a product.
+pub(super) fn unit(text: &str) -> Option<Unit> {
+    serde_json::from_value(meaning(&UNITS, text, true)?.into()).ok()
+}
+
+/// The micrograms in a unit of mass.
+pub(super) fn mass(text: &str) -> Option<i128> {
+    match *UNITS.get(&key(text))? {
+        "GRM" => Some(GRAM),
+        "KGM" => Some(KILOGRAM),
+        "TNE" => Some(1_000 * KILOGRAM),
+        "LBR" => Some(453_592_370),
+        "ONZ" => Some(28_349_523),
+        _ => None,
+    }
+}
+
+/// The mode of transport.
+pub(super) fn mode(text: &str) -> Option<Mode> {
+    serde_json::from_value(meaning(&MODES, text, false)?.into()).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_listed_word_has_a_meaning() {
+        assert!(UNITS.keys().all(|word| unit(word).is_some() || mass(word).is_some()));
+        assert!(MODES.keys().all(|word| mode(word).is_some()));
+    }
+
+    #[test]
+    fn conflicting_terms_have_no_meaning() {
+        assert_eq!((unit("件/PCS"), unit("m²")), (Some(Unit::H87), Some(Unit::MTK)));
+        assert_eq!((unit("100 pcs"), unit("pcs/ctn")), (None, None));
+        assert_eq!((mode("Sea FCL"), mode("Sea-Rail")), (Some(Mode::Vessel), None));
+    }
+}

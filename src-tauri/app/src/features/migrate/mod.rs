@@ -1,0 +1,194 @@
+//! Migrates products and lots from a solo ledger to an alliance by signing them again, each record with its provenance.
+//! Existing subjects are skipped, so an interrupted migration can be rerun.
+
+mod rewrite;
+mod source;
+#[cfg(test)]
+pub(crate) mod tests;
+
+use super::{export, review};
+use crate::App;
+use crate::api::{MigrationLine, MigrationPreview, MigrationRefusal, MigrationResult};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
+use crate::records::compose::{Composer, Signer};
+use ledger::{Party, Record, Subject};
+use node::{BlobStore, Outcome};
+use source::{CreationRecord, SourceLedger};
+use std::sync::Arc;
+use systems::shared::goods::Quantity;
+use systems::shared::provenance::Provenance;
+
+/// Records signed and submitted per batch.
+const BATCH_SIZE: usize = 50;
+/// Violations that would reject every record, so the migration aborts on the first.
+const FATAL_RULES: [&str; 3] = ["alliance.not-a-member", "shared.not-registered", "shared.mandate"];
+
+/// The open workspace, which must be an alliance.
+fn target_workspace(app: &App) -> Result<Arc<Workspace>, UserError> {
+    let workspace = app.workspace()?;
+    if workspace.is_alliance() {
+        Ok(workspace)
+    } else {
+        Err(UserError::new(ErrorCode::NotInAnAlliance))
+    }
+}
+
+/// Lists what can be migrated from the ledger in `folder`.
+pub(crate) fn preview(app: &App, folder: &str) -> Result<MigrationPreview, UserError> {
+    page(&*target_workspace(app)?, &SourceLedger::open(folder)?)
+}
+
+fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview, UserError> {
+    let us = workspace.identity().party;
+    let mut lines = Vec::with_capacity(source.rows.len());
+    for row in &source.rows {
+        let old = names::parse_subject(&row.subject)?;
+        let migrated = is_migrated(workspace, source, &us, &old)?;
+        let skip_reason = if migrated {
+            Some("here")
+        } else {
+            source.skip_reason(&old)
+        };
+        let dependencies = match skip_reason {
+            None => source.records_to_migrate(std::slice::from_ref(&old)),
+            Some(_) => Vec::new(),
+        };
+        let others = dependencies
+            .iter()
+            .flat_map(|creation| &creation.created)
+            .filter(|one| **one != old);
+        let others = others.filter(|one| source.skip_reason(one).is_none() || !source.lots.contains_key(*one));
+        let amount = source.lots.get(&old).zip(source.amounts.get(&old));
+        lines.push(MigrationLine {
+            row: row.clone(),
+            state: skip_reason.unwrap_or("ready").to_owned(),
+            amount: amount.map(|(lot, amount)| Quantity::from_millionths(*amount, lot.unit)),
+            along: others.map(systems::view::Row::bare).map(|row| row.number).collect(),
+        });
+    }
+    Ok(MigrationPreview {
+        network: source.node.genesis().name().to_owned(),
+        lines,
+    })
+}
+
+/// Whether a subject of the source ledger exists here, confirmed or pending.
+fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &Subject) -> Result<bool, UserError> {
+    Ok(workspace
+        .node
+        .pending_entry(&rewrite::map_subject(source, us, old)?)?
+        .is_some())
+}
+
+/// Migrates the chosen products and lots with their dependencies, or all eligible ones if none are chosen.
+pub(crate) fn migrate(app: &App, folder: &str, subjects: &[String]) -> Result<MigrationResult, UserError> {
+    let workspace = target_workspace(app)?;
+    if workspace.is_locked() {
+        return Err(UserError::new(ErrorCode::Locked));
+    }
+    let source = SourceLedger::open(folder)?;
+    let all = source.rows.iter().map(|row| &row.subject);
+    let chosen: Vec<&String> = if subjects.is_empty() {
+        all.collect()
+    } else {
+        subjects.iter().collect()
+    };
+    let chosen = chosen.into_iter().map(|text| names::parse_subject(text));
+    let chosen = chosen.collect::<Result<Vec<Subject>, _>>()?;
+    let mut done = Vec::new();
+    let mut refused = Vec::new();
+    for creations in source.records_to_migrate(&chosen).chunks(BATCH_SIZE) {
+        let blob_store = BlobStore::for_folder(&app.folder);
+        let records = sign_batch(&workspace, &source, &blob_store, creations, &mut refused)?;
+        done.extend(submit_batch(&workspace, records, &mut refused)?);
+    }
+    workspace.node.wait_for_views();
+    Ok(MigrationResult {
+        records: saturating_u32(done.len() as u64),
+        refused,
+        page: page(&workspace, &source)?,
+    })
+}
+
+/// Signs the records that are not migrated yet, storing the evidence of each first.
+fn sign_batch(
+    workspace: &Workspace,
+    source: &SourceLedger,
+    blob_store: &BlobStore,
+    creations: &[&CreationRecord],
+    refused: &mut Vec<MigrationRefusal>,
+) -> Result<Vec<Record>, UserError> {
+    let identity = workspace.identity();
+    let mut composer = Composer::new(workspace);
+    let mut drafts = Vec::new();
+    for creation in creations {
+        let migrating = creation
+            .created
+            .iter()
+            .filter(|one| source.amounts.get(*one) != Some(&0));
+        let migrating: Vec<&Subject> = migrating.collect();
+        let Some(about) = migrating.first() else { continue };
+        let mut missing = false;
+        for old in &migrating {
+            missing |= !is_migrated(workspace, source, &identity.party, old)?;
+        }
+        if !missing {
+            continue;
+        }
+        let evidence = match export::evidence(&source.node, about, Vec::new()) {
+            Ok(evidence) => evidence,
+            Err(why) => {
+                refused.push(refusal(about, why));
+                continue;
+            }
+        };
+        let provenance = Provenance {
+            evidence: blob_store.put(&evidence)?,
+            network: source.node.network(),
+            record: creation.stored.record.id(),
+            time: creation.stored.time,
+        };
+        let payload = rewrite::migrated_payload(source, &identity.party, creation, provenance)?;
+        drafts.push(composer.draft(&identity.party, &payload)?);
+    }
+    let signer = Signer::new(workspace, &identity);
+    drafts.into_iter().map(|draft| signer.sign(draft)).collect()
+}
+
+fn refusal(about: &Subject, why: UserError) -> MigrationRefusal {
+    MigrationRefusal {
+        number: systems::view::Row::bare(about).number,
+        why,
+    }
+}
+
+/// Submits the valid records and returns those that were accepted.
+fn submit_batch(
+    workspace: &Workspace,
+    records: Vec<Record>,
+    refused: &mut Vec<MigrationRefusal>,
+) -> Result<Vec<Record>, UserError> {
+    let mut valid = Vec::with_capacity(records.len());
+    for (record, outcome) in records.iter().zip(workspace.node.check(&records)?) {
+        match outcome {
+            Ok(()) => valid.push(record.clone()),
+            Err(why) if FATAL_RULES.contains(&why.rule) => return Err(why.into()),
+            Err(why) => refused.extend(record.subjects().first().map(|about| refusal(about, why.into()))),
+        }
+    }
+    if valid.is_empty() {
+        return Ok(valid);
+    }
+    let receipts = review::submit_with_timeout(workspace, valid.clone())?;
+    let mut accepted = Vec::with_capacity(valid.len());
+    for (record, receipt) in valid.into_iter().zip(receipts) {
+        match receipt.outcome {
+            Outcome::Refused(why) => refused.extend(record.subjects().first().map(|about| refusal(about, why.into()))),
+            _ => accepted.push(record),
+        }
+    }
+    Ok(accepted)
+}

@@ -1,0 +1,16 @@
+//! Use cases that span the business systems.
+
+pub(crate) mod detail;
+pub(crate) mod direct_exchange;
+pub(crate) mod export;
+pub(crate) mod home;
+pub mod import;
+pub(crate) mod ledger_pages;
+pub(crate) mod migrate;
+pub(crate) mod record_effects;
+pub mod review;
+pub mod sample;
+pub(crate) mod search;
+#[cfg(test)]
+pub(crate) mod tests;
+pub mod verify;

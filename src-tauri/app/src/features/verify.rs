@@ -1,0 +1,355 @@
+//! Verifies evidence files, and scanned codes against the local ledger, and summarises what they prove.
+
+use super::search;
+use crate::App;
+use crate::api::{Journey, TimelineEntry, Verdict};
+use crate::core::settings;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
+use crate::query::timeline::{self, Backlinks};
+use crate::records::private;
+use crate::reference::gs1;
+use ledger::evidence::ShownRecord;
+use ledger::{Anchor, Evidence, Hash, Report, Subject, Time, Trust};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::supply_chain::records::Hazard;
+use systems::supply_chain::view::RecallView;
+use systems::view::ContractView;
+use systems::{CommittedRecord, Entry, Payload};
+
+/// Verifies a file against the given anchor, or else against the locally trusted networks.
+pub(crate) fn verify(
+    app: &App,
+    file: &str,
+    anchor: Option<&str>,
+    not_before: Option<u32>,
+) -> Result<Verdict, UserError> {
+    let bytes = settings::decode_base64(file, "file")?;
+    let trust = match anchor {
+        Some(anchor) => Trust::Expect(settings::parse_anchor(&settings::decode_base64(anchor, "anchor")?)?),
+        None => pinned_trust(app)?,
+    };
+    verdict(&bytes, &trust, not_before.map(u64::from))
+}
+
+fn pinned_trust(app: &App) -> Result<Trust, UserError> {
+    let anchors: Vec<Anchor> = settings::anchors(app)?.into_iter().map(|(anchor, _)| anchor).collect();
+    Ok(if anchors.is_empty() {
+        Trust::Nothing
+    } else {
+        Trust::Pinned(anchors)
+    })
+}
+
+/// Verifies a code against the local ledger by exporting evidence and checking it as a third party would.
+pub(crate) fn verify_code(app: &App, code: &str) -> Result<Verdict, UserError> {
+    let workspace = app.workspace()?;
+    let unknown = || UserError::new(ErrorCode::UnknownCode).at("code").with("value", code);
+    let mut resolved = search::resolve(&workspace, code)?;
+    if resolved.known.is_empty() {
+        resolved.known.extend(find_by_number(&workspace, code)?);
+    }
+    // The ledger also knows recalls of the subject's origins, and recall records that the file omits.
+    let mut recalls = gs1::recalls(&workspace, &resolved.known)?;
+    if let Some(goods) = &resolved.unknown {
+        let code = if goods.r#type == "lot" {
+            ErrorCode::UnknownLot
+        } else {
+            ErrorCode::UnknownSerial
+        };
+        let error = UserError::new(code).at("code").with("value", &goods.number);
+        return Err(error.with("product", &goods.product).with("recalls", recalls.len()));
+    }
+    let evidence = workspace
+        .node
+        .evidence(resolved.exact().ok_or_else(unknown)?, Vec::new())?;
+    let mut verdict = verdict(&evidence, &Trust::Expect(workspace.node.anchor()), None)?;
+    verdict
+        .recalls
+        .retain(|shown| recalls.iter().all(|known| known.record != shown.record));
+    recalls.append(&mut verdict.recalls);
+    verdict.recalls = recalls;
+    Ok(verdict)
+}
+
+/// Returns the item, lot or shipment with this number, if there is exactly one.
+fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>, UserError> {
+    let code = gs1::without_symbology(code.trim());
+    let rows = workspace.node.search(code, 20)?;
+    let mut same = rows
+        .iter()
+        .filter(|row| row.r#type != "code" && (row.number == code || row.code.as_deref() == Some(code)));
+    let first = same.next().and_then(|row| row.subject.parse().ok());
+    Ok(if same.next().is_none() { first } else { None })
+}
+
+/// Verifies the bytes and returns the report, with the file's contents unless it was refused.
+pub(crate) fn verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Result<Verdict, UserError> {
+    let report = ledger::verify(bytes, trust, not_before);
+    let mut verdict = Verdict {
+        report: report_json(&report)?,
+        about: None,
+        name: None,
+        maker: None,
+        journey: None,
+        named: refused_record(&report, bytes),
+        timeline: Vec::new(),
+        recalls: Vec::new(),
+    };
+    if let Some(evidence) = verified_evidence(&report, bytes) {
+        fill_verdict(&evidence, &mut verdict)?;
+    }
+    Ok(verdict)
+}
+
+/// Returns the kind and claimed time of the record named in a refusal reason. They identify the record to ask about and
+/// are not verified.
+fn refused_record(report: &Report, bytes: &[u8]) -> Option<(String, String)> {
+    let reason = report.checks().iter().find_map(|check| check.reason.as_deref())?;
+    let evidence = Evidence::parse(bytes).ok()?;
+    let shown = evidence
+        .records
+        .iter()
+        .find(|shown| reason.contains(&shown.record.id().to_string()))?;
+    let kind = shown.record.kind().without_form().to_owned();
+    Some((kind, shown.record.claimed().to_string()))
+}
+
+/// Returns the goods, route, shipper and consignee, if the file is about a shipment.
+fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<Journey> {
+    let shown = evidence.subjects.iter().find(|shown| shown.subject == evidence.about)?;
+    let systems::State::Shipment(state) = systems::State::parse(shown.present.as_ref()?.1.bytes()).ok()? else {
+        return None;
+    };
+    let who = |who: &PartyRef| match who {
+        PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
+        PartyRef::Partner(partner) => name_of(evidence, partner),
+    };
+    let own = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(&evidence.about));
+    let ends = own.filter_map(|(_, payload)| {
+        let legs = &systems::logistics::plan::plan_of(&payload)?.legs;
+        Some((legs.first()?.from.clone(), legs.last()?.to.clone()))
+    });
+    let ends = ends.last();
+    let goods = state
+        .links
+        .iter()
+        .filter(|link| link.as_str().starts_with("lot:") || link.as_str().starts_with("item:"))
+        .map(|link| {
+            (
+                name_of(evidence, link).unwrap_or_default(),
+                systems::view::Row::bare(link).number,
+            )
+        })
+        .collect();
+    Some(Journey {
+        goods,
+        ends,
+        consignor: who(&state.consignor),
+        consignee: who(&state.consignee),
+    })
+}
+
+/// Builds the view of the contract that a file is about, as of its newest block.
+pub fn contract(evidence: &Evidence) -> Option<ContractView> {
+    let about = &evidence.about;
+    let lookup = |subject: &Subject| subject_state(evidence, subject).map(Arc::new);
+    let shown = evidence.subjects.iter().find(|shown| shown.subject == *about)?;
+    let (value, _) = shown.present.as_ref()?;
+    let entry = Entry {
+        state: lookup(about)?,
+        count: value.count,
+        turn: value.turn,
+        changed: value.changed,
+    };
+    let decoded = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(about));
+    let decoded: Vec<(&ShownRecord, Payload)> = decoded.collect();
+    let committed = decoded.iter().map(|(shown, payload)| {
+        Some(CommittedRecord {
+            record: &shown.record,
+            payload,
+            height: shown.height,
+            time: witnessed_time(evidence, shown)?,
+        })
+    });
+    let committed: Vec<CommittedRecord<'_>> = committed.collect::<Option<_>>()?;
+    systems::view::contract(about, &entry, &committed, evidence.head.time, &lookup)
+}
+
+/// Parses the evidence only if it passed every check; otherwise none of it can be trusted.
+pub fn verified_evidence(report: &Report, bytes: &[u8]) -> Option<Evidence> {
+    let verdict = report.verdict();
+    let passed = matches!(verdict, ledger::Verdict::Accepted | ledger::Verdict::Consistent);
+    passed.then(|| Evidence::parse(bytes).ok()).flatten()
+}
+
+/// The report as `sealroad verify --json` prints it.
+pub fn report_json(report: &Report) -> Result<Value, UserError> {
+    serde_json::to_value(report).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
+}
+
+/// Fills the verdict with the contents of evidence that has passed every check.
+fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<(), UserError> {
+    let names = party_names(evidence);
+    verdict.about = Some(evidence.about.to_string());
+    verdict.name = name_of(evidence, &evidence.about);
+    verdict.maker = evidence
+        .about
+        .owner()
+        .and_then(|owner| names.get(&owner.to_string()).cloned());
+    verdict.journey = journey(evidence, &names);
+    let decoded: Vec<_> = payloads(evidence).collect();
+    let backlinks = Backlinks::from_records(decoded.iter().map(|(shown, payload)| (&shown.record, payload)));
+    for (shown, payload) in decoded {
+        if shown.record.subjects().contains(&evidence.about) || is_journey_record(evidence, shown) {
+            let mut entry = timeline_entry(evidence, (shown, payload), &names);
+            backlinks.annotate(&shown.record.id(), &mut entry);
+            verdict.timeline.push(entry);
+        }
+    }
+    verdict.recalls = recalls(evidence).into_iter().map(|(recall, _)| recall).collect();
+    Ok(())
+}
+
+/// Returns whether this is a logistics record in a file about a lot or item; such records belong in its timeline.
+fn is_journey_record(evidence: &Evidence, shown: &ShownRecord) -> bool {
+    let goods = ["item:", "lot:"]
+        .iter()
+        .any(|kind| evidence.about.as_str().starts_with(kind));
+    goods && shown.record.kind().system() == "logistics"
+}
+
+fn timeline_entry(
+    evidence: &Evidence,
+    (shown, payload): (&ShownRecord, Payload),
+    names: &BTreeMap<String, LocalText>,
+) -> TimelineEntry {
+    let name = names
+        .get(&shown.record.party().to_string())
+        .cloned()
+        .unwrap_or_default();
+    let on_behalf = names::on_behalf(shown.record.party(), &payload);
+    let mut entry = timeline::base_entry(&shown.record, payload, name);
+    for who in on_behalf {
+        entry.on_behalf = Some(names::id_of(&who));
+        entry.on_behalf_name = match &who {
+            PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
+            PartyRef::Partner(partner) => name_of(evidence, partner),
+        };
+    }
+    entry.witnessed = witnessed_time(evidence, shown).map(|time| time.to_string());
+    entry.height = Some(saturating_u32(shown.height));
+    entry.status = "confirmed".to_owned();
+    let id = shown.record.id();
+    let opened = evidence.openings.iter().filter(|opening| opening.record == id);
+    let find = |id: &Hash| {
+        let shown = evidence.records.iter().find(|shown| shown.record.id() == *id)?;
+        Some(shown.record.clone())
+    };
+    timeline::reveal_private_fields(&mut entry, private::values_of(opened, find));
+    entry
+}
+
+/// Returns the witnessed time of a record: the time of its block.
+fn witnessed_time(evidence: &Evidence, shown: &ShownRecord) -> Option<Time> {
+    let blocks = evidence.blocks.iter().map(|block| &block.header);
+    let mut headers = blocks.chain([&evidence.head]);
+    let header = headers.find(|header| header.height == shown.height)?;
+    Some(header.time)
+}
+
+fn payloads(evidence: &Evidence) -> impl Iterator<Item = (&ShownRecord, Payload)> {
+    evidence.records.iter().filter_map(|shown| {
+        Payload::parse(shown.record.kind(), shown.record.body_json())
+            .ok()
+            .map(|payload| (shown, payload))
+    })
+}
+
+fn party_names(evidence: &Evidence) -> BTreeMap<String, LocalText> {
+    let mut names = BTreeMap::new();
+    for (shown, payload) in payloads(evidence) {
+        let profile = match payload {
+            Payload::Registered(registered) => registered.profile,
+            Payload::Updated(updated) => updated.profile,
+            _ => continue,
+        };
+        names.insert(shown.record.party().to_string(), profile.name);
+    }
+    names
+}
+
+/// Returns a subject's state from the file.
+fn subject_state(evidence: &Evidence, subject: &Subject) -> Option<systems::State> {
+    let shown = evidence.subjects.iter().find(|shown| shown.subject == *subject)?;
+    let (_, state) = shown.present.as_ref()?;
+    systems::State::parse(state.bytes()).ok()
+}
+
+/// Returns a subject's name, or that of its product.
+fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
+    let direct = subject_state(evidence, subject)?;
+    let product = match &direct {
+        systems::State::Product(product) => return Some(product.name.clone()),
+        systems::State::Party(party) => return Some(party.name.clone()),
+        systems::State::Partner(partner) => return Some(partner.name.clone()),
+        systems::State::Lot(lot) => lot.links.iter().find(|link| link.as_str().starts_with("product:")),
+        systems::State::Serial(item) => item.links.iter().find(|link| link.as_str().starts_with("product:")),
+        _ => None,
+    }?;
+    match subject_state(evidence, product)? {
+        systems::State::Product(product) => Some(product.name),
+        _ => None,
+    }
+}
+
+/// Returns the open recalls on any goods in the file (the subject and its origins), each with the affected goods.
+/// States and bodies are read as untyped JSON, so that neither an unknown form nor an omitted record hides a recall.
+pub fn recalls(evidence: &Evidence) -> Vec<(RecallView, Vec<&str>)> {
+    let mut found: BTreeMap<&str, (RecallView, Vec<&str>)> = BTreeMap::new();
+    for shown in &evidence.subjects {
+        let Some((_, state)) = &shown.present else { continue };
+        let recalls = state.value().pointer("/standing/recalls").and_then(Value::as_array);
+        for open in recalls.into_iter().flatten() {
+            let id = open.get("record").and_then(Value::as_str).unwrap_or_default();
+            let (_, goods) = found
+                .entry(id)
+                .or_insert_with(|| (recall_view(evidence, id, open), Vec::new()));
+            goods.push(shown.subject.as_str());
+        }
+    }
+    found.into_values().collect()
+}
+
+/// Builds a recall from its entry in the goods' state, with the texts of its record if the file includes it.
+fn recall_view(evidence: &Evidence, id: &str, open: &Value) -> RecallView {
+    let record: Option<Hash> = id.parse().ok();
+    let shown = evidence.records.iter().find(|shown| Some(shown.record.id()) == record);
+    let body: Value = shown
+        .and_then(|shown| serde_json::from_str(shown.record.body_json()).ok())
+        .unwrap_or_default();
+    let localised = |name: &str| {
+        let text = |language: &str| Some(body.get(name)?.get(language)?.as_str()?.to_owned());
+        LocalText {
+            en: text("en"),
+            zh: text("zh"),
+            de: text("de"),
+        }
+    };
+    let hazard = open.get("hazard").cloned().map(serde_json::from_value);
+    RecallView {
+        record: id.to_owned(),
+        hazard: hazard.and_then(Result::ok).unwrap_or(Hazard::Other),
+        reason: localised("reason"),
+        instruction: localised("instruction"),
+        since: shown
+            .and_then(|shown| witnessed_time(evidence, shown))
+            .map(|time| time.to_string())
+            .unwrap_or_default(),
+    }
+}

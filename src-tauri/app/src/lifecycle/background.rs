@@ -1,0 +1,232 @@
+//! Background thread of an alliance member: registers the firm once it is admitted, reports double votes, tracks the
+//! validator set and refreshes offline evidence.
+
+use crate::business::alliance::{NAMESPACE, NodeOptions, PROFILE, validator_watch};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::features::review;
+use crate::lifecycle::offline_evidence;
+use ledger::{DoubleVote, Subject};
+use serde_json::json;
+use std::sync::Weak;
+use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
+use std::thread::JoinHandle;
+use std::time::Duration;
+use systems::Payload;
+use systems::alliance::records::DoubleVoted;
+use systems::parties::records::{Profile, Registered};
+
+/// Interval between ticks.
+const TICK: Duration = Duration::from_millis(250);
+/// Ticks (two seconds) that each validator waits per predecessor in the set, so that only one of them reports a double
+/// vote.
+const REPORT_STAGGER_TICKS: usize = 8;
+/// Ticks (five seconds) between refreshes of the offline evidence.
+const EVIDENCE_REFRESH_TICKS: usize = 20;
+/// Maximum number of double votes queued for reporting.
+const MAX_QUEUED_OFFENCES: usize = 64;
+
+/// Handle of the background thread.
+pub(crate) struct BackgroundTask {
+    shutdown: SyncSender<()>,
+    thread: JoinHandle<()>,
+}
+
+impl BackgroundTask {
+    /// Spawns the thread.
+    pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<Self, UserError> {
+        let (shutdown, shutdown_rx) = sync_channel(0);
+        let thread = std::thread::Builder::new()
+            .name("attendant".to_owned())
+            .spawn(move || run(&workspace, node_options, &shutdown_rx))
+            .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
+        Ok(Self { shutdown, thread })
+    }
+
+    /// Stops the thread and joins it.
+    pub(crate) fn stop(self) {
+        drop(self.shutdown);
+        if self.thread.thread().id() != std::thread::current().id() {
+            // A panic has already been reported by the thread itself.
+            let _ended = self.thread.join();
+        }
+    }
+}
+
+fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiver<()>) {
+    let mut registered = false;
+    let mut offences: Vec<(DoubleVote, usize)> = Vec::new();
+    let (mut ticks, mut last_exchange, mut evidence_height, mut reachable) = (0_usize, 0, None, None);
+    while shutdown.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout) {
+        let Some(workspace) = workspace.upgrade() else { return };
+        if !registered {
+            // A failure is retried on a later tick.
+            registered = register(&workspace).unwrap_or(false);
+        }
+        let indexed_height = workspace.node.views_progress().0;
+        if ticks.is_multiple_of(EVIDENCE_REFRESH_TICKS) && evidence_height != Some(indexed_height) {
+            // A failure is retried on a later tick.
+            evidence_height = offline_evidence::refresh(&workspace).is_ok().then_some(indexed_height);
+        }
+        if ticks.is_multiple_of(REPORT_STAGGER_TICKS) {
+            // A failure is retried on a later tick.
+            let _later = validator_watch::refresh(&workspace, node_options);
+            // Without a quorum no new block arrives to trigger a UI update.
+            let now = crate::business::alliance::reachable_validators(&workspace).ok();
+            if std::mem::replace(&mut reachable, now) != now {
+                workspace.listeners.emit(&json!({ "event": "session" }));
+            }
+        }
+        ticks = ticks.wrapping_add(1);
+        if let Some(network) = workspace.network() {
+            if network.exchange_version() != last_exchange {
+                last_exchange = network.exchange_version();
+                workspace.listeners.emit(&json!({ "event": "session" }));
+            }
+            let delay = report_delay_ticks(&workspace).unwrap_or_default();
+            offences.extend(network.take_offences().into_iter().map(|proof| (proof, delay)));
+            offences.truncate(MAX_QUEUED_OFFENCES);
+        }
+        offences.retain_mut(|(proof, ticks)| match ticks.checked_sub(1) {
+            Some(left) => {
+                *ticks = left;
+                true
+            }
+            None => !report_double_vote(&workspace, proof).unwrap_or(false),
+        });
+    }
+}
+
+/// Ticks to wait before reporting a double vote, by our position in the validator set.
+fn report_delay_ticks(workspace: &Workspace) -> Result<usize, UserError> {
+    let party = workspace.identity().party;
+    let set = crate::business::alliance::current_validators(&workspace.node)?;
+    let validators = set.validators();
+    let position = validators.iter().position(|validator| validator.party == party);
+    Ok(position.unwrap_or(validators.len()) * REPORT_STAGGER_TICKS)
+}
+
+/// Registers the firm with the profile given when it joined, as soon as it is admitted. Returns true once it is
+/// registered.
+fn register(workspace: &Workspace) -> Result<bool, UserError> {
+    let Some(profile) = workspace.local_store.get(NAMESPACE, PROFILE)? else {
+        return Ok(true);
+    };
+    let party = workspace.identity().party;
+    if workspace.node.entry(&Subject::party(&party))?.is_some() {
+        workspace.local_store.delete(NAMESPACE, PROFILE)?;
+        workspace.listeners.emit(&json!({ "event": "session" }));
+        return Ok(true);
+    }
+    // Blocks that are still being synced may contain our registration.
+    if !crate::business::alliance::is_synced(workspace)? {
+        return Ok(false);
+    }
+    let profile: Profile =
+        serde_json::from_value(profile).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    submit_once(workspace, Payload::Registered(Registered { profile }))?;
+    // Done only once the record is confirmed.
+    Ok(false)
+}
+
+/// Reports a double vote. Returns true once it is recorded or can no longer be recorded.
+fn report_double_vote(workspace: &Workspace, proof: &DoubleVote) -> Result<bool, UserError> {
+    let listed = workspace.node.entry(&Subject::validator(proof.key()))?.is_some();
+    match submit_once(workspace, Payload::DoubleVoted(DoubleVoted { proof: proof.clone() })) {
+        Err(error)
+            if error.code == ErrorCode::AllianceOffenceKnown || error.code == ErrorCode::AllianceOffencesFull =>
+        {
+            Ok(true)
+        }
+        Err(error) if error.code == ErrorCode::AllianceNotAValidator && !listed => Ok(true),
+        other => other.map(|()| false),
+    }
+}
+
+/// Submits the payload unless a record of the same kind is already pending.
+fn submit_once(workspace: &Workspace, payload: Payload) -> Result<(), UserError> {
+    let kind = payload.kind();
+    let is_pending = workspace.node.outbox()?.iter().any(|record| *record.kind() == kind);
+    if is_pending {
+        return Ok(());
+    }
+    let records = review::sign_payloads(workspace, &[payload])?;
+    match review::problems(workspace, &records)?.into_iter().next() {
+        Some(problem) => Err(problem),
+        None => review::submit_with_timeout(workspace, records).map(drop),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::business::alliance::setup;
+    use crate::tests::calls::{POLL_INTERVAL, TestFolder, call_ok, profile};
+    use crate::{App, Options};
+    use ledger::{Hash, SecretKey, SignedVote, VoteKind};
+    use node::{DataFolder, KeyLock, Keystore};
+    use std::time::Instant;
+
+    fn vote(key: &SecretKey, network: &Hash, block: u8) -> SignedVote {
+        let mut vote = SignedVote {
+            block: Some(Hash([block; 32])),
+            height: 1,
+            key: key.public(),
+            kind: VoteKind::Prevote,
+            round: 0,
+            signature: [0; 64],
+        };
+        vote.signature = key.sign(&vote.signed_bytes(network));
+        vote
+    }
+
+    #[test]
+    fn validator_registers_itself_and_reports_double_vote_once() {
+        let folder = TestFolder::new();
+        let lock = KeyLock::Passphrase("correct horse".to_owned());
+        let data_folder = DataFolder::open(&folder.0).unwrap();
+        let descriptor = setup::create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
+        let invitation = setup::create_network("Alone", vec![descriptor]).unwrap();
+        let local_store = node::LocalStore::open(&data_folder).unwrap();
+        let profile = serde_json::from_value(profile()).unwrap();
+        setup::join(
+            &data_folder,
+            &local_store,
+            &lock,
+            &invitation,
+            setup::JoinAs::New(&profile),
+        )
+        .unwrap();
+        let keys = Keystore::open(&data_folder, &lock).unwrap();
+        let network = invitation.genesis.network();
+        let key = keys.get(crate::core::workspace::VOTE_KEY).unwrap();
+        let proof = DoubleVote::of_votes(vote(key, &network, 1), vote(key, &network, 2));
+        drop((data_folder, local_store, keys));
+        let node_options = crate::business::alliance::NodeOptions {
+            port: Some(0),
+            views: true,
+        };
+        let app = App::open_with(
+            Options {
+                data: Some(folder.0.clone()),
+            },
+            node_options,
+        )
+        .unwrap();
+        call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
+        let workspace = app.workspace().unwrap();
+        let party = Subject::party(&workspace.identity().party);
+        let started = Instant::now();
+        while workspace.node.entry(&party).unwrap().is_none() {
+            assert!(started.elapsed().as_secs() < 60, "it registers by itself");
+            std::thread::park_timeout(POLL_INTERVAL);
+        }
+        while !report_double_vote(&workspace, &proof).unwrap() {
+            assert!(started.elapsed().as_secs() < 60, "the double vote is recorded");
+            std::thread::park_timeout(POLL_INTERVAL);
+        }
+        let page = call_ok(&app, json!({ "call": "network" }));
+        let offences = page["validators"][0]["offences"].as_array().unwrap();
+        assert_eq!((offences.len(), &offences[0]["kind"]), (1, &json!("prevote")));
+    }
+}

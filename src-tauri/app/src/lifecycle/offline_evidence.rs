@@ -1,0 +1,78 @@
+//! Chooses the subjects whose evidence a light node caches, so that they can be shown and agreed on offline.
+
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use ledger::Subject;
+use node::RowQuery;
+use systems::view::Row;
+
+/// Limit on open contracts, orders and shipments, newest first, including their subscribers.
+const MAX_OPEN_SUBJECTS: u32 = 352;
+/// Limit on the newest lots, which may be packed next.
+const MAX_LOTS: u32 = 96;
+/// Limit on the newest products of ours and of our trading partners.
+const MAX_PRODUCTS: u32 = 64;
+
+/// Updates the set of subjects whose evidence is cached.
+pub(crate) fn refresh(workspace: &Workspace) -> Result<(), UserError> {
+    if !workspace.node.is_light()? {
+        // A full node builds evidence on demand.
+        return Ok(());
+    }
+    let limit = usize::try_from(MAX_OPEN_SUBJECTS).unwrap_or(usize::MAX);
+    let mut subjects = Vec::new();
+    for row in newest_rows(workspace, &["contract", "order", "shipment"], "all", MAX_OPEN_SUBJECTS)? {
+        if row.status != "delivered" && subjects.len() < limit {
+            add_with_subscribers(workspace, row.subject.parse().ok(), &mut subjects)?;
+        }
+    }
+    subjects.truncate(limit);
+    let lots = newest_rows(workspace, &["lot"], "all", MAX_LOTS)?.into_iter();
+    let in_stock = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|in_stock| in_stock.value > 0));
+    subjects.extend(in_stock.filter_map(|lot| lot.subject.parse().ok()));
+    for product in workspace.node.relevant_subjects("product", MAX_PRODUCTS)? {
+        add_with_subscribers(workspace, Some(product), &mut subjects)?;
+    }
+    workspace.node.set_offline_subjects(subjects);
+    Ok(())
+}
+
+/// The most recently changed rows of these types.
+pub(crate) fn newest_rows(
+    workspace: &Workspace,
+    types: &[&str],
+    chip: &str,
+    limit: u32,
+) -> Result<Vec<Row>, UserError> {
+    let query = RowQuery {
+        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
+        reader: Some(workspace.party()),
+        chip: chip.to_owned(),
+        sort: "at".to_owned(),
+        descending: true,
+        limit,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    };
+    Ok(workspace.node.rows(&query)?.rows)
+}
+
+/// Adds a subject and, transitively, its subscribers. A record on the subject is also written to them, so validating it
+/// needs their states.
+fn add_with_subscribers(
+    workspace: &Workspace,
+    subject: Option<Subject>,
+    subjects: &mut Vec<Subject>,
+) -> Result<(), UserError> {
+    let mut queue: Vec<Subject> = subject.into_iter().collect();
+    while let Some(next) = queue.pop() {
+        if subjects.contains(&next) {
+            continue;
+        }
+        if let Some(entry) = workspace.node.entry(&next)? {
+            queue.extend(entry.state.subscribers().iter().cloned());
+        }
+        subjects.push(next);
+    }
+    Ok(())
+}

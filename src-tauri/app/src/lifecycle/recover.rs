@@ -1,0 +1,160 @@
+//! Recovers from lost or stolen keys with the printed kit, whose key names a new root key.
+
+use super::session::{self, ROOT};
+use crate::api::Review;
+use crate::business::alliance::{self, NODE_KEY, setup};
+use crate::business::parties::{fingerprint, kit, phrase, unused_root_key};
+use crate::core::workspace::{LedgerFolder, VOTE_KEY, Workspace};
+use crate::error::{ErrorCode, UserError};
+use crate::features::review;
+use crate::{App, Stage};
+use ledger::{SecretKey, Time};
+use node::Keystore;
+use std::sync::{Arc, PoisonError};
+use systems::Payload;
+use systems::parties::records::RootReplaced;
+use systems::parties::state::PartyState;
+
+/// The parameters of a recovery.
+pub(crate) struct RecoveryRequest {
+    /// The recovery phrase, or the text of the QR code.
+    pub(crate) phrase: String,
+    /// The reason, 1–200 code points; it is public.
+    pub(crate) reason: String,
+    /// Since when the old key may have been compromised.
+    pub(crate) suspected_since: Option<Time>,
+    /// Encrypts the new keystore if the existing one cannot be unlocked.
+    pub(crate) passphrase: Option<String>,
+}
+
+/// Generates a new root key and returns for review the record in which the kit names it. A keystore that cannot be
+/// unlocked is renamed and replaced.
+pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, UserError> {
+    let entered = phrase::parse(&recovery.phrase)?;
+    let workspace = app.workspace()?;
+    if workspace.is_sample() {
+        return Err(UserError::new(ErrorCode::NotInTheSample));
+    }
+    let key = SecretKey::from_seed(&entered.seed);
+    let party = workspace.identity().party;
+    if let Some((network, owner)) = entered.owner {
+        if network != workspace.node.network() {
+            return Err(UserError::new(ErrorCode::KeysKitOfAnotherNetwork)
+                .at("words")
+                .with("value", network));
+        }
+        if owner != party {
+            return Err(UserError::new(ErrorCode::KeysKitOfAnotherFirm)
+                .at("words")
+                .with("value", owner));
+        }
+    }
+    let mut unseen = UserError::new(ErrorCode::KeysPartyUnseen);
+    unseen.retry = true;
+    let state = crate::business::parties::party_state(&workspace, &party)?.ok_or(unseen)?;
+    require_current_kit(&state, &key)?;
+    let workspace = if workspace.is_locked() {
+        reopen_with_new_keystore(app, &workspace, &entered, &key, recovery.passphrase)?
+    } else {
+        workspace
+    };
+    let payload = Payload::RootReplaced(RootReplaced {
+        key: unused_root_key(&workspace, &state)?,
+        reason: recovery.reason,
+        suspected_since: recovery.suspected_since,
+    });
+    review::review_by_kit(&workspace, key, &payload)
+}
+
+/// Checks that this is the firm's current kit.
+fn require_current_kit(state: &PartyState, key: &SecretKey) -> Result<(), UserError> {
+    let public = key.public();
+    if state.kit_key() == Some(&public) {
+        return Ok(());
+    }
+    let known = state.keys.iter().any(|mandate| mandate.key == public);
+    let code = match state.kit_key() {
+        None => ErrorCode::KeysKitNeverNamed,
+        Some(_) if known => ErrorCode::KeysKitReplaced,
+        Some(_) => ErrorCode::KeysKitOther,
+    };
+    let expected = state.kit_key().map_or_else(String::new, fingerprint);
+    Err(UserError::new(code)
+        .at("words")
+        .with("value", fingerprint(&public))
+        .with("expected", expected))
+}
+
+/// Replaces the locked keystore, preserving the old file, and reopens the ledger. The escrowed vote key and document
+/// key are restored, since a new key could not decrypt earlier documents.
+fn reopen_with_new_keystore(
+    app: &App,
+    locked: &Workspace,
+    entered: &phrase::RecoveryPhrase,
+    key: &SecretKey,
+    passphrase: Option<String>,
+) -> Result<Arc<Workspace>, UserError> {
+    let lock = session::key_lock(passphrase)?;
+    let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
+    let party = locked.identity().party;
+    let current = alliance::current_validators(&locked.node)?;
+    let validators = current.validators().iter();
+    let others = validators.filter(|one| one.party != party);
+    let needed = !current.is_quorum(others.map(|one| one.weight).sum());
+    let votes_here = !locked.is_alliance() || alliance::is_full_node(&app.folder, &app.local_store)?;
+    if needed && votes_here && escrowed.iter().all(|one| one.name != VOTE_KEY) {
+        // The other validators have no quorum to confirm the new key.
+        return Err(UserError::new(ErrorCode::KeysVoteLost));
+    }
+    let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+    match &*stage {
+        Stage::Ready(workspace) if workspace.is_locked() => workspace.close(),
+        _ => return Err(UserError::new(ErrorCode::NotLocked)),
+    }
+    Keystore::archive_key_file(&app.folder)?;
+    let mut keys = Keystore::create(&app.folder, &lock)?;
+    for one in &escrowed {
+        keys.import_key(one.name, &one.sealed, &one.secret)?;
+    }
+    keys.get_or_create(ROOT)?;
+    if locked.is_alliance() {
+        keys.get_or_create(NODE_KEY)?;
+        let descriptor = alliance::read_validator_file(&locked.path)?.filter(|_| keys.has(VOTE_KEY));
+        if let Some(descriptor) = descriptor {
+            // A kit from before the ledger was opened to others has no node key, so the validator file is rewritten
+            // with the new one.
+            setup::create_validator_with(
+                &locked.path,
+                &locked.local_store,
+                &mut keys,
+                &descriptor.name,
+                descriptor.addresses,
+            )?;
+        }
+    }
+    drop(keys);
+    let (local_store, listeners) = (|| Arc::clone(&app.local_store), &app.listeners);
+    match Workspace::open(
+        LedgerFolder::Own(&app.folder),
+        local_store(),
+        listeners,
+        lock,
+        &[ROOT],
+        app.node_options,
+    ) {
+        Ok(workspace) => {
+            *stage = Stage::Ready(Arc::clone(&workspace));
+            Ok(workspace)
+        }
+        Err(error) => {
+            *stage = Stage::Ready(Workspace::open_read_only(
+                &app.folder,
+                local_store(),
+                listeners,
+                ROOT,
+                app.node_options,
+            )?);
+            Err(error)
+        }
+    }
+}

@@ -1,0 +1,451 @@
+//! Manages the session: first run, unlocking, the sample company, and the state shown in the status bar.
+
+use crate::api::{PinnedNetwork, Session};
+use crate::business::alliance::setup::{self, JoinAs};
+use crate::business::alliance::{self, NodeOptions};
+use crate::business::parties;
+use crate::core::workspace::{Identity, LedgerFolder, NewLedger, Workspace};
+use crate::core::{drafts, settings};
+use crate::error::{ErrorCode, UserError};
+use crate::features::{review, sample};
+use crate::query::names;
+use crate::records::compose;
+use crate::{App, Listeners, Stage};
+use ledger::{Party, Subject};
+use node::{Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, SimulatedClock, SystemClock};
+use serde_json::json;
+use std::path::Path;
+use std::sync::{Arc, PoisonError};
+use systems::Payload;
+use systems::parties::records::{Profile, Registered};
+use systems::parties::view::PartyView;
+
+/// Name of our own root key in the key file.
+pub(crate) const ROOT: &str = "root";
+/// The sample's folder inside the data folder.
+pub(crate) const SAMPLE: &str = "sample";
+/// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
+const MIN_PASSPHRASE_CHARS: usize = 8;
+
+/// Determines the application's stage right after its data folder is opened.
+pub(crate) fn initial_stage(
+    folder: &DataFolder,
+    local_store: &Arc<LocalStore>,
+    listeners: &Listeners,
+    node_options: NodeOptions,
+) -> Result<Stage, UserError> {
+    alliance::recreate_lost_ledger(folder, local_store, None)?;
+    if folder.has_ledger() {
+        let open_read_only = || {
+            let workspace = Workspace::open_read_only(folder, Arc::clone(local_store), listeners, ROOT, node_options)?;
+            Ok(Stage::Ready(workspace))
+        };
+        return match Keystore::state(folder) {
+            KeyState::Keychain => {
+                let place = LedgerFolder::Own(folder);
+                match Workspace::open(
+                    place,
+                    Arc::clone(local_store),
+                    listeners,
+                    KeyLock::Keychain,
+                    &[ROOT],
+                    node_options,
+                ) {
+                    // The keys were in another machine's keychain. Open read-only; the recovery kit restores signing.
+                    Err(error) if error.code == ErrorCode::NodeNoKeychain => open_read_only(),
+                    opened => Ok(Stage::Ready(opened?)),
+                }
+            }
+            KeyState::Locked | KeyState::None => open_read_only(),
+        };
+    }
+    let path = folder.path().join(SAMPLE);
+    if !path.exists() {
+        return Ok(Stage::FirstRun);
+    }
+    let folder = DataFolder::open(&path)?;
+    if !folder.has_ledger() {
+        return Ok(Stage::FirstRun);
+    }
+    let local_store = Arc::new(LocalStore::open(&folder)?);
+    let lock = KeyLock::Passphrase(sample::PASSPHRASE.to_owned());
+    let clock = Arc::new(SimulatedClock::new(SystemClock.now()));
+    Ok(Stage::Ready(Workspace::open(
+        LedgerFolder::Sample(folder, clock),
+        local_store,
+        listeners,
+        lock,
+        &sample::root_key_names(),
+        node_options,
+    )?))
+}
+
+/// Chooses how new keys are sealed: with the passphrase, which must be long enough, or without one by the system
+/// keychain.
+pub(crate) fn key_lock(passphrase: Option<String>) -> Result<KeyLock, UserError> {
+    match passphrase {
+        Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(UserError::new(ErrorCode::PassphraseShort)
+            .at("passphrase")
+            .with("expected", MIN_PASSPHRASE_CHARS)),
+        Some(text) => Ok(KeyLock::Passphrase(text)),
+        None => Ok(KeyLock::Keychain),
+    }
+}
+
+/// Joins the network of an invitation and opens its ledger.
+fn join_by_invitation(
+    app: &App,
+    stage: &mut Stage,
+    lock: KeyLock,
+    invitation: &str,
+    join_as: JoinAs<'_>,
+) -> Result<(), UserError> {
+    let invitation = Invitation::parse(&settings::decode_base64(invitation, "invitation")?)?;
+    setup::join(&app.folder, &app.local_store, &lock, &invitation, join_as)?;
+    let (folder, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
+    *stage = Stage::Ready(Workspace::open(
+        folder,
+        local_store,
+        &app.listeners,
+        lock,
+        &[ROOT],
+        app.node_options,
+    )?);
+    Ok(())
+}
+
+/// Joins an existing firm on a network with a new key that has no mandate yet.
+pub(crate) fn join_firm(
+    app: &App,
+    invitation: &str,
+    party: &str,
+    passphrase: Option<String>,
+) -> Result<Session, UserError> {
+    let lock = key_lock(passphrase)?;
+    let known = party.trim().parse();
+    let party = known.map_err(|_| UserError::new(ErrorCode::KeysNotAFirm).at("party").with("value", party))?;
+    {
+        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        if !matches!(*stage, Stage::FirstRun) {
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
+        }
+        join_by_invitation(app, &mut stage, lock, invitation, JoinAs::Existing(party))?;
+    }
+    notify_session_changed(app)
+}
+
+/// Restores a backup and opens its ledger, read-only until its keys are unlocked or replaced.
+pub(crate) fn restore(app: &App, folder: &str) -> Result<Session, UserError> {
+    let backup = Path::new(folder.trim());
+    if !backup.is_absolute() {
+        return Err(UserError::new(ErrorCode::KeysPathRelative)
+            .at("folder")
+            .with("value", folder));
+    }
+    {
+        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        if !matches!(*stage, Stage::FirstRun) {
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
+        }
+        node::restore(backup, app.folder.path(), Some(&app.local_store))
+            .map_err(|error| UserError::from(error).at("folder"))?;
+        *stage = initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options)?;
+    }
+    notify_session_changed(app)
+}
+
+/// Creates our own ledger and registers the firm on it, or joins the network of an invitation.
+pub(crate) fn set_up(
+    app: &App,
+    profile: Profile,
+    passphrase: Option<String>,
+    invitation: Option<&str>,
+) -> Result<Session, UserError> {
+    let lock = key_lock(passphrase)?;
+    let name = names::any_language(&profile.name).to_owned();
+    {
+        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        if !matches!(*stage, Stage::FirstRun) {
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
+        }
+        compose::check_profile(&profile)?;
+        if let Some(invitation) = invitation {
+            join_by_invitation(app, &mut stage, lock, invitation, JoinAs::New(&profile))?;
+            drop(stage);
+            return notify_session_changed(app);
+        }
+        let founding = NewLedger {
+            name: &name,
+            lock,
+            roots: &[ROOT],
+        };
+        let workspace = Workspace::create(
+            LedgerFolder::Own(&app.folder),
+            Arc::clone(&app.local_store),
+            &app.listeners,
+            founding,
+        )?;
+        review::submit(&workspace, vec![Payload::Registered(Registered { profile })])?;
+        *stage = Stage::Ready(workspace);
+    }
+    notify_session_changed(app)
+}
+
+/// Unlocks the keystore and reopens our ledger with its keys.
+pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session, UserError> {
+    {
+        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let locked = match &*stage {
+            Stage::Ready(workspace) if workspace.is_locked() => Arc::clone(workspace),
+            _ => return Err(UserError::new(ErrorCode::NotLocked)),
+        };
+        let lock = KeyLock::Passphrase(passphrase);
+        // Verify the passphrase first, so that a wrong one changes nothing.
+        Keystore::open(&app.folder, &lock)?;
+        locked.close();
+        let (local_store, listeners) = (|| Arc::clone(&app.local_store), &app.listeners);
+        match Workspace::open(
+            LedgerFolder::Own(&app.folder),
+            local_store(),
+            listeners,
+            lock,
+            &[ROOT],
+            app.node_options,
+        ) {
+            Ok(workspace) => *stage = Stage::Ready(workspace),
+            Err(error) => {
+                *stage = Stage::Ready(Workspace::open_read_only(
+                    &app.folder,
+                    local_store(),
+                    listeners,
+                    ROOT,
+                    app.node_options,
+                )?);
+                return Err(error);
+            }
+        }
+    }
+    notify_session_changed(app)
+}
+
+/// Closes the ledger, runs `work`, and reopens it with the unlocked keys even if `work` failed, so no passphrase is
+/// needed.
+pub(crate) fn reopen(
+    app: &App,
+    stage: &mut Stage,
+    workspace: Arc<Workspace>,
+    work: impl FnOnce(&Workspace) -> Result<(), UserError>,
+) -> Result<(), UserError> {
+    crate::features::import::stop_all(&workspace);
+    let keys = workspace
+        .keys()
+        .take()
+        .ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    workspace.close();
+    let done = work(&workspace);
+    // Some operating systems cannot replace open files.
+    drop((std::mem::replace(stage, Stage::FirstRun), workspace));
+    let (place, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
+    match Workspace::open_with(
+        place,
+        local_store,
+        &app.listeners,
+        keys.with_all_keys(),
+        &[ROOT],
+        app.node_options,
+    ) {
+        Ok(workspace) => {
+            *stage = Stage::Ready(workspace);
+            done
+        }
+        Err(error) => {
+            *stage = initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options)
+                .unwrap_or_else(Stage::Damaged);
+            Err(error)
+        }
+    }
+}
+
+/// Records the user's confirmation that no later blocks exist, so that a restored ledger produces blocks again.
+pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session, UserError> {
+    app.workspace()?.node.confirm_votes_lost()?;
+    notify_session_changed(app)
+}
+
+/// Creates the sample company's ledger and replays its story up to today.
+pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
+    {
+        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        if !matches!(*stage, Stage::FirstRun) {
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
+        }
+        let path = app.folder.path().join(SAMPLE);
+        // Anything already there is left from an interrupted load.
+        remove_folder(&path)?;
+        match sample::load(DataFolder::open(&path)?, &app.listeners) {
+            Ok(workspace) => *stage = Stage::Ready(workspace),
+            Err(error) => {
+                remove_folder(&path)?;
+                return Err(error);
+            }
+        }
+    }
+    notify_session_changed(app)
+}
+
+/// Deletes the sample's ledger and goes back to the first run.
+pub(crate) fn leave_sample(app: &App) -> Result<Session, UserError> {
+    {
+        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let Stage::Ready(workspace) = &*stage else {
+            return Err(UserError::new(ErrorCode::NotTheSample));
+        };
+        let path = workspace
+            .sample_path()
+            .ok_or_else(|| UserError::new(ErrorCode::NotTheSample))?
+            .to_path_buf();
+        crate::features::import::stop_all(workspace);
+        let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
+            return Err(UserError::new(ErrorCode::NotTheSample));
+        };
+        // A concurrent call can finish reading the deleted files.
+        workspace.close();
+        drop(workspace);
+        remove_folder(&path)?;
+    }
+    notify_session_changed(app)
+}
+
+fn remove_folder(path: &Path) -> Result<(), UserError> {
+    match std::fs::remove_dir_all(path) {
+        Ok(()) => Ok(()),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(()),
+        Err(error) => Err(UserError::file(path, &error)),
+    }
+}
+
+/// Acts as another party of the sample.
+pub(crate) fn switch_sample_party(app: &App, party: &str) -> Result<Session, UserError> {
+    let workspace = app.workspace()?;
+    if !workspace.is_sample() {
+        return Err(UserError::new(ErrorCode::NotTheSample));
+    }
+    let found = sample_identities(&workspace)
+        .into_iter()
+        .find(|identity| identity.party.to_string() == party);
+    workspace
+        .switch_identity(found.ok_or_else(|| UserError::new(ErrorCode::NoSuchParty).at("party").with("value", party))?);
+    notify_session_changed(app)
+}
+
+/// The sample identities whose keys we hold.
+fn sample_identities(workspace: &Workspace) -> Vec<Identity> {
+    sample::root_key_names()
+        .into_iter()
+        .filter_map(|root| {
+            workspace.public_key(root).map(|key| Identity {
+                party: Party::of(key),
+                key: root.to_owned(),
+            })
+        })
+        .collect()
+}
+
+fn notify_session_changed(app: &App) -> Result<Session, UserError> {
+    app.listeners.emit(&json!({ "event": "session" }));
+    session(app)
+}
+
+/// The session state shown in the status bar.
+pub(crate) fn session(app: &App) -> Result<Session, UserError> {
+    let settings = settings::read(&app.local_store)?;
+    let mut session = Session {
+        stage: String::new(),
+        locked: false,
+        sample: false,
+        party: None,
+        party_view: None,
+        key_label: String::new(),
+        key: None,
+        key_standing: None,
+        shoes: Vec::new(),
+        network: None,
+        height: 0,
+        time: None,
+        validators: (0, 0),
+        shared: false,
+        unsent: 0,
+        drafts: 0,
+        simulated_clock: false,
+        key_store: key_store(&app.folder).to_owned(),
+        language: settings.language,
+        halted: None,
+    };
+    let workspace = match &*app.stage.read().unwrap_or_else(PoisonError::into_inner) {
+        Stage::FirstRun => {
+            session.stage = "first-run".to_owned();
+            return Ok(session);
+        }
+        Stage::Damaged(error) => return Err(error.clone()),
+        Stage::Ready(workspace) => Arc::clone(workspace),
+    };
+    session.locked = workspace.is_locked();
+    session.stage = if session.locked { "locked" } else { "ready" }.to_owned();
+    fill_from_workspace(&workspace, &mut session)?;
+    Ok(session)
+}
+
+fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(), UserError> {
+    let identity = workspace.identity();
+    let genesis = workspace.node.genesis();
+    session.sample = workspace.is_sample();
+    session.party = Some(identity.party.to_string());
+    session.party_view = party_view(workspace, &identity.party)?;
+    if let Some(own) = parties::own_key(workspace)? {
+        let mut mandates = session.party_view.iter().flat_map(|view| view.mandates.iter().rev());
+        let label = mandates.find(|mandate| mandate.key == own.key);
+        session.key_label = label.map_or_else(String::new, |mandate| mandate.label.clone());
+        session.key_standing = Some(own.standing);
+        session.key = Some(own.key);
+    }
+    if workspace.is_sample() {
+        for sample_identity in sample_identities(workspace) {
+            session.shoes.extend(party_view(workspace, &sample_identity.party)?);
+        }
+    }
+    session.network = Some(PinnedNetwork {
+        name: genesis.name().to_owned(),
+        network: workspace.node.network().to_string(),
+        own: true,
+    });
+    if let Some(head) = workspace.node.head() {
+        session.height = saturating_u32(head.height);
+        session.time = Some(head.time.to_string());
+    }
+    session.validators = alliance::reachable_validators(workspace)?;
+    session.shared = workspace.is_alliance();
+    session.unsent = saturating_u32(workspace.node.outbox()?.len() as u64);
+    session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
+    session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
+    // A missing vote key is already reported by `locked`.
+    let halted = workspace.node.halted().filter(|_| !session.locked);
+    session.halted = halted.map(|halt| halt.code().to_owned());
+    Ok(())
+}
+
+fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>, UserError> {
+    crate::features::detail::party_view(workspace, &Subject::party(party))
+}
+
+fn key_store(folder: &DataFolder) -> &'static str {
+    match Keystore::state(folder) {
+        KeyState::None => "none",
+        KeyState::Locked => "file",
+        KeyState::Keychain => "keychain",
+    }
+}
+
+/// Saturating conversion for JSON numbers in replies, which the UI reads as 32 bits.
+pub(crate) fn saturating_u32(number: u64) -> u32 {
+    u32::try_from(number).unwrap_or(u32::MAX)
+}

@@ -1,0 +1,144 @@
+//! Backups, integrity checks (fsck) and diagnostic information for support.
+
+use super::session::{self, saturating_u32};
+use crate::api::{About, Fault, Fsck, GeneratedFile};
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::features::sample;
+use crate::{App, Stage};
+use std::collections::BTreeMap;
+use std::fs::Metadata;
+use std::path::{Path, PathBuf};
+use std::sync::PoisonError;
+
+const BACKUPS: &str = "backups";
+/// Largest size a JSON number holds exactly: 2^53 − 1.
+const MAX_SAFE_INTEGER: u64 = 9_007_199_254_740_991;
+
+/// Writes a backup into `backups` in the data folder. The node verifies it by reading it back.
+pub(crate) fn backup(app: &App) -> Result<GeneratedFile, UserError> {
+    write_backup(&*app.workspace()?, app.folder.path())
+}
+
+/// As [`backup`], into `backups` of this data folder.
+pub(crate) fn write_backup(workspace: &Workspace, data: &Path) -> Result<GeneratedFile, UserError> {
+    let folder = data.join(BACKUPS);
+    std::fs::create_dir_all(&folder).map_err(|error| UserError::file(&folder, &error))?;
+    let stamp: String = workspace
+        .clock
+        .now()
+        .to_string()
+        .chars()
+        .filter(char::is_ascii_alphanumeric)
+        .collect();
+    let kind = if workspace.is_sample() { "sample" } else { "ledger" };
+    let name = format!("{kind}-{stamp}.sealroad-backup");
+    let path = folder.join(&name);
+    workspace.node.backup(&path)?;
+    let data = std::fs::metadata(&path).map_err(|error| UserError::file(&path, &error))?;
+    let size = if data.is_dir() {
+        list_folder(&path)?.iter().map(|(_, data)| data.len()).sum()
+    } else {
+        data.len()
+    };
+    Ok(GeneratedFile {
+        name,
+        content: String::new(),
+        path: Some(path.display().to_string()),
+        size: saturating_u32(size),
+    })
+}
+
+/// Checks the integrity of the open ledger and its keys.
+pub(crate) fn fsck(app: &App) -> Result<Fsck, UserError> {
+    let workspace = app.workspace()?;
+    let (folder, passphrase) = match workspace.sample_path() {
+        Some(folder) => (folder, Some(sample::PASSPHRASE)),
+        None => (app.folder.path(), None),
+    };
+    Ok(fsck_report(workspace.node.fsck()?, node::fsck_keys(folder, passphrase)))
+}
+
+/// Checks the integrity of a ledger that is not open.
+pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck, UserError> {
+    Ok(fsck_report(node::fsck(folder)?, node::fsck_keys(folder, passphrase)))
+}
+
+/// Finds the ledger's folder: the data folder itself, else the sample's. A folder with only leftover files of a ledger
+/// also counts.
+pub fn find_ledger_folder(data: &Path) -> Option<PathBuf> {
+    let holds = |folder: &PathBuf, names: &[&str]| names.iter().any(|name| folder.join(name).exists());
+    let (own, sample) = (data.to_path_buf(), data.join(session::SAMPLE));
+    let folders = [own.clone(), sample.clone(), own, sample];
+    let traces: &[&str] = &["votes.db", "views.db", "keys.sealed"];
+    let names: [&[&str]; 4] = [&["ledger.db"], &["ledger.db"], traces, traces];
+    let found = folders
+        .into_iter()
+        .zip(names)
+        .find(|(folder, names)| holds(folder, names));
+    found.map(|(folder, _)| folder)
+}
+
+/// Builds the report that the API and `sealroad fsck --json` return.
+fn fsck_report(checked: node::FsckReport, key_faults: Vec<node::FsckFault>) -> Fsck {
+    let fault = |fault: node::FsckFault| Fault {
+        file: fault.file.to_owned(),
+        height: fault.height.map(saturating_u32),
+        record: fault.record.map(|record| record.to_string()),
+        what: fault.description,
+    };
+    Fsck {
+        clean: checked.clean && key_faults.is_empty(),
+        height: saturating_u32(checked.height),
+        root: checked.root.to_string(),
+        faults: checked.faults.into_iter().chain(key_faults).map(fault).collect(),
+    }
+}
+
+/// Version, folder and sizes.
+pub(crate) fn about(app: &App) -> Result<About, UserError> {
+    let mut folder = app.folder.path().to_path_buf();
+    if let Stage::Ready(workspace) = &*app.stage.read().unwrap_or_else(PoisonError::into_inner) {
+        folder = workspace.sample_path().map_or(folder, Path::to_path_buf);
+    }
+    let mut sizes = BTreeMap::new();
+    for (name, data) in list_folder(&folder)?.into_iter().filter(|(_, data)| data.is_file()) {
+        // No real file is larger than 2^53 bytes.
+        #[expect(clippy::cast_precision_loss, reason = "cut to what a JSON number holds exactly")]
+        sizes.insert(name, data.len().min(MAX_SAFE_INTEGER) as f64);
+    }
+    let backups = app.folder.path().join(BACKUPS);
+    let last_backup = if backups.exists() {
+        list_folder(&backups)?
+            .into_iter()
+            .filter_map(|(_, data)| modified_time(&data))
+            .max()
+    } else {
+        None
+    };
+    Ok(About {
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        folder: app.folder.path().display().to_string(),
+        sizes,
+        last_backup,
+    })
+}
+
+fn list_folder(folder: &Path) -> Result<Vec<(String, Metadata)>, UserError> {
+    let failed = |error: std::io::Error| UserError::file(folder, &error);
+    let mut entries = Vec::new();
+    for entry in std::fs::read_dir(folder).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        entries.push((
+            entry.file_name().to_string_lossy().into_owned(),
+            entry.metadata().map_err(failed)?,
+        ));
+    }
+    Ok(entries)
+}
+
+fn modified_time(data: &Metadata) -> Option<String> {
+    data.modified()
+        .ok()
+        .map(|time| chrono::DateTime::<chrono::Utc>::from(time).to_rfc3339())
+}

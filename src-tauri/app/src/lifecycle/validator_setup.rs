@@ -1,0 +1,188 @@
+//! Turns a running installation into an alliance validator, by opening our solo ledger to others or by preparing a
+//! validator for theirs.
+
+use super::session::{self, saturating_u32};
+use crate::api::GeneratedFile;
+use crate::business::alliance::{
+    NAMESPACE, PARTY, current_validators, listen_address, parse_address, save_validator, setup,
+};
+use crate::business::parties::kit;
+use crate::core::settings;
+use crate::core::workspace::{Workspace, founder};
+use crate::error::{ErrorCode, UserError};
+use crate::features::{import, review};
+use crate::{App, Stage, i18n};
+use ledger::{Evidence, Subject, Validator};
+use node::transport::Address;
+use node::{Invitation, NodeError, ValidatorDescriptor};
+use serde_json::json;
+use std::net::{SocketAddr, TcpListener};
+use std::sync::{Arc, PoisonError, RwLockWriteGuard};
+use systems::Payload;
+use systems::alliance::records::{ValidatorChange, ValidatorEndpoint, ValidatorsProposed};
+
+/// Opens our solo ledger to others, who reach this machine at `at`. It remains the same ledger, so existing evidence
+/// stays valid.
+///
+/// The steps are ordered for crash safety. The stored party and validator file have no effect on a solo ledger. The
+/// validator record must be confirmed before peers can connect, since anyone may write to a ledger whose validators
+/// were never voted on. The ledger is then closed so that its latest block gets its vote, which no alliance peer would
+/// give it. The invitation is written last, because it is what makes the ledger open as an alliance.
+pub(crate) fn open_to_others(app: &App, at: &str) -> Result<(), UserError> {
+    let at = parse_address(at)?;
+    {
+        let (mut stage, workspace) = lock_workspace(app)?;
+        if workspace.is_alliance() {
+            return Err(UserError::new(ErrorCode::OpenAlready));
+        }
+        ensure_not_halted(&workspace)?;
+        let party = workspace.identity().party;
+        app.local_store.put(NAMESPACE, PARTY, &json!(party.to_string()))?;
+        let descriptor = create_descriptor(&workspace, workspace.node.genesis().name(), at)?;
+        ensure_port_free(listen_address(&descriptor, app.node_options.port)?)?;
+        enable_membership_check(app, &workspace, &descriptor)?;
+        session::reopen(app, &mut stage, workspace, |workspace| {
+            ensure_not_halted(workspace)?;
+            kit::require_retest(workspace)?;
+            Ok(Invitation::new(workspace.node.genesis().clone(), vec![descriptor]).save(&workspace.path)?)
+        })?;
+    }
+    app.listeners.emit(&json!({ "event": "session" }));
+    Ok(())
+}
+
+/// Creates our validator file for an alliance ledger, to be sent to one of its operators. The node becomes a full node,
+/// so it can vote as soon as it joins the set. For a validator already in the set, this changes its address.
+pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<GeneratedFile, UserError> {
+    let at = parse_address(at)?;
+    {
+        // This queries peers, so it runs without the lock that blocks other calls.
+        let workspace = lock_workspace(app)?.1;
+        ensure_can_become_full_node(&workspace)?;
+    }
+    let json = {
+        let (mut stage, workspace) = lock_workspace(app)?;
+        kit::require_retest(&workspace)?;
+        let descriptor = create_descriptor(&workspace, name, at)?;
+        let json = setup::descriptor_json(&descriptor)?;
+        if current_validators(&workspace.node)?.get(&descriptor.vote).is_some() {
+            save_validator(&workspace.path, descriptor)?;
+        }
+        session::reopen(app, &mut stage, workspace, |_| Ok(()))?;
+        json
+    };
+    app.listeners.emit(&json!({ "event": "session" }));
+    Ok(GeneratedFile {
+        name: node::VALIDATOR_FILE.to_owned(),
+        content: settings::encode_base64(json.as_bytes()),
+        path: None,
+        size: saturating_u32(json.len() as u64),
+    })
+}
+
+/// Whether a quorum after these changes would need the added validators. If one of those never runs, it could not be
+/// voted out again.
+pub(crate) fn quorum_needs_new_validators(
+    workspace: &Workspace,
+    changes: &[ValidatorChange],
+) -> Result<bool, UserError> {
+    let set = current_validators(&workspace.node)?;
+    let new = changes.iter().filter(|change| set.get(&change.key).is_none());
+    let new: u64 = new.map(|change| change.weight).sum();
+    let weight = |one: &Validator| {
+        let change = changes.iter().find(|change| change.key == one.key);
+        change.map_or(one.weight, |change| change.weight)
+    };
+    let remaining: u64 = set.validators().iter().map(weight).sum();
+    Ok(remaining * 3 <= (remaining + new) * 2)
+}
+
+/// Returns the unlocked workspace with a write lock that stops other calls from reopening it.
+fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>), UserError> {
+    let stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+    let workspace = match &*stage {
+        Stage::Ready(workspace) if workspace.is_sample() => return Err(UserError::new(ErrorCode::NotInTheSample)),
+        Stage::Ready(workspace) if workspace.is_locked() => return Err(UserError::new(ErrorCode::Locked)),
+        Stage::Ready(workspace) => Arc::clone(workspace),
+        Stage::FirstRun => return Err(UserError::new(ErrorCode::FirstRun)),
+        Stage::Damaged(error) => return Err(error.clone()),
+    };
+    Ok((stage, workspace))
+}
+
+fn ensure_not_halted(workspace: &Workspace) -> Result<(), UserError> {
+    match workspace.node.halted() {
+        Some(halt) => Err(NodeError::Halted(halt).into()),
+        None => Ok(()),
+    }
+}
+
+/// Checks that this light node can become a full node. Converting would discard the proof that halted it, and blocks
+/// under an unknown rule set could never be validated here.
+fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
+    if !workspace.is_alliance() {
+        return Err(UserError::new(ErrorCode::NotInAnAlliance));
+    }
+    ensure_not_halted(workspace)?;
+    let light = workspace.node.is_light()?;
+    let Some(founder) = founder(&workspace.node).filter(|_| light) else {
+        return Ok(());
+    };
+    // The founder's first record is in one of the first blocks.
+    let evidence = workspace.node.evidence(&Subject::party(&founder), Vec::new())?;
+    let evidence =
+        Evidence::parse(&evidence).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    let mut headers = evidence
+        .blocks
+        .iter()
+        .map(|block| &block.header)
+        .chain([&evidence.head]);
+    match headers.all(|header| systems::RuleSet::from_hash(&header.rules).is_some()) {
+        true => Ok(()),
+        false => Err(UserError::new(ErrorCode::OtherRules)),
+    }
+}
+
+fn create_descriptor(workspace: &Workspace, name: &str, at: Address) -> Result<ValidatorDescriptor, UserError> {
+    let mut keys = workspace.keys();
+    let keys = keys.as_mut().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    setup::create_validator_with(&workspace.path, &workspace.local_store, keys, name, vec![at])
+}
+
+/// Checks that the port is free; otherwise the ledger could not be opened afterwards.
+fn ensure_port_free(at: SocketAddr) -> Result<(), UserError> {
+    TcpListener::bind(at).map(drop).map_err(|error| {
+        UserError::new(ErrorCode::NoPort)
+            .at("address")
+            .with("port", at.port())
+            .with("what", error)
+    })
+}
+
+/// Records our validator's address without changing the set. This first validator record enables the membership check
+/// from the next block on.
+fn enable_membership_check(
+    app: &App,
+    workspace: &Workspace,
+    descriptor: &ValidatorDescriptor,
+) -> Result<(), UserError> {
+    if workspace.node.entry(&Subject::validators())?.is_some() {
+        return Ok(());
+    }
+    let current = current_validators(&workspace.node)?;
+    let change = ValidatorChange {
+        key: descriptor.vote,
+        party: descriptor.party,
+        weight: current.get(&descriptor.vote).map_or(1, |validator| validator.weight),
+        seat: Some(ValidatorEndpoint {
+            addresses: descriptor.addresses.iter().map(ToString::to_string).collect(),
+            name: descriptor.name.clone(),
+            node: descriptor.node,
+        }),
+    };
+    let proposed = ValidatorsProposed {
+        changes: vec![change],
+        reason: i18n::translate(import::language(app)?, "network.opened", &[]),
+    };
+    review::submit(workspace, vec![Payload::ValidatorsProposed(proposed)]).map(drop)
+}

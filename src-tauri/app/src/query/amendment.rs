@@ -1,0 +1,63 @@
+//! Builds the initial amendment for an edit form, and views of a subject as it was before later amendments.
+
+use super::pending::PendingView;
+use super::timeline::DecodedRecord;
+use crate::api::View;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::features::detail;
+use ledger::{Subject, Time};
+use systems::logistics::plan::plan_of;
+use systems::shared::amendment::Amendment;
+use systems::{Payload, State};
+
+/// The kind of record that amends a subject, if one does.
+pub(crate) const fn kind(state: &State) -> Option<&'static str> {
+    match state {
+        State::Product(_) => Some("supply-chain.product-amended"),
+        State::Partner(_) => Some("parties.partner-amended"),
+        State::Shipment(_) => Some("logistics.shipment-amended"),
+        _ => None,
+    }
+}
+
+/// The next amendment of a subject with these records, changing nothing yet; none if it cannot be amended.
+pub(crate) fn initial(state: &State, records: &[DecodedRecord]) -> Option<Payload> {
+    let version = state.version();
+    let mut newest_first = records.iter().rev().map(|record| &record.payload);
+    match state {
+        State::Product(_) => {
+            let mut details = newest_first.find_map(Payload::product)?.clone();
+            details.brought = None;
+            Some(Payload::ProductAmended(Amendment::following(version, details)))
+        }
+        State::Partner(_) => {
+            let mut details = newest_first.find_map(Payload::partner)?.clone();
+            details.brought = None;
+            Some(Payload::PartnerAmended(Amendment::following(version, details)))
+        }
+        State::Shipment(shipment) => {
+            let mut details = newest_first.find_map(plan_of)?.clone();
+            // An exception may have given a later ETA than the plan.
+            details.eta = shipment.expected;
+            Some(Payload::ShipmentAmended(Amendment::following(version, details)))
+        }
+        _ => None,
+    }
+}
+
+/// A product, partner or party as a document issued at `time` shows it; without a time, as it is now.
+pub(crate) fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Time>) -> Result<Option<View>, UserError> {
+    let Some(entry) = workspace.node.entry(subject)? else {
+        return Ok(None);
+    };
+    let mut records = detail::view_records(workspace, subject, &entry)?;
+    records.retain(|record| {
+        let edits = matches!(
+            record.payload,
+            Payload::ProductAmended(_) | Payload::PartnerAmended(_) | Payload::Updated(_)
+        );
+        !edits || time.is_none_or(|time| record.stored.time <= time)
+    });
+    detail::build_view(&PendingView::new(workspace), subject, &entry, &records)
+}

@@ -1,0 +1,9 @@
+//! Reads the ledger: names, views, histories, traces and evidence.
+
+pub(crate) mod amendment;
+pub(crate) mod codes;
+pub mod names;
+pub(crate) mod pending;
+pub(crate) mod recalls;
+pub(crate) mod timeline;
+pub(crate) mod trace;

@@ -1,0 +1,147 @@
+//! Resolves subjects and parties to display names and table rows.
+
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::features::search;
+use crate::i18n::Language;
+use ledger::{Party, Subject, SubjectParts};
+use node::{NodeError, Tables};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::view::Row;
+
+/// A name in any language: English, else Chinese, else German.
+pub fn any_language(name: &LocalText) -> &str {
+    name.en
+        .as_deref()
+        .or(name.zh.as_deref())
+        .or(name.de.as_deref())
+        .unwrap_or_default()
+}
+
+/// A name in this language, else in any.
+pub fn in_language(name: &LocalText, language: Language) -> &str {
+    let wanted = match language {
+        Language::En => &name.en,
+        Language::Zh => &name.zh,
+        Language::De => &name.de,
+    };
+    wanted.as_deref().unwrap_or_else(|| any_language(name))
+}
+
+/// The table row of a subject; only its number if the ledger does not hold it.
+pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row, UserError> {
+    if let Some(row) = workspace.node.row(subject)? {
+        return Ok(row.for_reader(&workspace.party()));
+    }
+    let mut row = Row::bare(subject);
+    if let SubjectParts::Code { .. } = subject.parts() {
+        row.r#type = "code".to_owned();
+    }
+    // Another firm's credit file is not held unless requested, so it takes that firm's name.
+    if let Some(owner) = subject.owner().filter(|_| systems::is_sink(subject)) {
+        row.name = party_name(workspace, &owner)?;
+    }
+    Ok(row)
+}
+
+/// Replaces each row with its version in `tables`.
+pub(crate) fn refresh<'a>(
+    workspace: &Workspace,
+    tables: &Tables<'_>,
+    rows: impl IntoIterator<Item = &'a mut Row>,
+) -> Result<(), NodeError> {
+    for row in rows {
+        let found = row.subject.parse::<Subject>().ok().map(|subject| tables.row(&subject));
+        if let Some(found) = found.transpose()?.flatten() {
+            *row = found.for_reader(&workspace.party());
+        }
+    }
+    Ok(())
+}
+
+/// The name of a party; empty if it is not registered here.
+pub fn party_name(workspace: &Workspace, party: &Party) -> Result<LocalText, UserError> {
+    Ok(row(workspace, &Subject::party(party))?.name)
+}
+
+/// The name of a party or partner, or else its identifier.
+pub(crate) fn display_name(workspace: &Workspace, who: &PartyRef) -> Result<LocalText, UserError> {
+    let row = row(workspace, &subject_of(who))?;
+    let named = row.name.texts().next().is_some();
+    Ok(if named {
+        row.name
+    } else {
+        LocalText::in_all_languages(&row.number)
+    })
+}
+
+/// The did:key of a party, or the subject of a partner.
+pub(crate) fn id_of(who: &PartyRef) -> String {
+    match who {
+        PartyRef::Party(party) => party.to_string(),
+        PartyRef::Partner(partner) => partner.to_string(),
+    }
+}
+
+/// The subject of a party or partner.
+pub(crate) fn subject_of(who: &PartyRef) -> Subject {
+    match who {
+        PartyRef::Party(party) => Subject::party(party),
+        PartyRef::Partner(partner) => partner.clone(),
+    }
+}
+
+/// The parties and partners on whose behalf `author` enters `payload`.
+pub(crate) fn on_behalf(author: &Party, payload: &Payload) -> Vec<PartyRef> {
+    let others: Vec<PartyRef> = match payload {
+        Payload::LotMade(made) => made.maker.iter().cloned().collect(),
+        Payload::Inspected(inspected) => inspected.inspector.iter().cloned().collect(),
+        Payload::CustodyStated(stated) => vec![stated.from.clone(), stated.to.clone()],
+        _ => Vec::new(),
+    };
+    others
+        .into_iter()
+        .filter(|who| *who != PartyRef::Party(*author))
+        .collect()
+}
+
+/// Rows for every subject, did:key and known Digital Link that occurs in `values`, keyed by its text.
+pub(crate) fn mentioned_rows(
+    workspace: &Workspace,
+    values: &[serde_json::Value],
+) -> Result<BTreeMap<String, Row>, UserError> {
+    let mut texts = BTreeSet::new();
+    values.iter().for_each(|value| collect_identifiers(value, &mut texts));
+    let mut names = BTreeMap::new();
+    for text in texts {
+        let subject = match text.parse::<Party>() {
+            Ok(party) => Some(Subject::party(&party)),
+            // Another system's link may refer to our goods.
+            Err(_) if text.starts_with("http") => search::resolve(workspace, &text)?.known.into_iter().next(),
+            Err(_) => text.parse::<Subject>().ok(),
+        };
+        if let Some(subject) = subject {
+            names.insert(text, row(workspace, &subject)?);
+        }
+    }
+    Ok(names)
+}
+
+fn collect_identifiers(value: &serde_json::Value, texts: &mut BTreeSet<String>) {
+    match value {
+        serde_json::Value::String(text) if text.contains(':') && !text.contains(' ') => {
+            texts.insert(text.clone());
+        }
+        serde_json::Value::Array(list) => list.iter().for_each(|one| collect_identifiers(one, texts)),
+        serde_json::Value::Object(members) => members.values().for_each(|one| collect_identifiers(one, texts)),
+        _ => {}
+    }
+}
+
+/// Parses a subject from a call.
+pub(crate) fn parse_subject(text: &str) -> Result<Subject, UserError> {
+    text.parse()
+        .map_err(|_| UserError::new(ErrorCode::BadSubject).at("subject").with("value", text))
+}

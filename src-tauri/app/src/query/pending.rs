@@ -1,0 +1,135 @@
+//! A view of the confirmed state with the unconfirmed records of the outbox applied on top.
+
+use super::timeline::{self, DecodedRecord};
+use crate::api::View;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::features::detail;
+use ledger::{Record, Subject};
+use node::NodeError;
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use systems::{Entry, State};
+
+/// Subject types that two firms can agree on by direct exchange, without a validator. They are shown with their pending
+/// records applied.
+const BILATERAL_TYPES: [&str; 6] = ["order", "invoice", "contract", "inquiry", "guarantee", "finance"];
+
+fn is_bilateral(subject: &Subject) -> bool {
+    let type_name = subject.as_str().split(':').next();
+    type_name.is_some_and(|type_name| BILATERAL_TYPES.contains(&type_name))
+}
+
+/// The confirmed state plus the outbox. The outbox may hold thousands of records, so it is read and validated lazily
+/// and at most once.
+pub(crate) struct PendingView<'a> {
+    pub(crate) workspace: &'a Workspace,
+    outbox: OnceCell<Vec<Record>>,
+    pending_entries: OnceCell<BTreeMap<Subject, Entry>>,
+}
+
+/// A subject with its pending records applied.
+pub(crate) struct PendingSubject {
+    pub(crate) entry: Entry,
+    /// The records from which its view is built, confirmed ones first.
+    pub(crate) records: Vec<DecodedRecord>,
+    /// How many of `records` are confirmed.
+    pub(crate) confirmed: usize,
+}
+
+/// Returns the value of a cell, computing it on first use.
+fn get_or_try_init<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> Result<&T, UserError> {
+    if let Some(known) = cell.get() {
+        return Ok(known);
+    }
+    let found = find()?;
+    Ok(cell.get_or_init(|| found))
+}
+
+impl<'a> PendingView<'a> {
+    pub(crate) fn new(workspace: &'a Workspace) -> Self {
+        Self {
+            workspace,
+            outbox: OnceCell::new(),
+            pending_entries: OnceCell::new(),
+        }
+    }
+
+    /// Unconfirmed records, signed here or received from peers, oldest first.
+    pub(crate) fn outbox(&self) -> Result<&[Record], UserError> {
+        get_or_try_init(&self.outbox, || self.workspace.node.outbox()).map(Vec::as_slice)
+    }
+
+    fn pending_entries(&self) -> Result<&BTreeMap<Subject, Entry>, UserError> {
+        get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
+    }
+
+    /// The confirmed state of a subject, or its pending state if it has no confirmed one.
+    pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
+        self.workspace.state(subject).or_else(|| {
+            let entry = self.pending_entries().ok()?.get(subject)?;
+            Some(Arc::clone(&entry.state))
+        })
+    }
+
+    fn entry(&self, subject: &Subject) -> Result<Option<Entry>, UserError> {
+        let known = self.workspace.node.entry(subject)?;
+        let pending = self.pending_entries()?.get(subject).cloned();
+        // An entry proved by evidence may be older than the one we have reached since.
+        Ok(known.into_iter().chain(pending).max_by_key(|entry| entry.count))
+    }
+
+    /// Looks up a subject, with pending records applied if its type is one of `BILATERAL_TYPES`.
+    pub(crate) fn find(&self, subject: &Subject) -> Result<Option<PendingSubject>, UserError> {
+        match is_bilateral(subject) {
+            true => self.find_with_outbox(subject),
+            false => self.find_with_pending(subject, Vec::new()),
+        }
+    }
+
+    /// Like [`PendingView::find`], but applies pending records to any type of subject.
+    pub(crate) fn find_with_outbox(&self, subject: &Subject) -> Result<Option<PendingSubject>, UserError> {
+        self.find_with_pending(
+            subject,
+            timeline::pending_records(self.workspace, self.outbox()?, subject)?,
+        )
+    }
+
+    fn find_with_pending(
+        &self,
+        subject: &Subject,
+        pending_records: Vec<DecodedRecord>,
+    ) -> Result<Option<PendingSubject>, UserError> {
+        let entry = match pending_records.is_empty() {
+            true => self.workspace.node.entry(subject)?,
+            false => self.entry(subject)?,
+        };
+        let Some(entry) = entry else { return Ok(None) };
+        let mut records = detail::view_records(self.workspace, subject, &entry)?;
+        let confirmed = records.len();
+        records.extend(pending_records);
+        Ok(Some(PendingSubject {
+            entry,
+            records,
+            confirmed,
+        }))
+    }
+
+    /// The view of a subject as [`PendingView::find`] returns it.
+    pub(crate) fn view(&self, subject: &Subject) -> Result<Option<View>, UserError> {
+        self.build_view(subject, self.find(subject)?)
+    }
+
+    /// Like [`PendingView::view`], but applies pending records to any type of subject.
+    pub(crate) fn view_with_outbox(&self, subject: &Subject) -> Result<Option<View>, UserError> {
+        self.build_view(subject, self.find_with_outbox(subject)?)
+    }
+
+    fn build_view(&self, subject: &Subject, found: Option<PendingSubject>) -> Result<Option<View>, UserError> {
+        match found {
+            Some(found) => detail::build_view(self, subject, &found.entry, &found.records),
+            None => Ok(None),
+        }
+    }
+}

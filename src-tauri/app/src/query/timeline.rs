@@ -1,0 +1,256 @@
+//! Decodes stored records and turns them into timeline entries for display.
+
+use super::names;
+use crate::api::TimelineEntry;
+use crate::business::parties;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::lifecycle::session;
+use crate::records::compose::PrivateValues;
+use crate::records::private;
+use ledger::{Hash, Record, Subject};
+use node::{ATTACHMENT_PREFIX, StoredRecord};
+use std::collections::BTreeMap;
+use systems::shared::goods::LocalText;
+use systems::view::CommittedRecord;
+use systems::{Alliance, BlockContext, Payload, State};
+
+/// Records fetched per query.
+const PAGE_SIZE: u32 = 500;
+/// Maximum records of one subject that are shown and folded into its view.
+const MAX_RECORDS: usize = 20_000;
+
+/// A stored record with its parsed body.
+pub(crate) struct DecodedRecord {
+    /// The record with its position in the chain.
+    pub(crate) stored: StoredRecord,
+    /// The parsed body.
+    pub(crate) payload: Payload,
+}
+
+impl DecodedRecord {
+    /// Borrows it in the form that the views of `systems` take.
+    pub(crate) fn as_committed(&self) -> CommittedRecord<'_> {
+        CommittedRecord {
+            record: &self.stored.record,
+            payload: &self.payload,
+            height: self.stored.height,
+            time: self.stored.time,
+        }
+    }
+
+    /// Returns the subject's state after applying this record to `before`.
+    pub(crate) fn state_after(
+        &self,
+        workspace: &Workspace,
+        subject: &Subject,
+        before: Option<&State>,
+    ) -> Result<State, UserError> {
+        let StoredRecord {
+            record, height, time, ..
+        } = &self.stored;
+        let alliance = Alliance {
+            profile: workspace.node.genesis().profile(),
+            validators: workspace.node.validators_of(*height)?,
+            rules: workspace.node.rule_set_at(*height)?,
+        };
+        let context = BlockContext {
+            height: *height,
+            time: *time,
+            alliance: &alliance,
+        };
+        Ok(systems::apply(before, subject, record, &self.payload, &context))
+    }
+}
+
+/// Parses the body of a stored record.
+pub(crate) fn decode(stored: StoredRecord) -> Result<DecodedRecord, UserError> {
+    let payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
+    Ok(DecodedRecord { stored, payload })
+}
+
+/// Returns the records of a subject, oldest first, at most 20,000.
+pub(crate) fn history(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>, UserError> {
+    let mut records: Vec<DecodedRecord> = Vec::new();
+    loop {
+        let page = workspace.node.history(subject, records.len() as u64, PAGE_SIZE)?;
+        let last = page.len() < PAGE_SIZE as usize || records.len() >= MAX_RECORDS;
+        for stored in page {
+            records.push(decode(stored)?);
+        }
+        if last {
+            return Ok(records);
+        }
+    }
+}
+
+/// Returns the id of the record that this payload corrects.
+fn corrected_record(payload: &Payload) -> Option<Hash> {
+    match payload {
+        Payload::GoodsCorrected(corrected) => Some(corrected.record),
+        Payload::ShipmentCorrected(corrected) => Some(corrected.record),
+        _ => None,
+    }
+}
+
+/// Returns the id of another party's record that this payload confirms.
+fn confirmed_record(payload: &Payload) -> Option<Hash> {
+    match payload {
+        Payload::GoodsConfirmed(confirmed) => Some(confirmed.record),
+        Payload::ShipmentConfirmed(confirmed) => Some(confirmed.record),
+        Payload::HandoverAccepted(accepted) => Some(accepted.offer),
+        _ => None,
+    }
+}
+
+/// Confirmations and corrections that later records make of earlier ones.
+#[derive(Default)]
+pub(crate) struct Backlinks {
+    /// Number of confirmations per record.
+    confirmations: BTreeMap<Hash, u32>,
+    /// The newest correction of each record.
+    corrections: BTreeMap<Hash, Hash>,
+}
+
+impl Backlinks {
+    /// Collects the backlinks of records given oldest first.
+    pub(crate) fn from_records<'a>(records: impl Iterator<Item = (&'a Record, &'a Payload)>) -> Self {
+        let mut backlinks = Self::default();
+        for (record, payload) in records {
+            if let Some(other) = confirmed_record(payload) {
+                *backlinks.confirmations.entry(other).or_default() += 1;
+            }
+            if let Some(other) = corrected_record(payload) {
+                backlinks.corrections.insert(other, record.id());
+            }
+        }
+        backlinks
+    }
+
+    /// Sets an entry's source count and correction.
+    pub(crate) fn annotate(&self, id: &Hash, entry: &mut TimelineEntry) {
+        // An acceptance and its offer confirm each other.
+        let answers = u32::from(matches!(entry.payload, Payload::HandoverAccepted(_)));
+        entry.sources = 1 + answers + self.confirmations.get(id).copied().unwrap_or_default();
+        entry.corrected_by = self.corrections.get(id).map(Hash::to_string);
+    }
+}
+
+/// Builds the timeline entries of a subject's records.
+pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Vec<TimelineEntry>, UserError> {
+    let backlinks = Backlinks::from_records(records.iter().map(|decoded| (&decoded.stored.record, &decoded.payload)));
+    let mut entries = Vec::with_capacity(records.len());
+    for decoded in records {
+        let mut entry = entry(workspace, decoded)?;
+        backlinks.annotate(&decoded.stored.record.id(), &mut entry);
+        entries.push(entry);
+    }
+    Ok(entries)
+}
+
+/// Builds the entry of one confirmed record, without backlinks.
+pub(crate) fn entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry, UserError> {
+    let mut entry = unconfirmed_entry(workspace, &decoded.stored.record, decoded.payload.clone())?;
+    entry.witnessed = Some(decoded.stored.time.to_string());
+    entry.height = Some(session::saturating_u32(decoded.stored.height));
+    entry.status = "confirmed".to_owned();
+    entry.suspected = is_key_suspected(workspace, &decoded.stored)?;
+    for who in names::on_behalf(decoded.stored.record.party(), &decoded.payload) {
+        entry.on_behalf = Some(names::id_of(&who));
+        entry.on_behalf_name = Some(names::display_name(workspace, &who)?);
+    }
+    Ok(entry)
+}
+
+/// Builds the entry of a local record that is signed but not yet in a block.
+pub(crate) fn unconfirmed_entry(
+    workspace: &Workspace,
+    record: &Record,
+    payload: Payload,
+) -> Result<TimelineEntry, UserError> {
+    let mut entry = base_entry(record, payload, names::party_name(workspace, record.party())?);
+    if !entry.committed.is_empty() {
+        reveal_private_fields(&mut entry, private::readable_fields(workspace, &record.id())?);
+    }
+    Ok(entry)
+}
+
+/// Adds the disclosed private fields to an entry.
+pub(crate) fn reveal_private_fields(entry: &mut TimelineEntry, private: PrivateValues) {
+    entry.private_closed.retain(|name| !private.contains_key(name));
+    entry.private = private;
+}
+
+/// Builds an entry from the record alone, without ledger lookups.
+pub(crate) fn base_entry(record: &Record, payload: Payload, party_name: LocalText) -> TimelineEntry {
+    // Attached documents are listed separately.
+    let committed = record
+        .commits()
+        .iter()
+        .filter(|commit| !commit.name.starts_with(ATTACHMENT_PREFIX));
+    let committed = committed.map(|commit| (commit.name.clone(), commit.hash.to_string()));
+    let committed: BTreeMap<String, String> = committed.collect();
+    TimelineEntry {
+        id: record.id().to_string(),
+        payload,
+        party: record.party().to_string(),
+        party_name,
+        claimed: record.claimed().to_string(),
+        witnessed: None,
+        height: None,
+        status: "signed".to_owned(),
+        on_behalf: None,
+        on_behalf_name: None,
+        sources: 1,
+        corrected_by: None,
+        suspected: false,
+        private: PrivateValues::new(),
+        // Another company's internal note is never disclosed, so it is not listed as missing.
+        private_closed: committed
+            .keys()
+            .filter(|name| *name != private::INTERNAL_NOTE)
+            .cloned()
+            .collect(),
+        committed,
+    }
+}
+
+/// Returns whether the signing key may have been compromised by then. Such records stay valid but are flagged for
+/// review.
+fn is_key_suspected(workspace: &Workspace, stored: &StoredRecord) -> Result<bool, UserError> {
+    let state = parties::party_state(workspace, stored.record.party())?;
+    Ok(state.is_some_and(|state| state.is_suspect(stored.record.key(), stored.height, stored.time)))
+}
+
+/// Returns a subject's outbox records as if they were in the next block, at their claimed time.
+pub(crate) fn pending_records(
+    workspace: &Workspace,
+    outbox: &[Record],
+    subject: &Subject,
+) -> Result<Vec<DecodedRecord>, UserError> {
+    let height = workspace.node.head().map_or(1, |head| head.height + 1);
+    let waiting = outbox.iter().filter(|record| record.subjects().contains(subject));
+    let stored = (0..).zip(waiting).map(|(index, record)| StoredRecord {
+        height,
+        index,
+        time: record.claimed(),
+        record: record.clone(),
+    });
+    stored.map(decode).collect()
+}
+
+/// Builds the timeline entries of a subject's outbox records.
+pub(crate) fn pending_entries(
+    workspace: &Workspace,
+    outbox: &[Record],
+    subject: &Subject,
+) -> Result<Vec<TimelineEntry>, UserError> {
+    let mut entries = Vec::new();
+    for record in outbox {
+        if record.subjects().contains(subject) {
+            let payload = Payload::parse(record.kind(), record.body_json())?;
+            entries.push(unconfirmed_entry(workspace, record, payload)?);
+        }
+    }
+    Ok(entries)
+}

@@ -1,0 +1,259 @@
+//! Builds the upstream and downstream trace graph of goods from states and records.
+
+use super::names;
+use super::timeline::{self, DecodedRecord};
+use crate::App;
+use crate::api::{SharedInput, Trace, TraceEdge, TraceNode};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::lifecycle::session::saturating_u32;
+use ledger::{Hash, Subject};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use systems::Payload;
+use systems::shared::goods::{Quantity, Unit};
+
+/// Maximum nodes in a graph.
+const MAX_NODES: usize = 500;
+
+/// Returns the goods that the subject derives from, transitively: its lot, product and input lots. Excludes the subject
+/// itself.
+pub(crate) fn origins(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>, UserError> {
+    nearest_origins(workspace, subject, MAX_NODES)
+}
+
+/// Returns at most `limit` origins of a subject, nearest first.
+pub(crate) fn nearest_origins(
+    workspace: &Workspace,
+    subject: &Subject,
+    limit: usize,
+) -> Result<Vec<Subject>, UserError> {
+    let goods = |subject: &Subject| {
+        ["lot:", "item:", "product:"]
+            .iter()
+            .any(|kind| subject.as_str().starts_with(kind))
+    };
+    let mut seen = BTreeSet::from([subject.clone()]);
+    let mut queue = VecDeque::from([subject.clone()]);
+    let mut found = Vec::new();
+    while let Some(next) = queue.pop_front() {
+        let Some(entry) = workspace.node.entry(&next)? else {
+            continue;
+        };
+        for link in entry.state.links() {
+            if goods(&link) && found.len() < limit && seen.insert(link.clone()) {
+                found.push(link.clone());
+                queue.push_back(link);
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Goods that one record moved from one subject to another.
+struct Flow {
+    from: Subject,
+    to: Subject,
+    quantity: Quantity,
+    /// How many lots share the quantity.
+    lots: usize,
+    record: Hash,
+}
+
+const ONE_PIECE: Quantity = Quantity {
+    value: 1,
+    scale: 0,
+    unit: Unit::H87,
+};
+
+/// Returns the flows that a record describes.
+fn flows(decoded: &DecodedRecord) -> Vec<Flow> {
+    let record = &decoded.stored.record;
+    let flow = |from: &Subject, to: &Subject, quantity: &Quantity, lots| Flow {
+        from: from.clone(),
+        to: to.clone(),
+        quantity: quantity.clone(),
+        lots,
+        record: record.id(),
+    };
+    match &decoded.payload {
+        Payload::Processed(step) => {
+            let made = step.outputs.iter();
+            let made = made.filter_map(|output| Subject::owned("lot", record.party(), &output.number).ok());
+            let mut flows = Vec::new();
+            for lot in made {
+                let inputs = step.inputs.iter();
+                flows.extend(inputs.map(|input| flow(&input.lot, &lot, &input.quantity, step.outputs.len())));
+            }
+            flows
+        }
+        Payload::SerialMade(made) => {
+            let pieces = record.subjects().iter().filter(|subject| has_prefix(subject, "item:"));
+            pieces.map(|piece| flow(&made.lot, piece, &ONE_PIECE, 1)).collect()
+        }
+        Payload::Packed(packed) => {
+            let contents = packed.packages.iter().flat_map(|package| &package.contents);
+            contents
+                .map(|content| flow(&content.subject, &packed.shipment, &content.quantity, 1))
+                .collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn has_prefix(subject: &Subject, prefix: &str) -> bool {
+    subject.as_str().starts_with(prefix)
+}
+
+fn history_flows(
+    workspace: &Workspace,
+    subject: &Subject,
+    predicate: impl Fn(&Flow) -> bool,
+) -> Result<Vec<Flow>, UserError> {
+    if !["lot:", "item:", "shipment:"]
+        .iter()
+        .any(|prefix| has_prefix(subject, prefix))
+    {
+        return Ok(Vec::new());
+    }
+    Ok(timeline::history(workspace, subject)?
+        .iter()
+        .flat_map(flows)
+        .filter(predicate)
+        .collect())
+}
+
+/// Returns the flows one step upstream, towards the raw material.
+fn incoming(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>, UserError> {
+    history_flows(workspace, subject, |flow| flow.to == *subject)
+}
+
+/// Returns the flows one step downstream, towards the buyer. A lot's serialised items are too many to draw, so they are
+/// counted towards their shipments.
+fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>, UserError> {
+    let all = history_flows(workspace, subject, |flow| flow.from == *subject)?;
+    let (to_items, mut flows): (Vec<Flow>, Vec<Flow>) = all.into_iter().partition(|flow| has_prefix(&flow.to, "item:"));
+    let pieces: BTreeSet<Subject> = to_items.into_iter().map(|flow| flow.to).collect();
+    let mut shipments = BTreeSet::new();
+    for piece in &pieces {
+        match workspace.node.entry(piece)? {
+            // The state names only the latest shipment, which is the only one for an item with two records.
+            Some(entry) if entry.count <= 2 => {
+                shipments.extend(
+                    entry
+                        .state
+                        .links()
+                        .into_iter()
+                        .filter(|link| has_prefix(link, "shipment:")),
+                );
+            }
+            _ => shipments.extend(outgoing(workspace, piece)?.into_iter().map(|flow| flow.to)),
+        }
+    }
+    for shipment in &shipments {
+        let packed = incoming(workspace, shipment)?
+            .into_iter()
+            .filter(|flow| pieces.contains(&flow.from));
+        flows.extend(packed.map(|flow| Flow {
+            from: subject.clone(),
+            ..flow
+        }));
+    }
+    Ok(flows)
+}
+
+/// Returns the shipments that a lot or item was packed into.
+pub(crate) fn shipments(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>, UserError> {
+    let targets = outgoing(workspace, goods)?.into_iter().map(|flow| flow.to);
+    Ok(targets.filter(|target| has_prefix(target, "shipment:")).collect())
+}
+
+struct Graph<'a> {
+    workspace: &'a Workspace,
+    steps: BTreeMap<Subject, i32>,
+    /// The sum of all flows between two subjects.
+    edges: BTreeMap<(Subject, Subject), Flow>,
+    truncated: bool,
+}
+
+impl Graph<'_> {
+    fn add(&mut self, flow: Flow) {
+        let ends = (flow.from.clone(), flow.to.clone());
+        if let Some(sum) = self.edges.get_mut(&ends) {
+            let unit = sum.quantity.unit;
+            let total = sum
+                .quantity
+                .millionths_in(unit)
+                .saturating_add(flow.quantity.millionths_in(unit));
+            sum.quantity = Quantity::from_millionths(total, unit);
+        } else {
+            self.edges.insert(ends, flow);
+        }
+    }
+
+    /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
+    fn walk(&mut self, start: &Subject, direction: i32) -> Result<(), UserError> {
+        let mut queue = VecDeque::from([(start.clone(), 0)]);
+        let next = if direction < 0 { incoming } else { outgoing };
+        while let Some((subject, step)) = queue.pop_front() {
+            for flow in next(self.workspace, &subject)? {
+                let neighbour = if direction < 0 { &flow.from } else { &flow.to };
+                if !self.steps.contains_key(neighbour) {
+                    if self.steps.len() >= MAX_NODES {
+                        self.truncated = true;
+                        continue;
+                    }
+                    self.steps.insert(neighbour.clone(), step + direction);
+                    queue.push_back((neighbour.clone(), step + direction));
+                }
+                self.add(flow);
+            }
+        }
+        Ok(())
+    }
+}
+
+fn trace_edge(flow: Flow) -> TraceEdge {
+    let shared = (flow.lots > 1).then(|| SharedInput {
+        quantity: flow.quantity.clone(),
+        lots: saturating_u32(flow.lots as u64),
+    });
+    TraceEdge {
+        from: flow.from.to_string(),
+        to: flow.to.to_string(),
+        quantity: shared.is_none().then_some(flow.quantity),
+        shared,
+        record: flow.record.to_string(),
+    }
+}
+
+/// Returns the graph around a subject in both directions.
+pub(crate) fn trace(app: &App, subject: &str) -> Result<Trace, UserError> {
+    let workspace = app.workspace()?;
+    let subject = names::parse_subject(subject)?;
+    if workspace.node.entry(&subject)?.is_none() {
+        return Err(UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", &subject));
+    }
+    let mut graph = Graph {
+        workspace: &workspace,
+        steps: BTreeMap::from([(subject.clone(), 0)]),
+        edges: BTreeMap::new(),
+        truncated: false,
+    };
+    graph.walk(&subject, -1)?;
+    graph.walk(&subject, 1)?;
+    let mut nodes = Vec::with_capacity(graph.steps.len());
+    for (subject, step) in &graph.steps {
+        nodes.push(TraceNode {
+            row: names::row(&workspace, subject)?,
+            step: *step,
+        });
+    }
+    nodes.sort_by(|a, b| a.step.cmp(&b.step).then_with(|| a.row.subject.cmp(&b.row.subject)));
+    Ok(Trace {
+        nodes,
+        edges: graph.edges.into_values().map(trace_edge).collect(),
+        cut: graph.truncated,
+    })
+}

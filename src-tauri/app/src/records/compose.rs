@@ -1,0 +1,231 @@
+//! Turns payloads into record drafts and signs them.
+
+use crate::core::workspace::{Identity, Workspace};
+use crate::error::{ErrorCode, UserError};
+use crate::records::private;
+use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
+use node::{Clock, Keystore, Node};
+use serde_json::Value;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, MutexGuard};
+use systems::parties::records::{Profile, Registered};
+use systems::{Access, AccessSet, Alliance, BlockContext, Payload, State, Violation};
+
+/// How long a signed record stays valid while unconfirmed: a week, since an office may be offline that long (at most 30
+/// days, protocol section 3).
+const VALIDITY_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+
+/// A record's private fields by name, visible only to their readers.
+pub type PrivateValues = BTreeMap<String, Value>;
+
+/// Name, salt and value of each private field of an unsigned record.
+pub type SaltedFields = Vec<(String, Hash, Value)>;
+
+/// Drafts records that will be submitted in order; each draft accounts for the effects of earlier ones.
+pub struct Composer<'a> {
+    alliance: Alliance,
+    clock: &'a dyn Clock,
+    node: &'a Node,
+    /// Subject states after the earlier drafts, which may have changed their subscribers.
+    states: RefCell<BTreeMap<Subject, Arc<State>>>,
+    turns: BTreeMap<Subject, u64>,
+}
+
+impl<'a> Composer<'a> {
+    /// A composer on the workspace's current state.
+    pub(crate) fn new(workspace: &'a Workspace) -> Self {
+        Self::for_node(&workspace.node, &*workspace.clock)
+    }
+
+    /// A composer on a node that has no workspace.
+    pub fn for_node(node: &'a Node, clock: &'a dyn Clock) -> Self {
+        let genesis = node.genesis();
+        Self {
+            alliance: Alliance {
+                profile: genesis.profile(),
+                validators: genesis.validators().clone(),
+                rules: node.rule_status().current,
+            },
+            clock,
+            node,
+            states: RefCell::default(),
+            turns: BTreeMap::new(),
+        }
+    }
+
+    fn state(&self, subject: &Subject) -> Option<Arc<State>> {
+        if let Some(state) = self.states.borrow().get(subject) {
+            return Some(Arc::clone(state));
+        }
+        // If the state cannot be read, the rules reject the record later with a reason.
+        let state = self.node.pending_entry(subject).ok()??.state;
+        self.states.borrow_mut().insert(subject.clone(), Arc::clone(&state));
+        Some(state)
+    }
+
+    /// Previews the written states to track their subscribers, which only creating or propagating records can change.
+    fn preview(&self, party: &Party, payload: &Payload, access_set: &AccessSet, time: Time) {
+        let context = BlockContext {
+            height: self.node.head().map_or(0, |head| head.height),
+            time,
+            alliance: &self.alliance,
+        };
+        for write in &access_set.writes {
+            let before = match write.access {
+                Access::Create => None,
+                _ if payload.propagates() => self.state(&write.subject),
+                _ => continue,
+            };
+            let state = systems::preview(before.as_deref(), &write.subject, party, payload, &context);
+            self.states.borrow_mut().insert(write.subject.clone(), Arc::new(state));
+        }
+    }
+
+    /// Drafts the record of `payload` by `party`, with the ledger clock's time as claimed time.
+    pub(crate) fn draft(&mut self, party: &Party, payload: &Payload) -> Result<RecordDraft, UserError> {
+        self.draft_at(party, payload, self.clock.now())
+    }
+
+    /// Drafts the record of `payload` by `party` at `claimed`, with commitments to its private fields. Also returns
+    /// their salts and values.
+    pub fn draft_with_private(
+        &mut self,
+        party: &Party,
+        payload: &Payload,
+        private: &PrivateValues,
+        claimed: Time,
+    ) -> Result<(RecordDraft, SaltedFields), UserError> {
+        // The readers depend on the states before this record.
+        let readers = match private.is_empty() {
+            true => BTreeSet::new(),
+            false => payload.readers(party, &|subject: &Subject| self.state(subject)),
+        };
+        let mut draft = self.draft_at(party, payload, claimed)?;
+        let salted = private::commit_for_readers(&mut draft, &readers, private)?;
+        Ok((draft, salted))
+    }
+
+    fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft, UserError> {
+        let access_set =
+            payload.access_set_with_subscribers(party, |subject| Some(self.state(subject)?.subscribers().to_vec()))?;
+        self.preview(party, payload, &access_set, claimed);
+        let mut seen = BTreeMap::new();
+        for write in &access_set.writes {
+            match write.access {
+                Access::Notify | Access::Commuting | Access::Upsert => {}
+                Access::Create => {
+                    self.turns.insert(write.subject.clone(), 0);
+                }
+                Access::Exclusive => {
+                    let turn = self.turn(&write.subject)?;
+                    seen.insert(write.subject.clone(), turn);
+                    self.turns.insert(write.subject.clone(), turn.saturating_add(1));
+                }
+            }
+        }
+        Ok(RecordDraft {
+            network: self.node.network(),
+            kind: payload.kind(),
+            party: *party,
+            subjects: access_set.subjects(),
+            reads: access_set.reads,
+            seen,
+            refers: access_set.refers,
+            claimed,
+            until: claimed.plus_millis(VALIDITY_MILLIS),
+            nonce: node::random()?,
+            body: payload.body(),
+            commits: Vec::new(),
+        })
+    }
+
+    fn turn(&self, subject: &Subject) -> Result<u64, UserError> {
+        match self.turns.get(subject) {
+            Some(turn) => Ok(*turn),
+            None if self.node.needs_newer_version(subject)? => Err(UserError::new(ErrorCode::NewerState)),
+            None => Ok(self.node.pending_entry(subject)?.map_or(0, |entry| entry.turn)),
+        }
+    }
+}
+
+/// Adds commitments to the private fields to a draft. The returned salts and values must be stored with the record's
+/// id.
+pub(crate) fn commit_private_fields(
+    draft: &mut RecordDraft,
+    fields: &PrivateValues,
+) -> Result<SaltedFields, UserError> {
+    let mut salted = SaltedFields::with_capacity(fields.len());
+    for (name, value) in fields {
+        let salt = Hash(node::random::<32>()?);
+        let commitment = Commitment::to(name, value, &salt)
+            .map_err(|error| UserError::new(ErrorCode::BadText).at(name).with("what", error))?;
+        draft.commits.push(commitment);
+        salted.push((name.clone(), salt, value.clone()));
+    }
+    Ok(salted)
+}
+
+/// The openings of a signed record.
+pub(crate) fn openings(record: Hash, salted: SaltedFields) -> Vec<Opening> {
+    salted
+        .into_iter()
+        .map(|(name, salt, value)| Opening {
+            name,
+            record,
+            salt,
+            value,
+        })
+        .collect()
+}
+
+/// Signs with the current identity's key, holding the keystore lock while it lives.
+pub(crate) struct Signer<'a> {
+    keys: MutexGuard<'a, Option<Keystore>>,
+    name: String,
+}
+
+impl<'a> Signer<'a> {
+    /// Locks the keystore for signing as `identity`.
+    pub(crate) fn new(workspace: &'a Workspace, identity: &Identity) -> Self {
+        Self {
+            keys: workspace.keys(),
+            name: identity.key.clone(),
+        }
+    }
+
+    /// The secret key.
+    pub(crate) fn key(&self) -> Result<&SecretKey, UserError> {
+        let keys = self.keys.as_ref().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+        keys.get(&self.name).ok_or_else(|| UserError::new(ErrorCode::NoKey))
+    }
+
+    /// Signs a draft.
+    pub(crate) fn sign(&self, draft: RecordDraft) -> Result<Record, UserError> {
+        draft
+            .sign(self.key()?)
+            .map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))
+    }
+}
+
+/// Validates a profile before a ledger is created for it.
+pub(crate) fn check_profile(profile: &Profile) -> Result<(), UserError> {
+    let throwaway_key = SecretKey::from_seed(&node::random()?).public();
+    Payload::Registered(Registered {
+        profile: profile.clone(),
+    })
+    .access_set(&Party::of(throwaway_key))?;
+    Ok(())
+}
+
+impl From<Violation> for UserError {
+    fn from(violation: Violation) -> Self {
+        let field = (!violation.field.is_empty()).then_some(violation.field);
+        Self {
+            code: violation.rule.to_owned(),
+            field,
+            values: violation.values,
+            retry: false,
+        }
+    }
+}

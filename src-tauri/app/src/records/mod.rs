@@ -1,0 +1,4 @@
+//! Writes to the ledger: composes records, commits to their private fields and submits them.
+
+pub mod compose;
+pub(crate) mod private;

@@ -1,0 +1,214 @@
+//! Commits to, stores and reads private fields: prices, amounts and notes that only a record's readers see
+//! (`docs/protocol.md`, section 19).
+
+use super::compose::{self, PrivateValues, SaltedFields};
+use crate::api::ReviewPrivateFields;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::features::{direct_exchange, review};
+use ledger::{Hash, Opening, Party, Record, RecordDraft};
+use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+
+/// The field that forwards the private fields of several other records.
+pub(crate) const ENCLOSED: &str = "enclosed";
+/// A note for our own firm: its only reader is its author, and no PDF or export holds it.
+pub(crate) const INTERNAL_NOTE: &str = "internal_note";
+/// A note for the other readers of the record.
+const NOTE: &str = "note";
+/// A note to be printed for the partner, who may have no key and so be no reader.
+pub(crate) const PARTNER_NOTE: &str = "partner_note";
+
+/// Whether an opening must never leave our firm. This includes a plain note with no other reader, since it was reviewed
+/// as internal.
+pub(crate) fn is_internal(opening: &Opening) -> bool {
+    let has_no_other_reader =
+        || PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.len() < 2);
+    opening.name == INTERNAL_NOTE || (opening.name == NOTE && has_no_other_reader())
+}
+
+/// The private fields that [`printed_note`] reads.
+pub(crate) const PRINTED_NOTES: [&str; 2] = [NOTE, PARTNER_NOTE];
+
+/// A record's notes for the partner, to be printed.
+pub(crate) fn printed_note(workspace: &Workspace, record: &Hash) -> Result<Option<String>, UserError> {
+    let mut notes = openings(workspace, record)?;
+    notes.retain(|opening| PRINTED_NOTES.contains(&opening.name.as_str()) && !is_internal(opening));
+    let notes = values_of(&notes, |_| None);
+    let texts: Vec<&str> = notes.values().filter_map(Value::as_str).collect();
+    Ok((!texts.is_empty()).then(|| texts.join("\n")))
+}
+
+/// Adds commitments to private fields for `readers` to a draft, and returns their salts and values.
+pub(crate) fn commit_for_readers(
+    draft: &mut RecordDraft,
+    readers: &BTreeSet<Party>,
+    private: &PrivateValues,
+) -> Result<SaltedFields, UserError> {
+    if let Some(name) = private.keys().find(|name| name.starts_with(ATTACHMENT_PREFIX)) {
+        // Such names are reserved for attached documents.
+        return Err(UserError::new(ErrorCode::BadCall).with("what", name));
+    }
+    let with_readers = |(name, value): (&String, &Value)| {
+        let private_value = PrivateValue {
+            readers: match name == INTERNAL_NOTE {
+                true => vec![draft.party],
+                false => readers.iter().copied().collect(),
+            },
+            value: value.clone(),
+        };
+        (name.clone(), private_value)
+    };
+    let fields: Vec<(String, PrivateValue)> = private.iter().map(with_readers).collect();
+    let values = fields
+        .iter()
+        .map(|(name, private_value)| (name.clone(), json!(private_value)));
+    let values: PrivateValues = values.collect();
+    // Texts that cannot be signed are rejected here, with the reason.
+    let salted = compose::commit_private_fields(draft, &values)?;
+    match fields.iter().find(|(_, private_value)| !private_value.is_valid()) {
+        Some((name, _)) => Err(UserError::new(ErrorCode::PrivateTooLong).at(name)),
+        None => Ok(salted),
+    }
+}
+
+/// Stores the openings of private fields before the records are submitted, so that no record exists without them.
+pub(crate) fn store_openings(
+    workspace: &Workspace,
+    records: &[Record],
+    salted: Vec<SaltedFields>,
+) -> Result<(), UserError> {
+    let Some(author) = records.first().map(Record::party) else {
+        return Ok(());
+    };
+    let opened = records.iter().zip(salted);
+    let openings = opened.flat_map(|(record, salted)| compose::openings(record.id(), salted));
+    Ok(workspace.private.save_own(author, openings.collect())?)
+}
+
+/// Deletes the openings of the records that were refused.
+pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<(), UserError> {
+    for receipt in receipts {
+        if matches!(receipt.outcome, Outcome::Refused(_)) {
+            workspace.private.withdraw(&receipt.id)?;
+        }
+    }
+    Ok(())
+}
+
+/// The openings of a record's private fields that we may read. Filtered by reader, since all sample parties share one
+/// local store.
+pub(crate) fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserError> {
+    let us = workspace.party();
+    let mut openings = workspace.private.openings(record)?;
+    openings.retain(|opening| {
+        PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.contains(&us))
+    });
+    Ok(openings)
+}
+
+/// The private fields of a record that we may read: name → value.
+pub(crate) fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues, UserError> {
+    Ok(values_of(&openings(workspace, record)?, |id| {
+        find_record(workspace, id)
+    }))
+}
+
+/// Finds a confirmed or pending record.
+pub(crate) fn find_record(workspace: &Workspace, id: &Hash) -> Option<Record> {
+    let confirmed = workspace.node.record(id).ok().flatten().map(|stored| stored.record);
+    confirmed.or_else(|| {
+        workspace
+            .node
+            .outbox()
+            .ok()?
+            .into_iter()
+            .find(|record| record.id() == *id)
+    })
+}
+
+/// The values of these openings, except those of attached documents. `find` looks up records.
+pub(crate) fn values_of<'a>(
+    openings: impl IntoIterator<Item = &'a Opening>,
+    find: impl Fn(&Hash) -> Option<Record>,
+) -> PrivateValues {
+    let value_of = |opening: &Opening| {
+        let value = PrivateValue::from_opening(opening)?.value;
+        let value = match forwarded_opening(&value) {
+            _ if opening.name == ENCLOSED => enclosed_values(&value, &find),
+            Some(forwarded) => forwarded_value(opening, &forwarded, &find)?,
+            None => value,
+        };
+        Some((opening.name.clone(), value))
+    };
+    openings.into_iter().filter_map(value_of).collect()
+}
+
+/// Parses a field that forwards another record's private field, whose opening is its value.
+fn forwarded_opening(value: &Value) -> Option<Opening> {
+    value.get("salt")?;
+    serde_json::from_value(value.clone()).ok()
+}
+
+/// The forwarded value, provided it is the field of the same name in the record that created a subject which this
+/// record reads.
+fn forwarded_value(by: &Opening, forwarded: &Opening, find: impl Fn(&Hash) -> Option<Record>) -> Option<Value> {
+    let (referrer, origin) = (find(&by.record)?, find(&forwarded.record)?);
+    let payload = Payload::parse(origin.kind(), origin.body_json()).ok()?;
+    let created = review::created_subjects(&payload, origin.party());
+    let about = created.iter().any(|subject| referrer.reads().contains(subject));
+    verified_value(forwarded, &origin).filter(|_| about && forwarded.name == by.name)
+}
+
+/// An opening's value, if the record commits to it.
+fn verified_value(forwarded: &Opening, origin: &Record) -> Option<Value> {
+    let is_committed = origin.commits().iter().any(|commitment| forwarded.opens(commitment));
+    Some(PrivateValue::from_opening(forwarded).filter(|_| is_committed)?.value)
+}
+
+/// The valid forwarded fields of a list: record → name → value.
+fn enclosed_values(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Value {
+    let mut found: BTreeMap<Hash, PrivateValues> = BTreeMap::new();
+    for forwarded in list.as_array().into_iter().flatten().filter_map(forwarded_opening) {
+        if let Some(value) = find(&forwarded.record).and_then(|origin| verified_value(&forwarded, &origin)) {
+            found.entry(forwarded.record).or_default().insert(forwarded.name, value);
+        }
+    }
+    json!(found)
+}
+
+/// A record's private fields and their readers, for its review.
+pub(crate) fn review_fields(
+    workspace: &Workspace,
+    record: &Record,
+    salted: &SaltedFields,
+) -> Result<Option<ReviewPrivateFields>, UserError> {
+    let openings = compose::openings(record.id(), salted.clone());
+    if openings.is_empty() {
+        return Ok(None);
+    }
+    let shared = openings.iter().filter_map(PrivateValue::from_opening);
+    let shared: BTreeSet<Party> = shared.flat_map(|private_value| private_value.readers).collect();
+    let internal = openings.iter().filter(|opening| is_internal(opening));
+    let internal: Vec<String> = internal.map(|opening| opening.name.clone()).collect();
+    let cards = direct_exchange::contact_cards(workspace)?;
+    let (mut readers, mut unknown) = (Vec::new(), Vec::new());
+    for party in shared.iter().filter(|party| *party != record.party()) {
+        let name = direct_exchange::party_name(workspace, &cards, party)?;
+        if workspace.is_alliance() && cards.iter().all(|card| card.party != *party) {
+            unknown.push(name.clone());
+        }
+        readers.push(name);
+    }
+    Ok(Some(ReviewPrivateFields {
+        fields: values_of(&openings, |id| {
+            let this = (*id == record.id()).then(|| record.clone());
+            this.or_else(|| find_record(workspace, id))
+        }),
+        readers,
+        unknown,
+        internal: (!internal.is_empty()).then_some(internal),
+    }))
+}

@@ -1,0 +1,6 @@
+//! Reference data and code formats that need no ledger: places, the customs nomenclature and GS1 labels.
+
+pub(crate) mod gazetteer;
+pub(crate) mod gs1;
+pub(crate) mod spelling;
+pub mod tariff;
