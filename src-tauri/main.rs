@@ -139,7 +139,7 @@ fn open_window(data: Option<PathBuf>) -> tauri::Result<()> {
 /// Opens the ledger and forwards its events to the page.
 fn open_app(data: Option<&Path>, handle: &AppHandle) -> AppState {
     let folder = data.map(Path::to_path_buf).or_else(|| app::default_folder().ok());
-    app::logging::init(None, folder.as_deref());
+    app::core::log_file::init(None, folder.as_deref());
     let opened = App::open_repairable(Options {
         data: data.map(Path::to_path_buf),
     });

@@ -1,24 +1,14 @@
 //! Entry points for fuzzing the parsers of untrusted input; they need no open ledger and store nothing.
 
+use crate::core::contacts::{self, ContactCard};
 use crate::error::UserError;
-use crate::features::direct_exchange::ContactCard;
 use crate::features::import;
 use ledger::Party;
-use systems::Payload;
+
+pub use crate::features::import::ParsedImport;
 
 /// Prefix of an encoded contact card.
-pub const CARD_PREFIX: &str = crate::features::direct_exchange::CARD_PREFIX;
-
-/// The result of parsing an import file.
-#[derive(Clone, Debug)]
-pub struct ParsedImport {
-    /// Rows of a sheet, events of a document.
-    pub lines: usize,
-    /// Payloads of the valid rows or events.
-    pub valid: Vec<Payload>,
-    /// Number of errors in the other rows or events, or in the document as a whole.
-    pub errors: usize,
-}
+pub const CARD_PREFIX: &str = contacts::CARD_PREFIX;
 
 /// Parses a file as an import without a column mapping would, for a firm in China.
 ///

@@ -362,7 +362,7 @@ mod tests {
         let folder = TempFolder::create().unwrap();
         let bench = create_ledger(&folder.0).unwrap();
         let mut traffic = set_up_firms(&bench.node, Workload::Trades).unwrap();
-        let _files = CreditFileCache::subscribed_to(&bench.node);
+        std::sync::Arc::new(CreditFileCache::default()).subscribe(&bench.node);
         let heights = subscribe_to_heights(&bench.node);
         for number in 0..8 {
             let trade = traffic.trade(number, SELLER, 1 + number).unwrap();

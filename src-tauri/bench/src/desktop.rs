@@ -5,7 +5,7 @@ use super::measure::{quantile, rounded};
 use super::network::{BenchNetwork, LATENCY_SAMPLES, STALL_TIMEOUT, bench_error};
 use super::solo::scratch_path;
 use super::traffic::Traffic;
-use app::core::settings::encode_base64;
+use app::core::convert::encode_base64;
 use app::{App, Options, UserError};
 use ledger::Party;
 use node::{Clock, SystemClock};

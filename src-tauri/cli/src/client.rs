@@ -3,7 +3,7 @@
 
 use super::CliContext;
 use crate::output::errln;
-use app::business::alliance;
+use app::business::alliance::connect;
 use app::{App, Options};
 use app::{ErrorCode, UserError};
 use node::{DataFolder, Invitation, KeyLock};
@@ -144,7 +144,7 @@ pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<(), UserError
         return Ok(());
     }
     let lock = known_passphrase(context, &path)?.map(KeyLock::Passphrase);
-    if alliance::recreate_lost_ledger(&folder, &node::LocalStore::open(&folder)?, lock.as_ref())? {
+    if connect::recreate_lost_ledger(&folder, &node::LocalStore::open(&folder)?, lock.as_ref())? {
         errln!("{}", context.translate("terminal.refounded", &[]));
     }
     Ok(())

@@ -3,7 +3,7 @@
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
 use app::api::{CreditPage, CreditReport, CreditRole};
-use app::query::names;
+use app::core::convert::in_language;
 use app::{ErrorCode, UserError};
 use clap::Subcommand;
 use ledger::Party;
@@ -64,7 +64,7 @@ fn stable_json(context: &CliContext, report: &CreditReport) -> Value {
         Side::Buyer => &report.buyer,
     };
     let parts = role.score.parts.iter().map(|part| {
-        let reason = names::in_language(&part.reason, context.language);
+        let reason = in_language(&part.reason, context.language);
         json!({ "points": part.points, "reason": reason, "records": part.records })
     });
     let (score, model) = (role.score.score, &role.score.model);
@@ -77,7 +77,7 @@ fn print_role(context: &CliContext, code: &str, role: &CreditRole) {
         context.translate(code, &[("points", &role.score.score.to_string())])
     );
     for part in &role.score.parts {
-        let reason = names::in_language(&part.reason, context.language);
+        let reason = in_language(&part.reason, context.language);
         outln!("  {:>5}  {reason}", part.points);
     }
 }

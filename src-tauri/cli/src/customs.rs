@@ -4,8 +4,7 @@
 use super::governance::{list, text};
 use super::{CliContext, maintenance, print_json, read_file, write_file};
 use crate::output::{errln, outln};
-use app::core::settings;
-use app::query::names;
+use app::core::convert::{decode_base64, in_language};
 use app::reference::tariff;
 use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand};
@@ -162,7 +161,7 @@ fn contradiction_finding(context: &CliContext, documents: &TradeDocuments, findi
     FindingOutput {
         check: finding.check.to_owned(),
         records: finding.records.iter().map(ToString::to_string).collect(),
-        reason: names::in_language(&finding.reason, context.language).to_owned(),
+        reason: in_language(&finding.reason, context.language).to_owned(),
         of: declared.or_else(ordered).or_else(carried).cloned().unwrap_or_default(),
         field: finding.field,
     }
@@ -186,9 +185,9 @@ fn look_up_tariff(context: &CliContext, query: &str, as_json: bool) -> Result<u8
         print_json(&lines)?;
     } else {
         for line in &lines {
-            let heading = names::in_language(&line.heading, context.language);
+            let heading = in_language(&line.heading, context.language);
             let inside = line.subheading.as_ref();
-            let inside = inside.map(|name| format!(": {}", names::in_language(name, context.language)));
+            let inside = inside.map(|name| format!(": {}", in_language(name, context.language)));
             outln!("{}  {heading}{}", line.code, inside.unwrap_or_default());
         }
         if lines.is_empty() {
@@ -215,10 +214,7 @@ pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8, 
         Ok::<(), UserError>(())
     };
     for file in list(&exported, "files") {
-        put(
-            &text(file, "name"),
-            &settings::decode_base64(&text(file, "content"), "content")?,
-        )?;
+        put(&text(file, "name"), &decode_base64(&text(file, "content"), "content")?)?;
     }
     let mut problems = list(&exported, "problems").peekable();
     if problems.peek().is_none() {

@@ -2,8 +2,10 @@
 
 use super::{CliContext, TempFolder, verify, write_file};
 use crate::output::outln;
-use app::features::{review, sample};
+use app::core::convert::any_language;
+use app::features::sample;
 use app::query::names;
+use app::records::subjects::written_subjects;
 use app::{App, Options};
 use app::{ErrorCode, UserError};
 use ledger::{Subject, Trust, Verdict};
@@ -64,7 +66,7 @@ fn print_history(context: &CliContext, app: &App) -> Result<(), UserError> {
         print_record_line(
             context,
             &stored.record.claimed().to_string(),
-            names::any_language(&party),
+            any_language(&party),
             &payload,
             stored.record.subjects(),
         );
@@ -102,7 +104,7 @@ fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<(), UserErro
     while let Some(next) = sample::next_step(&*app.workspace()?)?.filter(|_| !delivered) {
         delivered = matches!(next.payload, Payload::Delivered(_));
         call(app, json!({ "call": "step-into", "party": next.party }))?;
-        let subjects = review::written_subjects(&next.payload, &next.party);
+        let subjects = written_subjects(&next.payload, &next.party);
         let review = call(
             app,
             json!({ "call": "review", "payloads": [next.payload], "private": [next.private] }),
@@ -119,7 +121,7 @@ fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<(), UserErro
             let firm = app.workspace()?;
             let party = names::party_name(&firm, &next.party)?;
             let now = firm.node.head().map(|head| head.time.to_string()).unwrap_or_default();
-            print_record_line(context, &now, names::any_language(&party), &next.payload, &subjects);
+            print_record_line(context, &now, any_language(&party), &next.payload, &subjects);
         }
     }
     Ok(())

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::outln;
-use app::business::alliance;
+use app::business::alliance::local_state::parse_validator_file;
 use app::{ErrorCode, UserError};
 use clap::Args;
 use serde_json::{Map, Value, json};
@@ -303,7 +303,7 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
         }
     }
     for path in &change.add {
-        let descriptor = alliance::parse_validator_file(&read_file(path)?)?;
+        let descriptor = parse_validator_file(&read_file(path)?)?;
         let location =
             json!({ "addresses": descriptor.addresses, "name": descriptor.name, "node": descriptor.node.to_string() });
         changes.push(json!({

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::{CliContext, TempFolder, print_json, read_file, write_file};
 use crate::output::{errln, outln};
 use app::api::ImportOptions;
-use app::core::settings;
+use app::core::convert::{decode_base64, encode_base64};
 use app::lifecycle::storage;
 use app::{ErrorCode, UserError};
 use clap::Args;
@@ -160,7 +160,7 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     let preview: Value = client.call(json!({
         "call": "import-preview",
         "name": name,
-        "file": settings::encode_base64(&bytes),
+        "file": encode_base64(&bytes),
         "as": import.kind,
         "mapping": mapping,
         "options": import.options(),
@@ -285,7 +285,7 @@ pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8, Us
         "as": kind,
     }))?;
     let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
-    write_file(&export.out, &settings::decode_base64(content, "content")?)?;
+    write_file(&export.out, &decode_base64(content, "content")?)?;
     outln!(
         "{}",
         context.translate("terminal.written", &[("path", &export.out.display().to_string())])

@@ -6,7 +6,7 @@ use super::network::AsJson;
 use super::{CliContext, keys_output as told, maintenance, print_json, read_file};
 use crate::output::errln;
 use app::business::parties::phrase;
-use app::core::settings;
+use app::core::convert::encode_base64;
 use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
@@ -294,7 +294,7 @@ fn join_with_invitation(
 ) -> Result<(), UserError> {
     let folder = context.folder()?;
     let passphrase = client::new_passphrase(context, &folder)?;
-    let invitation = settings::encode_base64(&read_file(file)?);
+    let invitation = encode_base64(&read_file(file)?);
     client.call::<Value>(
         json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase }),
     )?;

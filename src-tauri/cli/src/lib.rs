@@ -23,10 +23,10 @@ mod validator;
 mod verify;
 
 use crate::output::{errln, outln};
-use app::business::alliance::NodeOptions;
+use app::business::alliance::connect::NodeOptions;
 use app::core::files::{TempFolder, read_file, read_up_to, write_file};
+use app::core::log_file::{self, LevelFilter};
 use app::i18n::{self, Language};
-use app::logging::{self, LevelFilter};
 use app::{ErrorCode, UserError};
 use clap::{Parser, Subcommand};
 use serde::Serialize;
@@ -253,7 +253,7 @@ pub fn run() -> ExitCode {
         Command::Validator { .. } => context.folder().ok().filter(|folder| folder.is_dir()),
         _ => None,
     };
-    logging::init(arguments.log_level, log_folder.as_deref());
+    log_file::init(arguments.log_level, log_folder.as_deref());
     match execute(&context, arguments.command).and_then(|code| output::check_written().map(|()| code)) {
         Ok(code) => ExitCode::from(code),
         Err(error) => {

@@ -148,7 +148,7 @@ fn copy_all(from: &Path, to: &Path) -> Result<(), UserError> {
     for entry in std::fs::read_dir(from).map_err(failed)? {
         let entry = entry.map_err(failed)?;
         let (name, path) = (entry.file_name(), entry.path());
-        if ["lock", "backups", app::logging::FOLDER, PASSPHRASE_FILE]
+        if ["lock", "backups", app::core::log_file::FOLDER, PASSPHRASE_FILE]
             .iter()
             .any(|other| name == *other)
         {

@@ -3,9 +3,10 @@
 use super::client::Client;
 use super::{CliContext, client, governance, maintenance, migrate, print_json, read_file, write_file};
 use crate::output::outln;
+use app::business::alliance::local_state::{parse_validator_file, save_validator};
+use app::business::alliance::setup;
 use app::business::alliance::setup::JoinAs;
-use app::business::alliance::{self, setup};
-use app::core::settings;
+use app::core::convert::{decode_base64, encode_base64};
 use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand, ValueEnum};
 use node::{DataFolder, Invitation, ValidatorDescriptor};
@@ -207,10 +208,7 @@ fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8, User
     let created = match new.validators {
         Some(count) => create_local_validators(context, new, count, &file)?,
         None => {
-            let descriptors = new
-                .seat
-                .iter()
-                .map(|path| alliance::parse_validator_file(&read_file(path)?));
+            let descriptors = new.seat.iter().map(|path| parse_validator_file(&read_file(path)?));
             let invitation = setup::create_network(&new.name, descriptors.collect::<Result<_, _>>()?)?;
             std::fs::create_dir_all(&new.dir).map_err(|error| UserError::file(&new.dir, &error))?;
             write_file(&file, invitation.to_text().as_bytes())?;
@@ -324,7 +322,7 @@ fn validator_file_from_ledger(context: &CliContext, args: &ValidatorFileArgs) ->
     client.ensure_ready(context, false)?;
     let exported: Value = client.call(json!({ "call": "seat-make", "name": args.name, "address": args.address }))?;
     let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
-    let text = String::from_utf8(settings::decode_base64(content, "seat")?);
+    let text = String::from_utf8(decode_base64(content, "seat")?);
     text.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
@@ -351,9 +349,9 @@ fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Resul
 }
 
 fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8, UserError> {
-    let descriptor = alliance::parse_validator_file(&read_file(path)?)?;
+    let descriptor = parse_validator_file(&read_file(path)?)?;
     let name = descriptor.name.clone();
-    alliance::save_validator(&context.folder()?, descriptor)?;
+    save_validator(&context.folder()?, descriptor)?;
     outln!("{}", context.translate("terminal.seat-noted", &[("name", &name)]));
     Ok(0)
 }
@@ -381,7 +379,7 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8, UserError> 
 fn trust(context: &CliContext, file: &Path) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
     client.ensure_readable()?;
-    let invitation = settings::encode_base64(&read_file(file)?);
+    let invitation = encode_base64(&read_file(file)?);
     let page: Value = client.call(json!({ "call": "trust", "invitation": invitation }))?;
     let height = page.get("height").map(Value::to_string).unwrap_or_default();
     outln!("{}", context.translate("terminal.trusted", &[("height", &height)]));
@@ -394,7 +392,7 @@ fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8, UserError>
     let invited: Value = client.call(json!({ "call": "invite" }))?;
     let content = invited.pointer("/file/content").and_then(Value::as_str);
     let content = content.ok_or_else(|| UserError::new(ErrorCode::BadReply))?;
-    write_file(out, &settings::decode_base64(content, "invitation")?)?;
+    write_file(out, &decode_base64(content, "invitation")?)?;
     let qr = invited.get("qr").and_then(Value::as_str);
     if json {
         return print_json(&json!({ "path": out, "qr": qr })).map(|()| 0);

@@ -2,7 +2,7 @@
 
 use super::{CliContext, print_json};
 use crate::output::{errln, outln};
-use app::business::alliance;
+use app::business::alliance::local_state::is_full_node;
 use app::lifecycle::storage;
 use app::{ErrorCode, UserError};
 use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
@@ -24,7 +24,7 @@ pub(super) fn run(context: &CliContext, json: bool) -> Result<u8, UserError> {
     let folder = DataFolder::open(&place)?;
     let mut last = Instant::now();
     // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.
-    let whole = node::LocalStore::open(&folder).map(|context| alliance::is_full_node(&folder, &context));
+    let whole = node::LocalStore::open(&folder).map(|context| is_full_node(&folder, &context));
     let light = invitation.is_some() && matches!(whole, Ok(Ok(false)));
     let report = node::repair(&folder, light, &mut |height, of| {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {

@@ -2,7 +2,8 @@
 
 use super::{CliContext, client, serve};
 use crate::output::errln;
-use app::business::alliance::{NodeOptions, page};
+use app::business::alliance::connect::NodeOptions;
+use app::business::alliance::page;
 use app::{App, Options};
 use app::{ErrorCode, UserError};
 use node::Invitation;
@@ -38,12 +39,12 @@ pub(super) fn run(
         node.confirm_votes_lost()?;
     }
     drop(node);
-    let shown = page::network(&app)?;
+    let shown = page::network(&*app.workspace()?)?;
     if shown.seated && shown.listen.is_none() {
         errln!("{}", context.translate("terminal.not-listening", &[]));
     }
     serve::serve_app(Arc::new(app), 0, metrics_port, |app, url, _| {
-        let page = page::network(app)?;
+        let page = page::network(&*app.workspace()?)?;
         Ok(json!({
             "url": url,
             "party": page.party,

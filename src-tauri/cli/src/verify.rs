@@ -4,9 +4,8 @@ use super::contract::print_clauses;
 use super::{CliContext, print_json, read_file, read_up_to};
 use crate::output::{errln, outln};
 use app::UserError;
-use app::core::settings;
+use app::core::convert::{in_language, parse_anchor};
 use app::features::verify::{contract, recalls, report_json, verified_evidence};
-use app::query::names;
 use ledger::{Evidence, Report, Trust, Verdict};
 use serde_json::json;
 use std::path::Path;
@@ -21,7 +20,7 @@ pub(super) fn run(
     json: bool,
 ) -> Result<u8, UserError> {
     let trust = match anchor {
-        Some(path) => Trust::Expect(settings::parse_anchor(&read_file(path)?)?),
+        Some(path) => Trust::Expect(parse_anchor(&read_file(path)?)?),
         None => Trust::Nothing,
     };
     // A missing file gets the same verdict as an empty one: unreadable.
@@ -62,7 +61,7 @@ fn print_recalls(context: &CliContext, evidence: &Evidence) {
             Hazard::Quality => "verify.hazard.quality",
         };
         outln!("  {}", context.translate(hazard, &[]));
-        let texts = [&recall.reason, &recall.instruction].map(|text| names::in_language(text, context.language));
+        let texts = [&recall.reason, &recall.instruction].map(|text| in_language(text, context.language));
         if texts == ["", ""] {
             outln!("  {}", context.translate("verify.recalled-unshown", &[]));
         }

@@ -1,13 +1,10 @@
-//! Reply types of the network, migration and repair calls.
+//! Reply types of the network page and invitations.
 
-use super::common::Fault;
-use crate::error::UserError;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use systems::alliance::state::MemberStatus;
 use systems::alliance::view::{MemberVoteView, OffenceView, ProposalView, ValidatorView};
-use systems::shared::goods::{LocalText, Quantity};
-use systems::view::Row;
+use systems::shared::goods::LocalText;
 use ts_rs::TS;
 
 /// Network status: validators, members, sync progress and peers.
@@ -165,78 +162,10 @@ pub struct PeerLine {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct InvitationReply {
     /// The file.
-    pub file: crate::api::common::GeneratedFile,
+    pub file: super::GeneratedFile,
     /// The invitation as a QR code in half-block characters, for dark text on a light background; null if it is too
     /// large or has expired.
     pub qr: Option<String>,
     /// When the QR code expires; it holds no checkpoint newer than the genesis.
     pub qr_until: String,
-}
-
-/// The goods of a solo ledger, and which can be migrated to the open one.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct MigrationPreview {
-    /// The source ledger's name.
-    pub network: String,
-    /// Its products and lots.
-    pub lines: Vec<MigrationLine>,
-}
-
-/// A product or lot of the source ledger.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct MigrationLine {
-    /// Its table row there.
-    pub row: Row,
-    /// `ready`; `here` (already migrated); or why it is skipped: `gone` (no stock left), `recalled`, `foreign` (made
-    /// from another owner's goods).
-    pub state: String,
-    /// For a lot, the amount to migrate.
-    pub amount: Option<Quantity>,
-    /// Numbers of the subjects that migrate with it.
-    pub along: Vec<String>,
-}
-
-/// The result of a migration.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct MigrationResult {
-    /// Records that were signed.
-    pub records: u32,
-    /// Subjects that were rejected.
-    pub refused: Vec<MigrationRefusal>,
-    /// The updated migration page.
-    pub page: MigrationPreview,
-}
-
-/// A subject that could not be migrated.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct MigrationRefusal {
-    /// Its number.
-    pub number: String,
-    /// The reason.
-    pub why: UserError,
-}
-
-/// The result of repairing the ledger.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct RepairResult {
-    /// Whether no faults remain.
-    pub clean: bool,
-    /// Height of the newest block.
-    pub height: u32,
-    /// Number of faults found.
-    pub found: u32,
-    /// The remaining faults.
-    pub left: Vec<Fault>,
-    /// Number of blocks fetched from other validators.
-    pub given: u32,
-    /// Whether the light node was reset, to fetch its subjects again.
-    pub begun_again: bool,
-    /// Whether our validator only follows for a while before it votes again.
-    pub votes_anew: bool,
-    /// Records that were signed here, never confirmed, and could not be read.
-    pub lost: u32,
-    /// Why the repair failed; in that case nothing was changed.
-    pub unmended: Option<UserError>,
-    /// Folder that holds the damaged files, while it exists.
-    pub aside: Option<String>,
 }

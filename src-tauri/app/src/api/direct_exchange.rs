@@ -1,6 +1,6 @@
 //! Reply types of the direct exchange calls.
 
-use super::attachments::DocumentLine;
+use super::DocumentLine;
 use crate::error::UserError;
 use serde::Serialize;
 use serde_json::Value;

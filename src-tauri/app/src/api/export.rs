@@ -1,7 +1,7 @@
-//! Reply types of the export calls.
+//! Types of the export calls.
 
 use super::GeneratedFile;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 
@@ -59,4 +59,26 @@ pub struct DisclosedSubject {
     pub number: String,
     /// The name of a product; otherwise empty.
     pub name: LocalText,
+}
+
+/// A type of document that can be rendered as PDF.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PdfKind {
+    /// Quotation; of an order.
+    Quotation,
+    /// Order confirmation; of an order.
+    OrderConfirmation,
+    /// Commercial invoice; of an invoice.
+    Invoice,
+    /// Of a shipment.
+    PackingList,
+    /// Of a contract.
+    Contract,
+    /// Statement of penalties; of a contract.
+    Penalties,
+    /// Of a credit inquiry, or of our own credit file.
+    CreditReport,
+    /// Of a customs filing.
+    CustomsCase,
 }

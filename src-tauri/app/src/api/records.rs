@@ -1,6 +1,6 @@
-//! Reply types for reviewing records, listing their history and showing their proofs and effects.
+//! Reply types for reviewing records, browsing blocks and histories, and showing proofs and effects.
 
-use super::attachments::{DocumentLine, ReviewDocument};
+use super::{DocumentLine, ReviewDocument};
 use crate::error::UserError;
 use serde::Serialize;
 use serde_json::Value;
@@ -221,4 +221,39 @@ pub struct RowFieldChange {
     /// After.
     #[ts(type = "unknown")]
     pub after: Value,
+}
+
+/// A page of blocks.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Blocks {
+    /// Newest first.
+    pub blocks: Vec<BlockRow>,
+    /// Height of the newest.
+    pub height: u32,
+}
+
+/// A block.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BlockRow {
+    /// Height.
+    pub height: u32,
+    /// BlockId.
+    pub id: String,
+    /// Witnessed time.
+    pub time: String,
+    /// Records.
+    pub records: u32,
+    /// The header, canonical text.
+    pub header: String,
+    /// The number of signers, and of validators.
+    pub signers: (u32, u32),
+}
+
+/// A page of records.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Records {
+    /// Newest first.
+    pub records: Vec<TimelineEntry>,
+    /// How many in all.
+    pub total: u32,
 }

@@ -1,7 +1,7 @@
 //! Generates the API's TypeScript types for `ui/src/api/generated/index.ts` and fails when the committed file differs.
 //! `SEALROAD_WRITE_BINDINGS=1 cargo test -p app bindings` rewrites it.
 
-use crate::api::call;
+use crate::api;
 use std::any::TypeId;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -43,9 +43,9 @@ fn render_bindings() -> String {
         seen: BTreeSet::new(),
         declarations: Vec::new(),
     };
-    collector.visit::<call::Call>();
+    collector.visit::<api::Call>();
     collector.visit::<crate::UserError>();
-    macro_rules! visit { ($($reply:ident),+) => { $(collector.visit::<call::$reply>();)+ } }
+    macro_rules! visit { ($($reply:ident),+) => { $(collector.visit::<api::$reply>();)+ } }
     visit!(PlaceMatch, PlaceLocation);
     visit!(
         Session,
@@ -90,13 +90,13 @@ fn render_bindings() -> String {
     );
     collector.visit::<PartyView>();
     collector.visit::<Template>();
-    collector.visit::<call::RecordEffects>();
-    collector.visit::<call::ContractReplay>();
-    collector.visit::<call::FilingDraft>();
-    collector.visit::<call::CustomsCase>();
-    collector.visit::<call::CebExport>();
-    collector.visit::<call::CreditPage>();
-    collector.visit::<call::DepositModelPage>();
+    collector.visit::<api::RecordEffects>();
+    collector.visit::<api::ContractReplay>();
+    collector.visit::<api::FilingDraft>();
+    collector.visit::<api::CustomsCase>();
+    collector.visit::<api::CebExport>();
+    collector.visit::<api::CreditPage>();
+    collector.visit::<api::DepositModelPage>();
     // Types of private fields.
     collector.visit::<Prices>();
     collector.visit::<Money>();

@@ -1,7 +1,8 @@
-//! Reply types used by label scans and goods traces.
+//! Reply types of goods traces and label scans.
 
 use serde::Serialize;
 use systems::shared::goods::Quantity;
+use systems::view::Row;
 use ts_rs::TS;
 
 /// A lot or piece of a known product that the ledger does not hold.
@@ -22,4 +23,41 @@ pub struct SharedInput {
     pub quantity: Quantity,
     /// How many lots share it.
     pub lots: u32,
+}
+
+/// The graph of the origins and destinations of goods.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Trace {
+    /// The subjects, including the traced one.
+    pub nodes: Vec<TraceNode>,
+    /// From input to output.
+    pub edges: Vec<TraceEdge>,
+    /// Nodes were left out because there are more than 500.
+    pub cut: bool,
+}
+
+/// A node.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct TraceNode {
+    /// Its table row.
+    pub row: Row,
+    /// Distance from the traced subject: negative towards the raw material, positive towards the buyer.
+    pub step: i32,
+}
+
+/// An edge.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct TraceEdge {
+    /// Subject.
+    pub from: String,
+    /// Subject.
+    pub to: String,
+    /// The quantity over all records; null if the input is shared.
+    pub quantity: Option<systems::shared::goods::Quantity>,
+    /// The input of a processing step with several output lots.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub shared: Option<SharedInput>,
+    /// The first record that establishes this edge.
+    pub record: String,
 }

@@ -1,14 +1,13 @@
 //! Attaches files to a record before it is signed. A file is encrypted to us while the form is open, re-encrypted to
 //! all readers at review, and referenced from a private field of the record.
 
-use super::{DECRYPTION_KEY, attachment_index, decrypt, decryption_key};
-use crate::App;
+use super::{attachment_index, decrypt, decryption_key};
 use crate::api::{AttachedFile, Done, ReviewDocument};
+use crate::core::convert::{any_language, decode_base64, saturating_u32};
+use crate::core::keys::DECRYPTION_KEY;
 use crate::core::workspace::Workspace;
-use crate::core::{drafts, settings};
+use crate::core::{contacts, drafts};
 use crate::error::{ErrorCode, UserError};
-use crate::features::direct_exchange;
-use crate::lifecycle::session::saturating_u32;
 use crate::query::names;
 use crate::records::compose::{PrivateValues, SaltedFields, commit_private_fields, openings};
 use ledger::sealing::SealError;
@@ -56,10 +55,14 @@ fn encrypt(content: &[u8], keys: &[[u8; 32]]) -> Result<Vec<u8>, UserError> {
 }
 
 /// Stores a file for a form, encrypted to us only.
-pub(crate) fn attach(app: &App, name: &str, media_type: &str, file: &str) -> Result<AttachedFile, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn attach(
+    workspace: &Workspace,
+    name: &str,
+    media_type: &str,
+    file: &str,
+) -> Result<AttachedFile, UserError> {
     let name = sanitize_file_name(name);
-    let content = settings::decode_base64(file, "file")?;
+    let content = decode_base64(file, "file")?;
     if content.is_empty() {
         return Err(UserError::new(ErrorCode::DocumentsEmpty).with("value", name));
     }
@@ -68,9 +71,9 @@ pub(crate) fn attach(app: &App, name: &str, media_type: &str, file: &str) -> Res
             .with("value", name)
             .with("expected", format!("{} MiB", MAX_FILE_BYTES >> 20)));
     }
-    let document = encrypt(&content, &[decryption_key(&workspace)?.public()])?;
+    let document = encrypt(&content, &[decryption_key(workspace)?.public()])?;
     let stored = StoredAttachment {
-        hash: attachment_index(&workspace)?.documents().put(&document)?,
+        hash: attachment_index(workspace)?.documents().put(&document)?,
         media_type: normalize_media_type(media_type),
         name,
         size: content.len() as u64,
@@ -86,9 +89,8 @@ pub(crate) fn attach(app: &App, name: &str, media_type: &str, file: &str) -> Res
 }
 
 /// Deletes an attachment of a form.
-pub(crate) fn detach(app: &App, id: &str) -> Result<Done, UserError> {
-    let workspace = app.workspace()?;
-    delete_attachment(&workspace.local_store, attachment_index(&workspace)?, id)?;
+pub(crate) fn detach(workspace: &Workspace, id: &str) -> Result<Done, UserError> {
+    delete_attachment(&workspace.local_store, attachment_index(workspace)?, id)?;
     Ok(Done {})
 }
 
@@ -114,7 +116,7 @@ fn attachment_ids(form: &Value) -> Vec<String> {
 }
 
 /// Deletes the attachments of a discarded draft.
-pub(crate) fn delete_for_draft(workspace: &Workspace, form: &Value) -> Result<(), UserError> {
+fn delete_for_draft(workspace: &Workspace, form: &Value) -> Result<(), UserError> {
     let Some(attachments) = workspace.attachments() else {
         return Ok(());
     };
@@ -199,10 +201,10 @@ fn as_party(who: &PartyRef) -> Option<Party> {
 /// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards.
 fn readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>), UserError> {
     let other = counterparty(workspace, us, payload)?.ok_or_else(|| UserError::new(ErrorCode::DocumentsOneSided))?;
-    let cards = direct_exchange::contact_cards(workspace)?;
+    let cards = contacts::contact_cards(workspace)?;
     let named = |code: ErrorCode| -> Result<UserError, UserError> {
-        let name = direct_exchange::party_name(workspace, &cards, &other)?;
-        Ok(UserError::new(code).with("value", names::any_language(&name)))
+        let name = names::contact_name(workspace, &cards, &other)?;
+        Ok(UserError::new(code).with("value", any_language(&name)))
     };
     let their_cards: Vec<_> = cards.iter().filter(|card| card.party == other).collect();
     if their_cards.is_empty() {
@@ -280,7 +282,7 @@ pub(crate) fn prepare_for_review(
 impl ReviewAttachments {
     /// The attachments as the review lists them.
     pub(crate) fn summaries(&self, workspace: &Workspace, us: &Party) -> Result<Vec<ReviewDocument>, UserError> {
-        let cards = direct_exchange::contact_cards(workspace)?;
+        let cards = contacts::contact_cards(workspace)?;
         let mut summaries = Vec::with_capacity(self.documents.len());
         for named in &self.documents {
             let others = named.readers.iter().filter(|party| *party != us);
@@ -289,7 +291,7 @@ impl ReviewAttachments {
                 media_type: named.media_type.clone(),
                 size: saturating_u32(named.size),
                 readers: others
-                    .map(|party| direct_exchange::party_name(workspace, &cards, party))
+                    .map(|party| names::contact_name(workspace, &cards, party))
                     .collect::<Result<_, _>>()?,
             });
         }
@@ -345,4 +347,14 @@ impl SubmittedAttachments {
 pub(crate) fn ensure_decryption_key(keys: &mut node::Keystore) -> Result<(), UserError> {
     keys.get_or_create(DECRYPTION_KEY)?;
     Ok(())
+}
+
+/// Deletes a draft and its attachments.
+pub(crate) fn discard_draft(workspace: &Workspace, id: &str) -> Result<Done, UserError> {
+    if let Some(draft) = workspace.local_store.get(drafts::NAMESPACE, id)? {
+        delete_for_draft(workspace, draft.get("form").unwrap_or(&Value::Null))?;
+    }
+    workspace.local_store.delete(drafts::NAMESPACE, id)?;
+    workspace.listeners.session_changed();
+    Ok(Done {})
 }

@@ -3,23 +3,21 @@
 
 pub(crate) mod attach;
 
-use crate::App;
 use crate::api::{DocumentLine, DocumentsPage, DownloadStatus, GeneratedFile};
-use crate::business::parties::kit;
+use crate::core::contacts::{self, ContactCard};
+use crate::core::convert::saturating_u32;
+use crate::core::files::{self, write_new_file};
+use crate::core::keys::DECRYPTION_KEY;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::direct_exchange::{self, ContactCard};
-use crate::lifecycle::session::saturating_u32;
+use crate::query::names;
 use ledger::sealing::{RecipientSecret, SealError};
 use ledger::{Hash, Party};
 use node::{Attachment, AttachmentIndex};
-use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 use systems::shared::goods::LocalText;
 
-/// Keystore name of the key that decrypts documents; it is never used for signing.
-pub(crate) const DECRYPTION_KEY: &str = "reading";
 /// Maximum documents listed, newest first.
 const MAX_LISTED: usize = 200;
 /// Maximum numbered file names tried before reporting that the file exists.
@@ -45,10 +43,9 @@ fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>, User
 }
 
 /// All documents, newest first.
-pub(crate) fn page(app: &App) -> Result<DocumentsPage, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn page(workspace: &Workspace) -> Result<DocumentsPage, UserError> {
     Ok(DocumentsPage {
-        documents: newest(&workspace)?,
+        documents: newest(workspace)?,
     })
 }
 
@@ -77,7 +74,7 @@ fn lines(
     if all.peek().is_none() {
         return Ok(Vec::new());
     }
-    let (us, cards) = (workspace.identity().party, direct_exchange::contact_cards(workspace)?);
+    let (us, cards) = (workspace.identity().party, contacts::contact_cards(workspace)?);
     all.map(|attachment| line(workspace, attachments, (&us, &cards), &attachment))
         .collect()
 }
@@ -98,7 +95,7 @@ fn line(
     let names = |parties: Vec<Party>| -> Result<Vec<LocalText>, UserError> {
         parties
             .iter()
-            .map(|party| direct_exchange::party_name(workspace, cards, party))
+            .map(|party| names::contact_name(workspace, cards, party))
             .collect()
     };
     let parties_with_status = |fetched: bool| -> Vec<Party> {
@@ -129,7 +126,7 @@ fn line(
         name: document.name.clone(),
         media_type: document.media_type.clone(),
         size: saturating_u32(document.size),
-        author: direct_exchange::party_name(workspace, cards, &attachment.author)?,
+        author: names::contact_name(workspace, cards, &attachment.author)?,
         mine: attachment.author == *us,
         at: attachment.at.to_string(),
         readers: names(document.readers.iter().filter(|party| *party != us).copied().collect())?,
@@ -144,21 +141,25 @@ fn line(
 }
 
 /// Decrypts a document and saves it as a file.
-pub(crate) fn save(app: &App, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn save(
+    workspace: &Workspace,
+    record: &str,
+    place: &str,
+    to: Option<&str>,
+) -> Result<GeneratedFile, UserError> {
     let unknown = || UserError::new(ErrorCode::DocumentsUnknown).with("value", place);
     let id: Hash = record.parse().map_err(|_| unknown())?;
-    let attachments = attachment_index(&workspace)?.for_record(&id);
+    let attachments = attachment_index(workspace)?.for_record(&id);
     let attachment = attachments
         .into_iter()
         .find(|attachment| attachment.opening.name == place);
     let attachment = attachment.ok_or_else(unknown)?;
     let document = &attachment.document;
-    let content = decrypt(&workspace, &document.hash, &document.name)?;
+    let content = decrypt(workspace, &document.hash, &document.name)?;
     if content.len() as u64 != document.size {
         return Err(UserError::new(ErrorCode::DocumentsDamaged).with("value", &document.name));
     }
-    let path = output_path(app, to, &document.name)?;
+    let path = output_path(workspace, to, &document.name)?;
     write_new_file(&path, &content)?;
     Ok(GeneratedFile {
         name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
@@ -180,14 +181,8 @@ fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Ze
 }
 
 /// The output path: an unused name in the given folder or in the downloads, or the given file path itself.
-fn output_path(app: &App, to: Option<&str>, name: &str) -> Result<PathBuf, UserError> {
-    let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
-    let place = requested.unwrap_or_else(|| kit::default_folder(app));
-    if !place.is_absolute() {
-        return Err(UserError::new(ErrorCode::KeysPathRelative)
-            .at("to")
-            .with("value", place.display()));
-    }
+fn output_path(workspace: &Workspace, to: Option<&str>, name: &str) -> Result<PathBuf, UserError> {
+    let place = files::destination(workspace, to)?;
     if !place.is_dir() {
         return Ok(place);
     }
@@ -199,27 +194,4 @@ fn output_path(app: &App, to: Option<&str>, name: &str) -> Result<PathBuf, UserE
     let mut names = std::iter::once(name.to_owned()).chain(numbered);
     let free = names.find(|name| !place.join(name).exists());
     Ok(place.join(free.unwrap_or_else(|| name.to_owned())))
-}
-
-/// Writes a new file that only the user can read. Never overwrites, and removes a partial file on failure.
-fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
-    let mut options = std::fs::OpenOptions::new();
-    options.write(true).create_new(true);
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::OpenOptionsExt as _;
-        options.mode(0o600);
-    }
-    let mut file = options.open(path).map_err(|error| match error.kind() {
-        std::io::ErrorKind::AlreadyExists => UserError::new(ErrorCode::KeysFileExists)
-            .at("to")
-            .with("path", path.display()),
-        _ => UserError::file(path, &error).at("to"),
-    })?;
-    let written = file.write_all(bytes).and_then(|()| file.sync_all());
-    written.map_err(|error| {
-        // If removal fails too, the write error still reports the incomplete file.
-        let _left = std::fs::remove_file(path);
-        UserError::file(path, &error).at("to")
-    })
 }

@@ -1,60 +1,16 @@
-//! Previews the effects of signing a record (costs, proceeds and deadlines) from the current state and the private
-//! fields we can read.
+//! Builds the messages of a sign preview, and reads the private amounts that they mention.
 
-use super::marketplace::actions;
-use super::pdf_data::read_private_field;
-use super::{contracts, credit, customs};
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
+use crate::query::{names, views};
 use crate::records::compose::PrivateValues;
-use ledger::{Hash, Party, Subject, Time};
+use crate::records::private::read_private_field;
+use ledger::{Hash, Subject, Time};
 use std::collections::BTreeMap;
-use systems::shared::goods::LocalText;
+use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Money, Prices};
 use systems::view::{InvoiceView, OrderView};
-use systems::{Payload, State};
-
-/// Collects each system's preview of a payload. `private` holds the fields that `us` is about to disclose.
-pub(crate) fn preview_effects(
-    workspace: &Workspace,
-    us: &Party,
-    payload: &Payload,
-    private: Option<&PrivateValues>,
-) -> Result<Vec<SigningEffect>, UserError> {
-    let previews = [
-        actions::preview_effects(workspace, us, payload, private)?,
-        contracts::signing_effects(workspace, us, payload, private)?,
-        credit::signing_effects(workspace, us, payload)?,
-        customs::signing_effects(workspace, payload, private)?,
-        past_delivery_warning(workspace, payload)?,
-    ];
-    Ok(previews.concat())
-}
-
-/// Warns of a delivery date in the past. It is allowed, because trades are often recorded afterwards.
-fn past_delivery_warning(workspace: &Workspace, payload: &Payload) -> Result<Vec<SigningEffect>, UserError> {
-    let by = match payload {
-        Payload::Quoted(record) => Some(record.delivery.by),
-        Payload::Ordered(record) => Some(record.delivery.by),
-        Payload::OrderAccepted(record) => {
-            load_order(workspace, &record.order)?.and_then(|order| Some(order.delivery?.by))
-        }
-        Payload::ContractOffered(record) => Some(record.by),
-        Payload::ContractAccepted(record) => {
-            let entry = workspace.node.pending_entry(&record.contract)?;
-            match entry.as_ref().map(|entry| &*entry.state) {
-                Some(State::Contract(contract)) => Some(contract.by),
-                _ => None,
-            }
-        }
-        _ => None,
-    };
-    let past = by.filter(|by| *by < workspace.clock.now());
-    let warning = past.map(|by| effect_message("consequence.delivery-past", []).with_time("by", by));
-    Ok(warning.into_iter().collect())
-}
 
 /// The prices among the private fields about to be signed.
 pub(super) fn entered_prices(private: Option<&PrivateValues>) -> Option<Prices> {
@@ -70,17 +26,32 @@ pub(super) fn effect_message<const N: usize>(code: &str, values: [(&str, LocalTe
     }
 }
 
+/// A message about a party, which is named in `party`.
+pub(super) fn party_effect(workspace: &Workspace, code: &str, who: &PartyRef) -> Result<SigningEffect, UserError> {
+    Ok(effect_message(code, [("party", names::display_name(workspace, who)?)]))
+}
+
+/// Warns of a delivery date in the past. It is allowed, because trades are often recorded afterwards.
+pub(super) fn past_delivery_warning(workspace: &Workspace, by: Time) -> Option<SigningEffect> {
+    (by < workspace.clock.now()).then(|| effect_message("consequence.delivery-past", []).with_time("by", by))
+}
+
 impl SigningEffect {
-    /// Adds a time argument, unformatted: the UI shows it in the reader's time zone.
-    pub(super) fn with_time(mut self, name: &str, moment: Time) -> Self {
-        self.values.insert(name.to_owned(), moment.to_string());
+    /// Adds an argument that is the same in all languages.
+    pub(super) fn with_value(mut self, name: &str, value: impl ToString) -> Self {
+        self.values.insert(name.to_owned(), value.to_string());
         self
+    }
+
+    /// Adds a time argument, unformatted: the UI shows it in the reader's time zone.
+    pub(super) fn with_time(self, name: &str, moment: Time) -> Self {
+        self.with_value(name, moment)
     }
 }
 
 /// Loads an order, including pending records.
 pub(super) fn load_order(workspace: &Workspace, subject: &Subject) -> Result<Option<OrderView>, UserError> {
-    Ok(match detail::view_with_pending(workspace, subject)? {
+    Ok(match views::view_with_pending(workspace, subject)? {
         Some(View::Order(order)) => Some(order),
         _ => None,
     })

@@ -1,141 +1,134 @@
-//! Use cases of each business system: available actions, awaited answers, home page notes and system-specific calls.
+//! The use cases of each business system, one folder each.
+//!
+//! Every system implements [`BusinessSystem`] and is listed once in [`SYSTEMS`]. The functions here ask all of them, so
+//! the features need not know which system a view or payload belongs to.
 
 pub mod alliance;
 pub(crate) mod contracts;
 pub mod credit;
 pub(crate) mod customs;
 mod effects;
+pub(crate) mod home_entries;
 pub(crate) mod logistics;
 pub(crate) mod marketplace;
 pub mod parties;
 pub(crate) mod pdf_data;
 pub(crate) mod supply_chain;
+pub(crate) mod system;
 mod unread_amount;
 
-pub(crate) use effects::preview_effects;
-pub(crate) use unread_amount::unread_amount_error;
-
-use crate::api::{AwaitedAnswer, View};
+use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
+use crate::query::names;
 use crate::records::compose::PrivateValues;
-use ledger::Party;
+use effects::{effect_message, party_effect};
+use ledger::{Party, Record};
+use pdf_data::PdfData;
+use system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, Signing, Viewer};
 use systems::Payload;
-use systems::shared::goods::{LocalText, PartyRef};
+
+/// All systems, in the order in which their actions and effects are shown.
+const SYSTEMS: [&dyn BusinessSystem; 8] = [
+    &parties::Parties,
+    &supply_chain::SupplyChain,
+    &logistics::Logistics,
+    &marketplace::Marketplace,
+    &contracts::Contracts,
+    &customs::Customs,
+    &credit::Credit,
+    &alliance::Alliance,
+];
+
+/// Lets the systems prepare for a ledger that has just been opened.
+pub(crate) fn on_open(workspace: &Workspace) {
+    for system in SYSTEMS {
+        system.on_open(workspace);
+    }
+}
+
+/// Completes the view of a detail page.
+pub(crate) fn complete_view(workspace: &Workspace, view: &mut View) -> Result<(), UserError> {
+    SYSTEMS
+        .iter()
+        .try_for_each(|system| system.complete_view(workspace, view))
+}
+
+/// The actions available on a subject.
+pub(crate) fn actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    SYSTEMS.iter().flat_map(|system| system.actions(view, viewer)).collect()
+}
+
+/// The answers awaited on a subject.
+pub(crate) fn pending_actions(view: &View) -> Vec<PendingAction> {
+    SYSTEMS.iter().flat_map(|system| system.pending(view)).collect()
+}
+
+/// Our party's other home page entries for a subject.
+pub(crate) fn home_notes(view: &View, us: &Party) -> Vec<HomeNote> {
+    SYSTEMS.iter().flat_map(|system| system.notes(view, us)).collect()
+}
 
 /// Private fields that are derived rather than entered by the user.
 pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
-    let mut fields = credit::derived_private_fields(workspace, payload)?;
-    fields.extend(customs::derived_private_fields(workspace, payload)?);
+    let mut fields = PrivateValues::new();
+    for system in SYSTEMS {
+        fields.extend(system.derived_private_fields(workspace, payload)?);
+    }
     Ok(fields)
 }
 
-/// Parses a did:key from a view.
-fn parse_party(party: &str) -> Option<PartyRef> {
-    party.parse().ok().map(PartyRef::Party)
+/// Fails if a system refuses to review this payload.
+pub(crate) fn check_before_review(workspace: &Workspace, payload: &Payload) -> Result<(), UserError> {
+    SYSTEMS
+        .iter()
+        .try_for_each(|system| system.check_before_review(workspace, payload))
 }
 
-/// A record kind that can be submitted next, with the rule that blocks it, if any.
-pub(crate) type AvailableAction = (&'static str, Option<&'static str>);
-
-/// An answer that one party awaits from another. Home lists it under the actions required or awaited.
-pub(crate) struct PendingAction {
-    /// The record kind of the answer.
-    pub(crate) kind: &'static str,
-    /// The party that must answer.
-    pub(crate) by: PartyRef,
-    /// The waiting party.
-    pub(crate) to: PartyRef,
-    /// The deadline, RFC 3339.
-    pub(crate) until: Option<String>,
-}
-
-impl PendingAction {
-    /// Converts it to the reply type of the detail page.
-    pub(crate) fn into_reply(self) -> AwaitedAnswer {
-        AwaitedAnswer {
-            kind: self.kind.to_owned(),
-            by: self.by,
-            to: self.to,
-            until: self.until,
+/// The first problem of a record that has passed the rules. `earlier` are the records signed together with it.
+pub(crate) fn check(
+    workspace: &Workspace,
+    record: &Record,
+    earlier: &[Record],
+) -> Result<Option<UserError>, UserError> {
+    let payload = Payload::parse(record.kind(), record.body_json())?;
+    for system in SYSTEMS {
+        if let Some(problem) = system.check(workspace, &payload, earlier)? {
+            return Ok(Some(problem));
+        }
+        if let Some(theirs) = system.agreed_amount(workspace, &payload)? {
+            return unread_amount::error(workspace, &theirs);
         }
     }
+    Ok(None)
 }
 
-/// A home page entry that is not an awaited answer.
-pub(crate) struct HomeNote {
-    /// Its message code, under `home.entries`.
-    pub(crate) code: &'static str,
-    /// The column it appears in.
-    pub(crate) column: HomeColumn,
-    /// The counterparty: `party` in the message.
-    pub(crate) party: PartyRef,
-    /// The message's other placeholder values.
-    pub(crate) values: Vec<(&'static str, LocalText)>,
-    /// The deadline, RFC 3339.
-    pub(crate) until: Option<String>,
-}
-
-/// A column of Home.
-pub(crate) enum HomeColumn {
-    /// Action required from us.
-    Now,
-    /// Waiting for others.
-    Waiting,
-    /// To be watched.
-    Watch,
-}
-
-/// The actions available to our party on a subject of these systems.
-pub(crate) fn actions(view: &View, us: &Party) -> Vec<AvailableAction> {
-    match view {
-        View::Certificate(view) => marketplace::certificate_actions(view, us),
-        View::Review(view) => marketplace::review_actions(view, us),
-        View::Order(view) => [
-            marketplace::actions::order_actions(view, us),
-            contracts::order_actions(view, us),
-        ]
-        .concat(),
-        View::Invoice(view) => [
-            marketplace::actions::invoice_actions(view, us),
-            credit::invoice_actions(view, us),
-        ]
-        .concat(),
-        View::Contract(view) => [
-            contracts::contract_actions(view, us),
-            credit::contract_actions(view, us),
-        ]
-        .concat(),
-        View::Filing(view) => customs::filing_actions(view, us),
-        View::Inquiry(view) => credit::inquiry_actions(view, us),
-        View::Guarantee(view) => credit::guarantee_actions(view, us),
-        View::Finance(view) => credit::finance_actions(view, us),
-        View::Credit(view) => credit::file_actions(view, us),
-        _ => Vec::new(),
+/// The effects of signing a payload: how it can be corrected, who has yet to confirm it, and what the systems add.
+pub(crate) fn sign_preview(
+    workspace: &Workspace,
+    us: &Party,
+    payload: &Payload,
+    private: Option<&PrivateValues>,
+) -> Result<Vec<SigningEffect>, UserError> {
+    let hint = SYSTEMS.iter().find_map(|system| system.correction_hint(payload));
+    let mut effects = vec![effect_message(hint.unwrap_or("consequence.final"), [])];
+    for who in names::on_behalf(us, payload) {
+        effects.push(party_effect(workspace, "consequence.single-sourced", &who)?);
     }
+    let signing = Signing {
+        workspace,
+        us,
+        payload,
+        private,
+    };
+    for system in SYSTEMS {
+        effects.extend(system.sign_preview(&signing)?);
+    }
+    Ok(effects)
 }
 
-/// The answers awaited on a subject of these systems.
-pub(crate) fn pending_actions(view: &View) -> Vec<PendingAction> {
-    match view {
-        View::Order(view) => marketplace::actions::order_pending_actions(view),
-        View::Invoice(view) => marketplace::actions::invoice_pending_actions(view),
-        View::Contract(view) => contracts::pending_actions(view),
-        View::Filing(view) => customs::pending_actions(view),
-        View::Inquiry(view) => credit::inquiry_pending_actions(view),
-        View::Guarantee(view) => credit::guarantee_pending_actions(view),
-        View::Finance(view) => credit::finance_pending_actions(view),
-        _ => Vec::new(),
-    }
-}
-
-/// Our party's other home page entries for a subject of these systems.
-pub(crate) fn home_notes(view: &View, us: &Party) -> Vec<HomeNote> {
-    match view {
-        View::Contract(view) => contracts::home_notes(view, us),
-        View::Inquiry(view) => credit::inquiry_notes(view, us),
-        View::Guarantee(view) => credit::guarantee_notes(view, us),
-        View::Finance(view) => credit::finance_notes(view, us),
-        _ => Vec::new(),
-    }
+/// The content of this kind of PDF for this view.
+pub(crate) fn pdf(workspace: &Workspace, kind: PdfKind, view: &View) -> Result<PdfData, UserError> {
+    let built = SYSTEMS.iter().find_map(|system| system.pdf(workspace, kind, view));
+    built.unwrap_or_else(|| Err(UserError::new(ErrorCode::PaperOfAnother).at("subject")))
 }

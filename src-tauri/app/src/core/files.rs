@@ -1,5 +1,6 @@
 //! Reads and writes files that the user names, with size limits and errors that name the path.
 
+use super::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
@@ -41,7 +42,7 @@ pub fn write_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
         .and_then(|()| std::fs::rename(&draft, path));
     written.map_err(|error| {
         // Remove the partial file; if that fails, its `.part` suffix identifies it.
-        let _ignored = std::fs::remove_file(&draft);
+        remove_partial(&draft);
         failed(error)
     })
 }
@@ -60,6 +61,67 @@ impl TempFolder {
 impl Drop for TempFolder {
     fn drop(&mut self) {
         // On failure the operating system cleans up its temporary folder.
-        let _ignored = std::fs::remove_dir_all(&self.0);
+        if let Err(error) = std::fs::remove_dir_all(&self.0)
+            && error.kind() != std::io::ErrorKind::NotFound
+        {
+            tracing::warn!(kind = ?error.kind(), "a temporary folder could not be removed");
+        }
+    }
+}
+
+/// The default output folder: the user's downloads, or else the data folder.
+pub(crate) fn download_folder(workspace: &Workspace) -> PathBuf {
+    let set = |name: &str| {
+        std::env::var_os(name)
+            .filter(|value| !value.is_empty())
+            .map(PathBuf::from)
+    };
+    let home = set(if cfg!(windows) { "USERPROFILE" } else { "HOME" });
+    let downloads = set("XDG_DOWNLOAD_DIR").or_else(|| home.map(|home| home.join("Downloads")));
+    downloads
+        .filter(|path| path.is_dir())
+        .unwrap_or_else(|| workspace.data_path().to_path_buf())
+}
+
+/// Writes a new file that only the user can read. Never overwrites, and removes a partial file on failure.
+pub(crate) fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
+    let mut options = std::fs::OpenOptions::new();
+    options.write(true).create_new(true);
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::OpenOptionsExt as _;
+        options.mode(0o600);
+    }
+    let mut file = options.open(path).map_err(|error| match error.kind() {
+        std::io::ErrorKind::AlreadyExists => UserError::new(ErrorCode::KeysFileExists)
+            .at("to")
+            .with("path", path.display()),
+        _ => UserError::file(path, &error).at("to"),
+    })?;
+    let written = file.write_all(bytes).and_then(|()| file.sync_all());
+    written.map_err(|error| {
+        // If removal fails too, the write error still reports the incomplete file.
+        remove_partial(path);
+        UserError::file(path, &error).at("to")
+    })
+}
+
+/// The file or folder that the user chose, which must be absolute, or else the download folder.
+pub(crate) fn destination(workspace: &Workspace, to: Option<&str>) -> Result<PathBuf, UserError> {
+    let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
+    let place = requested.unwrap_or_else(|| download_folder(workspace));
+    if !place.is_absolute() {
+        return Err(UserError::new(ErrorCode::KeysPathRelative)
+            .at("to")
+            .with("value", place.display()));
+    }
+    Ok(place)
+}
+
+fn remove_partial(path: &Path) {
+    if let Err(error) = std::fs::remove_file(path)
+        && error.kind() != std::io::ErrorKind::NotFound
+    {
+        tracing::warn!(kind = ?error.kind(), "a partly written file could not be removed");
     }
 }

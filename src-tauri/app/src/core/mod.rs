@@ -1,6 +1,14 @@
 //! The open ledger and what every layer above needs of it: keys, settings, contacts, drafts and files.
 
+pub(crate) mod background;
+pub(crate) mod backup;
+pub(crate) mod contacts;
+pub mod convert;
 pub(crate) mod drafts;
 pub mod files;
+pub(crate) mod keys;
+pub(crate) mod listeners;
+pub mod log_file;
+pub(crate) mod logging;
 pub mod settings;
 pub mod workspace;

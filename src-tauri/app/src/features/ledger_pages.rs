@@ -1,13 +1,13 @@
 //! Builds the ledger explorer's pages: blocks, records by time, and a record with its explained proof.
 
-use super::search::check_limit;
 use crate::api::{BlockRow, Blocks, ProofStep, RecordDetail, Records};
+use crate::attachments;
+use crate::core::convert::{check_limit, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
 use crate::query::names;
 use crate::query::timeline::{self, decode};
-use crate::{App, attachments};
+use crate::records::subjects::display_subject;
 use ledger::{CommitCertificate, Hash, Header, Record, Subject, Time, Trust, Verdict};
 use node::StoredRecord;
 use std::collections::BTreeMap;
@@ -39,8 +39,7 @@ pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time, UserError> {
 }
 
 /// Blocks, newest first.
-pub(crate) fn blocks(app: &App, below: Option<u32>, limit: u32) -> Result<Blocks, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn blocks(workspace: &Workspace, below: Option<u32>, limit: u32) -> Result<Blocks, UserError> {
     let stored = workspace.node.blocks(below.map(u64::from), check_limit(limit, 200)?)?;
     let row = |block: node::StoredBlock| -> Result<BlockRow, UserError> {
         let of = workspace.node.validators_of(block.header.height)?.validators().len();
@@ -62,8 +61,7 @@ pub(crate) fn blocks(app: &App, below: Option<u32>, limit: u32) -> Result<Blocks
 }
 
 /// Records by witnessed time, newest first.
-pub(crate) fn records(app: &App, query: RecordQuery) -> Result<Records, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn records(workspace: &Workspace, query: RecordQuery) -> Result<Records, UserError> {
     let bound = |text: &Option<String>, field| text.as_deref().map(|text| parse_time(text, field)).transpose();
     let (from, to) = (bound(&query.from, "from")?, bound(&query.to, "to")?);
     let limit = check_limit(query.limit, 500)?;
@@ -73,7 +71,7 @@ pub(crate) fn records(app: &App, query: RecordQuery) -> Result<Records, UserErro
             .records_between(from, to, query.height.map(u64::from), u64::from(query.offset), limit)?;
     let mut records = Vec::with_capacity(stored.len());
     for stored in stored {
-        records.push(timeline::entry(&workspace, &decode(stored)?)?);
+        records.push(timeline::entry(workspace, &decode(stored)?)?);
     }
     Ok(Records {
         records,
@@ -82,18 +80,17 @@ pub(crate) fn records(app: &App, query: RecordQuery) -> Result<Records, UserErro
 }
 
 /// A record with its proof.
-pub(crate) fn record(app: &App, id: &str) -> Result<RecordDetail, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn record(workspace: &Workspace, id: &str) -> Result<RecordDetail, UserError> {
     let unknown = || UserError::new(ErrorCode::UnknownRecord).at("id").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
     // A record may be confirmed or rejected between the two look-ups, so a miss is retried once.
-    let found = match find(&workspace, &hash)? {
-        None => find(&workspace, &hash)?,
+    let found = match find(workspace, &hash)? {
+        None => find(workspace, &hash)?,
         found => found,
     };
     let (record, entry, proof) = match found.ok_or_else(unknown)? {
         LocatedRecord::Confirmed(stored) => {
-            let proof = match proof_steps(&workspace, &stored) {
+            let proof = match proof_steps(workspace, &stored) {
                 // Without a reachable validator, a light node can still show the record and verify its signature.
                 Err(error) if error.code == ErrorCode::NodeUnreachable => vec![signature_step(&stored.record)],
                 proof => proof?,
@@ -102,33 +99,33 @@ pub(crate) fn record(app: &App, id: &str) -> Result<RecordDetail, UserError> {
             let record = decoded.stored.record.clone();
             // Built from its main subject's history, which shows who confirmed or corrected it.
             let related = match display_subject(&record) {
-                Some(subject) => timeline::entries(&workspace, &timeline::history(&workspace, subject)?)?,
+                Some(subject) => timeline::entries(workspace, &timeline::history(workspace, subject)?)?,
                 None => Vec::new(),
             };
             let entry = related.into_iter().find(|entry| entry.id == id);
             (
                 record,
-                entry.map_or_else(|| timeline::entry(&workspace, &decoded), Ok)?,
+                entry.map_or_else(|| timeline::entry(workspace, &decoded), Ok)?,
                 proof,
             )
         }
         LocatedRecord::Unconfirmed(record) => {
             let payload = Payload::parse(record.kind(), record.body_json())?;
-            let entry = timeline::unconfirmed_entry(&workspace, &record, payload)?;
+            let entry = timeline::unconfirmed_entry(workspace, &record, payload)?;
             let signature = vec![signature_step(&record)];
             (record, entry, signature)
         }
     };
     let mut subjects = Vec::new();
     for subject in record.subjects() {
-        subjects.push(names::row(&workspace, subject)?);
+        subjects.push(names::row(workspace, subject)?);
     }
     Ok(RecordDetail {
         entry,
         text: record.text().to_owned(),
         subjects,
         proof,
-        documents: attachments::for_record(&workspace, &hash)?,
+        documents: attachments::for_record(workspace, &hash)?,
     })
 }
 
@@ -158,13 +155,6 @@ fn find_unconfirmed(workspace: &Workspace, id: &Hash) -> Result<Option<Record>, 
         .map(|rejected| rejected.record);
     let mut all = workspace.node.outbox()?.into_iter().chain(conflicting).chain(rejected);
     Ok(all.find(|record| record.id() == *id))
-}
-
-/// The subject that a record is shown with. It is never a credit file, which covers all of a firm's trade and is held
-/// locally only if it is ours.
-pub(crate) fn display_subject(record: &Record) -> Option<&Subject> {
-    let mut subjects = record.subjects().iter();
-    subjects.find(|subject| !systems::is_sink(subject))
 }
 
 fn step(code: &str, passed: bool, values: &[(&str, String)], detail: String) -> ProofStep {

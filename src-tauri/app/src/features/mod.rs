@@ -11,6 +11,8 @@ pub(crate) mod record_effects;
 pub mod review;
 pub mod sample;
 pub(crate) mod search;
+pub(crate) mod sign;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
+pub(crate) mod trusted_networks;
 pub mod verify;

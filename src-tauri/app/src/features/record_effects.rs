@@ -3,7 +3,6 @@
 //! This module is independent of the systems. It replays each written subject and compares its table row and summary
 //! just before and just after the record.
 
-use crate::App;
 use crate::api::{RecordEffects, ResponseRecord, RowFieldChange, SubjectEffect, SubjectEffectKind};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
@@ -45,8 +44,7 @@ struct Transition {
 type Transitions = BTreeMap<(Hash, Subject), Transition>;
 
 /// The effects of a record, and its responses with their effects.
-pub(crate) fn for_record(app: &App, record: &str) -> Result<RecordEffects, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEffects, UserError> {
     let id: Hash = record.parse().map_err(|_| {
         UserError::new(ErrorCode::UnknownRecord)
             .at("record")
@@ -56,18 +54,18 @@ pub(crate) fn for_record(app: &App, record: &str) -> Result<RecordEffects, UserE
     let Some(stored) = workspace.node.record(&id)? else {
         return Ok(RecordEffects::default());
     };
-    let (nodes, truncated) = collect_responses(&workspace, stored)?;
-    let transitions = replay(&workspace, &nodes)?;
+    let (nodes, truncated) = collect_responses(workspace, stored)?;
+    let transitions = replay(workspace, &nodes)?;
     let mut result = RecordEffects {
         cut: truncated,
         ..RecordEffects::default()
     };
     for node in nodes {
-        let effects = subject_effects(&workspace, &node.record, &transitions)?;
+        let effects = subject_effects(workspace, &node.record, &transitions)?;
         match node.responds_to {
             None => result.moved = effects,
             Some(responds_to) => result.followed.push(ResponseRecord {
-                record: timeline::entry(&workspace, &node.record)?,
+                record: timeline::entry(workspace, &node.record)?,
                 answers: responds_to.to_string(),
                 moved: effects,
             }),

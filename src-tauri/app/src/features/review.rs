@@ -1,34 +1,31 @@
-//! The check, review and sign flow. It signs exactly the bytes that the review showed.
+//! The check, review and sign calls. They sign exactly the bytes that the review showed.
 
-use crate::api::{CheckResult, Review, ReviewRecord, SignResult, SigningEffect};
+use super::sign::{compose_all, problems};
+use crate::api::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult};
 use crate::attachments::attach::{self, ReviewAttachments};
-use crate::business::parties::kit;
-use crate::core::drafts;
+use crate::business;
+use crate::core::contacts;
+use crate::core::convert::short_hash;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::validator_setup;
 use crate::query::names;
-use crate::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
-use crate::records::private;
-use crate::{App, business};
-use ledger::{Hash, Record, RecordDraft, SecretKey, Subject};
-use node::{Outcome, Receipt};
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::PoisonError;
-use std::time::Duration;
+use crate::records::compose::{self, PrivateValues, SaltedFields};
+use crate::records::private::{self, find_record, is_internal, values_of};
+use crate::records::submit::{sign_all, signed_from_receipts, with_timeout};
+use ledger::{Party, Record, RecordDraft, SecretKey};
+use node::PrivateValue;
+use parking_lot::Mutex;
+use std::collections::BTreeSet;
 use systems::Payload;
-use systems::shared::goods::PartyRef;
 
-/// Maximum records in one review.
-const MAX_REVIEW_RECORDS: usize = 1_000;
 /// Maximum open reviews; older ones are no longer on screen and are evicted.
 const MAX_OPEN_REVIEWS: usize = 16;
 
 /// Open reviews by id, oldest first.
-pub(crate) type Reviews = Vec<(String, PreparedReview)>;
+type Reviews = Mutex<Vec<(String, PreparedReview)>>;
 
 /// Reviewed drafts and the identity that will sign them.
-pub(crate) struct PreparedReview {
+struct PreparedReview {
     drafts: Vec<RecordDraft>,
     identity: Identity,
     /// A recovery kit key entered for this review only; if `None`, a keystore key signs.
@@ -50,59 +47,11 @@ impl PreparedReview {
     }
 }
 
-/// Builds the drafts, each with its salted private fields.
-fn compose_all(
-    workspace: &Workspace,
-    identity: &Identity,
-    payloads: &[Payload],
-    private: &[PrivateValues],
-) -> Result<(Vec<RecordDraft>, Vec<SaltedFields>), UserError> {
-    if payloads.is_empty() || payloads.len() > MAX_REVIEW_RECORDS {
-        return Err(UserError::new(ErrorCode::ReviewSize)
-            .with("expected", MAX_REVIEW_RECORDS)
-            .with("value", payloads.len()));
-    }
-    if private.len() > payloads.len() {
-        return Err(UserError::new(ErrorCode::BadCall).with("what", "private fields without a payload"));
-    }
-    let (mut composer, none, now) = (Composer::new(workspace), PrivateValues::new(), workspace.clock.now());
-    let private = private.iter().chain(std::iter::repeat(&none));
-    let composed = payloads.iter().zip(private).map(|(payload, private)| {
-        let mut private = private.clone();
-        private.extend(business::derived_private_fields(workspace, payload)?);
-        composer.draft_with_private(&identity.party, payload, &private, now)
-    });
-    Ok(composed.collect::<Result<Vec<_>, _>>()?.into_iter().unzip())
-}
-
-fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraft]) -> Result<Vec<Record>, UserError> {
-    let signer = Signer::new(workspace, identity);
-    drafts.iter().map(|draft| signer.sign(draft.clone())).collect()
-}
-
-/// Validates records in order, each against the state left by the earlier ones. Also reports private amounts they would
-/// accept unread.
-pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>, UserError> {
-    let checked = workspace.node.check(records)?;
-    let many = checked.len() > 1;
-    let mut problems = Vec::new();
-    for (i, (record, outcome)) in records.iter().zip(checked).enumerate() {
-        let problem = match outcome {
-            Ok(()) => crate::business::logistics::package_marks::find_duplicate(workspace, record, &records[..i])?
-                .or(business::unread_amount_error(workspace, record)?),
-            Err(violation) => Some(UserError::from(violation)),
-        };
-        problems.extend(problem.map(|error| if many { error.with("record", i + 1) } else { error }));
-    }
-    Ok(problems)
-}
-
 /// Validates a payload without submitting it.
-pub(crate) fn check(app: &App, payload: Payload, private: PrivateValues) -> Result<CheckResult, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn check(workspace: &Workspace, payload: Payload, private: PrivateValues) -> Result<CheckResult, UserError> {
     let identity = workspace.identity();
     // An incomplete form is reported as a field problem, not as a failed call.
-    let (drafts, salted) = match compose_all(&workspace, &identity, &[payload], &[private]) {
+    let (drafts, salted) = match compose_all(workspace, &identity, &[payload], &[private]) {
         Ok(composed) => composed,
         Err(error) => {
             return Ok(CheckResult {
@@ -111,37 +60,28 @@ pub(crate) fn check(app: &App, payload: Payload, private: PrivateValues) -> Resu
             });
         }
     };
-    let records = sign_all(&workspace, &identity, &drafts)?;
+    let records = sign_all(workspace, &identity, &drafts)?;
     let private = match (records.first(), salted.first()) {
-        (Some(record), Some(salted)) => private::review_fields(&workspace, record, salted)?,
+        (Some(record), Some(salted)) => review_fields(workspace, record, salted)?,
         _ => None,
     };
     Ok(CheckResult {
-        problems: problems(&workspace, &records)?,
+        problems: problems(workspace, &records)?,
         private,
     })
 }
 
 /// Builds the bytes to be signed and returns them for review.
 pub(crate) fn review(
-    app: &App,
+    workspace: &Workspace,
     payloads: &[Payload],
     attached: Vec<String>,
     private: &[PrivateValues],
 ) -> Result<Review, UserError> {
-    let workspace = app.workspace()?;
     for payload in payloads {
-        match payload {
-            Payload::RecoveryNamed(named) => kit::require_tested(&workspace, &named.key)?,
-            // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach
-            // it.
-            Payload::ValidatorsProposed(_) if !workspace.is_alliance() => {
-                return Err(UserError::new(ErrorCode::NotInAnAlliance));
-            }
-            _ => {}
-        }
+        business::check_before_review(workspace, payload)?;
     }
-    prepare(&workspace, None, payloads, attached, private)
+    prepare(workspace, None, payloads, attached, private)
 }
 
 /// Like [`review`], for a record signed with a recovery kit key.
@@ -178,7 +118,8 @@ fn prepare(
         shown.push(review_record(workspace, record, prepared.attachments.as_ref(), salted)?);
     }
     let review = hex::encode(node::random::<8>()?);
-    let mut reviews = workspace.reviews.lock().unwrap_or_else(PoisonError::into_inner);
+    let reviews = workspace.extension::<Reviews>();
+    let mut reviews = reviews.lock();
     if reviews.len() >= MAX_OPEN_REVIEWS {
         reviews.remove(0);
     }
@@ -186,16 +127,9 @@ fn prepare(
     Ok(Review {
         review,
         records: shown,
-        fingerprint: fingerprint(&ids),
+        fingerprint: short_hash(&ids),
         problems,
     })
-}
-
-/// Four groups of four hex digits of SHA-256, for two people to compare.
-pub(crate) fn fingerprint(ids: &[u8]) -> String {
-    let hash = ledger::Hash::of(ids).to_string();
-    let groups: Vec<&str> = (0..4).filter_map(|i| hash.get(i * 4..i * 4 + 4)).collect();
-    groups.join(" ")
 }
 
 /// A record as the review shows it, parsed back from its bytes.
@@ -218,10 +152,9 @@ fn review_record(
         })
         .and_then(|bytes| String::from_utf8(bytes).ok())
         .ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
-    let private_fields = private::review_fields(workspace, record, salted)?;
-    let mut consequences = general_effects(workspace, record.party(), &payload)?;
+    let private_fields = review_fields(workspace, record, salted)?;
     let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
-    consequences.extend(business::preview_effects(workspace, record.party(), &payload, fields)?);
+    let consequences = business::sign_preview(workspace, record.party(), &payload, fields)?;
     Ok(ReviewRecord {
         payload,
         text: unsigned,
@@ -235,218 +168,73 @@ fn review_record(
     })
 }
 
-/// The message key that explains how a mistake can be fixed after signing. Only some kinds can be corrected (see the
-/// rules of the two `corrected` records; a receipt count can be resubmitted); others are amended, replaced or ended.
-fn correction_hint(payload: &Payload) -> &'static str {
-    match payload {
-        Payload::LotMade(_)
-        | Payload::SerialMade(_)
-        | Payload::Processed(_)
-        | Payload::Inspected(_)
-        | Payload::Packed(_)
-        | Payload::Departed(_)
-        | Payload::Arrived(_)
-        | Payload::Delivered(_)
-        | Payload::GoodsReceived(_) => "consequence.permanent",
-        Payload::ProductDefined(_)
-        | Payload::PartnerNamed(_)
-        | Payload::ShipmentPlanned(_)
-        | Payload::ProductAmended(_)
-        | Payload::PartnerAmended(_)
-        | Payload::ShipmentAmended(_) => "consequence.editable",
-        Payload::Registered(_) | Payload::Updated(_) => "consequence.replaced",
-        Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => "consequence.page-replaced",
-        Payload::FilingMade(_) | Payload::FilingAmended(_) => "consequence.amended",
-        Payload::MandateGranted(_)
-        | Payload::Recalled(_)
-        | Payload::HandoverOffered(_)
-        | Payload::ExceptionRaised(_)
-        | Payload::Certified(_)
-        | Payload::RecoveryNamed(_) => "consequence.ended",
-        Payload::MemberVoted(_) | Payload::ValidatorsProposed(_) | Payload::ValidatorsVoted(_) => "consequence.voted",
-        _ => "consequence.final",
-    }
-}
-
-/// The general effects of signing, as message codes with arguments.
-fn general_effects(
-    workspace: &Workspace,
-    party: &ledger::Party,
-    payload: &Payload,
-) -> Result<Vec<SigningEffect>, UserError> {
-    let one = |code: &str, values: &[(&str, String)]| SigningEffect {
-        code: code.to_owned(),
-        values: values
-            .iter()
-            .map(|(name, value)| ((*name).to_owned(), value.clone()))
-            .collect::<BTreeMap<_, _>>(),
-        names: BTreeMap::new(),
-    };
-    let about = |code: &str, who: &PartyRef| -> Result<SigningEffect, UserError> {
-        let mut line = one(code, &[]);
-        line.names
-            .insert("party".to_owned(), names::display_name(workspace, who)?);
-        Ok(line)
-    };
-    let mut list = vec![one(correction_hint(payload), &[])];
-    for who in names::on_behalf(party, payload) {
-        list.push(about("consequence.single-sourced", &who)?);
-    }
-    match payload {
-        Payload::HandoverOffered(offer) => {
-            list.push(about("consequence.awaits-acceptance", &offer.to)?);
-        }
-        Payload::HandoverAccepted(_) => list.push(one("consequence.holds-custody", &[])),
-        Payload::Recalled(recall) => {
-            list.push(one(
-                "consequence.recall-visible",
-                &[("count", recall.about.len().to_string())],
-            ));
-        }
-        Payload::MandateGranted(grant) => {
-            list.push(one("consequence.may-speak", &[("label", grant.label.clone())]));
-        }
-        Payload::PartnerLinked(linked) => list.push(about("consequence.may-confirm", &PartyRef::Party(linked.party))?),
-        Payload::CertificateRevoked(_) => list.push(one("consequence.backing-ends", &[])),
-        Payload::ClaimDisputed(_) => list.push(one("consequence.claim-halted", &[])),
-        Payload::MandateRevoked(_) => list.push(one("consequence.key-ends", &[])),
-        Payload::RootReplaced(_) => list.push(one("consequence.root-changes", &[])),
-        Payload::RecoveryNamed(_) => list.push(one("consequence.kit-changes", &[])),
-        Payload::Packed(packed) => {
-            list.push(one(
-                "consequence.amounts-taken",
-                &[("count", packed.packages.len().to_string())],
-            ));
-        }
-        Payload::Processed(_) => list.push(one("consequence.inputs-used", &[])),
-        Payload::ValidatorsProposed(proposed)
-            if validator_setup::quorum_needs_new_validators(workspace, &proposed.changes)? =>
-        {
-            list.push(one("consequence.new-needed", &[]));
-        }
-        _ => {}
-    }
-    Ok(list)
-}
-
 /// Signs what was reviewed and submits it as one ordered batch.
-pub(crate) fn sign(app: &App, review: &str, draft: Option<&str>) -> Result<SignResult, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult, UserError> {
     let prepared = {
-        let mut reviews = workspace.reviews.lock().unwrap_or_else(PoisonError::into_inner);
+        let reviews = workspace.extension::<Reviews>();
+        let mut reviews = reviews.lock();
         let index = reviews.iter().position(|(id, _)| id == review);
         reviews
             .remove(index.ok_or_else(|| UserError::new(ErrorCode::ReviewGone))?)
             .1
     };
-    let records = prepared.sign(&workspace)?;
-    let problems = problems(&workspace, &records)?;
+    let records = prepared.sign(workspace)?;
+    let problems = problems(workspace, &records)?;
     if let Some(first) = problems.into_iter().next() {
         return Err(first);
     }
     let attachments = match (prepared.attachments, records.first()) {
-        (Some(attachments), Some(record)) => Some(attachments.persist(&workspace, record)?),
+        (Some(attachments), Some(record)) => Some(attachments.persist(workspace, record)?),
         _ => None,
     };
-    private::store_openings(&workspace, &records, prepared.salted)?;
+    private::store_openings(workspace, &records, prepared.salted)?;
     // After an error other than a rule violation the records may still be pending, so their private fields stay stored.
-    let submitted = submit_with_timeout(&workspace, records)?;
-    private::discard_refused(&workspace, &submitted)?;
+    let submitted = with_timeout(workspace, records)?;
+    private::discard_refused(workspace, &submitted)?;
     let signed = match (signed_from_receipts(submitted), attachments) {
         (Ok(signed), None) => signed,
-        (Ok(signed), Some(attachments)) => attachments.on_accepted(&workspace).map(|()| signed)?,
+        (Ok(signed), Some(attachments)) => attachments.on_accepted(workspace).map(|()| signed)?,
         (Err(error), None) => return Err(error),
-        (Err(error), Some(attachments)) => return attachments.on_refused(&workspace).and(Err(error)),
+        (Err(error), Some(attachments)) => return attachments.on_refused(workspace).and(Err(error)),
     };
     // Wait for the views, so that the next query sees the signed records.
     workspace.node.wait_for_views();
     if let Some(draft) = draft {
-        drafts::discard(app, draft)?;
+        attach::discard_draft(workspace, draft)?;
     }
     Ok(signed)
 }
 
-/// Signs payloads for submission in the given order.
-pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<Record>, UserError> {
-    let identity = workspace.identity();
-    sign_all(
-        workspace,
-        &identity,
-        &compose_all(workspace, &identity, payloads, &[])?.0,
-    )
-}
-
-/// How long to wait for a BFT decision; a later one shows in the record's status.
-const DECISION_TIMEOUT: Duration = Duration::from_millis(300);
-/// Interval for polling whether the outbox holds the records.
-const POLL_INTERVAL: Duration = Duration::from_millis(20);
-
-/// Submits records. On a solo ledger the receipts are final. In an alliance they may be *Signed* after 300 ms: the
-/// records are then stored in the outbox and pending.
-pub(crate) fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>, UserError> {
-    let Some(network) = workspace.network() else {
-        return Ok(workspace.node.submit(records)?);
-    };
-    let ids: Vec<Hash> = records.iter().map(Record::id).collect();
-    let batch = workspace.node.submit_batch(records)?;
-    let mut waited = Duration::ZERO;
-    let mut saved = false;
-    loop {
-        if let Some(receipts) = batch.wait_for(POLL_INTERVAL)? {
-            return Ok(receipts);
-        }
-        waited += POLL_INTERVAL;
-        if !saved {
-            let waiting: BTreeSet<Hash> = workspace.node.outbox()?.iter().map(Record::id).collect();
-            saved = ids.iter().all(|id| waiting.contains(id));
-            if saved {
-                network.notify_outbox();
-            }
-        }
-        if saved && waited >= DECISION_TIMEOUT {
-            let signed = |id| Receipt {
-                id,
-                outcome: Outcome::Signed,
-            };
-            return Ok(ids.into_iter().map(signed).collect());
-        }
+/// A record's private fields and their readers, for its review.
+fn review_fields(
+    workspace: &Workspace,
+    record: &Record,
+    salted: &SaltedFields,
+) -> Result<Option<ReviewPrivateFields>, UserError> {
+    let openings = compose::openings(record.id(), salted.clone());
+    if openings.is_empty() {
+        return Ok(None);
     }
-}
-
-/// Signs and submits without a review, for ledger creation and scripted stories.
-pub(crate) fn submit(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult, UserError> {
-    let signed = signed_from_receipts(workspace.node.submit(sign_payloads(workspace, &payloads)?)?)?;
-    workspace.node.wait_for_views();
-    Ok(signed)
-}
-
-fn signed_from_receipts(receipts: Vec<Receipt>) -> Result<SignResult, UserError> {
-    let mut records = Vec::with_capacity(receipts.len());
-    for receipt in receipts {
-        let status = match receipt.outcome {
-            Outcome::Confirmed { .. } => "confirmed",
-            Outcome::Signed => "signed",
-            Outcome::Refused(violation) => return Err(violation.into()),
-        };
-        records.push((receipt.id.to_string(), status.to_owned()));
+    let shared = openings.iter().filter_map(PrivateValue::from_opening);
+    let shared: BTreeSet<Party> = shared.flat_map(|private_value| private_value.readers).collect();
+    let internal = openings.iter().filter(|opening| is_internal(opening));
+    let internal: Vec<String> = internal.map(|opening| opening.name.clone()).collect();
+    let cards = contacts::contact_cards(workspace)?;
+    let (mut readers, mut unknown) = (Vec::new(), Vec::new());
+    for party in shared.iter().filter(|party| *party != record.party()) {
+        let name = names::contact_name(workspace, &cards, party)?;
+        if workspace.is_alliance() && cards.iter().all(|card| card.party != *party) {
+            unknown.push(name.clone());
+        }
+        readers.push(name);
     }
-    Ok(SignResult { records })
-}
-
-/// The subjects that a payload creates when `party` submits it.
-pub(crate) fn created_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
-    let access_set = payload.access_set(party).unwrap_or_default();
-    let creates = access_set
-        .writes
-        .into_iter()
-        .filter(|write| write.access == systems::Access::Create);
-    creates.map(|write| write.subject).collect()
-}
-
-/// The subjects that a payload writes when `party` submits it.
-pub fn written_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
-    payload
-        .access_set(party)
-        .map(|access_set| access_set.subjects())
-        .unwrap_or_default()
+    Ok(Some(ReviewPrivateFields {
+        fields: values_of(&openings, |id| {
+            let this = (*id == record.id()).then(|| record.clone());
+            this.or_else(|| find_record(workspace, id))
+        }),
+        readers,
+        unknown,
+        internal: (!internal.is_empty()).then_some(internal),
+    }))
 }

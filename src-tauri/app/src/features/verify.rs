@@ -1,14 +1,12 @@
 //! Verifies evidence files, and scanned codes against the local ledger, and summarises what they prove.
 
-use super::search;
-use crate::App;
+use super::trusted_networks::{self, TrustStore};
 use crate::api::{Journey, TimelineEntry, Verdict};
-use crate::core::settings;
+use crate::core::convert::{decode_base64, parse_anchor, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
-use crate::query::names;
 use crate::query::timeline::{self, Backlinks};
+use crate::query::{codes, names};
 use crate::records::private;
 use crate::reference::gs1;
 use ledger::evidence::ShownRecord;
@@ -24,21 +22,24 @@ use systems::{CommittedRecord, Entry, Payload};
 
 /// Verifies a file against the given anchor, or else against the locally trusted networks.
 pub(crate) fn verify(
-    app: &App,
+    store: &TrustStore<'_>,
     file: &str,
     anchor: Option<&str>,
     not_before: Option<u32>,
 ) -> Result<Verdict, UserError> {
-    let bytes = settings::decode_base64(file, "file")?;
+    let bytes = decode_base64(file, "file")?;
     let trust = match anchor {
-        Some(anchor) => Trust::Expect(settings::parse_anchor(&settings::decode_base64(anchor, "anchor")?)?),
-        None => pinned_trust(app)?,
+        Some(anchor) => Trust::Expect(parse_anchor(&decode_base64(anchor, "anchor")?)?),
+        None => pinned_trust(store)?,
     };
     verdict(&bytes, &trust, not_before.map(u64::from))
 }
 
-fn pinned_trust(app: &App) -> Result<Trust, UserError> {
-    let anchors: Vec<Anchor> = settings::anchors(app)?.into_iter().map(|(anchor, _)| anchor).collect();
+fn pinned_trust(store: &TrustStore<'_>) -> Result<Trust, UserError> {
+    let anchors: Vec<Anchor> = trusted_networks::anchors(store)?
+        .into_iter()
+        .map(|(anchor, _)| anchor)
+        .collect();
     Ok(if anchors.is_empty() {
         Trust::Nothing
     } else {
@@ -47,15 +48,14 @@ fn pinned_trust(app: &App) -> Result<Trust, UserError> {
 }
 
 /// Verifies a code against the local ledger by exporting evidence and checking it as a third party would.
-pub(crate) fn verify_code(app: &App, code: &str) -> Result<Verdict, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict, UserError> {
     let unknown = || UserError::new(ErrorCode::UnknownCode).at("code").with("value", code);
-    let mut resolved = search::resolve(&workspace, code)?;
+    let mut resolved = codes::resolve(workspace, code)?;
     if resolved.known.is_empty() {
-        resolved.known.extend(find_by_number(&workspace, code)?);
+        resolved.known.extend(find_by_number(workspace, code)?);
     }
     // The ledger also knows recalls of the subject's origins, and recall records that the file omits.
-    let mut recalls = gs1::recalls(&workspace, &resolved.known)?;
+    let mut recalls = codes::recalls(workspace, &resolved.known)?;
     if let Some(goods) = &resolved.unknown {
         let code = if goods.r#type == "lot" {
             ErrorCode::UnknownLot

@@ -1,16 +1,19 @@
 //! Background thread of an alliance member: registers the firm once it is admitted, reports double votes, tracks the
 //! validator set and refreshes offline evidence.
 
-use crate::business::alliance::{NAMESPACE, NodeOptions, PROFILE, validator_watch};
+use super::offline_evidence;
+use crate::business::alliance::connect::NodeOptions;
+use crate::business::alliance::local_state::{NAMESPACE, PROFILE};
+use crate::business::alliance::{validator_watch, validators};
+use crate::core::background::BackgroundTask;
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::review;
-use crate::lifecycle::offline_evidence;
+use crate::features::sign;
+use crate::records::submit;
 use ledger::{DoubleVote, Subject};
-use serde_json::json;
 use std::sync::Weak;
-use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
-use std::thread::JoinHandle;
+use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::Duration;
 use systems::Payload;
 use systems::alliance::records::DoubleVoted;
@@ -26,35 +29,13 @@ const EVIDENCE_REFRESH_TICKS: usize = 20;
 /// Maximum number of double votes queued for reporting.
 const MAX_QUEUED_OFFENCES: usize = 64;
 
-/// Handle of the background thread.
-pub(crate) struct BackgroundTask {
-    shutdown: SyncSender<()>,
-    thread: JoinHandle<()>,
-}
-
-impl BackgroundTask {
-    /// Spawns the thread.
-    pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<Self, UserError> {
-        let (shutdown, shutdown_rx) = sync_channel(0);
-        let thread = std::thread::Builder::new()
-            .name("attendant".to_owned())
-            .spawn(move || run(&workspace, node_options, &shutdown_rx))
-            .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
-        Ok(Self { shutdown, thread })
-    }
-
-    /// Stops the thread and joins it.
-    pub(crate) fn stop(self) {
-        drop(self.shutdown);
-        if self.thread.thread().id() != std::thread::current().id() {
-            // A panic has already been reported by the thread itself.
-            let _ended = self.thread.join();
-        }
-    }
+/// Starts the thread.
+pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<BackgroundTask, UserError> {
+    BackgroundTask::spawn("alliance", move |shutdown| run(&workspace, node_options, shutdown))
 }
 
 fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiver<()>) {
-    let mut registered = false;
+    let (mut registered, mut refresh_failed) = (false, false);
     let mut offences: Vec<(DoubleVote, usize)> = Vec::new();
     let (mut ticks, mut last_exchange, mut evidence_height, mut reachable) = (0_usize, 0, None, None);
     while shutdown.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout) {
@@ -70,18 +51,22 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
         }
         if ticks.is_multiple_of(REPORT_STAGGER_TICKS) {
             // A failure is retried on a later tick.
-            let _later = validator_watch::refresh(&workspace, node_options);
+            let refreshed = validator_watch::refresh(&workspace, node_options);
+            // A lasting failure is logged once.
+            if !std::mem::replace(&mut refresh_failed, refreshed.is_err()) {
+                warn_on_error("follow validator changes", refreshed);
+            }
             // Without a quorum no new block arrives to trigger a UI update.
-            let now = crate::business::alliance::reachable_validators(&workspace).ok();
+            let now = validators::reachable_validators(&workspace).ok();
             if std::mem::replace(&mut reachable, now) != now {
-                workspace.listeners.emit(&json!({ "event": "session" }));
+                workspace.listeners.session_changed();
             }
         }
         ticks = ticks.wrapping_add(1);
         if let Some(network) = workspace.network() {
             if network.exchange_version() != last_exchange {
                 last_exchange = network.exchange_version();
-                workspace.listeners.emit(&json!({ "event": "session" }));
+                workspace.listeners.session_changed();
             }
             let delay = report_delay_ticks(&workspace).unwrap_or_default();
             offences.extend(network.take_offences().into_iter().map(|proof| (proof, delay)));
@@ -100,7 +85,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
 /// Ticks to wait before reporting a double vote, by our position in the validator set.
 fn report_delay_ticks(workspace: &Workspace) -> Result<usize, UserError> {
     let party = workspace.identity().party;
-    let set = crate::business::alliance::current_validators(&workspace.node)?;
+    let set = validators::current_validators(&workspace.node)?;
     let validators = set.validators();
     let position = validators.iter().position(|validator| validator.party == party);
     Ok(position.unwrap_or(validators.len()) * REPORT_STAGGER_TICKS)
@@ -115,11 +100,11 @@ fn register(workspace: &Workspace) -> Result<bool, UserError> {
     let party = workspace.identity().party;
     if workspace.node.entry(&Subject::party(&party))?.is_some() {
         workspace.local_store.delete(NAMESPACE, PROFILE)?;
-        workspace.listeners.emit(&json!({ "event": "session" }));
+        workspace.listeners.session_changed();
         return Ok(true);
     }
     // Blocks that are still being synced may contain our registration.
-    if !crate::business::alliance::is_synced(workspace)? {
+    if !validators::is_synced(workspace)? {
         return Ok(false);
     }
     let profile: Profile =
@@ -150,10 +135,10 @@ fn submit_once(workspace: &Workspace, payload: Payload) -> Result<(), UserError>
     if is_pending {
         return Ok(());
     }
-    let records = review::sign_payloads(workspace, &[payload])?;
-    match review::problems(workspace, &records)?.into_iter().next() {
+    let records = sign::sign_payloads(workspace, &[payload])?;
+    match sign::problems(workspace, &records)?.into_iter().next() {
         Some(problem) => Err(problem),
-        None => review::submit_with_timeout(workspace, records).map(drop),
+        None => submit::with_timeout(workspace, records).map(drop),
     }
 }
 
@@ -161,10 +146,11 @@ fn submit_once(workspace: &Workspace, payload: Payload) -> Result<(), UserError>
 mod tests {
     use super::*;
     use crate::business::alliance::setup;
-    use crate::tests::calls::{POLL_INTERVAL, TestFolder, call_ok, profile};
+    use crate::testing::{POLL_INTERVAL, TestFolder, call_ok, profile};
     use crate::{App, Options};
     use ledger::{Hash, SecretKey, SignedVote, VoteKind};
     use node::{DataFolder, KeyLock, Keystore};
+    use serde_json::json;
     use std::time::Instant;
 
     fn vote(key: &SecretKey, network: &Hash, block: u8) -> SignedVote {
@@ -199,10 +185,10 @@ mod tests {
         .unwrap();
         let keys = Keystore::open(&data_folder, &lock).unwrap();
         let network = invitation.genesis.network();
-        let key = keys.get(crate::core::workspace::VOTE_KEY).unwrap();
+        let key = keys.get(crate::core::keys::VOTE_KEY).unwrap();
         let proof = DoubleVote::of_votes(vote(key, &network, 1), vote(key, &network, 2));
         drop((data_folder, local_store, keys));
-        let node_options = crate::business::alliance::NodeOptions {
+        let node_options = crate::business::alliance::connect::NodeOptions {
             port: Some(0),
             views: true,
         };

@@ -1,11 +1,13 @@
 //! Opens, closes and repairs the ledger of a data folder, and runs everything that needs to reopen it.
 
+pub(crate) mod app;
 pub(crate) mod background;
 pub(crate) mod offline_evidence;
 pub(crate) mod recover;
 pub(crate) mod repair;
 pub(crate) mod session;
+pub(crate) mod startup;
 pub mod storage;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 pub(crate) mod validator_setup;

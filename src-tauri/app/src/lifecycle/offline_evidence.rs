@@ -2,9 +2,8 @@
 
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
+use crate::query::rows::newest;
 use ledger::Subject;
-use node::RowQuery;
-use systems::view::Row;
 
 /// Limit on open contracts, orders and shipments, newest first, including their subscribers.
 const MAX_OPEN_SUBJECTS: u32 = 352;
@@ -21,13 +20,13 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<(), UserError> {
     }
     let limit = usize::try_from(MAX_OPEN_SUBJECTS).unwrap_or(usize::MAX);
     let mut subjects = Vec::new();
-    for row in newest_rows(workspace, &["contract", "order", "shipment"], "all", MAX_OPEN_SUBJECTS)? {
+    for row in newest(workspace, &["contract", "order", "shipment"], "all", MAX_OPEN_SUBJECTS)? {
         if row.status != "delivered" && subjects.len() < limit {
             add_with_subscribers(workspace, row.subject.parse().ok(), &mut subjects)?;
         }
     }
     subjects.truncate(limit);
-    let lots = newest_rows(workspace, &["lot"], "all", MAX_LOTS)?.into_iter();
+    let lots = newest(workspace, &["lot"], "all", MAX_LOTS)?.into_iter();
     let in_stock = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|in_stock| in_stock.value > 0));
     subjects.extend(in_stock.filter_map(|lot| lot.subject.parse().ok()));
     for product in workspace.node.relevant_subjects("product", MAX_PRODUCTS)? {
@@ -35,26 +34,6 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<(), UserError> {
     }
     workspace.node.set_offline_subjects(subjects);
     Ok(())
-}
-
-/// The most recently changed rows of these types.
-pub(crate) fn newest_rows(
-    workspace: &Workspace,
-    types: &[&str],
-    chip: &str,
-    limit: u32,
-) -> Result<Vec<Row>, UserError> {
-    let query = RowQuery {
-        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
-        reader: Some(workspace.party()),
-        chip: chip.to_owned(),
-        sort: "at".to_owned(),
-        descending: true,
-        limit,
-        now: workspace.clock.now().to_string(),
-        ..RowQuery::default()
-    };
-    Ok(workspace.node.rows(&query)?.rows)
 }
 
 /// Adds a subject and, transitively, its subscribers. A record on the subject is also written to them, so validating it

@@ -1,16 +1,19 @@
 //! Recovers from lost or stolen keys with the printed kit, whose key names a new root key.
 
-use super::session::{self, ROOT};
+use super::app::{App, Stage};
+use super::session;
 use crate::api::Review;
-use crate::business::alliance::{self, NODE_KEY, setup};
-use crate::business::parties::{fingerprint, kit, phrase, unused_root_key};
-use crate::core::workspace::{LedgerFolder, VOTE_KEY, Workspace};
+use crate::business::alliance::{local_state, setup, validators};
+use crate::business::parties::mandates::{fingerprint, unused_root_key};
+use crate::business::parties::{kit, phrase};
+use crate::core::keys::{self, NODE_KEY, ROOT, VOTE_KEY};
+use crate::core::logging::logged;
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use crate::features::review;
-use crate::{App, Stage};
 use ledger::{SecretKey, Time};
 use node::Keystore;
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 use systems::Payload;
 use systems::parties::records::RootReplaced;
 use systems::parties::state::PartyState;
@@ -51,10 +54,12 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, Us
     }
     let mut unseen = UserError::new(ErrorCode::KeysPartyUnseen);
     unseen.retry = true;
-    let state = crate::business::parties::party_state(&workspace, &party)?.ok_or(unseen)?;
+    let state = keys::party_state(&workspace, &party)?.ok_or(unseen)?;
     require_current_kit(&state, &key)?;
     let workspace = if workspace.is_locked() {
-        reopen_with_new_keystore(app, &workspace, &entered, &key, recovery.passphrase)?
+        logged("replace keystore", || {
+            reopen_with_new_keystore(app, &workspace, &entered, &key, recovery.passphrase)
+        })?
     } else {
         workspace
     };
@@ -97,16 +102,16 @@ fn reopen_with_new_keystore(
     let lock = session::key_lock(passphrase)?;
     let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
     let party = locked.identity().party;
-    let current = alliance::current_validators(&locked.node)?;
+    let current = validators::current_validators(&locked.node)?;
     let validators = current.validators().iter();
     let others = validators.filter(|one| one.party != party);
     let needed = !current.is_quorum(others.map(|one| one.weight).sum());
-    let votes_here = !locked.is_alliance() || alliance::is_full_node(&app.folder, &app.local_store)?;
+    let votes_here = !locked.is_alliance() || local_state::is_full_node(&app.folder, &app.local_store)?;
     if needed && votes_here && escrowed.iter().all(|one| one.name != VOTE_KEY) {
         // The other validators have no quorum to confirm the new key.
         return Err(UserError::new(ErrorCode::KeysVoteLost));
     }
-    let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+    let mut stage = app.stage.write();
     match &*stage {
         Stage::Ready(workspace) if workspace.is_locked() => workspace.close(),
         _ => return Err(UserError::new(ErrorCode::NotLocked)),
@@ -119,7 +124,7 @@ fn reopen_with_new_keystore(
     keys.get_or_create(ROOT)?;
     if locked.is_alliance() {
         keys.get_or_create(NODE_KEY)?;
-        let descriptor = alliance::read_validator_file(&locked.path)?.filter(|_| keys.has(VOTE_KEY));
+        let descriptor = local_state::read_validator_file(&locked.path)?.filter(|_| keys.has(VOTE_KEY));
         if let Some(descriptor) = descriptor {
             // A kit from before the ledger was opened to others has no node key, so the validator file is rewritten
             // with the new one.
@@ -133,28 +138,5 @@ fn reopen_with_new_keystore(
         }
     }
     drop(keys);
-    let (local_store, listeners) = (|| Arc::clone(&app.local_store), &app.listeners);
-    match Workspace::open(
-        LedgerFolder::Own(&app.folder),
-        local_store(),
-        listeners,
-        lock,
-        &[ROOT],
-        app.node_options,
-    ) {
-        Ok(workspace) => {
-            *stage = Stage::Ready(Arc::clone(&workspace));
-            Ok(workspace)
-        }
-        Err(error) => {
-            *stage = Stage::Ready(Workspace::open_read_only(
-                &app.folder,
-                local_store(),
-                listeners,
-                ROOT,
-                app.node_options,
-            )?);
-            Err(error)
-        }
-    }
+    session::open_or_read_only(app, &mut stage, lock)
 }

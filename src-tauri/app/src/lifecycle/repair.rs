@@ -1,35 +1,40 @@
-//! Repairs the open ledger from the UI, as `sealroad repair` does from the CLI.
+//! Repairs the open ledger from the UI, as `sealroad repair` does from the CLI, and restarts it after a fork.
 
-use super::session::{initial_stage, saturating_u32};
+use super::app::{App, Stage};
+use super::startup::initial_stage;
 use crate::api::{Fault, RepairResult};
-use crate::business::alliance;
+use crate::business::alliance::local_state;
+use crate::core::convert::saturating_u32;
+use crate::core::logging::logged;
 use crate::error::{ErrorCode, UserError};
 use crate::features::import;
-use crate::{App, Stage};
-use node::{Invitation, RepairReport};
+use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
 use serde_json::json;
-use std::sync::PoisonError;
 
 /// Name of the progress event.
 const PROGRESS_EVENT: &str = "repair";
 
 /// Closes the ledger, repairs it and reopens it. Other calls block meanwhile.
 pub(crate) fn repair(app: &App) -> Result<RepairResult, UserError> {
-    while_closed(app, || run_repair(app))
+    while_closed(app, "repair", || run_repair(app))
 }
 
 /// Restarts from the newly stored invitation after the network has forked.
-pub(crate) fn restart_after_fork(app: &App) -> Result<(), UserError> {
-    let party = alliance::stored_party(&app.local_store)?;
-    while_closed(app, || {
+fn restart_after_fork(app: &App) -> Result<(), UserError> {
+    let party = local_state::stored_party(&app.local_store)?;
+    while_closed(app, "restart after fork", || {
         node::reset_after_fork(&app.folder, party.as_ref())?;
         Ok(())
     })
 }
 
-fn while_closed<T>(app: &App, work: impl FnOnce() -> Result<T, UserError>) -> Result<T, UserError> {
+fn while_closed<T>(
+    app: &App,
+    operation: &'static str,
+    work: impl FnOnce() -> Result<T, UserError>,
+) -> Result<T, UserError> {
     let result = {
-        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let mut stage = app.stage.write();
         if let Stage::Ready(workspace) = &*stage {
             if workspace.is_sample() {
                 return Err(UserError::new(ErrorCode::RepairSample));
@@ -39,25 +44,30 @@ fn while_closed<T>(app: &App, work: impl FnOnce() -> Result<T, UserError>) -> Re
         }
         // Not every OS can replace files that are still open.
         drop(std::mem::replace(&mut *stage, Stage::FirstRun));
-        let result = work();
+        let result = logged(operation, work);
         *stage = match initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options) {
             Ok(opened) => opened,
             Err(error) => Stage::Damaged(error),
         };
         result
     };
-    app.listeners.emit(&json!({ "event": "session" }));
+    app.listeners.session_changed();
     result
 }
 
 fn run_repair(app: &App) -> Result<RepairResult, UserError> {
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
-    let light = is_alliance && !alliance::is_full_node(&app.folder, &app.local_store)?;
+    let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
     let report = node::repair(&app.folder, light, &mut |height, of| {
         let (height, of) = (saturating_u32(height), saturating_u32(of));
         app.listeners
             .emit(&json!({ "event": PROGRESS_EVENT, "height": height, "of": of }));
     })?;
+    tracing::info!(
+        found = report.before.len(),
+        clean = report.after.clean,
+        "ledger checked after repair"
+    );
     Ok(to_reply(&report))
 }
 
@@ -83,4 +93,21 @@ fn to_reply(report: &RepairReport) -> RepairResult {
         }),
         aside: report.quarantine.as_ref().map(|folder| folder.display().to_string()),
     }
+}
+
+/// Trusts the checkpoint of a new invitation; the validators it lists are contacted shortly after.
+pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<(), UserError> {
+    let invitation = Invitation::parse(invitation)?;
+    {
+        let workspace = app.workspace()?;
+        if workspace.node.halted() != Some(Halt::Fork) {
+            workspace.node.trust_checkpoint(invitation.trusted()?)?;
+            return Ok(invitation.save(&workspace.path)?);
+        }
+        if invitation.genesis.network() != workspace.node.network() {
+            return Err(NodeError::from(BadInvitation::OtherNetwork).into());
+        }
+        invitation.save(&workspace.path)?;
+    }
+    restart_after_fork(app)
 }

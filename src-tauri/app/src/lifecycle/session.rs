@@ -1,84 +1,29 @@
-//! Manages the session: first run, unlocking, the sample company, and the state shown in the status bar.
+//! Manages the session: first run, restoring, unlocking, the sample company, and the state shown in the status bar.
 
+use super::app::{App, Stage};
+use super::startup::{self, NewLedger, SAMPLE, initial_stage};
 use crate::api::{PinnedNetwork, Session};
 use crate::business::alliance::setup::{self, JoinAs};
-use crate::business::alliance::{self, NodeOptions};
-use crate::business::parties;
-use crate::core::workspace::{Identity, LedgerFolder, NewLedger, Workspace};
+use crate::business::alliance::validators;
+use crate::business::parties::mandates;
+use crate::core::convert::{any_language, decode_base64, saturating_u32};
+use crate::core::keys::ROOT;
+use crate::core::workspace::{Identity, LedgerFolder, Workspace};
 use crate::core::{drafts, settings};
 use crate::error::{ErrorCode, UserError};
-use crate::features::{review, sample};
-use crate::query::names;
+use crate::features::{sample, sign};
+use crate::query::views;
 use crate::records::compose;
-use crate::{App, Listeners, Stage};
 use ledger::{Party, Subject};
-use node::{Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, SimulatedClock, SystemClock};
-use serde_json::json;
+use node::{DataFolder, Invitation, KeyLock, KeyState, Keystore};
 use std::path::Path;
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 use systems::Payload;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::view::PartyView;
 
-/// Name of our own root key in the key file.
-pub(crate) const ROOT: &str = "root";
-/// The sample's folder inside the data folder.
-pub(crate) const SAMPLE: &str = "sample";
 /// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
 const MIN_PASSPHRASE_CHARS: usize = 8;
-
-/// Determines the application's stage right after its data folder is opened.
-pub(crate) fn initial_stage(
-    folder: &DataFolder,
-    local_store: &Arc<LocalStore>,
-    listeners: &Listeners,
-    node_options: NodeOptions,
-) -> Result<Stage, UserError> {
-    alliance::recreate_lost_ledger(folder, local_store, None)?;
-    if folder.has_ledger() {
-        let open_read_only = || {
-            let workspace = Workspace::open_read_only(folder, Arc::clone(local_store), listeners, ROOT, node_options)?;
-            Ok(Stage::Ready(workspace))
-        };
-        return match Keystore::state(folder) {
-            KeyState::Keychain => {
-                let place = LedgerFolder::Own(folder);
-                match Workspace::open(
-                    place,
-                    Arc::clone(local_store),
-                    listeners,
-                    KeyLock::Keychain,
-                    &[ROOT],
-                    node_options,
-                ) {
-                    // The keys were in another machine's keychain. Open read-only; the recovery kit restores signing.
-                    Err(error) if error.code == ErrorCode::NodeNoKeychain => open_read_only(),
-                    opened => Ok(Stage::Ready(opened?)),
-                }
-            }
-            KeyState::Locked | KeyState::None => open_read_only(),
-        };
-    }
-    let path = folder.path().join(SAMPLE);
-    if !path.exists() {
-        return Ok(Stage::FirstRun);
-    }
-    let folder = DataFolder::open(&path)?;
-    if !folder.has_ledger() {
-        return Ok(Stage::FirstRun);
-    }
-    let local_store = Arc::new(LocalStore::open(&folder)?);
-    let lock = KeyLock::Passphrase(sample::PASSPHRASE.to_owned());
-    let clock = Arc::new(SimulatedClock::new(SystemClock.now()));
-    Ok(Stage::Ready(Workspace::open(
-        LedgerFolder::Sample(folder, clock),
-        local_store,
-        listeners,
-        lock,
-        &sample::root_key_names(),
-        node_options,
-    )?))
-}
 
 /// Chooses how new keys are sealed: with the passphrase, which must be long enough, or without one by the system
 /// keychain.
@@ -100,10 +45,10 @@ fn join_by_invitation(
     invitation: &str,
     join_as: JoinAs<'_>,
 ) -> Result<(), UserError> {
-    let invitation = Invitation::parse(&settings::decode_base64(invitation, "invitation")?)?;
+    let invitation = Invitation::parse(&decode_base64(invitation, "invitation")?)?;
     setup::join(&app.folder, &app.local_store, &lock, &invitation, join_as)?;
     let (folder, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
-    *stage = Stage::Ready(Workspace::open(
+    *stage = Stage::Ready(startup::open(
         folder,
         local_store,
         &app.listeners,
@@ -125,7 +70,7 @@ pub(crate) fn join_firm(
     let known = party.trim().parse();
     let party = known.map_err(|_| UserError::new(ErrorCode::KeysNotAFirm).at("party").with("value", party))?;
     {
-        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let mut stage = app.stage.write();
         if !matches!(*stage, Stage::FirstRun) {
             return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
@@ -143,7 +88,7 @@ pub(crate) fn restore(app: &App, folder: &str) -> Result<Session, UserError> {
             .with("value", folder));
     }
     {
-        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let mut stage = app.stage.write();
         if !matches!(*stage, Stage::FirstRun) {
             return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
@@ -162,9 +107,9 @@ pub(crate) fn set_up(
     invitation: Option<&str>,
 ) -> Result<Session, UserError> {
     let lock = key_lock(passphrase)?;
-    let name = names::any_language(&profile.name).to_owned();
+    let name = any_language(&profile.name).to_owned();
     {
-        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let mut stage = app.stage.write();
         if !matches!(*stage, Stage::FirstRun) {
             return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
@@ -179,13 +124,13 @@ pub(crate) fn set_up(
             lock,
             roots: &[ROOT],
         };
-        let workspace = Workspace::create(
+        let workspace = startup::create(
             LedgerFolder::Own(&app.folder),
             Arc::clone(&app.local_store),
             &app.listeners,
             founding,
         )?;
-        review::submit(&workspace, vec![Payload::Registered(Registered { profile })])?;
+        sign::without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
         *stage = Stage::Ready(workspace);
     }
     notify_session_changed(app)
@@ -194,7 +139,7 @@ pub(crate) fn set_up(
 /// Unlocks the keystore and reopens our ledger with its keys.
 pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session, UserError> {
     {
-        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let mut stage = app.stage.write();
         let locked = match &*stage {
             Stage::Ready(workspace) if workspace.is_locked() => Arc::clone(workspace),
             _ => return Err(UserError::new(ErrorCode::NotLocked)),
@@ -203,29 +148,20 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session, UserError
         // Verify the passphrase first, so that a wrong one changes nothing.
         Keystore::open(&app.folder, &lock)?;
         locked.close();
-        let (local_store, listeners) = (|| Arc::clone(&app.local_store), &app.listeners);
-        match Workspace::open(
-            LedgerFolder::Own(&app.folder),
-            local_store(),
-            listeners,
-            lock,
-            &[ROOT],
-            app.node_options,
-        ) {
-            Ok(workspace) => *stage = Stage::Ready(workspace),
-            Err(error) => {
-                *stage = Stage::Ready(Workspace::open_read_only(
-                    &app.folder,
-                    local_store(),
-                    listeners,
-                    ROOT,
-                    app.node_options,
-                )?);
-                return Err(error);
-            }
-        }
+        open_or_read_only(app, &mut stage, lock)?;
     }
     notify_session_changed(app)
+}
+
+/// Opens our closed ledger with its keys. If that fails, it is opened read-only and the error is returned.
+pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>, UserError> {
+    let (folder, local_store) = (LedgerFolder::Own(&app.folder), || Arc::clone(&app.local_store));
+    let opened = startup::open(folder, local_store(), &app.listeners, lock, &[ROOT], app.node_options);
+    *stage = Stage::Ready(match &opened {
+        Ok(workspace) => Arc::clone(workspace),
+        Err(_) => startup::open_read_only(&app.folder, local_store(), &app.listeners, ROOT, app.node_options)?,
+    });
+    opened
 }
 
 /// Closes the ledger, runs `work`, and reopens it with the unlocked keys even if `work` failed, so no passphrase is
@@ -246,7 +182,7 @@ pub(crate) fn reopen(
     // Some operating systems cannot replace open files.
     drop((std::mem::replace(stage, Stage::FirstRun), workspace));
     let (place, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
-    match Workspace::open_with(
+    match startup::open_with(
         place,
         local_store,
         &app.listeners,
@@ -275,14 +211,14 @@ pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session, UserError> {
 /// Creates the sample company's ledger and replays its story up to today.
 pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
     {
-        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let mut stage = app.stage.write();
         if !matches!(*stage, Stage::FirstRun) {
             return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
         let path = app.folder.path().join(SAMPLE);
         // Anything already there is left from an interrupted load.
         remove_folder(&path)?;
-        match sample::load(DataFolder::open(&path)?, &app.listeners) {
+        match startup::create_sample(DataFolder::open(&path)?, &app.listeners) {
             Ok(workspace) => *stage = Stage::Ready(workspace),
             Err(error) => {
                 remove_folder(&path)?;
@@ -296,7 +232,7 @@ pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
 /// Deletes the sample's ledger and goes back to the first run.
 pub(crate) fn leave_sample(app: &App) -> Result<Session, UserError> {
     {
-        let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+        let mut stage = app.stage.write();
         let Stage::Ready(workspace) = &*stage else {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };
@@ -352,7 +288,7 @@ fn sample_identities(workspace: &Workspace) -> Vec<Identity> {
 }
 
 fn notify_session_changed(app: &App) -> Result<Session, UserError> {
-    app.listeners.emit(&json!({ "event": "session" }));
+    app.listeners.session_changed();
     session(app)
 }
 
@@ -381,7 +317,7 @@ pub(crate) fn session(app: &App) -> Result<Session, UserError> {
         language: settings.language,
         halted: None,
     };
-    let workspace = match &*app.stage.read().unwrap_or_else(PoisonError::into_inner) {
+    let workspace = match &*app.stage.read() {
         Stage::FirstRun => {
             session.stage = "first-run".to_owned();
             return Ok(session);
@@ -401,7 +337,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.sample = workspace.is_sample();
     session.party = Some(identity.party.to_string());
     session.party_view = party_view(workspace, &identity.party)?;
-    if let Some(own) = parties::own_key(workspace)? {
+    if let Some(own) = mandates::own_key(workspace)? {
         let mut mandates = session.party_view.iter().flat_map(|view| view.mandates.iter().rev());
         let label = mandates.find(|mandate| mandate.key == own.key);
         session.key_label = label.map_or_else(String::new, |mandate| mandate.label.clone());
@@ -422,7 +358,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
         session.height = saturating_u32(head.height);
         session.time = Some(head.time.to_string());
     }
-    session.validators = alliance::reachable_validators(workspace)?;
+    session.validators = validators::reachable_validators(workspace)?;
     session.shared = workspace.is_alliance();
     session.unsent = saturating_u32(workspace.node.outbox()?.len() as u64);
     session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
@@ -434,7 +370,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
 }
 
 fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>, UserError> {
-    crate::features::detail::party_view(workspace, &Subject::party(party))
+    views::party_view(workspace, &Subject::party(party))
 }
 
 fn key_store(folder: &DataFolder) -> &'static str {
@@ -443,9 +379,4 @@ fn key_store(folder: &DataFolder) -> &'static str {
         KeyState::Locked => "file",
         KeyState::Keychain => "keychain",
     }
-}
-
-/// Saturating conversion for JSON numbers in replies, which the UI reads as 32 bits.
-pub(crate) fn saturating_u32(number: u64) -> u32 {
-    u32::try_from(number).unwrap_or(u32::MAX)
 }

@@ -1,53 +1,18 @@
-//! Backups, integrity checks (fsck) and diagnostic information for support.
+//! Integrity checks (fsck) and diagnostic information for support.
 
-use super::session::{self, saturating_u32};
-use crate::api::{About, Fault, Fsck, GeneratedFile};
-use crate::core::workspace::Workspace;
+use super::app::{App, Stage};
+use super::startup;
+use crate::api::{About, Fault, Fsck};
+use crate::core::backup::{BACKUPS, list_folder};
+use crate::core::convert::saturating_u32;
 use crate::error::UserError;
 use crate::features::sample;
-use crate::{App, Stage};
 use std::collections::BTreeMap;
 use std::fs::Metadata;
 use std::path::{Path, PathBuf};
-use std::sync::PoisonError;
 
-const BACKUPS: &str = "backups";
 /// Largest size a JSON number holds exactly: 2^53 − 1.
 const MAX_SAFE_INTEGER: u64 = 9_007_199_254_740_991;
-
-/// Writes a backup into `backups` in the data folder. The node verifies it by reading it back.
-pub(crate) fn backup(app: &App) -> Result<GeneratedFile, UserError> {
-    write_backup(&*app.workspace()?, app.folder.path())
-}
-
-/// As [`backup`], into `backups` of this data folder.
-pub(crate) fn write_backup(workspace: &Workspace, data: &Path) -> Result<GeneratedFile, UserError> {
-    let folder = data.join(BACKUPS);
-    std::fs::create_dir_all(&folder).map_err(|error| UserError::file(&folder, &error))?;
-    let stamp: String = workspace
-        .clock
-        .now()
-        .to_string()
-        .chars()
-        .filter(char::is_ascii_alphanumeric)
-        .collect();
-    let kind = if workspace.is_sample() { "sample" } else { "ledger" };
-    let name = format!("{kind}-{stamp}.sealroad-backup");
-    let path = folder.join(&name);
-    workspace.node.backup(&path)?;
-    let data = std::fs::metadata(&path).map_err(|error| UserError::file(&path, &error))?;
-    let size = if data.is_dir() {
-        list_folder(&path)?.iter().map(|(_, data)| data.len()).sum()
-    } else {
-        data.len()
-    };
-    Ok(GeneratedFile {
-        name,
-        content: String::new(),
-        path: Some(path.display().to_string()),
-        size: saturating_u32(size),
-    })
-}
 
 /// Checks the integrity of the open ledger and its keys.
 pub(crate) fn fsck(app: &App) -> Result<Fsck, UserError> {
@@ -68,7 +33,7 @@ pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck, User
 /// also counts.
 pub fn find_ledger_folder(data: &Path) -> Option<PathBuf> {
     let holds = |folder: &PathBuf, names: &[&str]| names.iter().any(|name| folder.join(name).exists());
-    let (own, sample) = (data.to_path_buf(), data.join(session::SAMPLE));
+    let (own, sample) = (data.to_path_buf(), data.join(startup::SAMPLE));
     let folders = [own.clone(), sample.clone(), own, sample];
     let traces: &[&str] = &["votes.db", "views.db", "keys.sealed"];
     let names: [&[&str]; 4] = [&["ledger.db"], &["ledger.db"], traces, traces];
@@ -98,7 +63,7 @@ fn fsck_report(checked: node::FsckReport, key_faults: Vec<node::FsckFault>) -> F
 /// Version, folder and sizes.
 pub(crate) fn about(app: &App) -> Result<About, UserError> {
     let mut folder = app.folder.path().to_path_buf();
-    if let Stage::Ready(workspace) = &*app.stage.read().unwrap_or_else(PoisonError::into_inner) {
+    if let Stage::Ready(workspace) = &*app.stage.read() {
         folder = workspace.sample_path().map_or(folder, Path::to_path_buf);
     }
     let mut sizes = BTreeMap::new();
@@ -122,19 +87,6 @@ pub(crate) fn about(app: &App) -> Result<About, UserError> {
         sizes,
         last_backup,
     })
-}
-
-fn list_folder(folder: &Path) -> Result<Vec<(String, Metadata)>, UserError> {
-    let failed = |error: std::io::Error| UserError::file(folder, &error);
-    let mut entries = Vec::new();
-    for entry in std::fs::read_dir(folder).map_err(failed)? {
-        let entry = entry.map_err(failed)?;
-        entries.push((
-            entry.file_name().to_string_lossy().into_owned(),
-            entry.metadata().map_err(failed)?,
-        ));
-    }
-    Ok(entries)
 }
 
 fn modified_time(data: &Metadata) -> Option<String> {

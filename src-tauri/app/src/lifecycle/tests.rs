@@ -1,7 +1,6 @@
 //! Tests repair from the UI, which closes the ledger, repairs it and reopens it.
 
-use crate::business::alliance::tests::joining::invitation;
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, invitation, product, profile};
 use crate::{App, Options};
 use rusqlite::Connection;
 use serde_json::{Value, json};

@@ -1,23 +1,27 @@
 //! Turns a running installation into an alliance validator, by opening our solo ledger to others or by preparing a
 //! validator for theirs.
 
-use super::session::{self, saturating_u32};
+use super::app::{App, Stage};
+use super::session;
 use crate::api::GeneratedFile;
-use crate::business::alliance::{
-    NAMESPACE, PARTY, current_validators, listen_address, parse_address, save_validator, setup,
-};
+use crate::business::alliance::connect::listen_address;
+use crate::business::alliance::local_state::{NAMESPACE, PARTY, parse_address, save_validator};
+use crate::business::alliance::setup;
+use crate::business::alliance::validators::current_validators;
 use crate::business::parties::kit;
+use crate::core::convert::{encode_base64, saturating_u32};
 use crate::core::settings;
 use crate::core::workspace::{Workspace, founder};
 use crate::error::{ErrorCode, UserError};
-use crate::features::{import, review};
-use crate::{App, Stage, i18n};
-use ledger::{Evidence, Subject, Validator};
+use crate::features::sign;
+use crate::i18n;
+use ledger::{Evidence, Subject};
 use node::transport::Address;
 use node::{Invitation, NodeError, ValidatorDescriptor};
+use parking_lot::RwLockWriteGuard;
 use serde_json::json;
 use std::net::{SocketAddr, TcpListener};
-use std::sync::{Arc, PoisonError, RwLockWriteGuard};
+use std::sync::Arc;
 use systems::Payload;
 use systems::alliance::records::{ValidatorChange, ValidatorEndpoint, ValidatorsProposed};
 
@@ -47,7 +51,7 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<(), UserError> {
             Ok(Invitation::new(workspace.node.genesis().clone(), vec![descriptor]).save(&workspace.path)?)
         })?;
     }
-    app.listeners.emit(&json!({ "event": "session" }));
+    app.listeners.session_changed();
     Ok(())
 }
 
@@ -71,35 +75,18 @@ pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<G
         session::reopen(app, &mut stage, workspace, |_| Ok(()))?;
         json
     };
-    app.listeners.emit(&json!({ "event": "session" }));
+    app.listeners.session_changed();
     Ok(GeneratedFile {
         name: node::VALIDATOR_FILE.to_owned(),
-        content: settings::encode_base64(json.as_bytes()),
+        content: encode_base64(json.as_bytes()),
         path: None,
         size: saturating_u32(json.len() as u64),
     })
 }
 
-/// Whether a quorum after these changes would need the added validators. If one of those never runs, it could not be
-/// voted out again.
-pub(crate) fn quorum_needs_new_validators(
-    workspace: &Workspace,
-    changes: &[ValidatorChange],
-) -> Result<bool, UserError> {
-    let set = current_validators(&workspace.node)?;
-    let new = changes.iter().filter(|change| set.get(&change.key).is_none());
-    let new: u64 = new.map(|change| change.weight).sum();
-    let weight = |one: &Validator| {
-        let change = changes.iter().find(|change| change.key == one.key);
-        change.map_or(one.weight, |change| change.weight)
-    };
-    let remaining: u64 = set.validators().iter().map(weight).sum();
-    Ok(remaining * 3 <= (remaining + new) * 2)
-}
-
 /// Returns the unlocked workspace with a write lock that stops other calls from reopening it.
 fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>), UserError> {
-    let stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
+    let stage = app.stage.write();
     let workspace = match &*stage {
         Stage::Ready(workspace) if workspace.is_sample() => return Err(UserError::new(ErrorCode::NotInTheSample)),
         Stage::Ready(workspace) if workspace.is_locked() => return Err(UserError::new(ErrorCode::Locked)),
@@ -182,7 +169,7 @@ fn enable_membership_check(
     };
     let proposed = ValidatorsProposed {
         changes: vec![change],
-        reason: i18n::translate(import::language(app)?, "network.opened", &[]),
+        reason: i18n::translate(settings::language(&app.local_store)?, "network.opened", &[]),
     };
-    review::submit(workspace, vec![Payload::ValidatorsProposed(proposed)]).map(drop)
+    sign::without_review(workspace, vec![Payload::ValidatorsProposed(proposed)]).map(drop)
 }

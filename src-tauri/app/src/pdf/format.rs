@@ -1,8 +1,8 @@
 //! Formats labels, numbers, dates and places for PDFs by each language's trade conventions.
 
 use super::page::{Cell, Style};
+use crate::core::convert::in_language;
 use crate::i18n::{Language, translate};
-use crate::query::names;
 use crate::reference::gazetteer::days::whole_day;
 use ledger::Time;
 use serde::Serialize;
@@ -87,7 +87,7 @@ impl LocaleFormat {
 
     /// A text in the document's language, or else in any.
     pub(super) fn local<'t>(&self, text: &'t LocalText) -> &'t str {
-        names::in_language(text, self.language)
+        in_language(text, self.language)
     }
 
     /// A name; for customs also in English.

@@ -2,21 +2,21 @@
 
 use super::pending::PendingView;
 use super::timeline::DecodedRecord;
+use super::views;
 use crate::api::View;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
 use ledger::{Subject, Time};
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::Amendment;
-use systems::{Payload, State};
+use systems::{KindId, Payload, State};
 
 /// The kind of record that amends a subject, if one does.
-pub(crate) const fn kind(state: &State) -> Option<&'static str> {
+pub(crate) const fn kind(state: &State) -> Option<KindId> {
     match state {
-        State::Product(_) => Some("supply-chain.product-amended"),
-        State::Partner(_) => Some("parties.partner-amended"),
-        State::Shipment(_) => Some("logistics.shipment-amended"),
+        State::Product(_) => Some(KindId::ProductAmended),
+        State::Partner(_) => Some(KindId::PartnerAmended),
+        State::Shipment(_) => Some(KindId::ShipmentAmended),
         _ => None,
     }
 }
@@ -51,7 +51,7 @@ pub(crate) fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Tim
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };
-    let mut records = detail::view_records(workspace, subject, &entry)?;
+    let mut records = views::view_records(workspace, subject, &entry)?;
     records.retain(|record| {
         let edits = matches!(
             record.payload,
@@ -59,5 +59,5 @@ pub(crate) fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Tim
         );
         !edits || time.is_none_or(|time| record.stored.time <= time)
     });
-    detail::build_view(&PendingView::new(workspace), subject, &entry, &records)
+    views::build_view(&PendingView::new(workspace), subject, &entry, &records)
 }

@@ -1,12 +1,14 @@
-//! Resolves a GS1 label to the subjects it identifies, most specific first.
+//! Recognises scanned or typed codes, and resolves them to the subjects they identify, most specific first.
 
 use crate::api::UnknownGoods;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::reference::gs1::{Label, escape};
-use ledger::Subject;
+use crate::pdf;
+use crate::reference::gs1::{self, Label, escape};
+use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::State;
+use systems::shared::codes::{ContainerNumber, Gtin, S10, Sscc};
 use systems::supply_chain::view::RecallView;
 use systems::view::Row;
 
@@ -30,7 +32,7 @@ impl ResolvedCode {
 }
 
 /// Looks up everything that a label names.
-pub(crate) fn resolve(workspace: &Workspace, label: &Label) -> Result<ResolvedCode, UserError> {
+fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode, UserError> {
     let mut resolved = ResolvedCode::default();
     if let Some(sscc) = label.sscc() {
         resolved.known.extend(find_shipment(workspace, sscc)?);
@@ -119,4 +121,92 @@ pub(crate) fn recalls(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec
     let mut seen = BTreeSet::new();
     recalls.retain(|recall| seen.insert(recall.record.clone()));
     Ok(recalls)
+}
+
+/// A search text, classified by the kind of code it contains.
+pub(crate) struct ParsedQuery {
+    pub(crate) read_as: &'static str,
+    /// The GS1 data in it.
+    pub(crate) label: Option<Label>,
+    /// The subject it may identify, if it is not a label.
+    subject: Option<Subject>,
+    /// The text to search for in tables.
+    pub(crate) text: String,
+}
+
+/// Trims a search text and, for the code printed on a PDF, extracts its record id or subject.
+pub(crate) fn normalize_query(text: &str) -> &str {
+    let text = text.trim();
+    let code = gs1::without_symbology(text).strip_prefix(pdf::CODE_PREFIX);
+    code.map_or(text, |code| code.split('?').next().unwrap_or(code))
+}
+
+pub(crate) fn parse_query(scanned: &str) -> ParsedQuery {
+    let plain = |read_as, prefix: &str, text: &str| ParsedQuery {
+        read_as,
+        label: None,
+        subject: format!("{prefix}{text}").parse().ok(),
+        text: text.to_owned(),
+    };
+    let labelled = |read_as, label: Label| ParsedQuery {
+        read_as: if label.sscc().is_some() { "sscc" } else { read_as },
+        text: label.search_term().to_owned(),
+        label: Some(label),
+        subject: None,
+    };
+    let text = gs1::without_symbology(scanned);
+    if text.len() == 64 && text.parse::<Hash>().is_ok() {
+        return plain("record", "", text);
+    }
+    if let Some(label) = Label::parse(scanned) {
+        return labelled("digital-link", label);
+    }
+    let compact: String = text.chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
+    let compact = compact.to_ascii_uppercase();
+    let key = Sscc::parse(&compact)
+        .map(|_| "00")
+        .or_else(|_| Gtin::parse(&compact).map(|_| "01"));
+    if let Some(label) = key.ok().and_then(|ai| Label::parse(&format!("({ai}){compact}"))) {
+        return labelled("gtin", label);
+    }
+    if let Ok(container) = ContainerNumber::parse(&compact) {
+        return plain("container", "container:", container.as_str());
+    }
+    if S10::parse(&compact).is_ok() {
+        return plain("tracking", "tracking:", &compact);
+    }
+    plain("words", "", text)
+}
+
+/// Resolves a code or identifier to ledger subjects.
+pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<ResolvedCode, UserError> {
+    parse_query(normalize_query(text)).resolve(workspace)
+}
+
+impl ParsedQuery {
+    pub(crate) fn resolve(&self, workspace: &Workspace) -> Result<ResolvedCode, UserError> {
+        if let Some(label) = &self.label {
+            return resolve_label(workspace, label);
+        }
+        let mut resolved = ResolvedCode::default();
+        if let Some(subject) = &self.subject
+            && let Some(entry) = workspace.node.entry(subject)?
+        {
+            let claim = match &*entry.state {
+                systems::State::Code(code) => code.claims.first(),
+                _ => None,
+            };
+            resolved
+                .known
+                .push(claim.map_or(subject, |claim| &claim.subject).clone());
+        }
+        Ok(resolved)
+    }
+
+    /// Whether the only row found is an exact match. Goods that merely share a number with a label's lot or serial are
+    /// not.
+    pub(crate) fn is_exact_match(&self, row: &Row) -> bool {
+        let has_gtin = self.label.as_ref().is_some_and(|label| label.gtin().is_some());
+        self.read_as != "words" && (!has_gtin || row.r#type == "event")
+    }
 }

@@ -2,8 +2,11 @@
 
 pub(crate) mod amendment;
 pub(crate) mod codes;
+pub(crate) mod evidence;
 pub mod names;
 pub(crate) mod pending;
 pub(crate) mod recalls;
+pub(crate) mod rows;
 pub(crate) mod timeline;
 pub(crate) mod trace;
+pub(crate) mod views;

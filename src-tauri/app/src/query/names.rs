@@ -1,34 +1,15 @@
 //! Resolves subjects and parties to display names and table rows.
 
+use super::codes;
+use crate::core::contacts::ContactCard;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
-use crate::features::search;
-use crate::i18n::Language;
+use crate::error::UserError;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
-
-/// A name in any language: English, else Chinese, else German.
-pub fn any_language(name: &LocalText) -> &str {
-    name.en
-        .as_deref()
-        .or(name.zh.as_deref())
-        .or(name.de.as_deref())
-        .unwrap_or_default()
-}
-
-/// A name in this language, else in any.
-pub fn in_language(name: &LocalText, language: Language) -> &str {
-    let wanted = match language {
-        Language::En => &name.en,
-        Language::Zh => &name.zh,
-        Language::De => &name.de,
-    };
-    wanted.as_deref().unwrap_or_else(|| any_language(name))
-}
 
 /// The table row of a subject; only its number if the ledger does not hold it.
 pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row, UserError> {
@@ -119,7 +100,7 @@ pub(crate) fn mentioned_rows(
         let subject = match text.parse::<Party>() {
             Ok(party) => Some(Subject::party(&party)),
             // Another system's link may refer to our goods.
-            Err(_) if text.starts_with("http") => search::resolve(workspace, &text)?.known.into_iter().next(),
+            Err(_) if text.starts_with("http") => codes::resolve(workspace, &text)?.known.into_iter().next(),
             Err(_) => text.parse::<Subject>().ok(),
         };
         if let Some(subject) = subject {
@@ -140,8 +121,19 @@ fn collect_identifiers(value: &serde_json::Value, texts: &mut BTreeSet<String>) 
     }
 }
 
-/// Parses a subject from a call.
-pub(crate) fn parse_subject(text: &str) -> Result<Subject, UserError> {
-    text.parse()
-        .map_err(|_| UserError::new(ErrorCode::BadSubject).at("subject").with("value", text))
+/// A firm's registered name, or else the name on its card.
+pub(crate) fn contact_name(
+    workspace: &Workspace,
+    cards: &[ContactCard],
+    party: &Party,
+) -> Result<LocalText, UserError> {
+    let registered = party_name(workspace, party)?;
+    if registered.texts().next().is_some() {
+        return Ok(registered);
+    }
+    let card = cards.iter().find(|card| card.party == *party);
+    Ok(card.map_or_else(
+        || LocalText::in_all_languages(&party.to_string()),
+        |card| card.name.clone(),
+    ))
 }

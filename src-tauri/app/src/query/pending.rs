@@ -1,10 +1,10 @@
 //! A view of the confirmed state with the unconfirmed records of the outbox applied on top.
 
 use super::timeline::{self, DecodedRecord};
+use super::views;
 use crate::api::View;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
 use ledger::{Record, Subject};
 use node::NodeError;
 use std::cell::OnceCell;
@@ -106,7 +106,7 @@ impl<'a> PendingView<'a> {
             false => self.entry(subject)?,
         };
         let Some(entry) = entry else { return Ok(None) };
-        let mut records = detail::view_records(self.workspace, subject, &entry)?;
+        let mut records = views::view_records(self.workspace, subject, &entry)?;
         let confirmed = records.len();
         records.extend(pending_records);
         Ok(Some(PendingSubject {
@@ -128,7 +128,7 @@ impl<'a> PendingView<'a> {
 
     fn build_view(&self, subject: &Subject, found: Option<PendingSubject>) -> Result<Option<View>, UserError> {
         match found {
-            Some(found) => detail::build_view(self, subject, &found.entry, &found.records),
+            Some(found) => views::build_view(self, subject, &found.entry, &found.records),
             None => Ok(None),
         }
     }

@@ -1,10 +1,9 @@
 //! Finds the active recalls of goods and of their inputs.
 
-use super::trace;
+use super::{trace, views};
 use crate::api::View;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::State;
@@ -20,11 +19,7 @@ pub(crate) fn direct(workspace: &Workspace, subject: &Subject) -> Result<Vec<Rec
     });
     // A view reads the whole history, so it is made only where there is a recall to show.
     Ok(
-        match recalled
-            .then(|| detail::view(workspace, subject))
-            .transpose()?
-            .flatten()
-        {
+        match recalled.then(|| views::view(workspace, subject)).transpose()?.flatten() {
             Some(View::Product(view)) => view.recalls,
             Some(View::Lot(view)) => view.recalls,
             Some(View::Item(view)) => view.recalls,

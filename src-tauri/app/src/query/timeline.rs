@@ -2,10 +2,10 @@
 
 use super::names;
 use crate::api::TimelineEntry;
-use crate::business::parties;
+use crate::core::convert::saturating_u32;
+use crate::core::keys;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::lifecycle::session;
 use crate::records::compose::PrivateValues;
 use crate::records::private;
 use ledger::{Hash, Record, Subject};
@@ -152,7 +152,7 @@ pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Resul
 pub(crate) fn entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry, UserError> {
     let mut entry = unconfirmed_entry(workspace, &decoded.stored.record, decoded.payload.clone())?;
     entry.witnessed = Some(decoded.stored.time.to_string());
-    entry.height = Some(session::saturating_u32(decoded.stored.height));
+    entry.height = Some(saturating_u32(decoded.stored.height));
     entry.status = "confirmed".to_owned();
     entry.suspected = is_key_suspected(workspace, &decoded.stored)?;
     for who in names::on_behalf(decoded.stored.record.party(), &decoded.payload) {
@@ -218,7 +218,7 @@ pub(crate) fn base_entry(record: &Record, payload: Payload, party_name: LocalTex
 /// Returns whether the signing key may have been compromised by then. Such records stay valid but are flagged for
 /// review.
 fn is_key_suspected(workspace: &Workspace, stored: &StoredRecord) -> Result<bool, UserError> {
-    let state = parties::party_state(workspace, stored.record.party())?;
+    let state = keys::party_state(workspace, stored.record.party())?;
     Ok(state.is_some_and(|state| state.is_suspect(stored.record.key(), stored.height, stored.time)))
 }
 

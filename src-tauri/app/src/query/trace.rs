@@ -2,11 +2,10 @@
 
 use super::names;
 use super::timeline::{self, DecodedRecord};
-use crate::App;
 use crate::api::{SharedInput, Trace, TraceEdge, TraceNode};
+use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::Payload;
@@ -227,16 +226,15 @@ fn trace_edge(flow: Flow) -> TraceEdge {
 }
 
 /// Returns the graph around a subject in both directions.
-pub(crate) fn trace(app: &App, subject: &str) -> Result<Trace, UserError> {
-    let workspace = app.workspace()?;
-    let subject = names::parse_subject(subject)?;
+pub(crate) fn trace(workspace: &Workspace, subject: &str) -> Result<Trace, UserError> {
+    let subject = parse_subject(subject)?;
     if workspace.node.entry(&subject)?.is_none() {
         return Err(UserError::new(ErrorCode::UnknownSubject)
             .at("subject")
             .with("value", &subject));
     }
     let mut graph = Graph {
-        workspace: &workspace,
+        workspace,
         steps: BTreeMap::from([(subject.clone(), 0)]),
         edges: BTreeMap::new(),
         truncated: false,
@@ -246,7 +244,7 @@ pub(crate) fn trace(app: &App, subject: &str) -> Result<Trace, UserError> {
     let mut nodes = Vec::with_capacity(graph.steps.len());
     for (subject, step) in &graph.steps {
         nodes.push(TraceNode {
-            row: names::row(&workspace, subject)?,
+            row: names::row(workspace, subject)?,
             step: *step,
         });
     }

@@ -1,14 +1,15 @@
 //! Turns payloads into record drafts and signs them.
 
+use super::private;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, UserError};
-use crate::records::private;
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::{Clock, Keystore, Node};
+use parking_lot::MutexGuard;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, MutexGuard};
+use std::sync::Arc;
 use systems::parties::records::{Profile, Registered};
 use systems::{Access, AccessSet, Alliance, BlockContext, Payload, State, Violation};
 

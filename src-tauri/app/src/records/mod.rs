@@ -2,3 +2,5 @@
 
 pub mod compose;
 pub(crate) mod private;
+pub mod subjects;
+pub(crate) mod submit;

@@ -2,12 +2,12 @@
 //! (`docs/protocol.md`, section 19).
 
 use super::compose::{self, PrivateValues, SaltedFields};
-use crate::api::ReviewPrivateFields;
+use super::subjects::created_subjects;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::{direct_exchange, review};
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
 use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
@@ -157,7 +157,7 @@ fn forwarded_opening(value: &Value) -> Option<Opening> {
 fn forwarded_value(by: &Opening, forwarded: &Opening, find: impl Fn(&Hash) -> Option<Record>) -> Option<Value> {
     let (referrer, origin) = (find(&by.record)?, find(&forwarded.record)?);
     let payload = Payload::parse(origin.kind(), origin.body_json()).ok()?;
-    let created = review::created_subjects(&payload, origin.party());
+    let created = created_subjects(&payload, origin.party());
     let about = created.iter().any(|subject| referrer.reads().contains(subject));
     verified_value(forwarded, &origin).filter(|_| about && forwarded.name == by.name)
 }
@@ -179,36 +179,12 @@ fn enclosed_values(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Valu
     json!(found)
 }
 
-/// A record's private fields and their readers, for its review.
-pub(crate) fn review_fields(
+/// Deserialises a private field of a record; `None` if it is not disclosed to us or is malformed.
+pub(crate) fn read_private_field<T: DeserializeOwned>(
     workspace: &Workspace,
-    record: &Record,
-    salted: &SaltedFields,
-) -> Result<Option<ReviewPrivateFields>, UserError> {
-    let openings = compose::openings(record.id(), salted.clone());
-    if openings.is_empty() {
-        return Ok(None);
-    }
-    let shared = openings.iter().filter_map(PrivateValue::from_opening);
-    let shared: BTreeSet<Party> = shared.flat_map(|private_value| private_value.readers).collect();
-    let internal = openings.iter().filter(|opening| is_internal(opening));
-    let internal: Vec<String> = internal.map(|opening| opening.name.clone()).collect();
-    let cards = direct_exchange::contact_cards(workspace)?;
-    let (mut readers, mut unknown) = (Vec::new(), Vec::new());
-    for party in shared.iter().filter(|party| *party != record.party()) {
-        let name = direct_exchange::party_name(workspace, &cards, party)?;
-        if workspace.is_alliance() && cards.iter().all(|card| card.party != *party) {
-            unknown.push(name.clone());
-        }
-        readers.push(name);
-    }
-    Ok(Some(ReviewPrivateFields {
-        fields: values_of(&openings, |id| {
-            let this = (*id == record.id()).then(|| record.clone());
-            this.or_else(|| find_record(workspace, id))
-        }),
-        readers,
-        unknown,
-        internal: (!internal.is_empty()).then_some(internal),
-    }))
+    record: &Hash,
+    name: &str,
+) -> Result<Option<T>, UserError> {
+    let value = readable_fields(workspace, record)?.remove(name);
+    Ok(value.and_then(|value| serde_json::from_value(value).ok()))
 }

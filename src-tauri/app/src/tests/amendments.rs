@@ -1,24 +1,14 @@
 //! Tests amending products, partners and shipments on a solo ledger.
 
-use super::calls::{TestFolder, app_with_firm, call_ok};
 use crate::App;
 use crate::api::View;
-use crate::business::marketplace::tests::trade::{pieces, place};
 use crate::pdf::PdfContent;
+use crate::query::views;
+use crate::testing::trade::{pieces, place};
+use crate::testing::{TestFolder, app_with_firm, call_ok, sign};
 use serde_json::{Value, json};
 
 const AT: &str = "2026-01-10T04:00:00.000Z";
-
-pub(crate) fn sign(app: &App, payload: Value) {
-    let review = call_ok(app, json!({ "call": "review", "payloads": [payload] }));
-    assert_eq!(review["problems"], json!([]));
-    let signed = call_ok(
-        app,
-        json!({ "call": "sign", "review": review["review"], "draft": null }),
-    );
-    assert_eq!(signed["records"][0][1], "confirmed");
-    app.workspace().unwrap().node.wait_for_views();
-}
 
 fn sign_record(app: &App, kind: &str, body: Value) {
     sign(app, json!({ "kind": format!("{kind}.1"), "body": body }));
@@ -137,7 +127,7 @@ fn issued_document_keeps_names_as_of_issue() {
     let confirmation = |number: &str| {
         let firm = app.workspace().unwrap();
         let order = own_subject(&app, "order", number).parse().unwrap();
-        let Some(View::Order(order)) = crate::features::detail::view(&firm, &order).unwrap() else {
+        let Some(View::Order(order)) = views::view(&firm, &order).unwrap() else {
             panic!()
         };
         let filled = crate::business::marketplace::pdf::confirmation(&firm, &order).unwrap();

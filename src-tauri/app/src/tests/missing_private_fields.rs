@@ -1,10 +1,10 @@
 //! Tests that a party cannot agree to a price or amount that it has not received.
 
-use super::calls::{call_error_code, call_ok, party_with_role};
 use crate::api::View;
-use crate::business::marketplace::tests::trade::{Trade, create_goods, pieces, place};
-use crate::features::detail;
 use crate::pdf::PdfContent;
+use crate::query::views;
+use crate::testing::trade::{Trade, create_goods, pieces, place};
+use crate::testing::{call_error_code, call_ok, party_with_role};
 use serde_json::{Value, json};
 
 /// Asserts that an answer is rejected while the private fields of `waits_for` are missing locally, then restores them
@@ -100,7 +100,7 @@ fn deposit_invoice_does_not_deduct_the_deposit() {
     let (balance, _) = issue_invoice(&trade, &order, "U-2");
     let firm = trade.app.workspace().unwrap();
     let deducted = [deposit, balance].map(|subject| {
-        let Some(View::Invoice(view)) = detail::view(&firm, &subject.parse().unwrap()).unwrap() else {
+        let Some(View::Invoice(view)) = views::view(&firm, &subject.parse().unwrap()).unwrap() else {
             panic!("{subject}")
         };
         let PdfContent::Invoice(document) = crate::business::marketplace::pdf::invoice(&firm, &view)

@@ -1,8 +1,8 @@
 //! Tests the data behind list screens: filter chips, localised names and places.
 
-use super::calls::{STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_ok, follow_tour, table};
 use crate::App;
 use crate::features::verify;
+use crate::testing::{STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_ok, follow_tour, table};
 use ledger::{Evidence, State};
 use serde_json::{Value, json};
 use systems::supply_chain::records::Hazard;

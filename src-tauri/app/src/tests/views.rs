@@ -1,8 +1,8 @@
 //! Tests that lagging view tables catch up from the ledger, and that search finds place and tariff codes.
 
-use super::calls::{TestFolder, app_with_firm, call_ok, product, profile, table};
 use crate::core::workspace::Workspace;
 use crate::records::compose::{Composer, Signer};
+use crate::testing::{TestFolder, app_with_firm, call_ok, product, profile, table};
 use serde_json::{Value, json};
 use std::sync::Mutex;
 use std::sync::mpsc::channel;

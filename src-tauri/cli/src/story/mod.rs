@@ -12,11 +12,11 @@ use super::demo::subject_number;
 use super::{CliContext, TempFolder, print_json, write_file};
 use crate::output::outln;
 use alliance::LocalAlliance;
-use app::features::review;
+use app::core::convert::in_language;
 use app::features::sample::{self, MINUTE, ScriptResolver, Step};
 use app::i18n;
-use app::query::names;
 use app::records::compose::{Composer, PrivateValues};
+use app::records::subjects::written_subjects;
 use app::{ErrorCode, UserError};
 use checks::StoryChecks;
 use effects::{ChangedSubject, Snapshots};
@@ -104,7 +104,7 @@ pub(super) fn run(context: &CliContext, out: Option<&Path>, json: bool) -> Resul
 }
 
 fn print_step(context: &CliContext, report: &StepReport) {
-    let who = names::in_language(&report.who, context.language);
+    let who = in_language(&report.who, context.language);
     let what = context.translate(&format!("kinds.{}", report.step), &[]);
     let about = report.about.as_ref().map(subject_number).unwrap_or_default();
     outln!("{who}: {what} {about}");
@@ -290,7 +290,7 @@ impl StoryRunner<'_> {
             .moves
             .iter()
             .filter(|of| moved.iter().all(|moved| moved.of != **of));
-        let mut about = review::written_subjects(&payload, record.party()).into_iter();
+        let mut about = written_subjects(&payload, record.party()).into_iter();
         Ok(StepReport {
             step: payload.kind().without_form().to_owned(),
             about: about.find(|subject| subject.owner().is_some()),

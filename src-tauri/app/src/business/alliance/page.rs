@@ -1,15 +1,13 @@
 //! Builds the network status page and invitations.
 
-use super::{current_validators, is_reachable, read_validator_file};
-use crate::App;
+use super::local_state::read_validator_file;
+use super::validators::{current_validators, is_reachable};
 use crate::api::{
     GeneratedFile, InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine,
 };
-use crate::core::settings;
+use crate::core::convert::{encode_base64, parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
-use crate::query::names;
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Checkpoint, CommitCertificate, Party, Subject, Time, Validator, ValidatorSet};
 use node::transport::{BanStatus, PeerView};
@@ -27,8 +25,7 @@ use systems::{Payload, State};
 const MAX_MEMBERS: u32 = 500;
 
 /// The network page: validators, members, sync progress and peers.
-pub fn network(app: &App) -> Result<NetworkPage, UserError> {
-    let workspace = app.workspace()?;
+pub fn network(workspace: &Workspace) -> Result<NetworkPage, UserError> {
     let genesis = workspace.node.genesis();
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
     let set = current_validators(&workspace.node)?;
@@ -44,9 +41,9 @@ pub fn network(app: &App) -> Result<NetworkPage, UserError> {
     };
     let party = workspace.identity().party;
     let lines = set.validators().iter();
-    let lines = lines.map(|validator| validator_line(&workspace, &descriptors, validator, certificate));
-    let records = timeline::history(&workspace, &Subject::validators())?;
-    let state = validators_state(&workspace)?;
+    let lines = lines.map(|validator| validator_line(workspace, &descriptors, validator, certificate));
+    let records = timeline::history(workspace, &Subject::validators())?;
+    let state = validators_state(workspace)?;
     let governed = view::validators(&set, state.as_ref(), &as_committed(&records), time.unwrap_or(now));
     let seen = workspace.network().map(node::Network::status);
     let following = workspace.node.light_status()?;
@@ -60,7 +57,7 @@ pub fn network(app: &App) -> Result<NetworkPage, UserError> {
         name: genesis.name().to_owned(),
         network: workspace.node.network().to_string(),
         height: saturating_u32(newest.as_ref().map_or(0, |block| block.header.height)),
-        catching_up: sync_target(&workspace)?,
+        catching_up: sync_target(workspace)?,
         time: time.map(|time| time.to_string()),
         age: age.map(saturating_u32),
         node: workspace.network().map(|network| network.key().to_string()),
@@ -71,11 +68,11 @@ pub fn network(app: &App) -> Result<NetworkPage, UserError> {
         seated: read_validator_file(&workspace.path)?.is_some_and(|descriptor| set.get(&descriptor.vote).is_some()),
         party: party.to_string(),
         validators: lines.collect::<Result<_, _>>()?,
-        removed: removed_offenders(&workspace, &descriptors, &set, &records)?,
+        removed: removed_offenders(workspace, &descriptors, &set, &records)?,
         quorum: quorum(&signing, certificate),
         pending: governed.pending,
         proposals: governed.proposals,
-        members: members(&workspace)?,
+        members: members(workspace)?,
         peers: peers.iter().map(|peer| peer_line(&descriptors, peer)).collect(),
         faults: faults
             .into_iter()
@@ -89,7 +86,7 @@ pub fn network(app: &App) -> Result<NetworkPage, UserError> {
             .map(|halt| halt.code().to_owned()),
         fork: following.as_ref().and_then(fork_proof),
         following: following.as_ref().map(following_line),
-        rules: crate::business::alliance::upgrade::status(&workspace)?,
+        rules: crate::business::alliance::upgrade::status(workspace)?,
     })
 }
 
@@ -211,7 +208,7 @@ fn members(workspace: &Workspace) -> Result<Vec<MemberLine>, UserError> {
     })?;
     let mut members = Vec::new();
     for row in rows.rows {
-        let subject = names::parse_subject(&row.subject)?;
+        let subject = parse_subject(&row.subject)?;
         let Some(entry) = workspace.node.entry(&subject)? else {
             continue;
         };
@@ -262,11 +259,10 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
 }
 
 /// Creates an invitation to our network, as a file and as a QR code.
-pub(crate) fn invite(app: &App) -> Result<InvitationReply, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply, UserError> {
     let mut invitation =
         Invitation::load(&workspace.path)?.ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
-    invitation.checkpoint = checkpoint(&workspace)?;
+    invitation.checkpoint = checkpoint(workspace)?;
     let set = current_validators(&workspace.node)?;
     let is_validator = |descriptor: &ValidatorDescriptor| set.get(&descriptor.vote).is_some();
     if invitation.checkpoint.is_some() && invitation.seats.iter().any(is_validator) {
@@ -278,7 +274,7 @@ pub(crate) fn invite(app: &App) -> Result<InvitationReply, UserError> {
     Ok(InvitationReply {
         file: GeneratedFile {
             name: "invitation.json".to_owned(),
-            content: settings::encode_base64(text.as_bytes()),
+            content: encode_base64(text.as_bytes()),
             path: None,
             size: saturating_u32(text.len() as u64),
         },

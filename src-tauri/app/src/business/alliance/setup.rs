@@ -1,9 +1,8 @@
 //! Creates an alliance ledger or joins an existing one.
 
-use super::{FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, NODE_KEY, PARTY, PROFILE, VALIDATOR_FILE, parse_address};
-use crate::core::workspace::VOTE_KEY;
+use super::local_state::{self, FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY, PROFILE, VALIDATOR_FILE, parse_address};
+use crate::core::keys::{NODE_KEY, ROOT, VOTE_KEY};
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::ROOT;
 use crate::records::compose;
 use ledger::validators::{Clock as GenesisClock, Profile as Kept};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
@@ -65,7 +64,7 @@ pub(crate) fn create_validator_with(
         local_store.put(NAMESPACE, FRESH_VOTE_KEY, &json!(vote.to_string()))?;
     }
     // A firm that recovered with new keys keeps the identifier of its first key.
-    let party = super::stored_party(local_store)?.unwrap_or_else(|| keys.party(root));
+    let party = local_state::stored_party(local_store)?.unwrap_or_else(|| keys.party(root));
     let descriptor = ValidatorDescriptor::new(name.to_owned(), party, vote, node, addresses);
     crate::core::files::write_file(&folder.join(VALIDATOR_FILE), descriptor_json(&descriptor)?.as_bytes())?;
     Ok(descriptor)
@@ -158,8 +157,9 @@ pub fn join(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::business::alliance::{is_full_node, recreate_lost_ledger};
-    use crate::tests::calls::TestFolder;
+    use crate::business::alliance::connect::recreate_lost_ledger;
+    use crate::business::alliance::local_state::is_full_node;
+    use crate::testing::TestFolder;
 
     fn join_network(folder: &TestFolder, lock: &KeyLock, invitation: &Invitation) -> (DataFolder, LocalStore) {
         let data_folder = DataFolder::open(&folder.0).unwrap();
@@ -274,7 +274,11 @@ mod tests {
                     "peers resend their records"
                 );
                 assert_eq!(is_full_node(&data_folder, &local_store).unwrap(), is_full);
-                assert!(super::super::stored_party(&local_store).unwrap().is_some());
+                assert!(
+                    crate::business::alliance::local_state::stored_party(&local_store)
+                        .unwrap()
+                        .is_some()
+                );
             }
             let local_store = LocalStore::open(&data_folder).unwrap();
             std::fs::remove_file(folder.0.join("keys.sealed")).unwrap();

@@ -1,18 +1,19 @@
 //! Upgrades a ledger to a newer rule set: automatically when solo, by each operator's approval in an alliance.
 
+use super::{local_state, validators};
 use crate::api::RuleSetStatus;
-use crate::business::alliance;
+use crate::core::backup;
+use crate::core::convert::saturating_u32;
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
-use crate::lifecycle::storage;
 use systems::RuleSet;
 
 /// Upgrades a solo ledger at start-up. If the backup fails, the ledger keeps its rule set and the network page offers
 /// the upgrade.
 pub(crate) fn on_start(workspace: &Workspace) {
     if !workspace.is_alliance() {
-        let _tried_again_at_next_start = approve(workspace);
+        warn_on_error("upgrade rule set", approve(workspace));
     }
 }
 
@@ -28,7 +29,7 @@ pub(crate) fn approve(workspace: &Workspace) -> Result<(), UserError> {
         return Err(UserError::new(ErrorCode::UpgradeNotAValidator));
     }
     if !workspace.is_sample() {
-        storage::write_backup(workspace, &workspace.path)?;
+        backup::write(workspace, &workspace.path)?;
     }
     Ok(workspace.node.approve_rules(RuleSet::NEWEST)?)
 }
@@ -37,8 +38,8 @@ fn runs_validator(workspace: &Workspace) -> Result<bool, UserError> {
     if !workspace.is_alliance() {
         return Ok(true);
     }
-    let validators = alliance::current_validators(&workspace.node)?;
-    let descriptor = alliance::read_validator_file(&workspace.path)?;
+    let validators = validators::current_validators(&workspace.node)?;
+    let descriptor = local_state::read_validator_file(&workspace.path)?;
     Ok(
         descriptor.is_some_and(|descriptor| validators.get(&descriptor.vote).is_some())
             && !workspace.node.is_light()?,

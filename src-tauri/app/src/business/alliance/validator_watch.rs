@@ -1,7 +1,9 @@
 //! Follows changes of the validator set on the ledger: connects to new validators without a restart, and stops a
 //! desktop from querying removed ones.
 
-use super::{NodeOptions, add_local_validator, current_validators, ensure_listening, upsert_validator};
+use super::connect::{NodeOptions, add_local_validator, ensure_listening};
+use super::local_state::upsert_validator;
+use super::validators::current_validators;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use ledger::{PublicKey, Subject, ValidatorSet};
@@ -16,7 +18,7 @@ const PAGE_SIZE: u32 = 500;
 
 /// Updates the stored invitation from the accepted validator changes, connects to the validators it lists, and listens
 /// if we are one of them.
-pub(super) fn refresh(workspace: &Workspace, node_options: NodeOptions) -> Result<(), UserError> {
+pub(crate) fn refresh(workspace: &Workspace, node_options: NodeOptions) -> Result<(), UserError> {
     let Some(network) = workspace.network() else {
         return Ok(());
     };

@@ -1,10 +1,9 @@
 //! Provides clause templates and clause text previews for drafting a contract.
 
-use crate::App;
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::detail;
-use crate::query::names;
+use crate::query::views;
 use ledger::{Party, Subject};
 use systems::contracts::records::Clause;
 use systems::contracts::templates::{self, Template};
@@ -15,7 +14,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 
 /// Reads an order, also one that is signed and not confirmed yet.
 fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T, UserError> {
-    let subject = names::parse_subject(order)?;
+    let subject = parse_subject(order)?;
     let entry = workspace.node.pending_entry(&subject)?;
     let facts = entry.as_ref().and_then(|entry| entry.state.order());
     let unknown = || {
@@ -27,12 +26,11 @@ fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFac
 }
 
 /// The clause templates for a contract on an order.
-pub(crate) fn templates(app: &App, order: &str) -> Result<Vec<Template>, UserError> {
-    let workspace = app.workspace()?;
-    let (by, sides) = with_order(&workspace, order, |order| {
+pub(crate) fn templates(workspace: &Workspace, order: &str) -> Result<Vec<Template>, UserError> {
+    let (by, sides) = with_order(workspace, order, |order| {
         (order.deadline, [order.buyer.clone(), order.seller.clone()])
     })?;
-    let mut inspectors = detail::parties(app)?
+    let mut inspectors = views::parties(workspace)?
         .into_iter()
         .filter(|party| party.profile.roles.contains(&Role::Inspector))
         .filter_map(|party| party.party?.parse::<Party>().ok());
@@ -46,10 +44,9 @@ pub(crate) fn templates(app: &App, order: &str) -> Result<Vec<Template>, UserErr
 }
 
 /// Renders a clause of a contract on this order as text.
-pub(crate) fn clause_text(app: &App, order: &str, clause: &Clause) -> Result<LocalText, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -> Result<LocalText, UserError> {
     let lookup = |subject: &Subject| workspace.state(subject);
-    with_order(&workspace, order, |order| {
+    with_order(workspace, order, |order| {
         let (by, place) = (order.deadline, order.place);
         wording::clause(clause, &Delivery { by, place }, &lookup)
     })

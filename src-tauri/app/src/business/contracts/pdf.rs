@@ -3,11 +3,11 @@
 use crate::api::View;
 use crate::business::marketplace::pdf as orders;
 use crate::business::pdf_data::{PdfData, too_early_error};
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
 use crate::pdf::{Claim, ClaimStatus, Contract, PdfContent, Penalties};
-use crate::query::{names, timeline};
+use crate::query::{timeline, views};
 use crate::records::private::{PRINTED_NOTES, printed_note};
 use ledger::{Hash, Time};
 use systems::Payload;
@@ -16,7 +16,7 @@ use systems::shared::money::{Bps, Money};
 use systems::view::{ContractView, OrderView};
 
 fn order(workspace: &Workspace, view: &ContractView) -> Result<OrderView, UserError> {
-    match detail::view(workspace, &names::parse_subject(&view.order)?)? {
+    match views::view(workspace, &parse_subject(&view.order)?)? {
         Some(View::Order(order)) => Ok(order),
         _ => Err(too_early_error()),
     }
@@ -26,7 +26,7 @@ fn order(workspace: &Workspace, view: &ContractView) -> Result<OrderView, UserEr
 pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<PdfData, UserError> {
     let (mut deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
     let (mut offered, mut concluded) = (None, None);
-    for decoded in timeline::history(workspace, &names::parse_subject(&view.subject)?)? {
+    for decoded in timeline::history(workspace, &parse_subject(&view.subject)?)? {
         let signed = Some((decoded.stored.record.id(), decoded.stored.time));
         match decoded.payload {
             Payload::ContractOffered(_) => offered = signed,
@@ -63,7 +63,7 @@ pub(crate) fn penalties(workspace: &Workspace, view: &ContractView) -> Result<Pd
     }
     let (deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
     // The records of conclusion, claims, disputes, settlements and payments.
-    let history = timeline::history(workspace, &names::parse_subject(&view.subject)?)?;
+    let history = timeline::history(workspace, &parse_subject(&view.subject)?)?;
     let contract_records = history.iter().map(|history| &history.stored.record);
     let contract_records = contract_records.filter(|record| record.kind().without_form().starts_with("contracts."));
     let contract_records = contract_records.map(|record| record.id());

@@ -1,11 +1,9 @@
 //! Replays a contract from its records alone, so that its result can be audited step by step.
 
-use crate::App;
 use crate::api::{ContractReplay, ReplayedRecord};
+use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
-use crate::query::names;
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Hash, Subject, Time};
 use serde_json::{Value, json};
@@ -14,9 +12,8 @@ use std::sync::Arc;
 use systems::{CommittedRecord, Entry, State, view};
 
 /// Folds all records of a contract and evaluates its clauses at a height, by default the newest.
-pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<ContractReplay, UserError> {
-    let workspace = app.workspace()?;
-    let subject = names::parse_subject(contract)?;
+pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>) -> Result<ContractReplay, UserError> {
+    let subject = parse_subject(contract)?;
     let unknown = || {
         UserError::new(ErrorCode::UnknownSubject)
             .at("contract")
@@ -24,14 +21,14 @@ pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<C
     };
     let entry = workspace.node.entry(&subject)?.ok_or_else(unknown)?;
     // Records confirmed since the entry was read are excluded.
-    let mut decoded = timeline::history(&workspace, &subject)?;
+    let mut decoded = timeline::history(workspace, &subject)?;
     decoded.truncate(usize::try_from(entry.count).unwrap_or(usize::MAX));
-    let (height, time) = as_of(&workspace, height, &decoded)?;
+    let (height, time) = as_of(workspace, height, &decoded)?;
     let FoldResult {
         records,
         at_height: then,
         latest: now,
-    } = fold(&workspace, &subject, &decoded, height)?;
+    } = fold(workspace, &subject, &decoded, height)?;
     let (then, now) = then.zip(now).ok_or_else(unknown)?;
     let committed: Vec<CommittedRecord<'_>> = decoded
         .iter()

@@ -2,14 +2,17 @@
 
 use super::weights;
 use crate::api::SigningEffect;
-use crate::business::effects::{effect_message, entered_prices, load_order, order_total_by_subject};
-use crate::business::pdf_data::read_private_field;
+use crate::business::effects::{
+    effect_message, entered_prices, load_order, order_total_by_subject, past_delivery_warning,
+};
+use crate::business::system::Signing;
+use crate::business::unread_amount::prices_record;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::pdf::values;
 use crate::query::names;
-use crate::records::compose::PrivateValues;
-use ledger::{Party, Subject, Time};
+use crate::records::private::read_private_field;
+use ledger::{Party, Record, Subject, Time};
 use systems::contracts::evaluate::outcome;
 use systems::contracts::records::{Clause, ClauseAmount, Condition, ContractClaimed, Side};
 use systems::contracts::state::{ContractState, Term};
@@ -23,13 +26,47 @@ use systems::{Payload, State};
 const MAX_LISTED_CLAUSES: usize = 3;
 const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
-pub(crate) fn signing_effects(
-    workspace: &Workspace,
-    us: &Party,
-    payload: &Payload,
-    private: Option<&PrivateValues>,
-) -> Result<Vec<SigningEffect>, UserError> {
+/// The record with the private amount that one of our kinds binds its author to.
+pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+    let order = match payload {
+        Payload::ContractOffered(record) => Some(record.order.clone()),
+        Payload::ContractAccepted(record) => {
+            let contract = workspace.node.pending_entry(&record.contract)?;
+            contract.and_then(|entry| Some(entry.state.contract()?.order.clone()))
+        }
+        _ => None,
+    };
+    order.map_or(Ok(None), |order| prices_record(workspace, &order))
+}
+
+/// The effects of signing one of our kinds.
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    let mut effects = clause_effects(signing)?;
+    let by = match signing.payload {
+        Payload::ContractOffered(record) => Some(record.by),
+        Payload::ContractAccepted(record) => {
+            let entry = signing.workspace.node.pending_entry(&record.contract)?;
+            match entry.as_ref().map(|entry| &*entry.state) {
+                Some(State::Contract(contract)) => Some(contract.by),
+                _ => None,
+            }
+        }
+        _ => None,
+    };
+    effects.extend(by.and_then(|by| past_delivery_warning(signing.workspace, by)));
+    Ok(effects)
+}
+
+/// What a payload means for the clauses of its contract.
+fn clause_effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    let Signing {
+        workspace,
+        us,
+        payload,
+        private,
+    } = *signing;
     let subject = match payload {
+        Payload::ClaimDisputed(_) => return Ok(vec![effect_message("consequence.claim-halted", [])]),
         Payload::ContractOffered(record) => {
             let perspective = ContractPerspective::new(workspace, us, &record.order, [&record.buyer, &record.seller])?;
             let mut lines = perspective.obligations(record.clauses.iter(), record.by);

@@ -3,9 +3,9 @@
 use super::pdf;
 use crate::App;
 use crate::api::View;
-use crate::features::detail;
 use crate::pdf::{ClaimStatus, PdfContent};
-use crate::tests::calls::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
+use crate::query::views;
+use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
 use serde_json::{Value, json};
 use systems::contracts::view::{ClaimStage, ContractClaimView};
 use systems::shared::money::Bps;
@@ -258,7 +258,7 @@ fn contract_and_penalties_export_as_pdf() {
 /// Asserts that the penalty keeps running after a two-day claim is met, while the goods are still missing.
 fn assert_penalty_continues_after_claim(deal: &ContractFixture) {
     let firm = deal.app.workspace().unwrap();
-    let view = detail::view(&firm, &deal.contract().parse().unwrap()).unwrap();
+    let view = views::view(&firm, &deal.contract().parse().unwrap()).unwrap();
     let Some(View::Contract(mut view)) = view else {
         panic!("no contract")
     };

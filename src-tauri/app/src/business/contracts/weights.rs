@@ -3,9 +3,9 @@
 
 use crate::api::SigningEffect;
 use crate::business::effects::{effect_message, load_order};
-use crate::business::pdf_data::read_private_field;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
+use crate::records::private::read_private_field;
 use ledger::{Hash, Subject};
 use systems::contracts::records::{Clause, ClauseAmount};
 use systems::marketplace::records::Line;

@@ -1,17 +1,19 @@
 //! Caches credit files, folded incrementally and snapshotted with the views, so that a credit page opens quickly
 //! however long the file is.
 
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Hash, Party, Subject};
 use node::{CommitEvent, Node};
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use systems::Payload;
 use systems::credit::score::{MissingRecord, Profile, code_hash};
 
@@ -27,10 +29,9 @@ const MAX_PREFETCHED: usize = 64;
 pub struct CreditFileCache(Mutex<BTreeMap<Party, Arc<CreditFile>>>);
 
 impl CreditFileCache {
-    /// Creates a cache that updates long files on every commit, so that the first access is as fast as later ones.
-    pub fn subscribed_to(node: &Arc<Node>) -> Arc<Self> {
-        let files = Arc::new(Self::default());
-        let (cache, weak) = (Arc::clone(&files), Arc::downgrade(node));
+    /// Updates long files on every commit, so that the first access is as fast as later ones.
+    pub fn subscribe(self: Arc<Self>, node: &Arc<Node>) {
+        let weak = Arc::downgrade(node);
         node.on_commit(Box::new(move |committed: &CommitEvent| {
             let Some(node) = weak.upgrade() else { return };
             for subject in committed
@@ -39,10 +40,9 @@ impl CreditFileCache {
                 .filter(|one| one.as_str().starts_with("credit:"))
             {
                 // On failure the file is read, or the error reported, on first access.
-                let _later = cache.prefetch(&node, subject);
+                warn_on_error("prefetch credit file", self.prefetch(&node, subject));
             }
         }));
-        files
     }
 
     fn prefetch(&self, node: &Node, subject: &Subject) -> Result<(), UserError> {
@@ -50,7 +50,7 @@ impl CreditFileCache {
             return Ok(());
         };
         let has_capacity = {
-            let files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            let files = self.0.lock();
             files.len() < MAX_PREFETCHED || files.contains_key(&party)
         };
         if has_capacity
@@ -65,7 +65,7 @@ impl CreditFileCache {
 
     /// A party's file, read at least up to a height.
     fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<CreditFile>, UserError> {
-        let mut files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut files = self.0.lock();
         let cached = match files.entry(*party) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(Arc::new(CreditFile::open(node, *party)?)),
@@ -222,7 +222,8 @@ impl<'a> FilesAtHeight<'a> {
 
     /// A party's file; an empty one if it has none.
     pub(super) fn file(&self, party: &Party) -> Result<Arc<CreditFile>, UserError> {
-        let file = match self.workspace.credit.read(&self.workspace.node, party, self.height)? {
+        let cache = self.workspace.extension::<CreditFileCache>();
+        let file = match cache.read(&self.workspace.node, party, self.height)? {
             // The cached file is past this height and cannot be rewound.
             further if further.height > self.height => {
                 let mut earlier = CreditFile::new(*party);
@@ -278,7 +279,10 @@ impl<'a> FilesAtHeight<'a> {
         let partners = file.profile.partners();
         if file.missing.is_empty() && file.count == entry.count {
             // If storing fails, it is recomputed.
-            let _saved = node.save_snapshot(&key, &code, json!(partners).to_string().as_bytes());
+            warn_on_error(
+                "save credit snapshot",
+                node.save_snapshot(&key, &code, json!(partners).to_string().as_bytes()),
+            );
         }
         Ok(partners)
     }

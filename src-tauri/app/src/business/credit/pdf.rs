@@ -1,14 +1,14 @@
 //! Collects the data for a credit report PDF: the answer to an inquiry, or our own report.
 
+use super::cache;
 use super::report::{complete_report, inquiry_page, latest_block, require_complete, truncate_citations};
-use super::{cache, parse_party};
 use crate::api::{CreditReport, CreditRole, ReportCheck, View};
 use crate::business::pdf_data::{PdfData, ShownFields, letterhead, too_early_error};
+use crate::core::convert::parse_party;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::detail;
 use crate::pdf::{self, PdfContent, Reason, Score, ScoredRole};
-use crate::query::names;
+use crate::query::{names, views};
 use ledger::{Hash, Time};
 use systems::credit::records::Purpose;
 use systems::shared::goods::LocalText;
@@ -58,7 +58,7 @@ fn build(
     let about = parse_party(&report.party).ok_or_else(too_early_error)?;
     let as_of: Option<Time> = report.time.parse().ok();
     let file = match report.party.parse() {
-        Ok(party) => detail::view(workspace, &cache::file_subject(&party)?)?,
+        Ok(party) => views::view(workspace, &cache::file_subject(&party)?)?,
         Err(_) => None,
     };
     // The file is as of now, the report may be older.

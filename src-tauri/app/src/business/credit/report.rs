@@ -1,16 +1,16 @@
 //! Calculates credit reports from the records alone, so that any recipient can reproduce them.
 
 use super::cache::{self, FilesAtHeight};
-use crate::App;
 use crate::api::{CreditPage, CreditReport, CreditRole, DepositModelPage, ReportCheck, View};
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::detail;
-use crate::query::names;
 use crate::query::timeline::{self, DecodedRecord};
+use crate::query::views;
 use crate::records::compose::PrivateValues;
 use crate::records::private;
-use ledger::{Hash, Party, Record, Subject};
+use crate::records::subjects::creating_record;
+use ledger::{Hash, Party, Subject};
 use node::StoredRecord;
 use serde_json::json;
 use systems::Payload;
@@ -33,13 +33,12 @@ const MAX_FOLLOWED_FILES: u32 = 64;
 const CURVE_POINTS: u16 = 120;
 
 /// The credit page of a firm or, for an inquiry, of the report that answers it.
-pub(crate) fn credit_page(app: &App, about: &str) -> Result<CreditPage, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPage, UserError> {
     if let Ok(party) = about.parse::<Party>() {
-        return page(&workspace, &party, latest_block(&workspace));
+        return page(workspace, &party, latest_block(workspace));
     }
-    match detail::view(&workspace, &names::parse_subject(about)?)? {
-        Some(View::Inquiry(view)) => inquiry_page(&workspace, &view),
+    match views::view(workspace, &parse_subject(about)?)? {
+        Some(View::Inquiry(view)) => inquiry_page(workspace, &view),
         _ => Err(UserError::new(ErrorCode::UnknownSubject)
             .at("about")
             .with("value", about)),
@@ -48,7 +47,7 @@ pub(crate) fn credit_page(app: &App, about: &str) -> Result<CreditPage, UserErro
 
 /// The report at the inquiry's block, which both sides know and neither can choose in its favour.
 pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<CreditPage, UserError> {
-    let (about, as_of) = inquiry_target(workspace, &names::parse_subject(&view.subject)?)?;
+    let (about, as_of) = inquiry_target(workspace, &parse_subject(&view.subject)?)?;
     let answer = view.report.as_ref().and_then(|record| record.parse::<Hash>().ok());
     let received = answer
         .map(|answer| private::readable_fields(workspace, &answer))
@@ -207,15 +206,6 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
         _ => return Ok(none),
     };
     Ok(PrivateValues::from([(name.to_owned(), value)]))
-}
-
-/// The record that created a subject, confirmed or pending.
-pub(crate) fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Option<Record>, UserError> {
-    if let Some(first) = workspace.node.history(subject, 0, 1)?.into_iter().next() {
-        return Ok(Some(first.record));
-    }
-    let mut waiting = workspace.node.outbox()?.into_iter();
-    Ok(waiting.find(|record| record.subjects().contains(subject)))
 }
 
 /// Runs the deposit model: whether a party will perform, and how a deposit changes that.

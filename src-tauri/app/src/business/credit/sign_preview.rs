@@ -1,26 +1,36 @@
 //! Previews the financial effects of signing guarantee and invoice financing records.
 
-use super::parse_party;
 use crate::api::{SigningEffect, View};
 use crate::business::effects::{effect_message, invoice_amount, order_total_by_subject};
-use crate::business::pdf_data::read_private_field;
+use crate::business::system::Signing;
+use crate::core::convert::{parse_party, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
 use crate::pdf::values;
-use crate::query::names;
-use ledger::{Party, Subject, Time};
+use crate::query::{names, views};
+use crate::records::private::read_private_field;
+use crate::records::subjects::creating_record;
+use ledger::{Party, Record, Subject, Time};
 use systems::Payload;
 use systems::credit::records::{FinanceAccepted, FinanceOffered};
 use systems::credit::view::GuaranteeStage;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
 
-pub(crate) fn signing_effects(
-    workspace: &Workspace,
-    us: &Party,
-    payload: &Payload,
-) -> Result<Vec<SigningEffect>, UserError> {
+/// The record with the private amount that one of our kinds binds its author to.
+pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+    match payload {
+        Payload::FinanceOffered(record) => creating_record(workspace, &record.finance),
+        Payload::FinanceAccepted(record) => creating_record(workspace, &record.invoice),
+        _ => Ok(None),
+    }
+}
+
+/// The effects of signing one of our kinds.
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    let Signing {
+        workspace, us, payload, ..
+    } = *signing;
     match payload {
         Payload::GuaranteeOffered(record) => {
             let creditor = PartyRef::Party(record.creditor);
@@ -30,7 +40,7 @@ pub(crate) fn signing_effects(
             ])
         }
         Payload::GuaranteeAccepted(record) => {
-            let Some(View::Guarantee(view)) = detail::view_with_pending(workspace, &record.guarantee)? else {
+            let Some(View::Guarantee(view)) = views::view_with_pending(workspace, &record.guarantee)? else {
                 return Ok(Vec::new());
             };
             let (Some(guarantor), Ok(until)) = (parse_party(&view.guarantor), view.until.parse()) else {
@@ -43,7 +53,7 @@ pub(crate) fn signing_effects(
         }
         Payload::GuaranteeCalled(record) => {
             let (Some(View::Guarantee(view)), Some(guarantor)) = (
-                detail::view_with_pending(workspace, &record.guarantee)?,
+                views::view_with_pending(workspace, &record.guarantee)?,
                 record.guarantee.owner(),
             ) else {
                 return Ok(Vec::new());
@@ -51,7 +61,7 @@ pub(crate) fn signing_effects(
             let values = guarantee_values(
                 workspace,
                 &PartyRef::Party(guarantor),
-                &names::parse_subject(&view.contract)?,
+                &parse_subject(&view.contract)?,
                 record.share,
             )?;
             Ok(vec![effect_message("consequence.guarantee-called", values)])
@@ -89,7 +99,7 @@ fn guarantee_values(
 
 /// Before a guarantee is accepted there is nothing to give up.
 fn release_effects(workspace: &Workspace, guarantee: &Subject) -> Result<Vec<SigningEffect>, UserError> {
-    match (detail::view_with_pending(workspace, guarantee)?, guarantee.owner()) {
+    match (views::view_with_pending(workspace, guarantee)?, guarantee.owner()) {
         (Some(View::Guarantee(view)), Some(guarantor)) if view.stage == GuaranteeStage::Standing => {
             let party = names::display_name(workspace, &PartyRef::Party(guarantor))?;
             Ok(vec![effect_message(
@@ -108,7 +118,7 @@ fn with_amount(
     finance: &Subject,
     describe: impl FnOnce(&Money) -> SigningEffect,
 ) -> Result<Vec<SigningEffect>, UserError> {
-    let request = super::report::creating_record(workspace, finance)?;
+    let request = creating_record(workspace, finance)?;
     let amount = request.map(|request| read_private_field::<Money>(workspace, &request.id(), "amount"));
     Ok(vec![match amount.transpose()?.flatten() {
         Some(amount) => describe(&amount),
@@ -131,7 +141,7 @@ fn transfer_effects(
     subject: &Subject,
     code: &str,
 ) -> Result<Vec<SigningEffect>, UserError> {
-    let Some(View::Finance(finance)) = detail::view_with_pending(workspace, subject)? else {
+    let Some(View::Finance(finance)) = views::view_with_pending(workspace, subject)? else {
         return Ok(Vec::new());
     };
     let Some(offer) = finance.offers.first() else {
@@ -152,8 +162,8 @@ fn transfer_effects(
 
 /// The effect of accepting a lender's offer.
 fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result<Vec<SigningEffect>, UserError> {
-    let finance = detail::view_with_pending(workspace, &record.finance)?;
-    let invoice = detail::view_with_pending(workspace, &record.invoice)?;
+    let finance = views::view_with_pending(workspace, &record.finance)?;
+    let invoice = views::view_with_pending(workspace, &record.invoice)?;
     let (Some(View::Finance(finance)), Some(View::Invoice(invoice))) = (finance, invoice) else {
         return Ok(Vec::new());
     };

@@ -2,9 +2,9 @@
 
 use crate::App;
 use crate::api::View;
-use crate::features::detail;
 use crate::pdf::PdfContent;
-use crate::tests::calls::{TestFolder, app_with_sample, call_error_code, call_ok, table};
+use crate::query::views;
+use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, table};
 use serde_json::{Value, json};
 
 const LATER: &str = "2099-01-01T00:00:00.000Z";
@@ -212,7 +212,7 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
 /// From an invoice's PDF: whether the payee differs from the seller, and the quantity of each line.
 fn invoice_pdf_summary(firms: &CreditFixture, invoice: &str) -> (bool, Vec<i64>) {
     let firm = firms.app.workspace().unwrap();
-    let view = detail::view(&firm, &invoice.parse().unwrap()).unwrap();
+    let view = views::view(&firm, &invoice.parse().unwrap()).unwrap();
     let Some(View::Invoice(view)) = view else {
         panic!("{invoice}")
     };

@@ -1,18 +1,17 @@
 //! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
 
-use super::ceb;
 use super::enclosed::EnclosedFields;
-use super::filings::{earlier_declarations, newest_filings, undecided};
+use super::filings::{earlier_declarations, find_filing, newest_filings, undecided};
 use super::trade_documents::{self, BorderSide, Cargo};
-use crate::App;
+use super::{actions, ceb};
 use crate::api::{
     CaseCertificate, CaseFile, CaseFinding, CaseHold, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions,
     SigningEffect, View,
 };
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
-use crate::query::{names, timeline, trace};
+use crate::query::{names, timeline, trace, views};
 use crate::records::compose::PrivateValues;
 use ledger::{Subject, Time};
 use serde_json::json;
@@ -45,19 +44,18 @@ const fn risk_points(level: FindingLevel) -> u32 {
 
 /// The trade documents and risk findings of a draft declaration, of a filing, or of all filings that await us.
 pub(crate) fn check(
-    app: &App,
+    workspace: &Workspace,
     input: Option<&FilingInput>,
     filing: Option<&str>,
 ) -> Result<Vec<CustomsCase>, UserError> {
-    let workspace = app.workspace()?;
     match (input, filing) {
-        (Some(input), _) => Ok(vec![draft_case(&workspace, input)?]),
+        (Some(input), _) => Ok(vec![draft_case(workspace, input)?]),
         (None, Some(filing)) => {
-            let view = super::find_filing(&workspace, filing)?;
-            let declarant_filings = newest_filings(&workspace, &view.owner)?;
-            Ok(vec![filing_case(&workspace, &view, &declarant_filings, true)?])
+            let view = find_filing(workspace, filing)?;
+            let declarant_filings = newest_filings(workspace, &view.owner)?;
+            Ok(vec![filing_case(workspace, &view, &declarant_filings, true)?])
         }
-        (None, None) => pending_cases(&workspace, &newest_filings(&workspace, "")?),
+        (None, None) => pending_cases(workspace, &newest_filings(workspace, "")?),
     }
 }
 
@@ -127,7 +125,7 @@ pub(super) fn contradiction_warning(
     let (shipment, number, declaration) = match payload {
         Payload::FilingMade(record) => (record.shipment.clone(), record.number.clone(), &record.declaration),
         Payload::FilingAmended(record) => {
-            let view = super::find_filing(workspace, record.filing.as_str()).ok()?;
+            let view = find_filing(workspace, record.filing.as_str()).ok()?;
             (view.shipment.parse().ok()?, view.number, &record.declaration)
         }
         _ => return None,
@@ -194,9 +192,9 @@ fn filing_case(
     let holds = holds(workspace, view, all);
     let found = findings.iter().map(|finding| finding.points);
     Ok(CustomsCase {
-        row: Some(names::row(workspace, &names::parse_subject(&view.subject)?)?),
+        row: Some(names::row(workspace, &parse_subject(&view.subject)?)?),
         clock: view.clock.clone(),
-        appeals: super::open_appeals(view)
+        appeals: actions::open_appeals(view)
             .into_iter()
             .map(|appeal| appeal.grounds.clone())
             .collect(),
@@ -378,7 +376,7 @@ pub(super) fn origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOr
         if origins.len() == MAX_ORIGINS {
             break;
         }
-        if let Some(View::Lot(view)) = detail::view(workspace, &lot)?
+        if let Some(View::Lot(view)) = views::view(workspace, &lot)?
             && let Some(record) = super::goods::creating_record_id(workspace, &lot)?
         {
             origins.push(CaseOrigin {
@@ -396,7 +394,7 @@ pub(super) fn origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOr
 #[cfg(test)]
 mod tests {
     use super::pending_cases;
-    use crate::tests::calls::{TestFolder, app_with_sample, call_ok, party_with_role};
+    use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
     use serde_json::json;
 
     #[test]

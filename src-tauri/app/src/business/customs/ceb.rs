@@ -2,17 +2,16 @@
 //! consignments are saved in the local store.
 
 use super::case::trade_documents;
+use super::filings::find_filing;
 use super::goods::Goods;
 use super::trade_documents::{BorderSide, Cargo, party_details};
 use super::{fob, units};
-use crate::App;
 use crate::api::{CebExport, GeneratedFile};
 use crate::business::pdf_data::subject_number;
-use crate::core::settings;
+use crate::core::convert::{encode_base64, in_language, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::i18n::Language;
-use crate::lifecycle::session;
 use serde_json::json;
 use systems::customs::checks::{Finding, FindingLevel};
 use systems::customs::formats::ceb::{Document, Message, Particulars, known_units, write};
@@ -25,20 +24,23 @@ const PARTICULARS_KEY: &str = "ceb";
 const MAX_WAYBILL_DESCRIPTION_CHARS: usize = 200;
 
 /// Builds the messages. Given particulars are saved; without them the last ones are used.
-pub(crate) fn export(app: &App, filing: &str, entered: Option<Particulars>) -> Result<CebExport, UserError> {
-    let workspace = app.workspace()?;
-    let (cargo, trade_documents) = trade_documents(&workspace, &super::find_filing(&workspace, filing)?, &[])?;
+pub(crate) fn export(
+    workspace: &Workspace,
+    filing: &str,
+    entered: Option<Particulars>,
+) -> Result<CebExport, UserError> {
+    let (cargo, trade_documents) = trade_documents(workspace, &find_filing(workspace, filing)?, &[])?;
     let particulars = match entered {
         Some(entered) => {
             let at = workspace.clock.now();
             let entered = Particulars { at, ..entered };
-            save_particulars(&workspace, &entered)?;
+            save_particulars(workspace, &entered)?;
             Particulars {
-                units: Some(units::load(&workspace, &trade_documents)?),
+                units: Some(units::load(workspace, &trade_documents)?),
                 ..entered
             }
         }
-        None => default_particulars(&workspace, &cargo, &trade_documents)?,
+        None => default_particulars(workspace, &cargo, &trade_documents)?,
     };
     let built = build_messages(&cargo, trade_documents, &particulars)?;
     Ok(CebExport {
@@ -144,9 +146,9 @@ pub(crate) fn save_particulars(workspace: &Workspace, particulars: &Particulars)
 fn generated_file(document: Document) -> GeneratedFile {
     GeneratedFile {
         name: document.name,
-        content: settings::encode_base64(document.text.as_bytes()),
+        content: encode_base64(document.text.as_bytes()),
         path: None,
-        size: session::saturating_u32(document.text.len() as u64),
+        size: saturating_u32(document.text.len() as u64),
     }
 }
 
@@ -209,7 +211,7 @@ fn model(goods: &Goods) -> String {
         .unwrap_or_else(|| "无品牌".to_owned());
     let materials = page.into_iter().flat_map(|page| &page.materials);
     let material = materials.map(|material| {
-        let name = crate::query::names::in_language(&material.name, BorderSide::China.language());
+        let name = in_language(&material.name, BorderSide::China.language());
         format!("{}%{name}", material.percent)
     });
     std::iter::once(brand).chain(material).collect::<Vec<_>>().join("|")
@@ -238,7 +240,7 @@ fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<T
     if let Some(waybill) = &mut trade_documents.waybill {
         let names = cargo.goods.iter().map(|goods| {
             let name = &goods.product.view.name;
-            crate::query::names::in_language(name, BorderSide::China.language())
+            in_language(name, BorderSide::China.language())
         });
         let description: String = names
             .collect::<Vec<_>>()

@@ -5,13 +5,12 @@ use super::enclosed::EnclosedFields;
 use super::filings::newest_filings;
 use super::goods::{Goods, creating_record_id};
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
-use crate::App;
 use crate::api::{ExportModes, FilingDraft, PrefilledCell};
-use crate::business::pdf_data::read_private_field;
+use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
-use crate::query::{names, timeline};
+use crate::query::{names, timeline, views};
+use crate::records::private::read_private_field;
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use serde_json::{Value, json};
@@ -48,25 +47,24 @@ struct DraftBuilder<'a> {
 }
 
 /// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
-pub(crate) fn draft(app: &App, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn draft(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft, UserError> {
     let us = workspace.identity().party;
     let side = match regime {
         Some(regime) => BorderSide::from_regime(regime),
-        None => home_side(&workspace, &us)?,
+        None => home_side(workspace, &us)?,
     };
-    let cargo = Cargo::find(&workspace, shipment, side, &EnclosedFields::default())?;
+    let cargo = Cargo::find(workspace, shipment, side, &EnclosedFields::default())?;
     let regime = match regime {
         Some(regime) => regime,
-        None => default_regime(&cargo, side, sold_to_consumers(&workspace, &cargo)?),
+        None => default_regime(&cargo, side, sold_to_consumers(workspace, &cargo)?),
     };
-    let decoded = timeline::history(&workspace, &names::parse_subject(shipment)?)?;
+    let decoded = timeline::history(workspace, &parse_subject(shipment)?)?;
     let packing = decoded
         .iter()
         .rfind(|decoded| matches!(decoded.payload, Payload::Packed(_)));
     let mut builder = DraftBuilder {
         packing: packing.map(|decoded| decoded.stored.record.id()),
-        workspace: &workspace,
+        workspace,
         cargo,
         regime,
         side,
@@ -76,7 +74,7 @@ pub(crate) fn draft(app: &App, shipment: &str, regime: Option<Regime>) -> Result
     let previous = builder.previous_persons(&us)?;
     let persons = builder.persons(&previous)?;
     let values = builder.values();
-    let authorities = authorities(&workspace, &us, side)?;
+    let authorities = authorities(workspace, &us, side)?;
     let body = builder.body(&us, persons.ioss.is_some(), &authorities);
     let incoterm = Basis::for_regime(regime).and(builder.cargo.incoterm());
     let private = [
@@ -110,7 +108,7 @@ fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide, UserErr
 /// a right of withdrawal. In doubt H1 is proposed, which fits any import.
 fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool, UserError> {
     for order in &cargo.shipment_orders {
-        let buyer = detail::party_view(workspace, &names::subject_of(&order.buyer))?;
+        let buyer = views::party_view(workspace, &names::subject_of(&order.buyer))?;
         let private =
             buyer.is_some_and(|buyer| buyer.profile.identifiers.is_empty() && buyer.profile.roles == [Role::Buyer]);
         if !private || order.periods.as_ref().is_none_or(|periods| periods.withdrawal == 0) {
@@ -392,12 +390,12 @@ fn prorated_value<'a>(total: Decimal, part: &Quantity, ordered: impl Iterator<It
 /// The name and description of the goods, in the language of that side.
 fn description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> String {
     let language = side.language();
-    let more = more.map(|more| names::in_language(more, language)).unwrap_or_default();
+    let more = more.map(|more| in_language(more, language)).unwrap_or_default();
     let separator = match side {
         BorderSide::China => "，",
         BorderSide::Europe => ", ",
     };
-    let parts = [names::in_language(name, language), more];
+    let parts = [in_language(name, language), more];
     let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     parts.join(separator).chars().take(MAX_DESCRIPTION_CHARS).collect()
 }

@@ -3,11 +3,10 @@
 //! cannot be edited.
 
 use super::trade_documents::{parse_record_id, shipment_orders};
-use crate::business::pdf_data::read_private_field;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::records::compose::PrivateValues;
-use crate::records::private::{self, ENCLOSED};
+use crate::records::private::{self, ENCLOSED, read_private_field};
 use ledger::Hash;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

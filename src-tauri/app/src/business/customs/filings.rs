@@ -3,10 +3,10 @@
 use super::trade_documents::{BorderSide, declaration_document};
 use crate::api::View;
 use crate::business::pdf_data::subject_number;
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
-use crate::features::detail;
-use crate::query::names;
+use crate::error::{ErrorCode, UserError};
+use crate::query::views;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use systems::State;
@@ -39,11 +39,11 @@ fn page(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>, UserErro
         ..query
     };
     let rows = workspace.node.rows(&query)?.rows;
-    rows.iter().map(|row| names::parse_subject(&row.subject)).collect()
+    rows.iter().map(|row| parse_subject(&row.subject)).collect()
 }
 
 fn filing(workspace: &Workspace, subject: &Subject) -> Result<Option<FilingView>, UserError> {
-    Ok(match detail::view(workspace, subject)? {
+    Ok(match views::view(workspace, subject)? {
         Some(View::Filing(view)) => Some(*view),
         _ => None,
     })
@@ -124,7 +124,7 @@ pub(super) fn earlier_declarations(
     for filing in same.iter().chain(own).filter(is_relevant).take(MAX_COMPARED) {
         let (declaration, shipment) = (
             declaration_document(workspace, filing)?,
-            workspace.state(&names::parse_subject(&filing.shipment)?),
+            workspace.state(&parse_subject(&filing.shipment)?),
         );
         let mut subscribers = shipment
             .iter()
@@ -161,4 +161,15 @@ fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<Fi
         }
     }
     Ok(found)
+}
+
+/// A filing by its subject.
+pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView, UserError> {
+    let subject = parse_subject(filing)?;
+    match views::view(workspace, &subject)? {
+        Some(View::Filing(view)) => Ok(*view),
+        _ => Err(UserError::new(ErrorCode::UnknownSubject)
+            .at("filing")
+            .with("value", subject)),
+    }
 }

@@ -1,10 +1,10 @@
 //! Groups the contents of a shipment's packages into customs declaration lines, by product and country of origin.
 
 use crate::api::View;
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
-use crate::query::{names, timeline};
+use crate::query::{timeline, views};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::records::Package;
@@ -59,11 +59,11 @@ pub(super) fn country(place: &Place) -> Option<String> {
 
 impl Product {
     pub(super) fn find(workspace: &Workspace, subject: &str) -> Result<Option<Self>, UserError> {
-        let subject = names::parse_subject(subject)?;
-        let Some(View::Product(view)) = detail::view(workspace, &subject)? else {
+        let subject = parse_subject(subject)?;
+        let Some(View::Product(view)) = views::view(workspace, &subject)? else {
             return Ok(None);
         };
-        let listing = view.listing.as_deref().map(names::parse_subject).transpose()?;
+        let listing = view.listing.as_deref().map(parse_subject).transpose()?;
         Ok(Some(Self {
             listing_page: listing
                 .map(|listing| listing_page(workspace, &listing))
@@ -116,13 +116,13 @@ fn add_quantities(one: &Quantity, other: &Quantity) -> Quantity {
 
 /// The product and origin of a lot or item; `None` for any other subject.
 fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>, UserError> {
-    Ok(match detail::view(workspace, goods)? {
+    Ok(match views::view(workspace, goods)? {
         Some(View::Lot(lot)) => Some(LineKey {
             // Processed goods originate where they were processed.
             origin: lot.origin.or_else(|| country(&lot.place)),
             product: lot.product,
         }),
-        Some(View::Item(item)) => line_key(workspace, &names::parse_subject(&item.lot)?)?,
+        Some(View::Item(item)) => line_key(workspace, &parse_subject(&item.lot)?)?,
         _ => None,
     })
 }

@@ -4,19 +4,20 @@ use super::case::{findings, origins, trade_documents};
 use super::filings::newest_filings;
 use super::trade_documents::parse_record_id;
 use crate::api::View;
-use crate::business::pdf_data::{PdfData, letterhead, read_private_field, subject_number};
+use crate::business::pdf_data::{PdfData, letterhead, subject_number};
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::detail;
 use crate::pdf::{CustomsCase, Origin, PdfContent};
-use crate::query::{names, timeline};
+use crate::query::{names, timeline, views};
+use crate::records::private::read_private_field;
 use systems::Payload;
 use systems::customs::view::FilingView;
 use systems::shared::goods::{LocalText, PartyRef};
 
 /// Builds the PDF content for a declaration and its processing history.
 pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData, UserError> {
-    let subject = names::parse_subject(&view.subject)?;
+    let subject = parse_subject(&view.subject)?;
     let owner = subject
         .owner()
         .ok_or_else(|| UserError::new(ErrorCode::PaperOfAnother))?;
@@ -50,7 +51,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
         let Some(record) = parse_record_id(&origin.record) else {
             continue;
         };
-        let lot = names::parse_subject(&origin.lot)?;
+        let lot = parse_subject(&origin.lot)?;
         lot_origins.push(Origin {
             name: names::row(workspace, &lot)?.name,
             lot: subject_number(&origin.lot)?,
@@ -85,8 +86,8 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
 
 /// The manufacturer of a lot: its owner, unless the lot names another.
 fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText, UserError> {
-    let lot = names::parse_subject(lot)?;
-    let other = match detail::view(workspace, &lot)? {
+    let lot = parse_subject(lot)?;
+    let other = match views::view(workspace, &lot)? {
         Some(View::Lot(view)) => view.maker,
         _ => None,
     };

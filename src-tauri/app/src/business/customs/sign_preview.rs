@@ -3,18 +3,29 @@
 use super::case::contradiction_warning;
 use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
+use crate::business::system::Signing;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::records::compose::PrivateValues;
 use ledger::Subject;
 use systems::Payload;
 use systems::customs::records::{CustomsDecided, Decision};
 
-pub(crate) fn signing_effects(
-    workspace: &Workspace,
-    payload: &Payload,
-    private: Option<&PrivateValues>,
-) -> Result<Vec<SigningEffect>, UserError> {
+/// How a mistake in one of our kinds can be fixed after signing.
+pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
+    match payload {
+        Payload::FilingMade(_) | Payload::FilingAmended(_) => Some("consequence.amended"),
+        _ => None,
+    }
+}
+
+/// The effects of signing one of our kinds.
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    let Signing {
+        workspace,
+        payload,
+        private,
+        ..
+    } = *signing;
     match payload {
         Payload::CustomsDecided(record) => decision_effects(workspace, record),
         _ => Ok(contradiction_warning(workspace, payload, private).into_iter().collect()),

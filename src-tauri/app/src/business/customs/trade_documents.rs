@@ -4,12 +4,12 @@
 use super::enclosed::EnclosedFields;
 use super::goods::{self, Goods, country, creating_record_id};
 use crate::api::View;
-use crate::business::pdf_data::read_private_field;
+use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::detail;
 use crate::i18n::Language;
-use crate::query::{names, timeline};
+use crate::query::{names, timeline, views};
+use crate::records::private::read_private_field;
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
 use systems::Payload;
@@ -79,7 +79,7 @@ fn money_decimal(amount: i64, currency: &str) -> Decimal {
 
 /// A firm's name, number and address as the documents of `side` state them.
 pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<NamedParty, UserError> {
-    let Some(party) = detail::party_view(workspace, &names::subject_of(who))? else {
+    let Some(party) = views::party_view(workspace, &names::subject_of(who))? else {
         return Ok(NamedParty::default());
     };
     let registers: &[IdentifierScheme] = match side {
@@ -88,7 +88,7 @@ pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderS
     };
     let known = |scheme: &IdentifierScheme| party.profile.identifiers.iter().find(|known| known.scheme == *scheme);
     Ok(NamedParty {
-        name: Some(names::in_language(&party.profile.name, side.language()).to_owned()),
+        name: Some(in_language(&party.profile.name, side.language()).to_owned()),
         number: registers.iter().find_map(known).map(|known| known.value.clone()),
         address: party.profile.address.clone(),
         phone: None,
@@ -102,8 +102,8 @@ impl Cargo {
         side: BorderSide,
         enclosed: &EnclosedFields,
     ) -> Result<Self, UserError> {
-        let subject = names::parse_subject(shipment)?;
-        let Some(View::Shipment(shipment)) = detail::view(workspace, &subject)? else {
+        let subject = parse_subject(shipment)?;
+        let Some(View::Shipment(shipment)) = views::view(workspace, &subject)? else {
             return Err(UserError::new(ErrorCode::UnknownSubject)
                 .at("shipment")
                 .with("value", subject));
@@ -173,7 +173,7 @@ pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Resu
     let (state, mut orders) = (workspace.state(shipment), Vec::new());
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
-        if let Some(View::Order(view)) = detail::view(workspace, order)? {
+        if let Some(View::Order(view)) = views::view(workspace, order)? {
             orders.push(view);
         }
     }
@@ -202,11 +202,11 @@ fn order_document(
         let total = prices
             .as_ref()
             .and_then(|prices| Some(money_decimal(*prices.lines.get(at)?, &prices.currency)));
-        let name = names::row(workspace, &names::parse_subject(&line.product)?)?.name;
+        let name = names::row(workspace, &parse_subject(&line.product)?)?.name;
         lines.push(OrderLine {
             number: u32::try_from(at + 1).ok(),
             item: Some(line.product.clone()),
-            description: Some(names::in_language(&name, side.language()).to_owned()).filter(|name| !name.is_empty()),
+            description: Some(in_language(&name, side.language()).to_owned()).filter(|name| !name.is_empty()),
             quantity: Some(quantity_decimal(&line.ordered)),
             unit: Some(format!("{:?}", line.ordered.unit)),
             total,
@@ -216,7 +216,7 @@ fn order_document(
     Ok(Order {
         record: match record {
             Some(record) => Some(record),
-            None => creating_record_id(workspace, &names::parse_subject(&order.subject)?)?,
+            None => creating_record_id(workspace, &parse_subject(&order.subject)?)?,
         },
         number: Some(order.number.clone()),
         buyer: Some(party_details(workspace, &order.buyer, side)?),
@@ -308,7 +308,7 @@ fn goods_certificates(workspace: &Workspace, goods: &[Goods]) -> Result<Vec<Cert
             .flat_map(|line| &line.lots)
             .map(|lot| certificates(workspace, lot));
         let lots = lots.collect::<Result<Vec<_>, _>>()?;
-        for certificate in certificates(workspace, &names::parse_subject(product)?)?
+        for certificate in certificates(workspace, &parse_subject(product)?)?
             .iter()
             .chain(shared_by_all_lots(&lots, today))
         {
@@ -408,8 +408,8 @@ fn certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificat
 
 /// Loads a certificate that does not belong to the packed goods.
 fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Certificate>, UserError> {
-    let subject = names::parse_subject(subject)?;
-    let Some(View::Certificate(view)) = detail::view(workspace, &subject)? else {
+    let subject = parse_subject(subject)?;
+    let Some(View::Certificate(view)) = views::view(workspace, &subject)? else {
         return Ok(None);
     };
     Ok(Some(Certificate {

@@ -1,5 +1,47 @@
 //! Logistics use cases: packing, moving and handing over shipments.
 
-pub(crate) mod package_marks;
+mod actions;
+pub(crate) mod home;
+mod package_marks;
+mod sign_preview;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
+
+use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
+use crate::api::{SigningEffect, View};
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use ledger::Record;
+use systems::Payload;
+
+/// The logistics system.
+pub(super) struct Logistics;
+
+impl BusinessSystem for Logistics {
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        match view {
+            View::Shipment(view) => actions::shipment_actions(view, viewer.us, viewer.is_owner),
+            _ => Vec::new(),
+        }
+    }
+
+    fn check(
+        &self,
+        workspace: &Workspace,
+        payload: &Payload,
+        earlier: &[Record],
+    ) -> Result<Option<UserError>, UserError> {
+        match payload {
+            Payload::Packed(packed) => package_marks::find_duplicate(workspace, packed, earlier),
+            _ => Ok(None),
+        }
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        sign_preview::correction_hint(payload)
+    }
+
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+        sign_preview::effects(signing)
+    }
+}

@@ -8,13 +8,11 @@ use crate::error::{ErrorCode, UserError};
 use crate::query::timeline;
 use ledger::{Record, Subject};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::logistics::records::Packed;
-
-const PACKED: &str = "logistics.packed.1";
+use systems::{KindId, Payload};
 
 fn parse_packing(record: &Record) -> Result<Option<Packed>, UserError> {
-    if record.kind().as_str() != PACKED {
+    if record.kind().as_str() != KindId::Packed.text() {
         return Ok(None);
     }
     Ok(match Payload::parse(record.kind(), record.body_json())? {
@@ -45,12 +43,9 @@ fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Resul
 /// it.
 pub(crate) fn find_duplicate(
     workspace: &Workspace,
-    record: &Record,
+    packed: &Packed,
     earlier: &[Record],
 ) -> Result<Option<UserError>, UserError> {
-    let Some(packed) = parse_packing(record)? else {
-        return Ok(None);
-    };
     let known = marks(workspace, &packed.shipment, earlier)?;
     let mut packages = packed.packages.iter().enumerate();
     let repeated = packages.find(|(_, package)| known.contains(&package.mark));

@@ -1,8 +1,7 @@
 //! Tests that a package mark is unique within a shipment, across all packing records.
 
-use crate::business::marketplace::tests::trade::{pieces, place};
-use crate::tests::amendments::sign;
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
+use crate::testing::trade::{pieces, place};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile, sign};
 use serde_json::{Value, json};
 
 #[test]

@@ -1,14 +1,18 @@
-//! Lists the available and pending actions on orders and invoices. Actions a side can never take are omitted.
+//! The available and pending actions on listings, certificates, reviews, orders and invoices. Actions that a side can
+//! never take are omitted.
 
-pub(crate) use crate::business::marketplace::cargo::fill_packed_quantities;
-pub(crate) use crate::business::marketplace::sign_preview::preview_effects;
-
-use crate::business::{AvailableAction, PendingAction};
-use ledger::Party;
+use crate::business::system::{AvailableAction, PendingAction};
+use crate::core::convert::parse_subject;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::query::rows::newest_created_by;
+use ledger::{Party, Subject};
+use systems::KindId;
 use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
 use systems::shared::goods::{PartyRef, Quantity};
-use systems::view::{InvoiceView, OrderView};
+use systems::supply_chain::view::ProductView;
+use systems::view::{CertificateView, InvoiceView, ListingView, OrderView, ReviewView};
 
 /// Whether `us` acts for `side`: it is that side, or it is the other side and `side` is a partner without a key.
 fn acts_for(us: &Party, side: &PartyRef, other: &PartyRef) -> bool {
@@ -35,14 +39,14 @@ fn negotiation_actions(view: &OrderView, buys: bool, sells: bool) -> Vec<Availab
     let in_time = view.over.then_some("marketplace.offer-over");
     let mut actions = Vec::new();
     match view.stage {
-        OrderStage::Quoted if buys => actions.push(("marketplace.ordered", in_time)),
-        OrderStage::Ordered if sells => actions.push(("marketplace.accepted", in_time)),
+        OrderStage::Quoted if buys => actions.push((KindId::Ordered, in_time)),
+        OrderStage::Ordered if sells => actions.push((KindId::OrderAccepted, in_time)),
         _ => {}
     }
     if sells {
-        actions.push(("marketplace.quoted", None));
+        actions.push((KindId::Quoted, None));
     }
-    actions.push(("marketplace.declined", None));
+    actions.push((KindId::OrderDeclined, None));
     actions
 }
 
@@ -64,42 +68,42 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
         .any(|goods_return| goods_return.standing == ReturnStatus::Asked);
     let mut actions = Vec::new();
     if agreed && view.change.is_some() {
-        actions.push(("marketplace.change-answered", None));
+        actions.push((KindId::ChangeAnswered, None));
     }
     if buys {
         let sent = view.shipments.is_empty().then_some("marketplace.not-delivered");
-        actions.push(("marketplace.received", sent));
+        actions.push((KindId::GoodsReceived, sent));
         let mut lines = view.lines.iter();
         if lines.any(|line| millionths(&line.received) > millionths(&line.returned)) {
-            actions.push(("marketplace.return-asked", None));
+            actions.push((KindId::ReturnAsked, None));
         }
     }
     if has_open_return && (buys || return_requested) {
-        actions.push(("marketplace.return-answered", None));
+        actions.push((KindId::ReturnAnswered, None));
     }
     if has_open_return && sells {
-        actions.push(("marketplace.return-closed", None));
+        actions.push((KindId::ReturnClosed, None));
     }
     let we_buy = view.buyer == PartyRef::Party(*us);
     let refunded = |status| matches!(status, ReturnStatus::Reported | ReturnStatus::Unpaid);
     if we_buy && view.returns.iter().any(|goods_return| refunded(goods_return.standing)) {
-        actions.push(("marketplace.refund-answered", None));
+        actions.push((KindId::RefundAnswered, None));
     }
     if view.seller == PartyRef::Party(*us) {
-        actions.push(("marketplace.invoiced", None));
+        actions.push((KindId::Invoiced, None));
     }
     if (agreed && !view.complete) || has_open_return {
-        actions.push(("logistics.shipment-planned", None));
+        actions.push((KindId::ShipmentPlanned, None));
     }
     if agreed {
-        actions.push(("marketplace.change-offered", None));
+        actions.push((KindId::ChangeOffered, None));
         let has_uncounted_arrival = view
             .shipments
             .iter()
             .any(|sent| sent.arrived.is_some() && !sent.counted);
         let bound = (!view.in_vain).then_some("marketplace.bound");
         let uncounted = (we_buy && has_uncounted_arrival).then_some("marketplace.uncounted");
-        actions.push(("marketplace.declined", bound.or(uncounted)));
+        actions.push((KindId::OrderDeclined, bound.or(uncounted)));
     }
     actions
 }
@@ -111,17 +115,17 @@ pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAc
     let mut actions = Vec::new();
     if view.buyer == we && !settled {
         let already_acknowledged = (view.owed == Some(true)).then_some("marketplace.owed");
-        actions.push(("marketplace.invoice-answered", already_acknowledged));
-        actions.push(("marketplace.paid", None));
+        actions.push((KindId::InvoiceAnswered, already_acknowledged));
+        actions.push((KindId::InvoicePaid, None));
     }
     if *view.lender.as_ref().unwrap_or(&view.seller) == text && !settled {
-        actions.push(("marketplace.payment-confirmed", None));
+        actions.push((KindId::PaymentConfirmed, None));
     }
     actions
 }
 
 /// Builds a pending action. If `by` is a partner without a key, the other side acts for it.
-fn pending_action(kind: &'static str, by: &PartyRef, to: &PartyRef, until: Option<&String>) -> PendingAction {
+fn pending_action(kind: KindId, by: &PartyRef, to: &PartyRef, until: Option<&String>) -> PendingAction {
     let (by, to) = if matches!(by, PartyRef::Partner(_)) {
         (to, by)
     } else {
@@ -139,9 +143,9 @@ fn pending_action(kind: &'static str, by: &PartyRef, to: &PartyRef, until: Optio
 pub(crate) fn order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     let (buyer, seller, until) = (&view.buyer, &view.seller, view.until.as_ref());
     match view.stage {
-        OrderStage::Enquired => vec![pending_action("marketplace.quoted", seller, buyer, None)],
-        OrderStage::Quoted if !view.over => vec![pending_action("marketplace.ordered", buyer, seller, until)],
-        OrderStage::Ordered if !view.over => vec![pending_action("marketplace.accepted", seller, buyer, until)],
+        OrderStage::Enquired => vec![pending_action(KindId::Quoted, seller, buyer, None)],
+        OrderStage::Quoted if !view.over => vec![pending_action(KindId::Ordered, buyer, seller, until)],
+        OrderStage::Ordered if !view.over => vec![pending_action(KindId::OrderAccepted, seller, buyer, until)],
         OrderStage::Agreed | OrderStage::Cancelled => agreed_order_pending_actions(view),
         _ => Vec::new(),
     }
@@ -154,28 +158,23 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     if let Some(change) = view.change.as_ref().filter(|_| agreed) {
         let buyers = matches!(buyer, PartyRef::Party(party) if party.to_string() == change.by);
         let (by, to) = if buyers { (seller, buyer) } else { (buyer, seller) };
-        pending.push(pending_action("marketplace.change-answered", by, to, None));
+        pending.push(pending_action(KindId::ChangeAnswered, by, to, None));
     }
     if agreed && view.shipments.is_empty() {
-        pending.push(pending_action(
-            "logistics.shipment-planned",
-            seller,
-            buyer,
-            Some(&view.by),
-        ));
+        pending.push(pending_action(KindId::ShipmentPlanned, seller, buyer, Some(&view.by)));
     }
     if view.shipments.iter().any(|sent| sent.to_count) && matches!(buyer, PartyRef::Party(_)) {
-        pending.push(pending_action("marketplace.received", buyer, seller, None));
+        pending.push(pending_action(KindId::GoodsReceived, buyer, seller, None));
     }
     if is_unbilled(view) {
-        pending.push(pending_action("marketplace.invoiced", seller, buyer, None));
+        pending.push(pending_action(KindId::Invoiced, seller, buyer, None));
     }
     for goods_return in &view.returns {
         match goods_return.standing {
-            ReturnStatus::Asked => pending.push(pending_action("marketplace.return-answered", seller, buyer, None)),
-            ReturnStatus::Agreed => pending.push(pending_action("marketplace.return-closed", seller, buyer, None)),
+            ReturnStatus::Asked => pending.push(pending_action(KindId::ReturnAnswered, seller, buyer, None)),
+            ReturnStatus::Agreed => pending.push(pending_action(KindId::ReturnClosed, seller, buyer, None)),
             ReturnStatus::Reported if matches!(buyer, PartyRef::Party(_)) => {
-                pending.push(pending_action("marketplace.refund-answered", buyer, seller, None));
+                pending.push(pending_action(KindId::RefundAnswered, buyer, seller, None));
             }
             ReturnStatus::Reported | ReturnStatus::Unpaid | ReturnStatus::Ended | ReturnStatus::Refunded => {}
         }
@@ -209,9 +208,78 @@ pub(crate) fn invoice_pending_actions(view: &InvoiceView) -> Vec<PendingAction> 
     match view.standing {
         // A buyer without a key cannot acknowledge a debt, and the seller must not do so for it.
         InvoiceStatus::Open if matches!(buyer, PartyRef::Partner(_)) => Vec::new(),
-        InvoiceStatus::Open => vec![pending_action("marketplace.invoice-answered", buyer, &seller, due)],
-        InvoiceStatus::Owed => vec![pending_action("marketplace.paid", buyer, &payee, due)],
-        InvoiceStatus::Reported => vec![pending_action("marketplace.payment-confirmed", &payee, buyer, None)],
+        InvoiceStatus::Open => vec![pending_action(KindId::InvoiceAnswered, buyer, &seller, due)],
+        InvoiceStatus::Owed => vec![pending_action(KindId::InvoicePaid, buyer, &payee, due)],
+        InvoiceStatus::Reported => vec![pending_action(KindId::PaymentConfirmed, &payee, buyer, None)],
         InvoiceStatus::Disputed | InvoiceStatus::Settled => Vec::new(),
+    }
+}
+
+/// The actions available to `us` on a listing.
+pub(crate) fn listing_actions(workspace: &Workspace, view: &ListingView, us: &Party) -> Vec<AvailableAction> {
+    if view.seller == us.to_string() {
+        let ended = !view.on_offer && !view.recalled;
+        return vec![
+            (KindId::ListingChanged, None),
+            (KindId::ListingEnded, ended.then_some("marketplace.already-ended")),
+        ];
+    }
+    let mut actions = Vec::new();
+    if view.on_offer {
+        actions.extend([(KindId::Ordered, None), (KindId::Enquired, None)]);
+    }
+    if has_received_product(workspace, view, us).unwrap_or_default() {
+        actions.push((KindId::Reviewed, None));
+    }
+    actions.push((KindId::Certified, None));
+    actions
+}
+
+/// Whether `us` has confirmed receipt of the listed product.
+fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool, UserError> {
+    for row in newest_created_by(workspace, "order", us)? {
+        let entry = workspace.node.entry(&parse_subject(&row.subject)?)?;
+        let received = entry
+            .as_ref()
+            .and_then(|entry| entry.state.order())
+            .is_some_and(|order| {
+                let mut lines = order.lines.iter().zip(order.received_amounts);
+                *order.buyer == PartyRef::Party(*us)
+                    && lines.any(|(line, received)| *received > 0 && line.product.as_str() == view.product)
+            });
+        if received {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The actions available to `us` on a certificate.
+pub(crate) fn certificate_actions(view: &CertificateView, us: &Party) -> Vec<AvailableAction> {
+    let revoked = view.revoked.as_ref().map(|_| "marketplace.already-ended");
+    match view.issuer == us.to_string() {
+        true => vec![(KindId::CertificateRevoked, revoked)],
+        false => Vec::new(),
+    }
+}
+
+/// The actions available to `us` on a review.
+pub(crate) fn review_actions(view: &ReviewView, us: &Party) -> Vec<AvailableAction> {
+    let seller = view.listing.parse::<Subject>().ok().and_then(|listing| listing.owner());
+    match seller == Some(*us) {
+        true => vec![(
+            KindId::ReviewAnswered,
+            view.reply.as_ref().map(|_| "marketplace.review-reply"),
+        )],
+        false => Vec::new(),
+    }
+}
+
+/// The marketplace action on a product: its owner may list it, others may certify it.
+pub(crate) fn product_action(view: &ProductView, ours: bool) -> Option<AvailableAction> {
+    match (ours, &view.listing) {
+        (true, None) => Some((KindId::Listed, None)),
+        (true, Some(_)) => None,
+        (false, _) => Some((KindId::Certified, None)),
     }
 }

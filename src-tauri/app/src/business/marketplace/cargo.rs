@@ -2,10 +2,10 @@
 //! notified only of movements.
 
 use crate::api::View;
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
-use crate::query::names;
+use crate::query::views;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::{Content, Package};
@@ -58,8 +58,7 @@ fn kind_of(workspace: &Workspace, goods: &Subject) -> Result<GoodsKind, UserErro
 /// Sets, for each shipment of an order, the packed quantity of each order line.
 pub(crate) fn fill_packed_quantities(workspace: &Workspace, order: &mut OrderView) -> Result<(), UserError> {
     for order_shipment in &mut order.shipments {
-        let Some(View::Shipment(shipment)) = detail::view(workspace, &names::parse_subject(&order_shipment.subject)?)?
-        else {
+        let Some(View::Shipment(shipment)) = views::view(workspace, &parse_subject(&order_shipment.subject)?)? else {
             continue;
         };
         let contents = contents(workspace, &shipment.packages)?;

@@ -1,17 +1,16 @@
 //! Stores and fetches listing pictures. A page references them by hash, and they are downloaded directly from the
 //! seller's desktop.
 
-use crate::App;
 use crate::api::{PictureReply, StoredPicture};
-use crate::core::settings;
+use crate::core::convert::{decode_base64, encode_base64};
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use ledger::{Hash, Party};
 use node::{BlobStore, picture_type};
 
 /// Stores a picture for a page that is being edited.
-pub(crate) fn store(app: &App, file: &str) -> Result<StoredPicture, UserError> {
-    let workspace = app.workspace()?;
-    let bytes = settings::decode_base64(file, "file")?;
+pub(crate) fn store(workspace: &Workspace, file: &str) -> Result<StoredPicture, UserError> {
+    let bytes = decode_base64(file, "file")?;
     if picture_type(&bytes).is_none() {
         return Err(UserError::new(ErrorCode::NotAPicture).at("file"));
     }
@@ -20,8 +19,7 @@ pub(crate) fn store(app: &App, file: &str) -> Result<StoredPicture, UserError> {
 }
 
 /// Loads a seller's picture, downloading and caching it if it is not stored locally.
-pub(crate) fn load(app: &App, hash: &str, seller: &str) -> Result<PictureReply, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn load(workspace: &Workspace, hash: &str, seller: &str) -> Result<PictureReply, UserError> {
     let bad = |what: &str| UserError::new(ErrorCode::BadCall).with("what", what);
     let hash: Hash = hash.parse().map_err(|_| bad("hash"))?;
     let seller: Party = seller.parse().map_err(|_| bad("seller"))?;
@@ -37,7 +35,7 @@ pub(crate) fn load(app: &App, hash: &str, seller: &str) -> Result<PictureReply, 
     }
     let address = found.and_then(|bytes| {
         let media = picture_type(&bytes)?;
-        Some(format!("data:{media};base64,{}", settings::encode_base64(&bytes)))
+        Some(format!("data:{media};base64,{}", encode_base64(&bytes)))
     });
     Ok(PictureReply { address })
 }

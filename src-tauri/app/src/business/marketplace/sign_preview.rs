@@ -1,28 +1,60 @@
-//! Previews the effects of placing or accepting an order and of acknowledging an invoice.
+//! Previews the effects of signing a record about listings, certificates, orders or invoices.
 
 use crate::api::{SigningEffect, View};
 use crate::business::effects::{
-    effect_message, entered_prices, invoice_amount, load_order, order_total, order_total_by_subject, prices_total,
+    effect_message, entered_prices, invoice_amount, load_order, order_total, order_total_by_subject,
+    past_delivery_warning, prices_total,
 };
-use crate::business::parse_party;
+use crate::business::system::Signing;
+use crate::business::unread_amount::prices_record;
+use crate::core::convert::parse_party;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
 use crate::pdf::values;
-use crate::query::names;
+use crate::query::{names, views};
 use crate::records::compose::PrivateValues;
-use ledger::{Party, Subject, Time};
+use crate::records::private::find_record;
+use crate::records::subjects::creating_record;
+use ledger::{Party, Record, Subject, Time};
 use systems::Payload;
-use systems::marketplace::records::{InvoiceAnswered, Ordered};
+use systems::marketplace::records::{Change, InvoiceAnswered, Ordered};
 use systems::shared::goods::PartyRef;
 
-pub(crate) fn preview_effects(
-    workspace: &Workspace,
-    us: &Party,
-    payload: &Payload,
-    private: Option<&PrivateValues>,
-) -> Result<Vec<SigningEffect>, UserError> {
+/// How a mistake in one of our kinds can be fixed after signing.
+pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
     match payload {
+        Payload::GoodsReceived(_) => Some("consequence.permanent"),
+        Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => Some("consequence.page-replaced"),
+        Payload::Certified(_) => Some("consequence.ended"),
+        _ => None,
+    }
+}
+
+/// The record with the private amount that one of our kinds binds its author to.
+pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+    Ok(match payload {
+        Payload::Ordered(record) => record.quotation.and_then(|id| find_record(workspace, &id)),
+        Payload::OrderAccepted(record) => prices_record(workspace, &record.order)?,
+        Payload::OrderConfirmed(record) => prices_record(workspace, &record.order)?,
+        Payload::ChangeAnswered(record) if matches!(record.agreed, Some(Change::Lines(_))) => {
+            find_record(workspace, &record.offer)
+        }
+        Payload::InvoiceAnswered(record) if record.owed => creating_record(workspace, &record.invoice)?,
+        _ => None,
+    })
+}
+
+/// The effects of signing one of our kinds.
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    let Signing {
+        workspace,
+        us,
+        payload,
+        private,
+    } = *signing;
+    match payload {
+        Payload::CertificateRevoked(_) => Ok(vec![effect_message("consequence.backing-ends", [])]),
+        Payload::Quoted(record) => Ok(Vec::from_iter(past_delivery_warning(workspace, record.delivery.by))),
         Payload::Ordered(record) => preview_order(workspace, us, record, private),
         Payload::OrderAccepted(record) => preview_acceptance(workspace, &record.order),
         Payload::InvoiceAnswered(record) if record.owed => preview_invoice_acknowledgement(workspace, record),
@@ -47,7 +79,8 @@ fn preview_order(
         let amount = values::money(&amount);
         effect_message("consequence.order-binds", [("party", party), ("amount", amount)])
     });
-    Ok(binds.into_iter().collect())
+    let late = past_delivery_warning(workspace, record.delivery.by);
+    Ok(binds.into_iter().chain(late).collect())
 }
 
 fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>, UserError> {
@@ -63,14 +96,17 @@ fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<Si
         let amount = values::money(&amount);
         effect_message("consequence.order-earns", [("party", party), ("amount", amount)])
     });
-    Ok(delivers.into_iter().chain(earns).collect())
+    let late = order
+        .delivery
+        .and_then(|delivery| past_delivery_warning(workspace, delivery.by));
+    Ok(delivers.into_iter().chain(earns).chain(late).collect())
 }
 
 fn preview_invoice_acknowledgement(
     workspace: &Workspace,
     record: &InvoiceAnswered,
 ) -> Result<Vec<SigningEffect>, UserError> {
-    let Some(View::Invoice(invoice)) = detail::view_with_pending(workspace, &record.invoice)? else {
+    let Some(View::Invoice(invoice)) = views::view_with_pending(workspace, &record.invoice)? else {
         return Ok(Vec::new());
     };
     let amount = invoice_amount(workspace, &invoice)?;

@@ -1,21 +1,20 @@
 //! Creates and tests the printed recovery kit, and deletes its file (docs/decisions/0011-recovery-kit.md).
 
-use super::{fingerprint, phrase, recovery_sheet, require_root};
-use crate::App;
+use super::mandates::{self, fingerprint, require_root};
+use super::{phrase, recovery_sheet};
 use crate::api::{CreatedKit, GeneratedFile, KeysPage, KitLine, KitTestResult};
-use crate::attachments::DECRYPTION_KEY;
-use crate::business::alliance::NODE_KEY;
-use crate::core::workspace::{VOTE_KEY, Workspace};
+use crate::core::convert::saturating_u32;
+use crate::core::files::{self, write_new_file};
+use crate::core::keys::{self, DECRYPTION_KEY, NODE_KEY, VOTE_KEY};
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use crate::i18n::Language;
-use crate::lifecycle::session::saturating_u32;
 use ledger::{Hash, PublicKey, SecretKey, Time};
 use node::Keystore;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
-use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use systems::parties::state::PartyState;
 use zeroize::Zeroizing;
 
@@ -151,29 +150,9 @@ pub(crate) fn is_tested(kits: &Kits, key: &PublicKey) -> bool {
     kits.get(key).is_some_and(|info| info.tried.is_some())
 }
 
-/// The default output folder: the user's downloads, or else the data folder.
-pub(crate) fn default_folder(app: &App) -> PathBuf {
-    let set = |name: &str| {
-        std::env::var_os(name)
-            .filter(|value| !value.is_empty())
-            .map(PathBuf::from)
-    };
-    let home = set(if cfg!(windows) { "USERPROFILE" } else { "HOME" });
-    let downloads = set("XDG_DOWNLOAD_DIR").or_else(|| home.map(|home| home.join("Downloads")));
-    downloads
-        .filter(|path| path.is_dir())
-        .unwrap_or_else(|| app.folder.path().to_path_buf())
-}
-
 /// The output path: a file in the given folder, or the given file path. An existing file is never overwritten.
-fn output_path(app: &App, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, UserError> {
-    let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
-    let place = requested.unwrap_or_else(|| default_folder(app));
-    if !place.is_absolute() {
-        return Err(UserError::new(ErrorCode::KeysPathRelative)
-            .at("to")
-            .with("value", place.display()));
-    }
+fn output_path(workspace: &Workspace, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, UserError> {
+    let place = files::destination(workspace, to)?;
     if place.is_dir() {
         let name = fingerprint(key).replace(' ', "-");
         return Ok(place.join(format!("sealroad-recovery-kit-{name}.html")));
@@ -183,21 +162,20 @@ fn output_path(app: &App, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, 
 
 /// Creates a kit and writes its recovery sheet. That file is the only copy of the secret, which is neither stored nor
 /// returned.
-pub(crate) fn create(app: &App, to: Option<&str>, language: Language) -> Result<CreatedKit, UserError> {
-    let workspace = app.workspace()?;
-    let state = require_root(&workspace)?;
+pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language) -> Result<CreatedKit, UserError> {
+    let state = require_root(workspace)?;
     let seed = Zeroizing::new(node::random::<32>()?);
     let key = SecretKey::from_seed(&seed).public();
-    let path = output_path(app, to, &key)?;
+    let path = output_path(workspace, to, &key)?;
     let now = workspace.clock.now().to_string();
-    let page = recovery_sheet::render(&workspace, &seed, &key, language)?;
+    let page = recovery_sheet::render(workspace, &seed, &key, language)?;
     if !workspace.is_sample() {
-        prune_escrow(&workspace, &[state.kit_key().copied()])?;
-        escrow_keys(&workspace, &key, &seed)?;
+        prune_escrow(workspace, &[state.kit_key().copied()])?;
+        escrow_keys(workspace, &key, &seed)?;
     }
     write_new_file(&path, page.as_bytes())?;
     save(
-        &workspace,
+        workspace,
         &key,
         &KitInfo {
             made: Some(now),
@@ -205,7 +183,7 @@ pub(crate) fn create(app: &App, to: Option<&str>, language: Language) -> Result<
             file: Some(path.clone()),
         },
     )?;
-    app.listeners.emit(&json!({ "event": "session" }));
+    workspace.listeners.session_changed();
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     Ok(CreatedKit {
         key: key.to_string(),
@@ -219,44 +197,23 @@ pub(crate) fn create(app: &App, to: Option<&str>, language: Language) -> Result<
     })
 }
 
-/// Writes a new file that only the user can read; never overwrites.
-fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
-    let mut options = std::fs::OpenOptions::new();
-    options.write(true).create_new(true);
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::OpenOptionsExt as _;
-        options.mode(0o600);
-    }
-    let written = options.open(path).and_then(|mut file| {
-        file.write_all(bytes)?;
-        file.sync_all()
-    });
-    written.map_err(|error| match error.kind() {
-        std::io::ErrorKind::AlreadyExists => UserError::new(ErrorCode::KeysFileExists)
-            .at("to")
-            .with("path", path.display()),
-        _ => UserError::file(path, &error).at("to"),
-    })
-}
-
 /// Derives the secret that encrypts an escrowed key.
 fn escrow_secret(domain: &[u8], seed: &[u8; 32]) -> [u8; 32] {
     *Hash::of_parts(&[domain, seed]).as_bytes()
 }
 
 /// A key escrowed under a kit.
-pub(super) struct EscrowedKey {
+pub(crate) struct EscrowedKey {
     /// Its name in the key file.
-    pub(super) name: &'static str,
+    pub(crate) name: &'static str,
     /// The encrypted key.
-    pub(super) sealed: String,
+    pub(crate) sealed: String,
     /// The secret that decrypts it.
-    pub(super) secret: [u8; 32],
+    pub(crate) secret: [u8; 32],
 }
 
 /// The escrowed keys of a kit that its seed can decrypt.
-pub(super) fn escrowed_keys(
+pub(crate) fn escrowed_keys(
     workspace: &Workspace,
     key: &PublicKey,
     seed: &[u8; 32],
@@ -274,12 +231,11 @@ pub(super) fn escrowed_keys(
 }
 
 /// Tests whether a phrase matches the current kit or the newest one created here. Only a tested kit counts as usable.
-pub(crate) fn test_phrase(app: &App, text: &str) -> Result<KitTestResult, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestResult, UserError> {
     let entered = phrase::parse(text)?;
     let key = SecretKey::from_seed(&entered.seed).public();
-    let state = super::party_state(&workspace, &workspace.identity().party)?;
-    let mut kits = load_all(&workspace)?;
+    let state = keys::party_state(workspace, &workspace.identity().party)?;
+    let mut kits = load_all(workspace)?;
     let current = state.as_ref().and_then(PartyState::kit_key);
     let new = unregistered(state.as_ref(), &kits).map(|(key, _)| key);
     if current != Some(&key) && new != Some(key) {
@@ -298,13 +254,13 @@ pub(crate) fn test_phrase(app: &App, text: &str) -> Result<KitTestResult, UserEr
     }
     let mut info = kits.remove(&key).unwrap_or_default();
     info.tried = Some(workspace.clock.now().to_string());
-    save(&workspace, &key, &info)?;
+    save(workspace, &key, &info)?;
     if !workspace.is_sample() {
         // The kit may be older than some of our keys, or than this local store.
-        escrow_keys(&workspace, &key, &entered.seed)?;
+        escrow_keys(workspace, &key, &entered.seed)?;
     }
-    prune_escrow(&workspace, &[current.copied(), new])?;
-    app.listeners.emit(&json!({ "event": "session" }));
+    prune_escrow(workspace, &[current.copied(), new])?;
+    workspace.listeners.session_changed();
     Ok(KitTestResult {
         key: key.to_string(),
         fingerprint: fingerprint(&key),
@@ -313,15 +269,14 @@ pub(crate) fn test_phrase(app: &App, text: &str) -> Result<KitTestResult, UserEr
 }
 
 /// Deletes the recovery sheet files of all kits.
-pub(crate) fn delete_sheets(app: &App) -> Result<KeysPage, UserError> {
-    let workspace = app.workspace()?;
-    for (key, mut info) in load_all(&workspace)? {
+pub(crate) fn delete_sheets(workspace: &Workspace) -> Result<KeysPage, UserError> {
+    for (key, mut info) in load_all(workspace)? {
         let Some(file) = info.file.take() else { continue };
         match std::fs::remove_file(&file) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(UserError::file(&file, &error)),
-            _ => save(&workspace, &key, &info)?,
+            _ => save(workspace, &key, &info)?,
         }
     }
-    app.listeners.emit(&json!({ "event": "session" }));
-    super::page(app)
+    workspace.listeners.session_changed();
+    mandates::page(workspace)
 }

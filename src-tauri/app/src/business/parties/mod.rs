@@ -1,275 +1,41 @@
-//! Manages a firm's keys: mandates and their expiry, the printed recovery kit, and recovery after a loss.
+//! Party use cases: profiles, partners, keys and the printed recovery kit.
 
+mod actions;
+pub(crate) mod home;
 pub(crate) mod kit;
+pub(crate) mod mandates;
 pub mod phrase;
 mod recovery_sheet;
+mod sign_preview;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
-use super::alliance;
-use crate::App;
-use crate::api::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
-use crate::attachments::DECRYPTION_KEY;
-use crate::core::workspace::{VOTE_KEY, Workspace};
-use crate::error::{ErrorCode, UserError};
-use crate::features::review;
-use crate::lifecycle::session::{ROOT, saturating_u32};
-use crate::query::timeline;
-use ledger::{Party, PublicKey, Subject, Time};
-use std::collections::BTreeMap;
-use systems::parties::records::Holder;
-use systems::parties::state::{Mandate, PartyState};
-use systems::{Payload, State};
+use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
+use crate::api::{SigningEffect, View};
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use systems::Payload;
 
-/// Days before a mandate's expiry from which a warning is shown.
-pub(crate) const EXPIRY_WARNING_DAYS: u32 = 30;
+/// The parties system.
+pub(super) struct Parties;
 
-/// Four groups of four hex digits of SHA-256 over the key's did:key.
-pub(crate) fn fingerprint(key: &PublicKey) -> String {
-    review::fingerprint(key.to_string().as_bytes())
-}
-
-/// A party's state with its keys; `None` until it is registered and synced.
-pub(crate) fn party_state(workspace: &Workspace, party: &Party) -> Result<Option<PartyState>, UserError> {
-    let entry = workspace.node.entry(&Subject::party(party))?;
-    Ok(entry.and_then(|entry| match entry.state.as_ref() {
-        State::Party(state) => Some(state.clone()),
-        _ => None,
-    }))
-}
-
-/// This installation's record-signing keys, by keystore name.
-pub(crate) fn local_keys(workspace: &Workspace) -> BTreeMap<String, PublicKey> {
-    let keys = workspace.keys();
-    let Some(keys) = keys.as_ref() else {
-        return BTreeMap::new();
-    };
-    let signing = keys
-        .names()
-        .into_iter()
-        .filter(|name| ![VOTE_KEY, alliance::NODE_KEY, DECRYPTION_KEY].contains(&name.as_str()));
-    signing
-        .filter_map(|name| Some((name.clone(), keys.get(&name)?.public())))
-        .collect()
-}
-
-/// The name of the local key to sign with: the root key, or else the most recently granted one that is valid at `time`.
-pub(crate) fn signing_key_name(state: &PartyState, local: &BTreeMap<String, PublicKey>, time: Time) -> Option<String> {
-    let name = |key: &PublicKey| local.iter().find(|(_, own)| *own == key).map(|(name, _)| name.clone());
-    let granted = |mandate: &&Mandate| is_granted(mandate) && mandate.is_active(time);
-    let mut granted = state.keys.iter().rev().filter(granted);
-    state
-        .root_key()
-        .and_then(name)
-        .or_else(|| granted.find_map(|mandate| name(&mandate.key)))
-}
-
-fn is_granted(mandate: &Mandate) -> bool {
-    matches!(mandate.holder, Some(Holder::Clerk | Holder::Device))
-}
-
-/// A key's authority for the firm at this time.
-pub(crate) fn key_authority(state: Option<&PartyState>, key: &PublicKey, time: Time) -> KeyAuthority {
-    let Some(state) = state else {
-        return KeyAuthority::Waiting;
-    };
-    if state.root_key() == Some(key) {
-        return KeyAuthority::Root;
-    }
-    let known: Vec<&Mandate> = state.keys.iter().filter(|mandate| mandate.key == *key).collect();
-    if known.is_empty() {
-        KeyAuthority::Waiting
-    } else if known.iter().any(|mandate| mandate.is_active(time)) {
-        KeyAuthority::Granted
-    } else {
-        KeyAuthority::Ended
-    }
-}
-
-/// The key this installation signs with, and its status.
-pub(crate) fn own_key(workspace: &Workspace) -> Result<Option<OwnKey>, UserError> {
-    let identity = workspace.identity();
-    let Some(key) = workspace.public_key(&identity.key) else {
-        return Ok(None);
-    };
-    let state = party_state(workspace, &identity.party)?;
-    // An unregistered party will register with this key as its root.
-    let is_root = state.is_none() && identity.party == Party::of(key);
-    Ok(Some(OwnKey {
-        key: key.to_string(),
-        fingerprint: fingerprint(&key),
-        standing: if is_root {
-            KeyAuthority::Root
-        } else {
-            key_authority(state.as_ref(), &key, workspace.clock.now())
-        },
-    }))
-}
-
-/// Checks that we hold the root key, which alone can name a kit or a new root key, before doing work that would be
-/// rejected.
-pub(crate) fn require_root(workspace: &Workspace) -> Result<PartyState, UserError> {
-    if workspace.is_locked() {
-        return Err(UserError::new(ErrorCode::Locked));
-    }
-    let identity = workspace.identity();
-    let state = party_state(workspace, &identity.party)?.ok_or_else(|| UserError::new(ErrorCode::KeysPartyUnseen))?;
-    if state.root_key() == workspace.public_key(&identity.key).as_ref() {
-        Ok(state)
-    } else {
-        Err(UserError::new(ErrorCode::PartiesRootOnly))
-    }
-}
-
-/// Facts from the firm's records that its current key state lacks.
-struct KeyHistory {
-    /// Witnessed times of the blocks that changed the keys.
-    times: BTreeMap<u64, Time>,
-    /// Keys, with block heights, that were granted or extended while the root key may have been stolen. Such mandates
-    /// outlive that root key.
-    suspect: Vec<(PublicKey, u64)>,
-}
-
-impl KeyHistory {
-    fn load(workspace: &Workspace, party: &Party, state: Option<&PartyState>) -> Result<Self, UserError> {
-        let history = timeline::history(workspace, &Subject::party(party))?;
-        let times = history
-            .iter()
-            .map(|decoded| (decoded.stored.height, decoded.stored.time));
-        let granted = |decoded: &timeline::DecodedRecord| {
-            let key = match &decoded.payload {
-                Payload::MandateGranted(granted) => granted.key,
-                Payload::RecoveryNamed(named) => named.key,
-                _ => return None,
-            };
-            let stored = &decoded.stored;
-            let suspected = state?.is_suspect(stored.record.key(), stored.height, stored.time);
-            suspected.then_some((key, stored.height))
-        };
-        Ok(Self {
-            times: times.collect(),
-            suspect: history.iter().filter_map(granted).collect(),
-        })
+impl BusinessSystem for Parties {
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        actions::available(view, viewer)
     }
 
-    fn is_suspect(&self, mandate: &Mandate) -> bool {
-        let matches_mandate = |(key, height): &(PublicKey, u64)| *key == mandate.key && mandate.from <= *height;
-        mandate.revoked.is_none() && self.suspect.iter().any(matches_mandate)
-    }
-}
-
-fn mandate_status(mandate: &Mandate, now: Time) -> MandateStatus {
-    let soon = now.plus_millis(i64::from(EXPIRY_WARNING_DAYS) * 24 * 60 * 60 * 1000);
-    match (mandate.revoked, mandate.until) {
-        (Some(_), _) => MandateStatus::Revoked,
-        (None, Some(until)) if until < now => MandateStatus::Expired,
-        (None, Some(until)) if until <= soon => MandateStatus::Expiring,
-        (None, _) => MandateStatus::InForce,
-    }
-}
-
-/// The keys of our firm.
-pub(crate) fn page(app: &App) -> Result<KeysPage, UserError> {
-    let workspace = app.workspace()?;
-    let identity = workspace.identity();
-    let (now, local) = (workspace.clock.now(), local_keys(&workspace));
-    let state = party_state(&workspace, &identity.party)?;
-    let history = KeyHistory::load(&workspace, &identity.party, state.as_ref())?;
-    let line = |mandate: &Mandate| KeyLine {
-        key: mandate.key.to_string(),
-        fingerprint: fingerprint(&mandate.key),
-        holder: mandate.holder,
-        label: mandate.label.clone(),
-        kinds: mandate.kinds.clone(),
-        height: saturating_u32(mandate.from),
-        since: history.times.get(&mandate.from).map(Time::to_string),
-        until: mandate.until.map(|until| until.to_string()),
-        standing: mandate_status(mandate, now),
-        revoked_height: mandate.revoked.map(saturating_u32),
-        revoked: mandate
-            .revoked
-            .and_then(|height| history.times.get(&height))
-            .map(Time::to_string),
-        suspected_since: mandate.suspected_since.map(|since| since.to_string()),
-        doubtful: history.is_suspect(mandate),
-        here: local.values().any(|key| *key == mandate.key),
-    };
-    let known = state.as_ref().map_or(&[][..], |state| &state.keys);
-    let root = state.as_ref().and_then(PartyState::root_key);
-    let is_root = |mandate: &&Mandate| mandate.holder.is_none() && root == Some(&mandate.key);
-    let listed = |mandate: &&Mandate| mandate.holder != Some(Holder::Kit) && !is_root(mandate);
-    let kits = kit::load_all(&workspace)?;
-    Ok(KeysPage {
-        party: identity.party.to_string(),
-        root: known.iter().find(is_root).map(line),
-        kit: current_kit(state.as_ref(), &history, &kits),
-        new_kit: kit::unregistered(state.as_ref(), &kits).map(|(key, info)| kit::line(&key, info, None)),
-        keys: known.iter().rev().filter(listed).map(line).collect(),
-        ours: own_key(&workspace)?,
-        pending: pending(&workspace, &identity.party)?,
-        folder: kit::default_folder(app).display().to_string(),
-    })
-}
-
-fn current_kit(state: Option<&PartyState>, history: &KeyHistory, kits: &kit::Kits) -> Option<KitLine> {
-    let key = state?.kit_key()?;
-    let mandate = state?.keys.iter().find(|mandate| mandate.key == *key)?;
-    let info = kits.get(key).cloned().unwrap_or_default();
-    Some(KitLine {
-        doubtful: history.is_suspect(mandate),
-        ..kit::line(key, info, Some(history.times.get(&mandate.from).copied()))
-    })
-}
-
-fn pending(workspace: &Workspace, party: &Party) -> Result<Vec<PendingKey>, UserError> {
-    let mut pending = Vec::new();
-    for record in workspace.node.outbox()? {
-        if record.party() != party {
-            continue;
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<(), UserError> {
+        match payload {
+            Payload::RecoveryNamed(named) => kit::require_tested(workspace, &named.key),
+            _ => Ok(()),
         }
-        let key = match Payload::parse(record.kind(), record.body_json())? {
-            Payload::MandateGranted(granted) => granted.key,
-            Payload::MandateRevoked(revoked) => revoked.key,
-            Payload::RootReplaced(replaced) => replaced.key,
-            Payload::RecoveryNamed(named) => named.key,
-            _ => continue,
-        };
-        pending.push(PendingKey {
-            record: record.id().to_string(),
-            kind: record.kind().without_form().to_owned(),
-            key: key.to_string(),
-        });
     }
-    Ok(pending)
-}
 
-/// Returns a local key that the firm has never used, to become the root key. It is generated and stored if there is
-/// none.
-pub(crate) fn next_root_key(app: &App) -> Result<NextKey, UserError> {
-    let workspace = app.workspace()?;
-    if workspace.is_sample() {
-        return Err(UserError::new(ErrorCode::NotInTheSample));
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        sign_preview::correction_hint(payload)
     }
-    let key = unused_root_key(&workspace, &require_root(&workspace)?)?;
-    Ok(NextKey {
-        key: key.to_string(),
-        fingerprint: fingerprint(&key),
-    })
-}
 
-/// The first of our numbered root keys that the firm has never used; see [`next_root_key`].
-fn unused_root_key(workspace: &Workspace, state: &PartyState) -> Result<PublicKey, UserError> {
-    let mut keys = workspace.keys();
-    let keys = keys.as_mut().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
-    let used = |key: &PublicKey| state.keys.iter().any(|mandate| mandate.key == *key);
-    let mut name = ROOT.to_owned();
-    let mut number = 1_u32;
-    loop {
-        let key = keys.get_or_create(&name)?;
-        if !used(&key) {
-            return Ok(key);
-        }
-        number = number.saturating_add(1);
-        name = format!("{ROOT}-{number}");
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+        sign_preview::effects(signing)
     }
 }

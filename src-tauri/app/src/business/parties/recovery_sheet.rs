@@ -1,6 +1,8 @@
 //! Renders a kit's recovery sheet as one self-contained A4 (ISO 216) HTML page without scripts.
 
-use super::{fingerprint, phrase};
+use super::mandates::fingerprint;
+use super::phrase;
+use crate::core::convert::in_language;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use crate::i18n::{Language, translate};
@@ -41,7 +43,7 @@ pub(super) fn render(
     let (lang, title) = (language_tag(language), translated("kit.title"));
     let now = workspace.clock.now().to_string();
     let facts = [
-        ("kit.firm", escape_html(names::in_language(&name, language)), ""),
+        ("kit.firm", escape_html(in_language(&name, language)), ""),
         ("kit.party", party.to_string(), "mono"),
         ("kit.network", escape_html(workspace.node.genesis().name()), ""),
         ("kit.network-id", network.to_string(), "mono"),

@@ -1,12 +1,12 @@
 //! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
 
 use crate::api::{Home, HomeEntry, View};
+use crate::business::home_entries::{MAX_OPEN_SUBJECTS, MAX_ROWS, entry};
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
-use crate::features::home::{MAX_OPEN_SUBJECTS, MAX_ROWS, entry, open_subjects};
-use crate::lifecycle::offline_evidence;
-use crate::query::{names, recalls, timeline};
+use crate::query::rows::{self, open};
+use crate::query::{names, recalls, timeline, views};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
@@ -22,11 +22,11 @@ const MAX_RECALLED: u32 = 500;
 
 /// Adds the entries about goods.
 pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
-    let lots = offline_evidence::newest_rows(workspace, &["lot"], "all", MAX_ROWS)?;
+    let lots = rows::newest(workspace, &["lot"], "all", MAX_ROWS)?;
     add_recalls(workspace, &lots, home)?;
     for row in lots {
-        let subject = names::parse_subject(&row.subject)?;
-        let Some(View::Lot(lot)) = detail::view(workspace, &subject)? else {
+        let subject = parse_subject(&row.subject)?;
+        let Some(View::Lot(lot)) = views::view(workspace, &subject)? else {
             continue;
         };
         let Some(until) = upcoming_expiry(&lot.inspections, now) else {
@@ -42,14 +42,14 @@ pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> 
 
 /// Adds our recalled goods, and our lots made from recalled goods.
 fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(), UserError> {
-    let direct = offline_evidence::newest_rows(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
-    let derived = offline_evidence::newest_rows(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
+    let direct = rows::newest(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
+    let derived = rows::newest(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
     if direct.len().max(derived.len()) >= MAX_RECALLED as usize {
         home.watch.push(entry("more-recalls", None, None, &[]));
     }
     let mut shown = BTreeSet::new();
     for row in direct {
-        let subject = names::parse_subject(&row.subject)?;
+        let subject = parse_subject(&row.subject)?;
         if handled_goods(workspace, &subject)? || handled_product(workspace, &subject, lots)? {
             shown.insert(row.subject.clone());
             home.watch
@@ -57,7 +57,7 @@ fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(
         }
     }
     for row in derived {
-        let subject = names::parse_subject(&row.subject)?;
+        let subject = parse_subject(&row.subject)?;
         if !handled_goods(workspace, &subject)? {
             continue;
         }
@@ -75,7 +75,7 @@ fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(
             "recall-inherited"
         };
         let mut line = recall_entry(code, row, &found);
-        let source = names::row(workspace, &names::parse_subject(source)?)?;
+        let source = names::row(workspace, &parse_subject(source)?)?;
         line.values.insert("source_number".to_owned(), source.number);
         line.names.insert("source".to_owned(), source.name);
         home.watch.push(line);
@@ -144,15 +144,15 @@ fn handled_product(workspace: &Workspace, product: &Subject, lots: &[Row]) -> Re
     if !product.as_str().starts_with("product:") {
         return Ok(false);
     }
-    for row in open_subjects(workspace, &["order"], MAX_OPEN_SUBJECTS)?.rows {
-        let state = workspace.state(&names::parse_subject(&row.subject)?);
+    for row in open(workspace, &["order"], MAX_OPEN_SUBJECTS)?.rows {
+        let state = workspace.state(&parse_subject(&row.subject)?);
         let order = state.as_deref().and_then(State::order);
         if order.is_some_and(|order| order.lines.iter().any(|line| line.product == *product)) {
             return Ok(true);
         }
     }
     for row in lots {
-        let lot = names::parse_subject(&row.subject)?;
+        let lot = parse_subject(&row.subject)?;
         let is_of_it = workspace
             .state(&lot)
             .is_some_and(|state| state.links().contains(product));

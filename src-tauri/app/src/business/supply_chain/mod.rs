@@ -1,6 +1,30 @@
 //! Supply chain use cases: products, lots, items and their recalls.
 
+mod actions;
 pub(crate) mod epcis;
 pub(crate) mod home;
+mod sign_preview;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
+
+use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
+use crate::api::{SigningEffect, View};
+use crate::error::UserError;
+use systems::Payload;
+
+/// The supply chain system.
+pub(super) struct SupplyChain;
+
+impl BusinessSystem for SupplyChain {
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        actions::available(view, viewer)
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        sign_preview::correction_hint(payload)
+    }
+
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+        sign_preview::effects(signing)
+    }
+}

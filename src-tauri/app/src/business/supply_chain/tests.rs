@@ -1,7 +1,7 @@
 //! Tests tracking goods by scanned label, in the trace graph and in an EPCIS export.
 
-use crate::business::marketplace::tests::trade::{Trade, pieces, place};
-use crate::tests::calls::{call_error_code, call_ok};
+use crate::testing::trade::{Trade, pieces, place};
+use crate::testing::{call_error_code, call_ok};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};

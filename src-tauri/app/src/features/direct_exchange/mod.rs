@@ -2,95 +2,38 @@
 
 pub(crate) mod confirmations;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
 use crate::api::{
     ConflictLine, ContactLine, DirectExchangeOverview, ExchangeStatus, PendingRecordLine, RejectedRecordLine,
 };
+use crate::core::contacts::{CONTACTS_NAMESPACE, CardVersion, ContactCard, contact_cards};
+use crate::core::convert::{any_language, saturating_u32};
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
-use crate::query::names;
+use crate::query::names::{self, contact_name};
 use crate::query::pending::PendingView;
 use crate::records::private;
-use crate::{App, attachments, business};
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ledger::{Hash, Party, PublicKey, Record, Subject};
+use crate::records::subjects::{main_subject, parse_payload};
+use crate::{attachments, business};
+use ledger::{Hash, Party, Record, Subject};
 use node::transport::Address;
-use node::{Clock as _, Contact, Invitation, PeerCopy, PeerRefusal, SystemClock};
-use serde::{Deserialize, Serialize};
+use node::{Clock as _, Invitation, PeerCopy, PeerRefusal, SystemClock};
+use serde::Deserialize;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
+use systems::Payload;
 use systems::shared::goods::{LocalText, PartyRef};
-use systems::{Access, Payload};
 
-/// Local store namespace of the contacts, keyed by node key.
-const CONTACTS_NAMESPACE: &str = "desks";
 /// Local store namespace of our own direct exchange settings.
 const SETTINGS_NAMESPACE: &str = "own-desk";
 /// The port we listen on.
 const PORT: &str = "port";
-/// Prefix of an encoded contact card.
-pub(crate) const CARD_PREFIX: &str = "sealroad-desk:";
 /// Maximum number of contacts.
 const MAX_CONTACTS: usize = 200;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum CardVersion {
-    #[serde(rename = "sealroad-desk.1")]
-    One,
-}
-
-/// A desktop's contact card. The link between node and firm is taken on trust from the sender; the firm's records are
-/// trusted only by their signatures.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct ContactCard {
-    addresses: Vec<Address>,
-    form: CardVersion,
-    name: LocalText,
-    network: Hash,
-    pub(crate) node: PublicKey,
-    pub(crate) party: Party,
-    /// The X25519 key that documents are encrypted to; `None` if it has none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) reading: Option<Hash>,
-}
-
-impl ContactCard {
-    pub(crate) fn to_text(&self) -> Result<String, UserError> {
-        let json = serde_json::to_vec(self).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
-        Ok(format!("{CARD_PREFIX}{}", URL_SAFE_NO_PAD.encode(json)))
-    }
-
-    pub(crate) fn parse(text: &str) -> Result<Self, UserError> {
-        let bad = || UserError::new(ErrorCode::DeskBadCard).at("card");
-        let coded = text.trim().strip_prefix(CARD_PREFIX).ok_or_else(bad)?;
-        let json = URL_SAFE_NO_PAD.decode(coded).map_err(|_| bad())?;
-        serde_json::from_slice(&json).map_err(|_| bad())
-    }
-
-    fn contact(&self) -> Contact {
-        Contact {
-            addresses: self.addresses.clone(),
-            node: self.node,
-            party: self.party,
-        }
-    }
-}
-
-/// The cards of all contacts.
-pub(crate) fn contact_cards(workspace: &Workspace) -> Result<Vec<ContactCard>, UserError> {
-    let stored = workspace.local_store.list(CONTACTS_NAMESPACE)?;
-    // A card that an older build stored in another format must be added again.
-    Ok(stored
-        .into_iter()
-        .filter_map(|(_, card, _)| serde_json::from_value(card).ok())
-        .collect())
-}
 
 /// Restores the contacts and the listening port after the ledger is opened. If binding fails, the user can retry.
 pub(crate) fn open(workspace: &Workspace) -> Result<(), UserError> {
@@ -108,14 +51,16 @@ pub(crate) fn open(workspace: &Workspace) -> Result<(), UserError> {
             .and_then(|port| u16::try_from(port.as_u64()?).ok())
     {
         // The page shows that we are not listening.
-        let _taken = network.listen(Some(SocketAddr::from((Ipv4Addr::UNSPECIFIED, port))));
+        warn_on_error(
+            "listen for desktops",
+            network.listen(Some(SocketAddr::from((Ipv4Addr::UNSPECIFIED, port)))),
+        );
     }
     Ok(())
 }
 
 /// Listens on a port (0 for any), or stops listening.
-pub(crate) fn listen(app: &App, port: Option<u16>) -> Result<(), UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn listen(workspace: &Workspace, port: Option<u16>) -> Result<(), UserError> {
     let network = workspace
         .network()
         .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
@@ -143,8 +88,7 @@ pub(crate) fn listen(app: &App, port: Option<u16>) -> Result<(), UserError> {
 }
 
 /// Adds a contact from its card.
-pub(crate) fn add_contact(app: &App, card: &str) -> Result<(), UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn add_contact(workspace: &Workspace, card: &str) -> Result<(), UserError> {
     let network = workspace
         .network()
         .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
@@ -157,7 +101,7 @@ pub(crate) fn add_contact(app: &App, card: &str) -> Result<(), UserError> {
     if card.party == workspace.identity().party || card.node == *network.key() {
         return Err(UserError::new(ErrorCode::DeskOwnCard).at("card"));
     }
-    let known = contact_cards(&workspace)?;
+    let known = contact_cards(workspace)?;
     if known.len() >= MAX_CONTACTS && known.iter().all(|one| one.node != card.node) {
         return Err(UserError::new(ErrorCode::DeskTooMany).with("expected", MAX_CONTACTS));
     }
@@ -165,20 +109,18 @@ pub(crate) fn add_contact(app: &App, card: &str) -> Result<(), UserError> {
     workspace
         .local_store
         .put(CONTACTS_NAMESPACE, &card.node.to_string(), &value)?;
-    open(&workspace)
+    open(workspace)
 }
 
 /// Removes a contact.
-pub(crate) fn remove_contact(app: &App, node: &str) -> Result<(), UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn remove_contact(workspace: &Workspace, node: &str) -> Result<(), UserError> {
     workspace.local_store.delete(CONTACTS_NAMESPACE, node)?;
-    open(&workspace)?;
+    open(workspace)?;
     Ok(workspace.private.remove_peer(node)?)
 }
 
 /// Resolves a conflict between our record and a peer's.
-pub(crate) fn resolve_conflict(app: &App, conflicting: &str, accept_theirs: bool) -> Result<(), UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn resolve_conflict(workspace: &Workspace, conflicting: &str, accept_theirs: bool) -> Result<(), UserError> {
     match workspace
         .node
         .resolve_conflict(parse_record_id(conflicting)?, accept_theirs)?
@@ -194,8 +136,8 @@ pub(crate) fn resolve_conflict(app: &App, conflicting: &str, accept_theirs: bool
 }
 
 /// Dismisses a rejected record.
-pub(crate) fn dismiss_rejected(app: &App, id: &str) -> Result<(), UserError> {
-    match app.workspace()?.node.dismiss_rejected(parse_record_id(id)?)? {
+pub(crate) fn dismiss_rejected(workspace: &Workspace, id: &str) -> Result<(), UserError> {
+    match workspace.node.dismiss_rejected(parse_record_id(id)?)? {
         true => Ok(()),
         false => Err(UserError::new(ErrorCode::DeskSettled)),
     }
@@ -236,13 +178,12 @@ pub(crate) fn action_counts(workspace: &Workspace) -> Result<Vec<(&'static str, 
 }
 
 /// Builds the direct exchange page.
-pub(crate) fn page(app: &App) -> Result<DirectExchangeOverview, UserError> {
-    let workspace = app.workspace()?;
+pub(crate) fn page(workspace: &Workspace) -> Result<DirectExchangeOverview, UserError> {
     let exchanges = workspace
         .network()
         .map(node::Network::contact_statuses)
         .unwrap_or_default();
-    let context = PageContext::new(&workspace)?;
+    let context = PageContext::new(workspace)?;
     let now = SystemClock.now();
     let mut contacts = Vec::new();
     for card in &context.contact_cards {
@@ -260,34 +201,21 @@ pub(crate) fn page(app: &App) -> Result<DirectExchangeOverview, UserError> {
         });
     }
     contacts.sort_by(|one, other| {
-        names::any_language(&one.name)
-            .cmp(names::any_language(&other.name))
+        any_language(&one.name)
+            .cmp(any_language(&other.name))
             .then(one.node.cmp(&other.node))
     });
     let waiting = context.outbox.iter().map(|record| context.pending_line(record));
-    let card = own_card(&workspace)?.map(|card| card.to_text()).transpose()?;
+    let card = own_card(workspace)?.map(|card| card.to_text()).transpose()?;
     Ok(DirectExchangeOverview {
-        listening: public_address(&workspace).map(|address| address.to_string()),
+        listening: public_address(workspace).map(|address| address.to_string()),
         card,
         desks: contacts,
         waiting: waiting.collect::<Result<_, _>>()?,
         choices: context.conflicts()?,
         aside: context.rejected_lines()?,
-        documents: attachments::newest(&workspace)?,
+        documents: attachments::newest(workspace)?,
     })
-}
-
-/// A firm's registered name, or else the name on its card.
-pub(crate) fn party_name(workspace: &Workspace, cards: &[ContactCard], party: &Party) -> Result<LocalText, UserError> {
-    let registered = names::party_name(workspace, party)?;
-    if registered.texts().next().is_some() {
-        return Ok(registered);
-    }
-    let card = cards.iter().find(|card| card.party == *party);
-    Ok(card.map_or_else(
-        || LocalText::in_all_languages(&party.to_string()),
-        |card| card.name.clone(),
-    ))
 }
 
 /// The address at which peers reach this desktop.
@@ -349,7 +277,7 @@ impl<'a> PageContext<'a> {
     }
 
     fn name(&self, party: &Party) -> Result<LocalText, UserError> {
-        party_name(self.workspace, &self.contact_cards, party)
+        contact_name(self.workspace, &self.contact_cards, party)
     }
 
     /// Firms whose desktops also hold a record.
@@ -488,30 +416,11 @@ impl<'a> PageContext<'a> {
     }
 }
 
-/// The main subject that a record creates or changes, as opposed to those it only notifies.
-pub(crate) fn main_subject(record: &Record) -> Result<Subject, UserError> {
-    let access_set = parse_payload(record).and_then(|payload| payload.access_set(record.party()).ok());
-    let writes = access_set.into_iter().flat_map(|access_set| access_set.writes);
-    let own = writes.filter(|write| write.access != Access::Upsert && write.subject.owner().is_some());
-    let first = own.min_by_key(|write| match write.access {
-        Access::Create => 0,
-        Access::Exclusive => 1,
-        _ => 2,
-    });
-    let about = first.map(|write| write.subject);
-    let about = about.or_else(|| record.subjects().first().cloned());
-    about.ok_or_else(|| UserError::new(ErrorCode::BadRecord))
-}
-
 /// The newest confirmed record about a subject.
 fn latest_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>, UserError> {
     let count = workspace.node.entry(subject)?.map_or(0, |entry| entry.count);
     let last = workspace.node.history(subject, count.saturating_sub(1), 1)?.pop();
     Ok(last.map(|stored| stored.record.id()))
-}
-
-fn parse_payload(record: &Record) -> Option<Payload> {
-    Payload::parse(record.kind(), record.body_json()).ok()
 }
 
 /// A rule violation, local or reported by a peer, as an error.

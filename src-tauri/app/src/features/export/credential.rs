@@ -3,12 +3,12 @@
 //! A `did:key` document holds one key and never changes, so the issuer is the key that signs. The credential's `evidence` proves
 //! for which firm that key acts.
 
-use crate::business::parties;
-use crate::core::settings;
+use crate::core::convert::encode_base64;
+use crate::core::keys;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::detail;
 use crate::query::timeline::{self, DecodedRecord};
+use crate::query::{evidence, views};
 use crate::records::compose::Signer;
 use ledger::{Hash, Party, PublicKey, Subject, canonical};
 use serde_json::{Value, json};
@@ -30,7 +30,7 @@ pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Ve
             .at("subject")
             .with("value", subject)
     };
-    let view = detail::view(workspace, subject)?.ok_or_else(unknown)?;
+    let view = views::view(workspace, subject)?.ok_or_else(unknown)?;
     let head = workspace.node.head().ok_or_else(unknown)?;
     let history = timeline::history(workspace, subject)?;
     let records: Vec<Hash> = history.iter().map(|decoded| decoded.stored.record.id()).collect();
@@ -62,15 +62,15 @@ pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Resu
 /// Evidence of the firm's keys, among which `key` must have a valid mandate.
 fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Result<Value, UserError> {
     let now = workspace.clock.now();
-    let mut mandates = parties::party_state(workspace, party)?
+    let mut mandates = keys::party_state(workspace, party)?
         .into_iter()
         .flat_map(|state| state.keys);
     if !mandates.any(|one| one.key == *key && one.is_active(now)) {
         return Err(UserError::new(ErrorCode::ExportNoMandate));
     }
-    let file = super::evidence(&workspace.node, &Subject::party(party), Vec::new())?;
+    let file = evidence::build(&workspace.node, &Subject::party(party), Vec::new())?;
     Ok(json!({
-        "id": format!("{EVIDENCE_URL}{}", settings::encode_base64(&file)),
+        "id": format!("{EVIDENCE_URL}{}", encode_base64(&file)),
         "type": "MandateEvidence",
         "party": party,
     }))

@@ -2,22 +2,23 @@
 
 mod credential;
 mod disclosure;
+pub(crate) mod pdf;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
 pub(crate) use disclosure::DisclosureScan;
 
 use crate::api::{ExportReply, GeneratedFile};
-use crate::core::settings;
+use crate::business::customs;
+use crate::core::convert::{encode_base64, parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
-use crate::query::names;
+use crate::query::evidence::{build, verify_subject};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::records::private;
-use crate::{App, business};
-use ledger::{Hash, Opening, Subject, Trust, Verdict};
-use node::{BlobStore, Node};
+use crate::records::subjects::display_subject;
+use ledger::{Hash, Opening, Subject};
+use node::BlobStore;
 use std::collections::BTreeSet;
 
 /// The standalone page with which a buyer verifies evidence; missing if the UI was not built.
@@ -29,19 +30,18 @@ struct VerifierAssets;
 
 /// Exports a subject or record and reports what the file discloses.
 pub(crate) fn export(
-    app: &App,
+    workspace: &Workspace,
     subject: Option<String>,
     record: Option<String>,
     kind: &str,
 ) -> Result<ExportReply, UserError> {
-    let workspace = app.workspace()?;
-    let (name, content) = build_file(app, &workspace, subject, record, kind)?;
+    let (name, content) = build_file(workspace, subject, record, kind)?;
     let mut findings = DisclosureScan::default();
     // The anchor is the network's public genesis document.
     if !matches!(kind, "anchor" | "verifier") {
         findings.scan_json(&content);
     }
-    export_reply(&workspace, name, &content, findings)
+    export_reply(workspace, name, &content, findings)
 }
 
 /// Wraps a file and its disclosure summary as a reply.
@@ -54,7 +54,7 @@ pub(crate) fn export_reply(
     Ok(ExportReply {
         file: GeneratedFile {
             name,
-            content: settings::encode_base64(content),
+            content: encode_base64(content),
             path: None,
             size: saturating_u32(content.len() as u64),
         },
@@ -64,7 +64,6 @@ pub(crate) fn export_reply(
 
 /// Builds the file's name and content.
 fn build_file(
-    app: &App,
     workspace: &Workspace,
     subject: Option<String>,
     record: Option<String>,
@@ -78,29 +77,32 @@ fn build_file(
             ("verify.html".to_owned(), page.data.into_owned())
         }
         ("evidence", Some(subject), None) => {
-            let subject = names::parse_subject(&subject)?;
+            let subject = parse_subject(&subject)?;
             (
                 file_name(&subject, "evidence.json"),
-                evidence(&workspace.node, &subject, Vec::new())?,
+                build(&workspace.node, &subject, Vec::new())?,
             )
         }
         // Exporting a single record deliberately discloses its private fields too.
         ("evidence", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
-            let subject = crate::features::ledger_pages::display_subject(&decoded.stored.record).cloned();
+            let subject = display_subject(&decoded.stored.record).cloned();
             let subject = subject.ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
             let openings = openings(workspace, &decoded.stored.record.id())?;
             (
                 file_name(&subject, "evidence.json"),
-                evidence(&workspace.node, &subject, openings)?,
+                build(&workspace.node, &subject, openings)?,
             )
         }
         ("first-evidence", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
-            (short_name(&record, "evidence.json"), migration_evidence(app, &decoded)?)
+            (
+                short_name(&record, "evidence.json"),
+                migration_evidence(workspace, &decoded)?,
+            )
         }
         ("epcis", Some(subject), None) => {
-            let subject = names::parse_subject(&subject)?;
+            let subject = parse_subject(&subject)?;
             verify_subject(workspace, &subject)?;
             let text =
                 crate::business::supply_chain::epcis::document(workspace, &related_records(workspace, &subject)?)?;
@@ -124,14 +126,14 @@ fn build_file(
             (short_name(&record, "json"), decoded.stored.record.bytes().to_vec())
         }
         ("credential" | "vc", Some(subject), None) => {
-            let subject = names::parse_subject(&subject)?;
+            let subject = parse_subject(&subject)?;
             verify_subject(workspace, &subject)?;
             (
                 file_name(&subject, "vc.json"),
                 credential::for_subject(workspace, &subject)?,
             )
         }
-        ("customs-data", filing, None) => business::customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
+        ("customs-data", filing, None) => customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
         ("evidence" | "first-evidence" | "epcis" | "credential" | "vc", ..) => {
             return Err(UserError::new(ErrorCode::ExportOne).at("subject"));
         }
@@ -145,41 +147,14 @@ fn unknown_format(kind: &str) -> UserError {
     error.with("value", kind).with("expected", expected)
 }
 
-/// Builds evidence for a subject and verifies it as the recipient will, so that a damaged ledger cannot export false
-/// claims. Internal notes are never disclosed.
-pub(crate) fn evidence(node: &Node, subject: &Subject, mut openings: Vec<Opening>) -> Result<Vec<u8>, UserError> {
-    openings.retain(|opening| !private::is_internal(opening));
-    let bytes = node.evidence(subject, openings)?;
-    let report = ledger::verify(&bytes, &Trust::Expect(node.anchor()), None);
-    if report.verdict() == Verdict::Accepted {
-        return Ok(bytes);
-    }
-    let failed = report.checks().iter().find(|check| !check.passed);
-    let what = failed.map_or_else(String::new, |check| {
-        format!("{}: {}", check.name, check.reason.as_deref().unwrap_or_default())
-    });
-    Err(UserError::new(ErrorCode::ExportDoesNotHold)
-        .with("subject", subject)
-        .with("what", what))
-}
-
 /// The evidence that was stored when a record was migrated from another ledger.
-fn migration_evidence(app: &App, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
+fn migration_evidence(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
     let provenance = decoded
         .payload
         .provenance()
         .ok_or_else(|| UserError::new(ErrorCode::NotBrought))?;
-    let stored = BlobStore::for_folder(&app.folder).get(&provenance.evidence)?;
+    let stored = BlobStore::at(workspace.data_path()).get(&provenance.evidence)?;
     stored.ok_or_else(|| UserError::new(ErrorCode::FirstEvidenceElsewhere).with("hash", provenance.evidence))
-}
-
-/// Verifies a subject's evidence before it is exported in another format. A history too long for one evidence file is
-/// still exported.
-pub(crate) fn verify_subject(workspace: &Workspace, subject: &Subject) -> Result<(), UserError> {
-    match evidence(&workspace.node, subject, Vec::new()) {
-        Err(error) if error.code != ErrorCode::NodeUnknown => Err(error),
-        _ => Ok(()),
-    }
 }
 
 /// A file name from the first digits of a RecordId, enough to be distinct.

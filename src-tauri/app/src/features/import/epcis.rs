@@ -5,12 +5,13 @@
 
 use super::rows::{Remark, ValidRow};
 use crate::api::ImportReport;
+use crate::core::convert::saturating_u32;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::review;
 use crate::i18n::Language;
 use crate::query::pending::PendingView;
 use crate::records::compose::PrivateValues;
+use crate::records::subjects::created_subjects;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::supply_chain::captured;
@@ -70,7 +71,7 @@ pub(super) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>)
     // Whether each event seen so far is still unretracted.
     let mut is_active = BTreeMap::new();
     for row in &mut events {
-        let Some(subject) = review::created_subjects(&row.payload, &party).pop() else {
+        let Some(subject) = created_subjects(&row.payload, &party).pop() else {
             continue;
         };
         if !is_declaration(&row.payload) {
@@ -109,7 +110,7 @@ pub(super) fn roll_back(report: &mut ImportReport, language: Language) -> bool {
 
 /// Converts a zero-based event index to its number.
 fn event_number(index: usize) -> u32 {
-    crate::lifecycle::session::saturating_u32(index as u64 + 1)
+    saturating_u32(index as u64 + 1)
 }
 
 /// The indexes of the invalid events.

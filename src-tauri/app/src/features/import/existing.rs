@@ -11,10 +11,10 @@ use super::{ImportFile, amend, notes, row_problem};
 use crate::api::{ImportChange, ImportNote, ImportOptions, ImportReport, ImportValue};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::review;
 use crate::i18n::{self, Language};
 use crate::query::amendment;
 use crate::query::pending::{PendingSubject, PendingView};
+use crate::records::subjects::created_subjects;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
@@ -59,7 +59,7 @@ pub(super) fn reconcile(
     };
     let (mut remaining, mut seen) = (Vec::new(), BTreeSet::new());
     for mut row in rows {
-        let subject = review::created_subjects(&row.payload, &party).into_iter().next();
+        let subject = created_subjects(&row.payload, &party).into_iter().next();
         let subject = subject.filter(|subject| seen.insert(subject.clone()));
         let found = subject.map(|subject| pending.find_with_outbox(&subject));
         let found = found.transpose()?.flatten();

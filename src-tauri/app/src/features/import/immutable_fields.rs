@@ -3,10 +3,10 @@
 use super::existing::{ExistingRow, label};
 use super::preview;
 use crate::api::{ImportValue, RowProblem};
+use crate::core::convert::in_language;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::i18n::{self, Language};
-use crate::query::names;
 
 const IMMUTABLE_RULE: &str = "shared.amendment-fixed";
 const MESSAGE_CODE: &str = "import.value-fixed";
@@ -41,7 +41,7 @@ fn cell_text(workspace: &Workspace, value: Option<&ImportValue>, language: Langu
         Some(ImportValue::Firm { subject, name, .. }) => {
             let (stored, _) = preview::stored_profile(workspace, subject)?;
             let name = if stored.texts().next().is_some() { &stored } else { name };
-            names::in_language(name, language).to_owned()
+            in_language(name, language).to_owned()
         }
         _ => "—".to_owned(),
     })

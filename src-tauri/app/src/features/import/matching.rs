@@ -3,10 +3,10 @@
 use super::partners::{COUNTRY_NEEDED, SIDES};
 use super::rows::ValidRow;
 use crate::api::RowProblem;
+use crate::core::convert::{any_language, in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::i18n::{self, Language};
-use crate::query::names;
 use crate::reference::spelling;
 use ledger::Subject;
 use node::RowQuery;
@@ -42,8 +42,8 @@ impl PartnerDirectory {
         workspace.node.wait_for_views();
         let mut all = Self::default();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
-            let subject = names::parse_subject(&row.subject)?;
-            let name = names::in_language(&row.name, language);
+            let subject = parse_subject(&row.subject)?;
+            let name = in_language(&row.name, language);
             let (who, label, number) = if subject == Subject::party(&us) {
                 (PartyRef::Party(us), name.to_owned(), "")
             } else if row.r#type == "partner" && subject.owner() == Some(us) {
@@ -93,7 +93,7 @@ impl PartnerDirectory {
             (&mut plan.consignee, stored.map(|plan| &plan.consignee)),
         ];
         for ((side, (who, stored)), partner) in SIDES.iter().zip(ends).zip(std::mem::take(&mut row.partners)) {
-            let name = names::any_language(&partner.profile.name);
+            let name = any_language(&partner.profile.name);
             match self.candidates(name, who, stored).as_slice() {
                 [] => {}
                 [(only, _)] => *who = (*only).clone(),

@@ -28,33 +28,34 @@ mod shipment;
 mod table;
 pub mod template;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 mod values;
 mod vocabulary;
 mod years;
 mod zones;
 
-use super::detail;
-use crate::App;
 use crate::api::{
     CorrectedCell, ImportOptions, ImportPreview, ImportProgress, ImportValues, Mapping, RowProblem, SourceFile,
 };
-use crate::core::settings;
+use crate::core::convert::decode_base64;
+use crate::core::settings::language;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::fuzzing::ParsedImport;
 use crate::i18n::{self, Language};
 use crate::query::timeline::DecodedRecord;
+use crate::query::views;
 use chrono::{DateTime, NaiveDate};
 use detect::DetectedFile;
 use fields::SheetKind;
 use ledger::{Hash, Party, Subject};
 use node::LocalStore;
+use parking_lot::Mutex;
 use rows::{Importer, Remark};
 use run::ImportJob;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
+use systems::Payload;
 use table::{ReadOptions, Table};
 
 /// Largest file: 64 MiB.
@@ -69,7 +70,7 @@ const MAPPINGS_NAMESPACE: &str = "mappings";
 const SOURCES_NAMESPACE: &str = "sources";
 
 /// Previewed or started import jobs, oldest first.
-pub(crate) type Imports = Vec<(String, Arc<ImportJob>)>;
+type Imports = Mutex<Vec<(String, Arc<ImportJob>)>>;
 
 /// A parsed import file.
 #[derive(Clone)]
@@ -116,15 +117,15 @@ impl Content {
 
 /// Previews an import: detects the file's type and columns and reports what would be imported.
 pub(crate) fn preview(
-    app: &App,
+    workspace: &Workspace,
+    settings_store: &LocalStore,
     name: String,
     file: &str,
     kind: Option<&str>,
     mapping: Option<Mapping>,
     options: ImportOptions,
 ) -> Result<ImportPreview, UserError> {
-    let workspace = app.workspace()?;
-    let bytes = settings::decode_base64(file, "file")?;
+    let bytes = decode_base64(file, "file")?;
     if bytes.len() > MAX_FILE_BYTES {
         return Err(UserError::new(ErrorCode::ImportTooLarge).with("expected", MAX_FILE_BYTES));
     }
@@ -140,20 +141,21 @@ pub(crate) fn preview(
     let file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
     let language = match &options.language {
         Some(tag) => Language::from_locale(tag),
-        None => language(app)?,
+        None => language(settings_store)?,
     };
-    let plan = run::plan(&workspace, &file, &[], language)?;
+    let plan = run::plan(workspace, &file, &[], language)?;
     let values = match (&file.content, options.corrections.as_deref()) {
         (Content::Epcis(_), _) => None,
-        (_, None | Some([])) => Some(preview::values(&workspace, &plan)?),
+        (_, None | Some([])) => Some(preview::values(workspace, &plan)?),
         (_, Some(cells)) => Some(preview::values(
-            &workspace,
-            &run::plan(&workspace, &file, cells, language)?,
+            workspace,
+            &run::plan(workspace, &file, cells, language)?,
         )?),
     };
     let id = hex::encode(node::random::<8>()?);
     let job = Arc::new(ImportJob::new(file.clone(), language, plan.ready_count()));
-    let mut imports = workspace.imports.lock().unwrap_or_else(PoisonError::into_inner);
+    let imports = workspace.extension::<Imports>();
+    let mut imports = imports.lock();
     if imports.len() >= MAX_JOBS {
         let done = imports.iter().position(|(_, job)| !job.is_running()).unwrap_or(0);
         imports.remove(done);
@@ -379,13 +381,12 @@ fn build_preview(
 
 /// Starts a previewed import in the background.
 pub(crate) fn start(
-    app: &App,
+    workspace: &Arc<Workspace>,
     import: &str,
     mapping: Option<Mapping>,
     corrections: Vec<CorrectedCell>,
 ) -> Result<ImportProgress, UserError> {
-    let workspace = app.workspace()?;
-    let job = find_job(&workspace, import)?;
+    let job = find_job(workspace, import)?;
     let mapping = mapping.map(table::normalized);
     if let (Some(mapping), Content::Sheet(sheet, table)) = (&mapping, &job.file().content) {
         check_mapping(*sheet, &table.headers, mapping)?;
@@ -397,18 +398,18 @@ pub(crate) fn start(
             .at("mended")
             .with("value", &cell.field));
     }
-    run::start(&workspace, &job, import, mapping, corrections)?;
+    run::start(workspace, &job, import, mapping, corrections)?;
     Ok(job.progress())
 }
 
 /// The progress of an import.
-pub(crate) fn progress(app: &App, import: &str) -> Result<ImportProgress, UserError> {
-    Ok(find_job(&*app.workspace()?, import)?.progress())
+pub(crate) fn progress(workspace: &Workspace, import: &str) -> Result<ImportProgress, UserError> {
+    Ok(find_job(workspace, import)?.progress())
 }
 
 /// Cancels an import after the current batch and waits for it to stop.
-pub(crate) fn cancel(app: &App, import: &str) -> Result<ImportProgress, UserError> {
-    let job = find_job(&*app.workspace()?, import)?;
+pub(crate) fn cancel(workspace: &Workspace, import: &str) -> Result<ImportProgress, UserError> {
+    let job = find_job(workspace, import)?;
     job.cancel();
     job.join();
     Ok(job.progress())
@@ -416,7 +417,7 @@ pub(crate) fn cancel(app: &App, import: &str) -> Result<ImportProgress, UserErro
 
 /// Stops all imports before the ledger is closed.
 pub(crate) fn stop_all(workspace: &Workspace) {
-    let jobs = std::mem::take(&mut *workspace.imports.lock().unwrap_or_else(PoisonError::into_inner));
+    let jobs = std::mem::take(&mut *workspace.extension::<Imports>().lock());
     for (_, job) in jobs {
         job.cancel();
         job.join();
@@ -424,30 +425,18 @@ pub(crate) fn stop_all(workspace: &Workspace) {
 }
 
 fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>, UserError> {
-    let imports = workspace.imports.lock().unwrap_or_else(PoisonError::into_inner);
+    let imports = workspace.extension::<Imports>();
+    let imports = imports.lock();
     let found = imports.iter().find(|(id, _)| id == import);
     found
         .map(|(_, job)| Arc::clone(job))
         .ok_or_else(|| UserError::new(ErrorCode::ImportGone).at("import"))
 }
 
-/// The user's language.
-pub(crate) fn language(app: &App) -> Result<Language, UserError> {
-    if let Some(language) = Language::current_override() {
-        return Ok(language);
-    }
-    let setting = settings::read(&app.local_store)?.language;
-    Ok(if setting == "system" {
-        Language::from_environment()
-    } else {
-        Language::from_locale(&setting)
-    })
-}
-
 /// The importing party, which must be registered, and today's date.
 fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
     let party = workspace.identity().party;
-    let view = detail::party_view(workspace, &Subject::party(&party))?;
+    let view = views::party_view(workspace, &Subject::party(&party))?;
     view.ok_or_else(|| UserError::new(ErrorCode::SharedNotRegistered))?;
     let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();
     Ok(Importer {
@@ -475,4 +464,15 @@ fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowPr
         },
         reason: i18n::format_message(language, remark.code, &values),
     }
+}
+
+/// The result of parsing an import file.
+#[derive(Clone, Debug)]
+pub struct ParsedImport {
+    /// Rows of a sheet, events of a document.
+    pub lines: usize,
+    /// Payloads of the valid rows or events.
+    pub valid: Vec<Payload>,
+    /// Number of errors in the other rows or events, or in the document as a whole.
+    pub errors: usize,
 }

@@ -1,25 +1,27 @@
 //! Runs an import: plans it (parse, compose, validate), then signs batch by batch until done or cancelled.
 
-use super::existing::ExistingRow;
+use super::existing::{self, ExistingRow};
 use super::rows::{self, Remark, ValidRow};
 use super::{
-    Content, ImportFile, epcis, existing, immutable_fields, importer, mark_imported, notes, previous_import, questions,
+    Content, ImportFile, epcis, immutable_fields, importer, mark_imported, notes, previous_import, questions,
     row_problem, save_source,
 };
 use crate::api::{CorrectedCell, ImportProgress, ImportQuestion, ImportReport, Mapping, RowProblem};
+use crate::core::convert::saturating_u32;
+use crate::core::logging::logged;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, UserError};
-use crate::features::review;
 use crate::i18n::{self, Language};
-use crate::lifecycle::session::saturating_u32;
 use crate::records::compose::{Composer, PrivateValues, Signer};
 use crate::records::private;
+use crate::records::subjects::created_subjects;
 use ledger::{Record, Subject};
 use node::Outcome;
+use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
 use systems::{Payload, Violation};
 
@@ -35,10 +37,6 @@ pub(crate) struct ImportJob {
     progress: Mutex<ImportProgress>,
     cancelled: AtomicBool,
     thread: Mutex<Option<JoinHandle<()>>>,
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl ImportJob {
@@ -60,15 +58,15 @@ impl ImportJob {
     }
 
     pub(super) fn file(&self) -> ImportFile {
-        lock(&self.file).clone()
+        self.file.lock().clone()
     }
 
     pub(super) fn progress(&self) -> ImportProgress {
-        lock(&self.progress).clone()
+        self.progress.lock().clone()
     }
 
     pub(super) fn is_running(&self) -> bool {
-        lock(&self.progress).state == "running"
+        self.progress.lock().state == "running"
     }
 
     pub(super) fn cancel(&self) {
@@ -77,15 +75,15 @@ impl ImportJob {
 
     /// Waits until the thread has ended.
     pub(super) fn join(&self) {
-        let thread = lock(&self.thread).take();
-        if let Some(thread) = thread {
-            // After a panic the progress stays at `running`, so the caller never sees success.
-            let _ended = thread.join();
+        let thread = self.thread.lock().take();
+        // After a panic the progress stays at `running`, so the caller never sees success.
+        if thread.is_some_and(|thread| thread.join().is_err()) {
+            tracing::warn!("the import thread panicked");
         }
     }
 
     fn update_progress(&self, change: impl FnOnce(&mut ImportProgress)) {
-        change(&mut lock(&self.progress));
+        change(&mut self.progress.lock());
     }
 }
 
@@ -292,7 +290,7 @@ fn new_partners(
             continue;
         }
         let payload = Payload::PartnerNamed(partner.clone());
-        let created: Vec<Subject> = review::created_subjects(&payload, &identity.party);
+        let created: Vec<Subject> = created_subjects(&payload, &identity.party);
         let exists = match created.first() {
             Some(subject) => workspace.node.pending_entry(subject)?.is_some(),
             None => false,
@@ -339,7 +337,7 @@ pub(super) fn start(
     corrections: Vec<CorrectedCell>,
 ) -> Result<(), UserError> {
     {
-        let mut progress = lock(&job.progress);
+        let mut progress = job.progress.lock();
         if progress.state == "running" {
             return Err(UserError::new(ErrorCode::ImportRunning));
         }
@@ -349,7 +347,7 @@ pub(super) fn start(
     }
     job.cancelled.store(false, Ordering::Release);
     if let Some(mapping) = mapping {
-        lock(&job.file).mapping = mapping;
+        job.file.lock().mapping = mapping;
     }
     let (workspace, worker, import) = (Arc::clone(workspace), Arc::clone(job), import.to_owned());
     let work = move || {
@@ -358,8 +356,11 @@ pub(super) fn start(
                 .listeners
                 .emit(&json!({ "event": "import", "import": import }))
         };
-        match run_import(&workspace, &worker, &corrections, &notify) {
-            Ok(state) => worker.update_progress(|progress| progress.state = state.to_owned()),
+        match logged("import", || run_import(&workspace, &worker, &corrections, &notify)) {
+            Ok(state) => worker.update_progress(|progress| {
+                tracing::info!(state, accepted = progress.report.accepted, "import ended");
+                progress.state = state.to_owned();
+            }),
             Err(error) => worker.update_progress(|progress| {
                 progress.state = "failed".to_owned();
                 progress.error = Some(error);
@@ -369,7 +370,7 @@ pub(super) fn start(
     };
     let thread = std::thread::Builder::new().name("import".to_owned()).spawn(work);
     match thread {
-        Ok(thread) => *lock(&job.thread) = Some(thread),
+        Ok(thread) => *job.thread.lock() = Some(thread),
         Err(error) => {
             job.update_progress(|progress| progress.state = "failed".to_owned());
             return Err(UserError::new(ErrorCode::NoThread).with("what", error));

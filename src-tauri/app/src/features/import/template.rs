@@ -3,10 +3,9 @@
 use super::fields::{CellType, SheetKind};
 use super::vocabulary;
 use crate::api::GeneratedFile;
-use crate::core::settings;
+use crate::core::convert::{encode_base64, saturating_u32};
 use crate::error::{ErrorCode, UserError};
 use crate::i18n::{self, Language};
-use crate::lifecycle::session::saturating_u32;
 use rust_xlsxwriter::{DataValidation, Format, Workbook, XlsxError};
 
 /// Number of rows with a drop-down list of units or modes.
@@ -19,7 +18,7 @@ pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile, UserErro
     Ok(GeneratedFile {
         name: format!("{}.xlsx", text(kind, language)),
         size: saturating_u32(bytes.len() as u64),
-        content: settings::encode_base64(&bytes),
+        content: encode_base64(&bytes),
         path: None,
     })
 }

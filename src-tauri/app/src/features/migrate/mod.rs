@@ -4,20 +4,18 @@
 mod rewrite;
 mod source;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
-use super::{export, review};
-use crate::App;
 use crate::api::{MigrationLine, MigrationPreview, MigrationRefusal, MigrationResult};
+use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::lifecycle::session::saturating_u32;
-use crate::query::names;
+use crate::query::evidence;
 use crate::records::compose::{Composer, Signer};
+use crate::records::submit;
 use ledger::{Party, Record, Subject};
 use node::{BlobStore, Outcome};
 use source::{CreationRecord, SourceLedger};
-use std::sync::Arc;
 use systems::shared::goods::Quantity;
 use systems::shared::provenance::Provenance;
 
@@ -26,26 +24,26 @@ const BATCH_SIZE: usize = 50;
 /// Violations that would reject every record, so the migration aborts on the first.
 const FATAL_RULES: [&str; 3] = ["alliance.not-a-member", "shared.not-registered", "shared.mandate"];
 
-/// The open workspace, which must be an alliance.
-fn target_workspace(app: &App) -> Result<Arc<Workspace>, UserError> {
-    let workspace = app.workspace()?;
+/// Only an alliance ledger can be the target.
+fn require_alliance(workspace: &Workspace) -> Result<(), UserError> {
     if workspace.is_alliance() {
-        Ok(workspace)
+        Ok(())
     } else {
         Err(UserError::new(ErrorCode::NotInAnAlliance))
     }
 }
 
 /// Lists what can be migrated from the ledger in `folder`.
-pub(crate) fn preview(app: &App, folder: &str) -> Result<MigrationPreview, UserError> {
-    page(&*target_workspace(app)?, &SourceLedger::open(folder)?)
+pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPreview, UserError> {
+    require_alliance(workspace)?;
+    page(workspace, &SourceLedger::open(folder)?)
 }
 
 fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview, UserError> {
     let us = workspace.identity().party;
     let mut lines = Vec::with_capacity(source.rows.len());
     for row in &source.rows {
-        let old = names::parse_subject(&row.subject)?;
+        let old = parse_subject(&row.subject)?;
         let migrated = is_migrated(workspace, source, &us, &old)?;
         let skip_reason = if migrated {
             Some("here")
@@ -84,8 +82,8 @@ fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &S
 }
 
 /// Migrates the chosen products and lots with their dependencies, or all eligible ones if none are chosen.
-pub(crate) fn migrate(app: &App, folder: &str, subjects: &[String]) -> Result<MigrationResult, UserError> {
-    let workspace = target_workspace(app)?;
+pub(crate) fn migrate(workspace: &Workspace, folder: &str, subjects: &[String]) -> Result<MigrationResult, UserError> {
+    require_alliance(workspace)?;
     if workspace.is_locked() {
         return Err(UserError::new(ErrorCode::Locked));
     }
@@ -96,20 +94,20 @@ pub(crate) fn migrate(app: &App, folder: &str, subjects: &[String]) -> Result<Mi
     } else {
         subjects.iter().collect()
     };
-    let chosen = chosen.into_iter().map(|text| names::parse_subject(text));
+    let chosen = chosen.into_iter().map(|text| parse_subject(text));
     let chosen = chosen.collect::<Result<Vec<Subject>, _>>()?;
     let mut done = Vec::new();
     let mut refused = Vec::new();
     for creations in source.records_to_migrate(&chosen).chunks(BATCH_SIZE) {
-        let blob_store = BlobStore::for_folder(&app.folder);
-        let records = sign_batch(&workspace, &source, &blob_store, creations, &mut refused)?;
-        done.extend(submit_batch(&workspace, records, &mut refused)?);
+        let blob_store = BlobStore::at(workspace.data_path());
+        let records = sign_batch(workspace, &source, &blob_store, creations, &mut refused)?;
+        done.extend(submit_batch(workspace, records, &mut refused)?);
     }
     workspace.node.wait_for_views();
     Ok(MigrationResult {
         records: saturating_u32(done.len() as u64),
         refused,
-        page: page(&workspace, &source)?,
+        page: page(workspace, &source)?,
     })
 }
 
@@ -138,7 +136,7 @@ fn sign_batch(
         if !missing {
             continue;
         }
-        let evidence = match export::evidence(&source.node, about, Vec::new()) {
+        let evidence = match evidence::build(&source.node, about, Vec::new()) {
             Ok(evidence) => evidence,
             Err(why) => {
                 refused.push(refusal(about, why));
@@ -182,7 +180,7 @@ fn submit_batch(
     if valid.is_empty() {
         return Ok(valid);
     }
-    let receipts = review::submit_with_timeout(workspace, valid.clone())?;
+    let receipts = submit::with_timeout(workspace, valid.clone())?;
     let mut accepted = Vec::with_capacity(valid.len());
     for (record, receipt) in valid.into_iter().zip(receipts) {
         match receipt.outcome {

@@ -1,10 +1,10 @@
 //! Reads the goods of a solo ledger and calculates how much of them can be migrated.
 
-use crate::business::alliance::{self, NodeOptions};
+use crate::business::alliance::connect::{self, NodeOptions};
+use crate::core::convert::parse_subject;
 use crate::core::workspace::founder;
 use crate::error::{ErrorCode, UserError};
-use crate::features::review;
-use crate::query::names;
+use crate::records::subjects::created_subjects;
 use ledger::validators::Clock as GenesisClock;
 use ledger::{Party, Subject};
 use node::{Clock, DataFolder, Invitation, Node, RowQuery, StoredRecord, SystemClock};
@@ -68,7 +68,7 @@ impl SourceLedger {
         }
         let folder = DataFolder::open(path)?;
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
-        let node = alliance::open_read_only(&folder, false, &clock, NodeOptions::default())?;
+        let node = connect::open_read_only(&folder, false, &clock, NodeOptions::default())?;
         if node.genesis().clock() == GenesisClock::Simulated {
             return Err(not_solo());
         }
@@ -108,7 +108,7 @@ impl SourceLedger {
         }
         let mut open = Vec::new();
         for row in &self.rows {
-            open.push(names::parse_subject(&row.subject)?);
+            open.push(parse_subject(&row.subject)?);
         }
         let mut found = BTreeMap::new();
         let mut seen = BTreeSet::new();
@@ -125,7 +125,7 @@ impl SourceLedger {
             {
                 open.push(partner.clone());
             }
-            let created = review::created_subjects(&payload, stored.record.party());
+            let created = created_subjects(&payload, stored.record.party());
             let creation = CreationRecord {
                 payload,
                 created,

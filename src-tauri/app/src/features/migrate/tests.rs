@@ -1,7 +1,8 @@
 //! Tests migrating products and lots from a solo ledger to an alliance.
 
-use crate::business::alliance::{NodeOptions, setup};
-use crate::tests::calls::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
+use crate::business::alliance::connect::NodeOptions;
+use crate::business::alliance::setup;
+use crate::testing::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
 use crate::{App, Options};
 use ledger::Subject;
 use node::{DataFolder, KeyLock, LocalStore};

@@ -1,4 +1,4 @@
-//! Loads the sample company: a fictional trade, signed with keys generated at load time.
+//! The sample company: a fictional trade, signed with keys generated at load time.
 //!
 //! The story is data (`assets/sample`). Steps up to yesterday are replayed day by day on loading; the rest is the
 //! guided tour.
@@ -6,24 +6,23 @@
 mod script;
 pub mod story;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 mod tour;
 
 pub use script::ScriptResolver;
 pub use story::{MINUTE, Step, midnight, root_key_names, story};
 pub use tour::next_step;
 
-use crate::core::workspace::{Identity, LedgerFolder, NewLedger, Workspace};
+use crate::business;
+use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, UserError};
 use crate::records::compose::{Composer, Signer};
 use crate::records::private;
-use crate::{Listeners, business};
 use ledger::{Hash, Party, Record, Subject, Time};
-use node::{Clock as _, DataFolder, KeyLock, LocalStore, Outcome, SimulatedClock, SystemClock};
+use node::Outcome;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// The sample's keys protect nothing, but the keystore requires a passphrase.
 pub const PASSPHRASE: &str = "sample company";
@@ -50,21 +49,12 @@ impl LoadState {
     }
 }
 
-/// Creates the sample ledger in an empty folder and replays the story up to yesterday.
-pub(crate) fn load(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Workspace>, UserError> {
+/// Replays the story up to yesterday on a new sample ledger.
+pub(crate) fn replay(workspace: &Workspace, today: Time) -> Result<(), UserError> {
     let story = story()?;
-    let today = midnight(SystemClock.now());
-    let local_store = Arc::new(LocalStore::open(&folder)?);
-    let founding = NewLedger {
-        name: &story.network,
-        lock: KeyLock::Passphrase(PASSPHRASE.to_owned()),
-        roots: &root_key_names(),
-    };
-    let clock = Arc::new(SimulatedClock::new(story.start_time(today)?));
-    let workspace = Workspace::create(LedgerFolder::Sample(folder, clock), local_store, listeners, founding)?;
-    let mut resolver = script_resolver(&workspace, today, BTreeMap::new());
+    let mut resolver = script_resolver(workspace, today, BTreeMap::new());
     for day in story.days() {
-        play_day(&workspace, &mut resolver, day)?;
+        play_day(workspace, &mut resolver, day)?;
     }
     let loaded = LoadState {
         height: workspace.node.head().map_or(0, |head| head.height),
@@ -77,9 +67,9 @@ pub(crate) fn load(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Work
     let particulars = include_str!("../../../../../assets/sample/particulars.json");
     let particulars = serde_json::from_str(&particulars.replace("@jilin", &workspace.party().to_string()));
     let particulars = particulars.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
-    business::customs::save_particulars(&workspace, &particulars)?;
+    business::customs::save_particulars(workspace, &particulars)?;
     workspace.node.wait_for_views();
-    Ok(workspace)
+    Ok(())
 }
 
 fn script_resolver(workspace: &Workspace, today: Time, records: BTreeMap<String, Hash>) -> ScriptResolver<'_> {

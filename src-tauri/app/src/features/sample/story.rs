@@ -74,7 +74,7 @@ impl fmt::Display for Step {
 #[serde(deny_unknown_fields)]
 pub struct Story {
     /// Name of the network.
-    pub(super) network: String,
+    pub(crate) network: String,
     /// The serialised item whose journey the demo proves.
     pub(super) travelled: String,
     /// Names of the parties' root keys.

@@ -4,10 +4,11 @@
 use super::story;
 use crate::App;
 use crate::api::View;
-use crate::features::detail;
-use crate::features::tests::review::effect_sentences;
 use crate::pdf::PdfContent;
-use crate::tests::calls::{TestFolder, app_with_sample, call_ok, follow_tour_with_review, party_with_role, table};
+use crate::query::views;
+use crate::testing::{
+    TestFolder, app_with_sample, call_ok, effect_sentences, follow_tour_with_review, party_with_role, table,
+};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -29,7 +30,7 @@ fn invoice_deductions(app: &App) -> Vec<(String, i64)> {
     call_ok(app, json!({ "call": "step-into", "party": seller }));
     let firm = app.workspace().unwrap();
     let invoice = format!("invoice:{seller}:XR-0117").parse().unwrap();
-    let Some(View::Invoice(view)) = detail::view(&firm, &invoice).unwrap() else {
+    let Some(View::Invoice(view)) = views::view(&firm, &invoice).unwrap() else {
         panic!("no invoice")
     };
     let PdfContent::Invoice(document) = crate::business::marketplace::pdf::invoice(&firm, &view)

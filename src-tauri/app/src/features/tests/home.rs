@@ -1,9 +1,9 @@
 //! Tests Home on a ledger that also holds other firms' trade.
 
 use crate::api::Home;
-use crate::business::marketplace::tests::trade::Trade;
 use crate::features::home::add_answers;
-use crate::tests::calls::{TestFolder, app_with_sample, call_ok, party_with_role};
+use crate::testing::trade::Trade;
+use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
 use serde_json::{Value, json};
 
 /// Builds Home for a party with a budget of `max_subjects`. Returns the subjects awaiting its answer and the count of

@@ -1,9 +1,8 @@
 //! Tests how lists and Home show shortage, damage and recalls on a solo ledger.
 
 use crate::App;
-use crate::business::marketplace::tests::trade::{pieces, place};
-use crate::tests::amendments::sign;
-use crate::tests::calls::{TestFolder, app_with_firm, call_ok, product, table};
+use crate::testing::trade::{pieces, place};
+use crate::testing::{TestFolder, app_with_firm, call_ok, product, sign, table};
 use serde_json::{Value, json};
 
 fn at(day: u8) -> Value {

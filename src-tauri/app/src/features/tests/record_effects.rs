@@ -1,7 +1,7 @@
 //! Tests the reported effects of a record, using an arrival in a trade between two firms.
 
-use crate::business::marketplace::tests::trade::{Trade, create_goods, pieces, place};
-use crate::tests::calls::{call_error_code, call_ok};
+use crate::testing::trade::{Trade, create_goods, pieces, place};
+use crate::testing::{call_error_code, call_ok};
 use serde_json::{Value, json};
 
 /// Places and accepts an order. Returns its subject and the id of the ordering record.

@@ -2,34 +2,10 @@
 //! container.
 
 use crate::App;
-use crate::i18n::{Language, format_message};
-use crate::tests::calls::{TestFolder, app_with_sample, call_ok, party_with_role};
-use ledger::Time;
+use crate::testing::{TestFolder, app_with_sample, call_ok, effect_sentences, party_with_role};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 
 const LATER: &str = "2099-01-01T00:00:00.000Z";
-
-/// The effect sentences of a review's single record, without the correction hint. Dates depend on the clock and are
-/// masked.
-pub fn effect_sentences(review: &Value) -> Vec<String> {
-    let lines = review["records"][0]["consequences"].as_array().unwrap().iter();
-    let render = |line: &Value| {
-        let mut values: BTreeMap<String, String> = serde_json::from_value(line["values"].clone()).unwrap();
-        for name in ["by", "until"] {
-            if let Some(moment) = values.get_mut(name) {
-                assert!(moment.parse::<Time>().is_ok(), "the UI formats times itself: {moment}");
-                "…".clone_into(moment);
-            }
-        }
-        for (name, text) in line["names"].as_object().unwrap() {
-            values.insert(name.clone(), text["en"].as_str().unwrap().replace('\u{a0}', " "));
-        }
-        let key = line["code"].as_str().unwrap().replace("consequence.", "consequences.");
-        format_message(Language::En, &key, &values)
-    };
-    lines.skip(1).map(render).collect()
-}
 
 /// Fixture: the sample's order over EUR 6,195.60, with its contract.
 struct PreviewFixture {

@@ -5,7 +5,7 @@ pub(crate) mod days;
 mod search;
 mod table;
 
-use crate::reference::spelling::key;
+use super::spelling::key;
 use chrono_tz::Tz;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;

@@ -11,28 +11,11 @@ mod spelling;
 mod tests;
 
 use crate::Language;
+use crate::api::TariffLine;
 use nomenclature::{Line, NOMENCLATURE};
-use serde::Serialize;
 use spelling::{stem, tokenize};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use systems::shared::goods::LocalText;
-use ts_rs::TS;
-
-/// A heading or subheading of the HS nomenclature.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct TariffLine {
-    /// Four digits (a heading) or six.
-    pub code: String,
-    /// Its heading: the official English text, and our unofficial short names in Chinese and German.
-    pub heading: LocalText,
-    /// The text of the six-digit subheading, in English only where the heading is subdivided; null for a heading.
-    pub subheading: Option<LocalText>,
-    /// A short name of its chapter.
-    pub chapter: LocalText,
-    /// The trade term that matched; null if the code or the official text matched.
-    pub word: Option<String>,
-}
 
 /// A match: its score, the rank among the name's codes, and the trade term.
 type Hit = (usize, Reverse<usize>, Option<&'static str>);

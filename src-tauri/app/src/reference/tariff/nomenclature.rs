@@ -1,8 +1,8 @@
 //! Loads and indexes the HS nomenclature and trade terms. `assets/reference/SOURCES.md` lists the source of each file.
 
-use super::TariffLine;
 use super::spelling::{split_names, stem, tokenize};
 use crate::Language;
+use crate::api::TariffLine;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;

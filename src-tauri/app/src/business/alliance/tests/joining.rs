@@ -1,21 +1,14 @@
 //! Tests joining and using an alliance ledger from one installation.
 
-use crate::business::alliance::{page, setup};
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
+use crate::business::alliance::{connect, page, setup};
+use crate::features::sign;
+use crate::records::submit;
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, invitation, product, profile};
 use crate::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use node::{Clock as _, DataFolder, KeyLock, SystemClock};
 use serde_json::{Value, json};
-
-/// An invitation to a network whose validators are not running.
-pub fn invitation(folder: &TestFolder) -> String {
-    let lock = KeyLock::Passphrase("correct horse".to_owned());
-    let folder = DataFolder::open(&folder.0).unwrap();
-    let descriptor = setup::create_validator(&folder, &lock, "Elsewhere", "127.0.0.1:1").unwrap();
-    let invitation = setup::create_network("Rail lane", vec![descriptor]).unwrap();
-    STANDARD.encode(invitation.to_text())
-}
 
 #[test]
 fn unusable_invitation_gives_specific_error() {
@@ -155,7 +148,7 @@ fn record_without_quorum_is_signed_and_stays_in_outbox() {
     let profile = serde_json::from_value(profile()).unwrap();
     setup::join(&own, &local_store, &lock, &invitation, setup::JoinAs::New(&profile)).unwrap();
     drop((own, local_store));
-    let node_options = crate::business::alliance::NodeOptions {
+    let node_options = connect::NodeOptions {
         port: Some(0),
         views: true,
     };
@@ -169,8 +162,8 @@ fn record_without_quorum_is_signed_and_stays_in_outbox() {
     call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
     let firm = app.workspace().unwrap();
     let registered = systems::parties::records::Registered { profile };
-    let records = crate::features::review::sign_payloads(&firm, &[systems::Payload::Registered(registered)]).unwrap();
-    let receipts = crate::features::review::submit_with_timeout(&firm, records.clone()).unwrap();
+    let records = sign::sign_payloads(&firm, &[systems::Payload::Registered(registered)]).unwrap();
+    let receipts = submit::with_timeout(&firm, records.clone()).unwrap();
     assert_eq!(receipts[0].outcome, node::Outcome::Signed);
     // The receipt came before any decision, and the record is still stored.
     assert!(firm.node.outbox().unwrap().contains(&records[0]));

@@ -1,6 +1,6 @@
 //! Tests a light node whose network has moved to a rule set that this program does not know.
 
-use crate::tests::calls::TestFolder;
+use crate::testing::{TestFolder, profile};
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
 use ledger::light::page::HeadersTold;
@@ -92,7 +92,7 @@ fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
 fn records(genesis: &Genesis) -> Vec<Record> {
     let (party, now) = (Party::of(key().public()), SystemClock.now());
     let payloads = [
-        json!({ "kind": "parties.registered.1", "body": { "profile": crate::tests::calls::profile() } }),
+        json!({ "kind": "parties.registered.1", "body": { "profile": profile() } }),
         json!({ "kind": "supply-chain.product-defined.1",
             "body": { "number": "P", "name": { "en": "Lamp" }, "unit": "H87", "hs": "940521", "tariff": "9405210090" } }),
     ];

@@ -1,5 +1,5 @@
 //! Tests of alliance ledgers.
 
-pub(crate) mod joining;
-pub(crate) mod light_update;
-pub(crate) mod solo_to_alliance;
+mod joining;
+mod light_update;
+mod solo_to_alliance;

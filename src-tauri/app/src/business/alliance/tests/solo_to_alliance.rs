@@ -1,9 +1,10 @@
 //! Tests opening a solo ledger to other companies, which turns it into an alliance.
 
-use super::joining::invitation;
 use crate::App;
-use crate::tests::calls::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
-use crate::tests::ports;
+use crate::testing::{
+    POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, invitation, ports, product, profile,
+    recovery_phrase,
+};
 use ledger::Subject;
 use serde_json::{Value, json};
 use std::net::TcpListener;
@@ -176,9 +177,7 @@ fn recovery_kit_restores_sole_validator_of_opened_ledger() {
         &app,
         json!({ "call": "kit-make", "to": folder.0.join("kit.html"), "language": "en" }),
     );
-    let mnemonic = crate::business::parties::tests::key_lifecycle::recovery_phrase(
-        &std::fs::read_to_string(folder.0.join("kit.html")).unwrap(),
-    );
+    let mnemonic = recovery_phrase(&std::fs::read_to_string(folder.0.join("kit.html")).unwrap());
     call_ok(&app, json!({ "call": "kit-try", "words": mnemonic }));
     let named = json!({ "kind": "parties.recovery-named.1", "body": { "key": kit["key"] } });
     sign_and_wait(&app, &call_ok(&app, json!({ "call": "review", "payloads": [named] })));

@@ -1,9 +1,9 @@
 //! Tests that the customs check reports everything it compared and everything an export needs.
 
 use super::BorderFixture;
-use crate::business::marketplace::tests::trade::{Trade, create_goods, pieces, place};
-use crate::core::settings;
-use crate::tests::calls::call_ok;
+use crate::core::convert::decode_base64;
+use crate::testing::trade::{Trade, create_goods, pieces, place};
+use crate::testing::{call_ok, party_with_role};
 use serde_json::{Value, json};
 use systems::customs::{checks, formats};
 
@@ -77,7 +77,7 @@ fn submit_filing(trade: &Trade, draft: &Value) -> String {
 fn value_without_order_and_revoked_certificate_are_findings() {
     let trade = Trade::new();
     let goods = create_goods(&trade);
-    let certifier = json!(crate::tests::calls::party_with_role(&trade.app, "inspector"));
+    let certifier = json!(party_with_role(&trade.app, "inspector"));
     let certified = json!({ "number": "C-1", "standard": "GB 18401", "holder": trade.seller, "about": ["safety"],
         "scope": [goods.0], "valid_from": trade.days_from_now(-1), "valid_until": trade.days_from_now(300) });
     trade.submit(&certifier, "marketplace.certified", certified, json!({}));
@@ -100,7 +100,7 @@ fn value_without_order_and_revoked_certificate_are_findings() {
 #[test]
 fn hold_overturned_on_appeal_does_not_count_against_declarant() {
     let trade = Trade::new();
-    let authority = json!(crate::tests::calls::party_with_role(&trade.app, "authority"));
+    let authority = json!(party_with_role(&trade.app, "authority"));
     let held = Trade::subject("filing", &trade.buyer, "RB-0117");
     let decision = trade.open(&trade.buyer, &held)["view"]["decisions"][0].clone();
     let shipment = Trade::subject("shipment", &trade.seller, "JL-0117");
@@ -170,7 +170,7 @@ fn messages_have_statutory_units_and_fob_values() {
         finding_names(&customs_case(&trade, &filing)),
         ["number declaration.transport_document"]
     );
-    let content = |file: &Value| settings::decode_base64(file["content"].as_str().unwrap(), "content").unwrap();
+    let content = |file: &Value| decode_base64(file["content"].as_str().unwrap(), "content").unwrap();
     let files: Vec<Vec<u8>> = exported["files"].as_array().unwrap().iter().map(content).collect();
     for (message, elements) in [
         (0, "goodsValue>367.33< freight>32.67< totalPrice>367.33<"),

@@ -3,10 +3,10 @@
 mod findings;
 
 use crate::App;
-use crate::business::marketplace::tests::trade::{Trade, pieces, place};
-use crate::core::settings;
+use crate::core::convert::decode_base64;
 use crate::records::private;
-use crate::tests::calls::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
+use crate::testing::trade::{Trade, pieces, place};
+use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
 use serde_json::{Value, json};
 use systems::customs::records::Regime;
 
@@ -292,7 +292,7 @@ fn eu_declaration_exports_as_data_elements() {
     let export =
         |subject: String| json!({ "call": "export", "subject": subject, "record": null, "as": "customs-data" });
     let exported = call_ok(&border.app, export(border.import_filing()));
-    let content = settings::decode_base64(exported["content"].as_str().unwrap(), "content").unwrap();
+    let content = decode_base64(exported["content"].as_str().unwrap(), "content").unwrap();
     let written: Value = serde_json::from_slice(&content).unwrap();
     assert_eq!(written["data_set"], "H1");
     assert_eq!(written["items"].as_array().unwrap().len(), 2);

@@ -3,11 +3,11 @@
 use super::super::cargo::contents;
 use crate::api::View;
 use crate::business::pdf_data::subject_number;
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
-use crate::features::detail;
 use crate::pdf::{Goods, Package, PackedGoods};
-use crate::query::names;
+use crate::query::views;
 use ledger::Time;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records;
@@ -19,7 +19,7 @@ const MILLION: i128 = 1_000_000;
 
 fn product_at(workspace: &Workspace, subject: &str, issued: Option<Time>) -> Result<Option<ProductView>, UserError> {
     Ok(
-        match crate::query::amendment::view_at(workspace, &names::parse_subject(subject)?, issued)? {
+        match crate::query::amendment::view_at(workspace, &parse_subject(subject)?, issued)? {
             Some(View::Product(product)) => Some(product),
             _ => None,
         },
@@ -37,9 +37,7 @@ fn net_grams(product: &ProductView, quantity: &Quantity) -> Option<i64> {
 fn packed_origins(workspace: &Workspace, order: &OrderView) -> Result<BTreeMap<String, BTreeSet<String>>, UserError> {
     let mut origins: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for order_shipment in &order.shipments {
-        if let Some(View::Shipment(shipment)) =
-            detail::view(workspace, &names::parse_subject(&order_shipment.subject)?)?
-        {
+        if let Some(View::Shipment(shipment)) = views::view(workspace, &parse_subject(&order_shipment.subject)?)? {
             for (_, kind) in contents(workspace, &shipment.packages)? {
                 if let (Some(product), Some(origin)) = (kind.product, kind.origin) {
                     origins.entry(product.to_string()).or_default().insert(origin);
@@ -55,7 +53,7 @@ fn listed_origin(workspace: &Workspace, product: &ProductView) -> Result<Option<
     let Some(listing) = &product.listing else {
         return Ok(None);
     };
-    Ok(match detail::view(workspace, &names::parse_subject(listing)?)? {
+    Ok(match views::view(workspace, &parse_subject(listing)?)? {
         Some(View::Listing(listing)) => Some(listing.page.origin),
         _ => None,
     })

@@ -4,17 +4,14 @@
 mod goods;
 
 use crate::api::View;
-use crate::business::parse_party;
-use crate::business::pdf_data::{
-    PdfData, ShownFields, letterhead, letterhead_at, read_private_field, subject_number, too_early_error,
-};
+use crate::business::pdf_data::{PdfData, ShownFields, letterhead, letterhead_at, subject_number, too_early_error};
+use crate::core::convert::{parse_party, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::features::detail;
 use crate::pdf::{Deal, Invoice, Letterhead, OrderConfirmation, PackingList, PdfContent, Quotation, Transport};
-use crate::query::names;
 use crate::query::timeline::{self, DecodedRecord};
-use crate::records::private::{PRINTED_NOTES, printed_note};
+use crate::query::views;
+use crate::records::private::{PRINTED_NOTES, printed_note, read_private_field};
 use ledger::{Hash, Time};
 use std::sync::Arc;
 use systems::contracts::records::{Condition, Side};
@@ -34,7 +31,7 @@ fn with_notes(fields: &[&'static str]) -> Vec<&'static str> {
 
 /// Builds the PDF content of the seller's latest quotation.
 pub(crate) fn quotation(workspace: &Workspace, order: &OrderView) -> Result<PdfData, UserError> {
-    let history = timeline::history(workspace, &names::parse_subject(&order.subject)?)?;
+    let history = timeline::history(workspace, &parse_subject(&order.subject)?)?;
     let quoted = history.iter().rev().find_map(|history| match &history.payload {
         Payload::Quoted(quoted) => Some((&history.stored, quoted)),
         _ => None,
@@ -117,7 +114,7 @@ impl Agreement {
 }
 
 fn order_history(workspace: &Workspace, order: &OrderView) -> Result<Vec<DecodedRecord>, UserError> {
-    timeline::history(workspace, &names::parse_subject(&order.subject)?)
+    timeline::history(workspace, &parse_subject(&order.subject)?)
 }
 
 /// An order's agreed terms and history as of record `last`, so that a reprinted invoice is identical. Transport data
@@ -127,7 +124,7 @@ fn order_as_of(
     order: OrderView,
     last: &Hash,
 ) -> Result<(OrderView, Vec<DecodedRecord>), UserError> {
-    let (subject, mut history) = (names::parse_subject(&order.subject)?, order_history(workspace, &order)?);
+    let (subject, mut history) = (parse_subject(&order.subject)?, order_history(workspace, &order)?);
     let index = history.iter().position(|history| history.stored.record.id() == *last);
     history.truncate(index.ok_or_else(too_early_error)? + 1);
     let mut state: Option<State> = None;
@@ -221,7 +218,7 @@ pub(crate) fn confirmation(workspace: &Workspace, order: &OrderView) -> Result<P
 
 /// Builds the PDF content of a commercial invoice, with the details that both customs authorities require.
 pub(crate) fn invoice(workspace: &Workspace, invoice: &InvoiceView) -> Result<PdfData, UserError> {
-    let Some(View::Order(order)) = detail::view(workspace, &names::parse_subject(&invoice.order)?)? else {
+    let Some(View::Order(order)) = views::view(workspace, &parse_subject(&invoice.order)?)? else {
         return Err(too_early_error());
     };
     let (Ok(record), Ok(at), Ok(due)) = (
@@ -286,7 +283,7 @@ fn invoice_amount(
     let Some(finance) = invoice.pledged.as_ref().filter(|_| amount.is_none()) else {
         return Ok(amount);
     };
-    let history = timeline::history(workspace, &names::parse_subject(finance)?)?;
+    let history = timeline::history(workspace, &parse_subject(finance)?)?;
     let Some(request_id) = history.first().map(|history| history.stored.record.id()) else {
         return Ok(None);
     };
@@ -305,11 +302,11 @@ fn deductions(
     (invoiced, issued): (&Money, Time),
     source_records: &mut ShownFields,
 ) -> Result<Vec<(LocalText, i64)>, UserError> {
-    let contract = order.contract.as_deref().map(names::parse_subject).transpose()?;
+    let contract = order.contract.as_deref().map(parse_subject).transpose()?;
     let Some(contract) = contract else {
         return Ok(Vec::new());
     };
-    let Some(View::Contract(view)) = detail::view(workspace, &contract)? else {
+    let Some(View::Contract(view)) = views::view(workspace, &contract)? else {
         return Ok(Vec::new());
     };
     let history = timeline::history(workspace, &contract)?;
@@ -351,7 +348,7 @@ fn pledge_payee(
     let Some(lender) = lender.filter(|_| invoice.standing != InvoiceStatus::Settled) else {
         return Ok(None);
     };
-    let history = timeline::history(workspace, &names::parse_subject(&invoice.subject)?)?;
+    let history = timeline::history(workspace, &parse_subject(&invoice.subject)?)?;
     let mut pledges = history.iter().rev();
     let pledge = pledges.find(|history| matches!(history.payload, Payload::FinanceAccepted(_)));
     source_records.extend(pledge.map(|history| (history.stored.record.id(), Vec::new())));
@@ -363,7 +360,7 @@ fn only_shipment(workspace: &Workspace, order: &OrderView) -> Result<Option<Ship
     let [only] = order.shipments.as_slice() else {
         return Ok(None);
     };
-    Ok(match detail::view(workspace, &names::parse_subject(&only.subject)?)? {
+    Ok(match views::view(workspace, &parse_subject(&only.subject)?)? {
         Some(View::Shipment(shipment)) => Some(shipment),
         _ => None,
     })
@@ -373,7 +370,7 @@ fn transport_details(workspace: &Workspace, shipment: &ShipmentView) -> Result<T
     let (Some(first), Some(last)) = (shipment.legs.first(), shipment.legs.last()) else {
         return Err(too_early_error());
     };
-    let history = timeline::history(workspace, &names::parse_subject(&shipment.subject)?)?;
+    let history = timeline::history(workspace, &parse_subject(&shipment.subject)?)?;
     let sealed = history.iter().rev().find_map(|history| match &history.payload {
         Payload::Departed(departed) if !departed.seals.is_empty() => Some(departed.seals.clone()),
         _ => None,
@@ -401,11 +398,11 @@ pub(crate) fn packing_list(workspace: &Workspace, shipment: &ShipmentView) -> Re
     let mut packed = shipment.movements.iter().filter(|one| one.event == "packed");
     let packed = packed.next_back().ok_or_else(too_early_error)?.at.time;
     let (mut source_records, mut orders, mut invoices) = (Vec::new(), Vec::new(), Vec::new());
-    for decoded in timeline::history(workspace, &names::parse_subject(&shipment.subject)?)? {
+    for decoded in timeline::history(workspace, &parse_subject(&shipment.subject)?)? {
         match &decoded.payload {
             Payload::ShipmentPlanned(plan) => {
                 for order in plan.orders.iter().flatten() {
-                    if let Some(View::Order(order)) = detail::view(workspace, order)? {
+                    if let Some(View::Order(order)) = views::view(workspace, order)? {
                         let alone = order.shipments.len() == 1;
                         let numbers = order.invoices.into_iter().map(|invoice| invoice.number);
                         invoices.extend(numbers.filter(|_| alone));

@@ -1,7 +1,8 @@
 //! Tests marketplace listings: search, evidence for claims, and pictures.
 
 use crate::App;
-use crate::tests::calls::{TestFolder, app_with_sample, call_error_code, call_ok};
+use crate::core::convert::encode_base64;
+use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok};
 use node::RowQuery;
 use serde_json::{Value, json};
 use systems::marketplace::records::ClaimAbout;
@@ -213,7 +214,7 @@ fn home_warns_of_expiring_certificate_and_unsupported_claims() {
 #[test]
 fn only_pictures_are_stored_by_hash() {
     let market = MarketFixture::open(YEAR);
-    let [picture, text] = [&b"\xFF\xD8\xFF\xE0 a mug"[..], b"<svg/>"].map(crate::core::settings::encode_base64);
+    let [picture, text] = [&b"\xFF\xD8\xFF\xE0 a mug"[..], b"<svg/>"].map(encode_base64);
     let store = |file: &str| json!({ "call": "picture-keep", "file": file });
     let stored = call_ok(&market.app, store(&picture));
     let shown = |hash: &Value| {

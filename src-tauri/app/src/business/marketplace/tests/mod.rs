@@ -1,5 +1,5 @@
 //! Tests of listings and trades.
 
-pub(crate) mod listings;
-pub(crate) mod notes;
-pub(crate) mod trade;
+mod listings;
+mod notes;
+mod trade;

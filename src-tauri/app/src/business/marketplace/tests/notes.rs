@@ -1,27 +1,16 @@
 //! Tests that internal notes are never disclosed and that notes for the partner are printed.
 
-use super::trade::{Trade, create_goods, pieces, place};
 use crate::api::View;
-use crate::features::detail;
 use crate::pdf::PdfContent;
-use crate::tests::calls::call_ok;
+use crate::query::views;
+use crate::testing::call_ok;
+use crate::testing::trade::{Trade, create_goods, entered_order_body};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 const INTERNAL_NOTE: &str = "Pays late, no discount.";
 const PARTNER_NOTE: &str = "Thank you for your order.";
-
-/// Creates a customer who does not use Sealroad and returns the body of an order for it.
-pub(crate) fn entered_order_body(trade: &Trade, product: &str) -> Value {
-    let profile = json!({ "name": { "en": "Rhine" }, "country": "DE", "identifiers": [], "roles": ["buyer"],
-        "address": "Ruhrorter Straße 187, 47119 Duisburg" });
-    let named = json!({ "number": "T-R", "profile": profile });
-    trade.submit(&trade.seller, "parties.partner-named", named, json!({}));
-    json!({ "number": "T-E", "buyer": { "partner": Trade::subject("partner", &trade.seller, "T-R") },
-        "seller": { "party": trade.seller }, "lines": [{ "product": product, "quantity": pieces(5) }],
-        "delivery": { "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) } })
-}
 
 /// Returns the private-fields section of the signing review.
 fn review_private_fields(trade: &Trade, kind: &str, body: &Value, private: &Value) -> Value {
@@ -33,7 +22,7 @@ fn review_private_fields(trade: &Trade, kind: &str, body: &Value, private: &Valu
 /// Returns the note printed on an order confirmation or an invoice.
 fn printed_note(trade: &Trade, subject: &str) -> Option<String> {
     let firm = trade.app.workspace().unwrap();
-    let filled = match detail::view(&firm, &subject.parse().unwrap()).unwrap() {
+    let filled = match views::view(&firm, &subject.parse().unwrap()).unwrap() {
         Some(View::Order(order)) => crate::business::marketplace::pdf::confirmation(&firm, &order),
         Some(View::Invoice(invoice)) => crate::business::marketplace::pdf::invoice(&firm, &invoice),
         _ => panic!("{subject}"),

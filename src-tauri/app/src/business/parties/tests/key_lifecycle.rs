@@ -2,7 +2,8 @@
 
 use crate::App;
 use crate::business::parties::phrase;
-use crate::tests::calls::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product};
+use crate::features::sign;
+use crate::testing::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product, recovery_phrase};
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -40,24 +41,6 @@ fn make_kit(app: &App, folder: &Path) -> (String, String) {
     assert_eq!(created["file"]["content"], "", "the reply does not contain the secret");
     let page = std::fs::read_to_string(created["file"]["path"].as_str().unwrap()).unwrap();
     (created["key"].as_str().unwrap().to_owned(), page)
-}
-
-/// Extracts the recovery phrase from a recovery sheet.
-pub(crate) fn recovery_phrase(page: &str) -> String {
-    let list = page
-        .split("<ol class=\"words\">")
-        .nth(1)
-        .unwrap()
-        .split("</ol>")
-        .next()
-        .unwrap();
-    let kit_phrase: Vec<&str> = list
-        .split("<li>")
-        .skip(1)
-        .map(|word| word.trim_end_matches("</li>"))
-        .collect();
-    assert_eq!(kit_phrase.len(), 24);
-    kit_phrase.join(" ")
 }
 
 fn activate_kit_payload(key: &str) -> Value {
@@ -116,7 +99,7 @@ fn kit_is_activated_after_check_and_sheet_is_deleted() {
         call_error_code(&app, json!({ "call": "kit-try", "words": kit_phrase })),
         "keys.kit-other"
     );
-    let (key, kit_phrase) = (second, self::recovery_phrase(&page));
+    let (key, kit_phrase) = (second, recovery_phrase(&page));
     call_ok(&app, json!({ "call": "kit-try", "words": kit_phrase }));
     assert_eq!(sign(&app, &activate_kit_payload(&key)), "confirmed");
     let now = keys_page(&app);
@@ -329,7 +312,7 @@ fn stolen_root_key_is_refused_and_its_records_flagged() {
         .draft(&identity.party, &payload)
         .unwrap();
     let record = draft.sign(thief.get("root").unwrap()).unwrap();
-    let refused = crate::features::review::problems(&firm, &[record]).unwrap();
+    let refused = sign::problems(&firm, &[record]).unwrap();
     assert_eq!(refused[0].code, "shared.mandate");
     assert_eq!(sign(&app, &product("P-2")), "confirmed");
 }

@@ -1,6 +1,6 @@
 //! Tests what a locked ledger can do, and which keys a ledger has.
 
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, table};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product, table};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
 //! Tests of keys and the recovery kit.
 
-pub(crate) mod key_lifecycle;
-pub(crate) mod keys;
+mod key_lifecycle;
+mod keys;

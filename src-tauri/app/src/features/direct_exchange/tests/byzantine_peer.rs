@@ -1,7 +1,8 @@
 //! Tests direct exchange with a Byzantine peer that the user added as a firm's desktop.
 
 use super::{LaneFixture, open_unlocked, profile};
-use crate::tests::calls::{call_ok, product};
+use crate::features::sign;
+use crate::testing::{call_ok, product};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::{PublicKey, SecretKey};
@@ -89,7 +90,7 @@ fn response_arriving_before_its_record_causes_no_conflict() {
     let body = json!({ "shipment": lane.shipment("S-8"), "record": "ab".repeat(32) });
     let answer = json!({ "kind": "logistics.confirmed.1", "body": body });
     let firm = lane.carrier.workspace().unwrap();
-    let early = crate::features::review::sign_payloads(&firm, &[serde_json::from_value(answer).unwrap()]).unwrap();
+    let early = sign::sign_payloads(&firm, &[serde_json::from_value(answer).unwrap()]).unwrap();
     let peer = ByzantinePeer::new(&lane);
     introduce(&lane, &LaneFixture::party(&lane.carrier));
     let reply = peer.send_records(&[early[0].text().to_owned()], &[]).unwrap();
@@ -121,14 +122,12 @@ fn peer_records_are_trusted_only_by_signature() {
     let firm = lane.carrier.workspace().unwrap();
     let profile = serde_json::from_value(profile("Another name", "DE", "carrier")).unwrap();
     let updated = systems::Payload::Updated(systems::parties::records::Updated { profile });
-    let good = crate::features::review::sign_payloads(&firm, &[updated])
-        .unwrap()
-        .remove(0);
+    let good = sign::sign_payloads(&firm, &[updated]).unwrap().remove(0);
     let forged = good.text().replace("Another name", "Another game");
     let reply = peer.send_records(&[forged], &[]).unwrap();
     assert_eq!(reply["not_kept"][0]["rule"], "node.bad-signature", "{reply}");
     let operator = open_unlocked(&lane.validator);
-    let foreign = crate::features::review::sign_payloads(
+    let foreign = sign::sign_payloads(
         &operator.workspace().unwrap(),
         &[serde_json::from_value(product("X")).unwrap()],
     )

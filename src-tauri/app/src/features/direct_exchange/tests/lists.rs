@@ -1,7 +1,7 @@
 //! Tests lists, search and Home on a member's desktop.
 
 use super::{LaneFixture, sign, wait_until};
-use crate::tests::calls::{call_ok, product, table};
+use crate::testing::{call_ok, product, table};
 use serde_json::{Value, json};
 
 #[test]

@@ -1,8 +1,8 @@
 //! Tests that a desktop finds another firm's listings and fetches their pictures.
 
 use super::{LaneFixture, sign, wait_until};
-use crate::core::settings;
-use crate::tests::calls::{call_ok, product};
+use crate::core::convert::encode_base64;
+use crate::testing::{call_ok, product};
 use ledger::Subject;
 use serde_json::{Value, json};
 
@@ -11,7 +11,7 @@ fn listings_are_found_by_product_with_sellers_pictures() {
     let lane = LaneFixture::new();
     let seller = LaneFixture::party(&lane.seller);
     let goods = Subject::owned("product", &seller.parse().unwrap(), "P-1").unwrap();
-    let file = settings::encode_base64(b"\xFF\xD8\xFF\xE0 a thing");
+    let file = encode_base64(b"\xFF\xD8\xFF\xE0 a thing");
     let stored = call_ok(&lane.seller, json!({ "call": "picture-keep", "file": file }));
     let pictures = json!([{ "hash": stored["hash"], "shows": { "en": "From the front" } }]);
     let page = json!({ "origin": "CN", "materials": [], "pictures": pictures, "identifiers": {}, "claims": [] });

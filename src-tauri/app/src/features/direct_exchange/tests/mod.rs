@@ -9,9 +9,9 @@ mod orders;
 mod private;
 mod third_party;
 
-use crate::business::alliance::{NodeOptions, setup};
-use crate::tests::calls::{POLL_INTERVAL, TestFolder, call_error_code, call_ok, product};
-use crate::tests::ports;
+use crate::business::alliance::connect::NodeOptions;
+use crate::business::alliance::setup;
+use crate::testing::{POLL_INTERVAL, TestFolder, call_error_code, call_ok, ports, product};
 use crate::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

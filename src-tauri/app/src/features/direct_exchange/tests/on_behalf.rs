@@ -1,7 +1,7 @@
 //! Tests records that one firm enters on behalf of another, and the other's confirmation, with and without a validator.
 
 use super::{LaneFixture, sign, wait_for_exchange_page, wait_until_confirmed};
-use crate::tests::calls::call_ok;
+use crate::testing::call_ok;
 use ledger::Subject;
 use serde_json::{Value, json};
 

@@ -2,7 +2,7 @@
 
 use super::{LaneFixture, pending_of_kind, sign, wait_for_exchange_page, wait_until, wait_until_confirmed};
 use crate::App;
-use crate::tests::calls::{call_ok, product};
+use crate::testing::{call_ok, product};
 use ledger::Subject;
 use serde_json::{Value, json};
 

@@ -4,7 +4,8 @@ use super::byzantine_peer::{ByzantinePeer, introduce};
 use super::{LaneFixture, PASSPHRASE, sign, wait_until, wait_until_confirmed};
 use crate::App;
 use crate::records::compose::{Composer, PrivateValues, Signer, commit_private_fields, openings};
-use crate::tests::calls::{TestFolder, app_with_sample, call_ok, product, table};
+use crate::records::submit;
+use crate::testing::{TestFolder, app_with_sample, call_ok, product, table};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::{Opening, Party, Subject};
@@ -152,7 +153,7 @@ fn accepts_only_committed_openings_addressed_to_us() {
     let answer = Signer::new(&firm, &identity).sign(draft).unwrap();
     let id = answer.id().to_string();
     let [note, other, plain] = <[Opening; 3]>::try_from(openings(answer.id(), salted)).unwrap();
-    crate::features::review::submit_with_timeout(&firm, vec![answer]).unwrap();
+    submit::with_timeout(&firm, vec![answer]).unwrap();
     wait_until_confirmed(&lane.seller, &record);
     let call = json!({ "call": "record", "id": id });
     wait_until(&lane.seller, &call, "the seller has it", |record| {

@@ -1,7 +1,7 @@
 //! Tests that a third firm's acknowledgement does not mark a record between two other firms as agreed.
 
 use super::{ACCEPTED, LaneFixture, accept, pending_of_kind, wait_for_exchange_page};
-use crate::tests::calls::call_ok;
+use crate::testing::call_ok;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::{PublicKey, SecretKey};

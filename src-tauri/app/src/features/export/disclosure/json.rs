@@ -2,10 +2,10 @@
 //! shape, so new record kinds need no change here.
 
 use super::DisclosureScan;
-use crate::core::settings;
+use crate::core::convert::decode_base64;
 use crate::features::export::credential::EVIDENCE_URL;
 use ledger::{Party, Subject};
-use serde::Deserialize;
+use serde::Deserialize as _;
 use serde_json::{Map, Value};
 use systems::shared::goods::LocalText;
 
@@ -64,7 +64,7 @@ impl DisclosureScan {
     fn scan_text(&mut self, text: &str) {
         let bare = text.strip_prefix("urn:sealroad:").unwrap_or(text);
         if let Some(encoded) = text.strip_prefix(EVIDENCE_URL) {
-            self.scan_json(&settings::decode_base64(encoded, "evidence").unwrap_or_default());
+            self.scan_json(&decode_base64(encoded, "evidence").unwrap_or_default());
         } else if text.starts_with('{') {
             // A captured EPCIS event is stored as text.
             self.scan_json(text.as_bytes());

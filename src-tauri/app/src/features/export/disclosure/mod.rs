@@ -4,10 +4,10 @@ mod json;
 mod pdf;
 
 use crate::api::{DisclosedFirm, DisclosedGroup, DisclosedSubject, Disclosure};
+use crate::core::convert::{any_language, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
-use crate::lifecycle::session::saturating_u32;
-use crate::query::names;
+use crate::query::{codes, names};
 use ledger::{Subject, SubjectParts};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::LocalText;
@@ -40,7 +40,7 @@ pub(crate) struct DisclosureScan {
 
 impl DisclosureScan {
     fn add_firm(&mut self, name: &LocalText, address: bool) {
-        let key = names::any_language(name);
+        let key = any_language(name);
         if key.is_empty() {
             return;
         }
@@ -84,7 +84,7 @@ impl DisclosureScan {
     /// The summary; none if nothing was found.
     pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>, UserError> {
         for link in std::mem::take(&mut self.links) {
-            let known = crate::features::search::resolve(workspace, &link)?.known;
+            let known = codes::resolve(workspace, &link)?.known;
             if known.is_empty() {
                 self.add_number("code", link.trim_start_matches(json::DIGITAL_LINK));
             }
@@ -93,7 +93,7 @@ impl DisclosureScan {
         let mut unnamed = Vec::new();
         for subject in &self.identified {
             let name = names::row(workspace, subject)?.name;
-            if !self.named.contains_key(names::any_language(&name)) {
+            if !self.named.contains_key(any_language(&name)) {
                 unnamed.push(DisclosedFirm {
                     name,
                     named: false,

@@ -1,6 +1,7 @@
 //! Scans the data model of an exported PDF for disclosed information.
 
 use super::DisclosureScan;
+use crate::core::convert::any_language;
 use crate::pdf::{CustomsCase, Deal, Invoice, Letterhead, PackingList, PdfContent, PdfDocument};
 use systems::shared::goods::LocalText;
 
@@ -67,10 +68,7 @@ impl DisclosureScan {
             }
         }
         for goods in list.packages.iter().flat_map(|package| &package.contents) {
-            let number = goods
-                .number
-                .as_deref()
-                .unwrap_or_else(|| crate::query::names::any_language(&goods.name));
+            let number = goods.number.as_deref().unwrap_or_else(|| any_language(&goods.name));
             self.add_number("product", number).name = Some(goods.name.clone());
             for mark in &goods.numbers {
                 self.add_number(if goods.is_lot { "lot" } else { "item" }, mark);

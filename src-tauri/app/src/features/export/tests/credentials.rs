@@ -1,7 +1,8 @@
 //! Verifies exported credentials with the independent library `@digitalbazaar/vc`. Needs Node.js and `npm ci` in `ui`.
 
 use crate::App;
-use crate::tests::calls::{TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, product, table};
+use crate::core::keys;
+use crate::testing::{TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, product, table};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -59,7 +60,7 @@ fn issuer_mandate(app: &App, credential: &Value) -> Value {
 /// Removes a key from the keystore.
 fn remove_key(app: &App, key: &Value) {
     let firm = app.workspace().unwrap();
-    let mut ours = crate::business::parties::local_keys(&firm).into_iter();
+    let mut ours = keys::local_keys(&firm).into_iter();
     let (name, _) = ours.find(|(_, public)| json!(public) == *key).unwrap();
     firm.keys().as_mut().unwrap().take(&name).unwrap();
 }

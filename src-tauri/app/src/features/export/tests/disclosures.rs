@@ -1,9 +1,8 @@
 //! Tests that every export lists what it discloses to its reader.
 
-use crate::business::marketplace::tests::notes::entered_order_body;
-use crate::business::marketplace::tests::trade::{Trade, create_goods, pieces, place};
 use crate::features::export::DisclosureScan;
-use crate::tests::calls::{TestFolder, app_with_sample, call_ok, table};
+use crate::testing::trade::{Trade, create_goods, entered_order_body, pieces, place};
+use crate::testing::{TestFolder, app_with_sample, call_ok, table};
 use serde_json::{Value, json};
 
 /// One line for each firm and each type of subject, and for prices and notes.

@@ -1,4 +1,4 @@
 //! Tests of exported files.
 
-pub(crate) mod credentials;
-pub(crate) mod disclosures;
+mod credentials;
+mod disclosures;

@@ -5,6 +5,7 @@ use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged, excel_sheets};
 use super::{MAX_CELLS, cell};
 use crate::api::Worksheet;
+use crate::core::convert::saturating_u32;
 use crate::error::{ErrorCode, UserError};
 use calamine::{Reader as _, Xls};
 use std::collections::{BTreeMap, BTreeSet};
@@ -103,11 +104,7 @@ impl Workbook for XlsWorkbook<'_> {
         for (row, column, data) in range.used_cells() {
             let at = (row + top as usize, column + left as usize);
             let format = styles.and_then(|styles| self.formats.get(*styles.get(&at)?)?.as_deref());
-            lines.put(
-                crate::lifecycle::session::saturating_u32(at.0 as u64 + 1),
-                at.1,
-                cell::from_excel(data, format),
-            )?;
+            lines.put(saturating_u32(at.0 as u64 + 1), at.1, cell::from_excel(data, format))?;
             if lines.rows.len() > rows {
                 break;
             }
@@ -141,7 +138,7 @@ fn records(mut rest: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
 fn hidden_rows(stream: &[u8]) -> BTreeSet<u32> {
     let hidden = records(stream).filter(|(kind, data)| *kind == ROW && read_u16(data, 12) & 0x20 != 0);
     hidden
-        .map(|(_, data)| crate::lifecycle::session::saturating_u32(read_u16(data, 0) as u64 + 1))
+        .map(|(_, data)| saturating_u32(read_u16(data, 0) as u64 + 1))
         .collect()
 }
 

@@ -3,7 +3,7 @@
 use super::files::{notes, preview_request};
 use super::run::import;
 use crate::App;
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use chrono::{TimeDelta, Utc};
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};
 use serde_json::{Value, json};

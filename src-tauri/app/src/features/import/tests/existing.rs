@@ -3,8 +3,7 @@
 use super::files::notes;
 use super::preview::{amendment, counts, import_with, preview_with, shipments_csv};
 use crate::App;
-use crate::tests::amendments::sign;
-use crate::tests::calls::{TestFolder, app_with_firm, call_ok, profile, table};
+use crate::testing::{TestFolder, app_with_firm, call_ok, profile, sign, table};
 use serde_json::{Value, json};
 
 fn own_subject(app: &App, kind: &str, number: &str) -> String {
@@ -128,7 +127,7 @@ fn eta_only_option_does_not_set_due_date() {
     let watched = home["watch"].as_array().unwrap().iter();
     let watched = watched.filter_map(|entry| entry["row"]["number"].as_str());
     assert_eq!(watched.collect::<Vec<_>>(), ["S0"]);
-    let late = crate::tests::calls::table(&app, "shipments", "late");
+    let late = crate::testing::table(&app, "shipments", "late");
     assert_eq!((&late["total"], &late["rows"][0]["number"]), (&json!(1), &json!("S0")));
 }
 

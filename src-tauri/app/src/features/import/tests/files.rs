@@ -1,7 +1,7 @@
 //! Tests reading real-world files: formats, encodings, sheets, and tables between titles and totals.
 
 use super::run::{import, preview};
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use rust_xlsxwriter::{Format, Workbook};

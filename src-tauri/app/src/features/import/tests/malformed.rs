@@ -2,7 +2,7 @@
 //! process.
 
 use super::run::preview;
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};

@@ -1,7 +1,7 @@
 //! Tests the gazetteer calls and how imports treat dates and partners without a country.
 
 use super::run::{import, preview};
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use serde_json::{Value, json};
 
 #[test]

@@ -3,8 +3,7 @@
 use super::files::{fixture, notes, preview_request};
 use super::run::import;
 use crate::App;
-use crate::tests::amendments::sign;
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok, table};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, sign, table};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use calamine::{Reader as _, Xlsx};

@@ -2,7 +2,7 @@
 
 use super::run::{import, preview};
 use crate::App;
-use crate::tests::calls::{TestFolder, app_with_firm, call_ok};
+use crate::testing::{TestFolder, app_with_firm, call_ok, sign};
 use ledger::Hash;
 use serde_json::{Value, json};
 
@@ -330,7 +330,7 @@ fn exporter_and_forwarder_lists_import_completely() {
     // Reimporting the same file does not undo a manual correction.
     let mut correction = call_ok(&done.app, json!({ "call": "open", "subject": subject }))["amendment"].take();
     correction["body"]["details"]["container"] = json!("TBJU2081774");
-    crate::tests::amendments::sign(&done.app, correction);
+    sign(&done.app, correction);
     done.import("forwarder-shipments-updated.xlsx");
     assert_eq!(done.report["accepted"], 0);
     assert_eq!(done.note("import.rows-edited"), "SF26-1003 (Container)");

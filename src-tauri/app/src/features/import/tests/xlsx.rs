@@ -1,7 +1,7 @@
 //! Tests XLSX imports: leading zeros, remembered column mappings and detection of a repeated file.
 
 use super::run::{import, preview};
-use crate::tests::calls::{TestFolder, app_with_firm, call_error_code, call_ok, table};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, table};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};

@@ -7,7 +7,7 @@ use super::{
     wait_for_document,
 };
 use crate::App;
-use crate::tests::calls::{POLL_INTERVAL, call_ok};
+use crate::testing::{POLL_INTERVAL, call_ok};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::{Opening, PublicKey, SecretKey};

@@ -7,8 +7,7 @@ use super::{
     wait_until_confirmed,
 };
 use crate::App;
-use crate::business::parties::tests::key_lifecycle::recovery_phrase;
-use crate::tests::calls::{TestFolder, call_error_code, call_ok, product};
+use crate::testing::{TestFolder, call_error_code, call_ok, product, recovery_phrase};
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::{Value, json};

@@ -1,0 +1,116 @@
+//! Reply types of a subject's detail page.
+
+use super::TimelineEntry;
+use serde::{Deserialize, Serialize};
+use systems::logistics::view::ShipmentView;
+use systems::parties::view::PartyView;
+use systems::shared::goods::PartyRef;
+use systems::supply_chain::captured::EventView;
+use systems::supply_chain::view::{LotView, ProductView, SerialView};
+use systems::view::{
+    CertificateView, ContractView, CreditFileView, FilingView, FinanceView, GuaranteeView, InquiryView, InvoiceView,
+    ListingView, OrderView, ReviewView, Row,
+};
+use ts_rs::TS;
+
+/// The detail page of a subject.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Detail {
+    /// Its table row.
+    pub row: Row,
+    /// Its type-specific view.
+    pub view: View,
+    /// Its records, oldest first.
+    pub timeline: Vec<TimelineEntry>,
+    /// Names of subjects and parties that the view mentions: subject or did → row.
+    pub names: std::collections::BTreeMap<String, Row>,
+    /// The actions available to our party, each with the reason if it is not allowed.
+    pub actions: Vec<Action>,
+    /// The answers awaited on it, from any party.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub owed: Vec<AwaitedAnswer>,
+    /// Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
+    pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
+    /// The file that an external event was imported from, if that happened on this machine.
+    pub source: Option<SourceFile>,
+    /// Of a product, partner or shipment: its next amendment, with nothing changed yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub amendment: Option<systems::Payload>,
+}
+
+/// A file that was imported here.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct SourceFile {
+    /// Its name.
+    pub name: String,
+    /// SHA-256 of its bytes, hex.
+    pub hash: String,
+    /// When it was imported.
+    pub when: String,
+}
+
+/// A subject by type.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub enum View {
+    /// Product.
+    Product(ProductView),
+    /// Lot.
+    Lot(LotView),
+    /// Piece.
+    Item(SerialView),
+    /// Event of another system.
+    Event(EventView),
+    /// Shipment.
+    Shipment(ShipmentView),
+    /// Party.
+    Party(PartyView),
+    /// Partner.
+    Partner(PartyView),
+    /// Goods on offer.
+    Listing(Box<ListingView>),
+    /// Certificate.
+    Certificate(CertificateView),
+    /// Review of goods.
+    Review(ReviewView),
+    /// Order.
+    Order(OrderView),
+    /// Invoice.
+    Invoice(InvoiceView),
+    /// Contract.
+    Contract(ContractView),
+    /// Customs filing.
+    Filing(Box<FilingView>),
+    /// Credit file of a party.
+    Credit(CreditFileView),
+    /// Credit inquiry.
+    Inquiry(InquiryView),
+    /// Guarantee.
+    Guarantee(GuaranteeView),
+    /// Invoice financing.
+    Finance(FinanceView),
+}
+
+/// An answer that one party awaits from another.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct AwaitedAnswer {
+    /// The record kind of the answer, without form: `marketplace.accepted`.
+    pub kind: String,
+    /// The party that must answer.
+    pub by: PartyRef,
+    /// The waiting party.
+    pub to: PartyRef,
+    /// The deadline.
+    pub until: Option<String>,
+}
+
+/// An action offered on a subject.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Action {
+    /// Kind without form: `logistics.departed`.
+    pub kind: String,
+    /// Why not, a rule code; null when allowed.
+    pub refused: Option<String>,
+}

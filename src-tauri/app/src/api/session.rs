@@ -1,0 +1,65 @@
+//! Reply types of the session and its settings.
+
+use super::PinnedNetwork;
+use serde::{Deserialize, Serialize};
+use systems::parties::view::PartyView;
+use ts_rs::TS;
+
+/// The data of the status line and the first-run state.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Session {
+    /// `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
+    pub stage: String,
+    /// Whether the keystore is locked; calls that sign (`check`, `review`, `sign`, imports) then fail with the code
+    /// `locked`.
+    pub locked: bool,
+    /// We are in the sample company.
+    pub sample: bool,
+    /// did:key of the signing party; null before set-up.
+    pub party: Option<String>,
+    /// That party's profile.
+    pub party_view: Option<PartyView>,
+    /// Label of the key in use; empty for the root key.
+    pub key_label: String,
+    /// did:key of the key in use.
+    pub key: Option<String>,
+    /// The key's authority for the firm; null while locked.
+    pub key_standing: Option<super::KeyAuthority>,
+    /// In the sample: the parties that the user can act as.
+    pub shoes: Vec<PartyView>,
+    /// Network name and id.
+    pub network: Option<PinnedNetwork>,
+    /// Height of the newest block.
+    pub height: u32,
+    /// Its witnessed time; null before the first block.
+    pub time: Option<String>,
+    /// The number of reachable validators, and the total.
+    pub validators: (u32, u32),
+    /// Whether the ledger is an alliance, whatever its validators.
+    pub shared: bool,
+    /// Records signed and not confirmed.
+    pub unsent: u32,
+    /// Drafts.
+    pub drafts: u32,
+    /// The ledger's clock is simulated.
+    pub simulated_clock: bool,
+    /// Where keys are stored: `keychain`, `file`, `none`.
+    pub key_store: String,
+    /// Language setting: `en`, `zh`, `de`, or `system`.
+    pub language: String,
+    /// Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
+    /// if it is not halted.
+    pub halted: Option<String>,
+}
+
+/// Settings.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Settings {
+    /// `system`, `en`, `zh`, `de`.
+    pub language: String,
+    /// `system`, `light`, `dark`.
+    pub scheme: String,
+    /// Sounds when scanning.
+    pub sounds: bool,
+}

@@ -1,0 +1,51 @@
+//! Reply types of evidence verification.
+
+use super::TimelineEntry;
+use serde::Serialize;
+use ts_rs::TS;
+
+/// The outcome of a check of evidence.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Verdict {
+    /// As `sealroad verify --json` prints it.
+    #[ts(type = "VerifyReport")]
+    pub report: serde_json::Value,
+    /// The file's subject, if it could be read; its history is given only when accepted or consistent.
+    pub about: Option<String>,
+    /// The subject's name.
+    pub name: Option<systems::shared::goods::LocalText>,
+    /// Its maker.
+    pub maker: Option<systems::shared::goods::LocalText>,
+    /// For a shipment: its goods, route and parties.
+    pub journey: Option<Journey>,
+    /// The record that the reason of a refusal names, if the file shows it: kind and author's clock. Nothing in it is proved.
+    pub named: Option<(String, String)>,
+    /// Its records, oldest first.
+    pub timeline: Vec<TimelineEntry>,
+    /// Active recalls of it or its origins; without reason and time if the file lacks the record.
+    pub recalls: Vec<systems::supply_chain::view::RecallView>,
+}
+
+/// Summary of a shipment in an evidence file.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Journey {
+    /// Names of the goods packed, each once, and the lot's or piece's own number.
+    pub goods: Vec<(systems::shared::goods::LocalText, String)>,
+    /// Its origin and destination.
+    pub ends: Option<(systems::shared::goods::Place, systems::shared::goods::Place)>,
+    /// The consignor; null if the file names none.
+    pub consignor: Option<systems::shared::goods::LocalText>,
+    /// The consignee.
+    pub consignee: Option<systems::shared::goods::LocalText>,
+}
+
+/// A network that Verify trusts.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PinnedNetwork {
+    /// Its name.
+    pub name: String,
+    /// Its id, hex.
+    pub network: String,
+    /// It is our own ledger's.
+    pub own: bool,
+}

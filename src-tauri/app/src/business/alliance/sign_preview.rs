@@ -1,0 +1,45 @@
+//! Previews the effects of signing a vote or a change of the validator set.
+
+use super::validators::current_validators;
+use crate::api::SigningEffect;
+use crate::business::effects::effect_message;
+use crate::business::system::Signing;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use ledger::Validator;
+use systems::Payload;
+use systems::alliance::records::ValidatorChange;
+
+/// How a mistake in one of our kinds can be fixed after signing.
+pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
+    match payload {
+        Payload::MemberVoted(_) | Payload::ValidatorsProposed(_) | Payload::ValidatorsVoted(_) => {
+            Some("consequence.voted")
+        }
+        _ => None,
+    }
+}
+
+/// The effects of signing one of our kinds.
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    Ok(vec![match signing.payload {
+        Payload::ValidatorsProposed(proposed) if quorum_needs_new_validators(signing.workspace, &proposed.changes)? => {
+            effect_message("consequence.new-needed", [])
+        }
+        _ => return Ok(Vec::new()),
+    }])
+}
+
+/// Whether a quorum after these changes would need the added validators. If one of those never runs, it could not be
+/// voted out again.
+fn quorum_needs_new_validators(workspace: &Workspace, changes: &[ValidatorChange]) -> Result<bool, UserError> {
+    let set = current_validators(&workspace.node)?;
+    let new = changes.iter().filter(|change| set.get(&change.key).is_none());
+    let new: u64 = new.map(|change| change.weight).sum();
+    let weight = |one: &Validator| {
+        let change = changes.iter().find(|change| change.key == one.key);
+        change.map_or(one.weight, |change| change.weight)
+    };
+    let remaining: u64 = set.validators().iter().map(weight).sum();
+    Ok(remaining * 3 <= (remaining + new) * 2)
+}

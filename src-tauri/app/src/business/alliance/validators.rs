@@ -1,0 +1,68 @@
+//! The current validator set, which of its members are reachable, and whether we have caught up with them.
+
+use crate::core::convert::saturating_u32;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use ledger::{CommitCertificate, Profile, PublicKey, Subject, ValidatorSet};
+use node::Node;
+use node::transport::Presence;
+
+/// Maximum difference between a block's time and our clock, in milliseconds.
+const MAX_CLOCK_SKEW_MILLIS: i64 = 15_000;
+
+/// Whether we have reached the height that peers report. Until then the local state is too stale to validate against.
+pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool, UserError> {
+    if workspace.node.genesis().profile() == Profile::Solo && workspace.node.entry(&Subject::validators())?.is_none() {
+        // Only its records show that a solo ledger has been opened to others and now enforces membership.
+        return Ok(false);
+    }
+    let Some(peers) = workspace.node.peer_heights()? else {
+        return Ok(true);
+    };
+    let height = workspace.node.head().map_or(0, |head| head.height);
+    let is_only_validator = current_validators(&workspace.node)?.validators().len() == 1;
+    Ok(is_only_validator || (peers.reporting > 0 && height >= peers.highest))
+}
+
+/// The validator set that certifies the next block.
+pub(crate) fn current_validators(node: &Node) -> Result<ValidatorSet, UserError> {
+    let next = node.head().map_or(0, |head| head.height) + 1;
+    Ok(node.validators_of(next)?)
+}
+
+/// Returns the number of reachable validators and the size of the current set.
+pub(crate) fn reachable_validators(workspace: &Workspace) -> Result<(u32, u32), UserError> {
+    let certificate = workspace
+        .node
+        .blocks(None, 1)?
+        .pop()
+        .and_then(|block| block.certificate);
+    let set = current_validators(&workspace.node)?;
+    let validators = set.validators().iter();
+    let reached = validators.filter(|one| is_reachable(workspace, certificate.as_ref(), &one.key));
+    Ok((
+        saturating_u32(reached.count() as u64),
+        saturating_u32(set.validators().len() as u64),
+    ))
+}
+
+/// Whether a validator is believed able to vote. The latest certificate alone is not enough: it stays the latest when
+/// too few validators remain for a quorum.
+pub(crate) fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCertificate>, vote: &PublicKey) -> bool {
+    let signed = certificate.is_some_and(|certificate| certificate.signatures.iter().any(|one| one.key == *vote));
+    let presence = workspace.network().map(|network| network.presence(vote));
+    match presence.unwrap_or(Presence::Untried) {
+        // A validator that responds but lags far behind cannot vote.
+        Presence::Online => workspace.network().is_none_or(|network| !network.is_behind(vote)),
+        Presence::Untried => signed,
+        // If only our own connection to it is down, it is still signing blocks.
+        Presence::Offline(since) => {
+            let since = i64::try_from(since.as_millis()).unwrap_or(i64::MAX);
+            let lost = workspace
+                .clock
+                .now()
+                .plus_millis(MAX_CLOCK_SKEW_MILLIS.saturating_sub(since));
+            signed && workspace.node.head().is_some_and(|head| head.time > lost)
+        }
+    }
+}

@@ -1,0 +1,52 @@
+//! Builds the entries of the home page, for all systems.
+
+use crate::api::{Home, HomeEntry};
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::query::rows::open;
+use std::collections::BTreeMap;
+use systems::shared::goods::LocalText;
+use systems::view::Row;
+
+/// Maximum rows examined per table, most recently changed first.
+pub(crate) const MAX_ROWS: u32 = 200;
+
+/// Maximum open subjects examined for pending answers.
+pub(crate) const MAX_OPEN_SUBJECTS: u32 = 400;
+
+pub(crate) fn entry(code: &str, row: Option<Row>, time: Option<String>, values: &[(&str, String)]) -> HomeEntry {
+    HomeEntry {
+        code: code.to_owned(),
+        subject: row.as_ref().map(|row| row.subject.clone()),
+        row,
+        draft: None,
+        time,
+        values: values
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), value.clone()))
+            .collect(),
+        names: BTreeMap::new(),
+    }
+}
+
+/// Like [`entry`], with the name of a party.
+pub(crate) fn entry_with_party(code: &str, row: &Row, time: Option<String>, party: LocalText) -> HomeEntry {
+    let mut line = entry(code, Some(row.clone()), time, &[]);
+    line.names.insert("party".to_owned(), party);
+    line
+}
+
+/// Like [`open_subjects`], and adds an entry with the number of rows beyond the limit.
+pub(crate) fn open_rows(
+    workspace: &Workspace,
+    types: &[&str],
+    limit: u32,
+    home: &mut Home,
+) -> Result<Vec<Row>, UserError> {
+    let page = open(workspace, types, limit)?;
+    if page.total > limit {
+        let count = (page.total - limit).to_string();
+        home.watch.push(entry("further", None, None, &[("count", count)]));
+    }
+    Ok(page.rows)
+}

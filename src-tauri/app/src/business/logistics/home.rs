@@ -1,0 +1,96 @@
+//! Home page entries for shipments: custody offers, delays, shortages and exceptions.
+
+use crate::api::{Home, HomeEntry, View};
+use crate::business::home_entries::{MAX_ROWS, entry, entry_with_party, open_rows};
+use crate::core::convert::parse_subject;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use crate::query::names;
+use crate::query::pending::PendingView;
+use ledger::Time;
+use systems::shared::goods::PartyRef;
+use systems::view::{Row, ShipmentView, Stage};
+
+/// How long after the last record a shortage found at delivery, which cannot be resolved, is shown: 30 days.
+const SHORTAGE_VISIBLE_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+
+pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+    let we = PartyRef::Party(workspace.party());
+    let pending = PendingView::new(workspace);
+    for row in open_rows(workspace, &["shipment"], MAX_ROWS, home)? {
+        let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? else {
+            continue;
+        };
+        // An unconfirmed offer is answered on the direct exchange page.
+        let confirmed = |id: &str| {
+            pending
+                .outbox()
+                .is_ok_and(|outbox| outbox.iter().all(|record| record.id().to_string() != id))
+        };
+        if let Some(offer) = view.offer.as_ref().filter(|offer| confirmed(&offer.record)) {
+            let time = Some(offer.at.time.to_string());
+            if offer.to == we {
+                let from = names::display_name(workspace, &offer.from)?;
+                home.now.push(entry_with_party("offer-to-accept", &row, time, from));
+            } else if offer.from == we {
+                let to = names::display_name(workspace, &offer.to)?;
+                home.waiting.push(entry_with_party("offer-unanswered", &row, time, to));
+            }
+        }
+        let is_involved = [&view.holder, &view.consignor, &view.consignee].contains(&&we);
+        if !is_involved && view.owner != workspace.party().to_string() {
+            continue;
+        }
+        home.watch.extend(shipment_problems(&row, &view, now));
+        if view.stage == Stage::Delivered {
+            continue;
+        }
+        let due = view.due.as_deref().and_then(|due| due.parse::<Time>().ok());
+        let expected = view
+            .expected
+            .as_deref()
+            .and_then(|expected| expected.parse::<Time>().ok());
+        match due {
+            Some(due) if due < now => home.watch.push(entry("late", Some(row.clone()), view.due.clone(), &[])),
+            Some(due) if expected.is_some_and(|expected| expected > due) => {
+                home.watch.push(entry(
+                    "will-be-late",
+                    Some(row.clone()),
+                    view.expected.clone(),
+                    &[("due", due.to_string())],
+                ));
+            }
+            // Without an agreed date, the ETA is the deadline.
+            None if expected.is_some_and(|expected| expected < now) && row.expected.is_some() => {
+                home.watch
+                    .push(entry("late", Some(row.clone()), view.expected.clone(), &[]));
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// Missing packages, and the open exceptions that still matter.
+fn shipment_problems(row: &Row, view: &ShipmentView, now: Time) -> Vec<HomeEntry> {
+    let delivered = view.stage == Stage::Delivered;
+    let mut found = Vec::new();
+    let missing = i64::from(row.discrepancy.map_or(0, |found| found.missing));
+    if missing > 0 && (!delivered || row.at >= now.plus_millis(-SHORTAGE_VISIBLE_MILLIS).to_string()) {
+        let sent = row.quantity.as_ref().map_or(0, |packages| packages.value);
+        let values = [("counted", (sent - missing).to_string()), ("sent", sent.to_string())];
+        found.push(entry("shortage", Some(row.clone()), Some(row.at.clone()), &values));
+    }
+    for exception in &view.exceptions {
+        if !delivered || exception.code.outlasts_delivery() {
+            let code = serde_json::json!(exception.code)
+                .as_str()
+                .unwrap_or_default()
+                .to_owned();
+            let values = [("exception", code), ("note", exception.note.clone())];
+            let time = Some(exception.at.time.to_string());
+            found.push(entry("exception", Some(row.clone()), time, &values));
+        }
+    }
+    found
+}

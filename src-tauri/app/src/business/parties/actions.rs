@@ -1,0 +1,19 @@
+//! The available actions on parties and partners.
+
+use crate::api::View;
+use crate::business::system::{AvailableAction, Viewer};
+use systems::KindId;
+
+/// The actions available to the viewer.
+pub(super) fn available(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    let owner_only = viewer.owner_only();
+    match view {
+        View::Party(_) => vec![
+            (KindId::Updated, owner_only),
+            (KindId::MandateGranted, owner_only),
+            (KindId::MandateRevoked, owner_only),
+        ],
+        View::Partner(_) => vec![(KindId::PartnerLinked, owner_only)],
+        _ => Vec::new(),
+    }
+}

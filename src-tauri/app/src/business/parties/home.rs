@@ -1,0 +1,65 @@
+//! Home page entries for keys that expire and for open recovery kit tasks.
+
+use super::{kit, mandates};
+use crate::api::{Home, KeyAuthority};
+use crate::business::home_entries::entry;
+use crate::core::keys;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use ledger::Time;
+use systems::parties::state::Mandate;
+
+/// Warns of mandates that expire soon or just expired. This is no lockout, since the grantor can renew them.
+pub(crate) fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+    let Some(state) = keys::party_state(workspace, &workspace.identity().party)? else {
+        return Ok(());
+    };
+    let days = i64::from(mandates::EXPIRY_WARNING_DAYS) * 24 * 60 * 60 * 1000;
+    let ended = |mandate: &&Mandate| {
+        let ended = mandate
+            .until
+            .is_some_and(|until| until < now && now.plus_millis(-days) <= until);
+        let renews = |other: &Mandate| other.key == mandate.key && other.is_active(now);
+        ended && mandate.revoked.is_none() && !state.keys.iter().any(renews)
+    };
+    let ending = state
+        .expiring(now, mandates::EXPIRY_WARNING_DAYS)
+        .into_iter()
+        .map(|mandate| ("key-expiring", mandate));
+    let ended = state.keys.iter().filter(ended).map(|mandate| ("key-expired", mandate));
+    for (code, mandate) in ending.chain(ended) {
+        let values = [("label", mandate.label.clone()), ("key", mandate.key.to_string())];
+        let until = mandate.until.map(|until| until.to_string());
+        home.watch.push(entry(code, None, until, &values));
+    }
+    Ok(())
+}
+
+/// Warns if the local key has no mandate, and reminds the root key's holder of open recovery kit tasks.
+pub(crate) fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<(), UserError> {
+    let identity = workspace.identity();
+    if let Some(own) = mandates::own_key(workspace)?.filter(|_| !workspace.is_sample()) {
+        let code = match own.standing {
+            KeyAuthority::Waiting => Some("key-waiting"),
+            KeyAuthority::Ended => Some("key-ended"),
+            KeyAuthority::Root | KeyAuthority::Granted => None,
+        };
+        home.now.extend(code.map(|code| entry(code, None, None, &[])));
+    }
+    let Some(state) = keys::party_state(workspace, &identity.party)?.filter(|_| !workspace.is_sample()) else {
+        return Ok(());
+    };
+    if state.root_key() != workspace.public_key(&identity.key).as_ref() {
+        return Ok(());
+    }
+    let kits = kit::load_all(workspace)?;
+    if kit::sheet_is_on_disk(&state, &kits) {
+        home.now.push(entry("kit-file", None, None, &[]));
+    }
+    match state.kit_key() {
+        None => home.watch.push(entry("kit-missing", None, None, &[])),
+        Some(key) if !kit::is_tested(&kits, key) => home.watch.push(entry("kit-untried", None, None, &[])),
+        Some(_) => {}
+    }
+    Ok(())
+}

@@ -1,0 +1,34 @@
+//! Previews the effects of signing a change of profile, partners or keys.
+
+use crate::api::SigningEffect;
+use crate::business::effects::{effect_message, party_effect};
+use crate::business::system::Signing;
+use crate::error::UserError;
+use systems::Payload;
+use systems::shared::goods::PartyRef;
+
+/// How a mistake in one of our kinds can be fixed after signing.
+pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
+    match payload {
+        Payload::PartnerNamed(_) | Payload::PartnerAmended(_) => Some("consequence.editable"),
+        Payload::Registered(_) | Payload::Updated(_) => Some("consequence.replaced"),
+        Payload::MandateGranted(_) | Payload::RecoveryNamed(_) => Some("consequence.ended"),
+        _ => None,
+    }
+}
+
+/// The effects of signing one of our kinds.
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    Ok(vec![match signing.payload {
+        Payload::MandateGranted(grant) => effect_message("consequence.may-speak", []).with_value("label", &grant.label),
+        Payload::PartnerLinked(linked) => party_effect(
+            signing.workspace,
+            "consequence.may-confirm",
+            &PartyRef::Party(linked.party),
+        )?,
+        Payload::MandateRevoked(_) => effect_message("consequence.key-ends", []),
+        Payload::RootReplaced(_) => effect_message("consequence.root-changes", []),
+        Payload::RecoveryNamed(_) => effect_message("consequence.kit-changes", []),
+        _ => return Ok(Vec::new()),
+    }])
+}

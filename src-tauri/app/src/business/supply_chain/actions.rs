@@ -1,0 +1,31 @@
+//! The available actions on products, lots and items.
+
+use crate::api::View;
+use crate::business::system::{AvailableAction, Viewer};
+use systems::KindId;
+
+/// The actions available to the viewer.
+pub(super) fn available(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    let owner_only = viewer.owner_only();
+    match view {
+        View::Product(_) => vec![
+            (KindId::LotMade, None),
+            (KindId::Inspected, None),
+            (KindId::Recalled, owner_only),
+        ],
+        View::Lot(_) => vec![
+            (KindId::SerialMade, owner_only),
+            (KindId::Processed, None),
+            (KindId::Inspected, None),
+            (KindId::GoodsCorrected, owner_only),
+            (KindId::Recalled, owner_only),
+            (KindId::ShipmentPlanned, None),
+        ],
+        View::Item(_) => vec![
+            (KindId::Inspected, None),
+            (KindId::GoodsCorrected, owner_only),
+            (KindId::Recalled, owner_only),
+        ],
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,53 @@
+//! Writes backups of the open ledger.
+
+use super::convert::saturating_u32;
+use super::logging::logged;
+use super::workspace::Workspace;
+use crate::api::GeneratedFile;
+use crate::error::UserError;
+use std::fs::Metadata;
+use std::path::Path;
+
+pub(crate) const BACKUPS: &str = "backups";
+
+/// Writes a backup into `backups` of a data folder. The node verifies it by reading it back.
+pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile, UserError> {
+    let folder = data.join(BACKUPS);
+    std::fs::create_dir_all(&folder).map_err(|error| UserError::file(&folder, &error))?;
+    let stamp: String = workspace
+        .clock
+        .now()
+        .to_string()
+        .chars()
+        .filter(char::is_ascii_alphanumeric)
+        .collect();
+    let kind = if workspace.is_sample() { "sample" } else { "ledger" };
+    let name = format!("{kind}-{stamp}.sealroad-backup");
+    let path = folder.join(&name);
+    logged("backup", || Ok(workspace.node.backup(&path)?))?;
+    let data = std::fs::metadata(&path).map_err(|error| UserError::file(&path, &error))?;
+    let size = if data.is_dir() {
+        list_folder(&path)?.iter().map(|(_, data)| data.len()).sum()
+    } else {
+        data.len()
+    };
+    Ok(GeneratedFile {
+        name,
+        content: String::new(),
+        path: Some(path.display().to_string()),
+        size: saturating_u32(size),
+    })
+}
+
+pub(crate) fn list_folder(folder: &Path) -> Result<Vec<(String, Metadata)>, UserError> {
+    let failed = |error: std::io::Error| UserError::file(folder, &error);
+    let mut entries = Vec::new();
+    for entry in std::fs::read_dir(folder).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        entries.push((
+            entry.file_name().to_string_lossy().into_owned(),
+            entry.metadata().map_err(failed)?,
+        ));
+    }
+    Ok(entries)
+}

@@ -1,0 +1,71 @@
+//! The contact cards of other firms' desktops.
+
+use super::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ledger::{Hash, Party, PublicKey};
+use node::Contact;
+use node::transport::Address;
+use serde::{Deserialize, Serialize};
+use systems::shared::goods::LocalText;
+
+/// Local store namespace of the contacts, keyed by node key.
+pub(crate) const CONTACTS_NAMESPACE: &str = "desks";
+
+/// Prefix of an encoded contact card.
+pub(crate) const CARD_PREFIX: &str = "sealroad-desk:";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum CardVersion {
+    #[serde(rename = "sealroad-desk.1")]
+    One,
+}
+
+/// A desktop's contact card. The link between node and firm is taken on trust from the sender; the firm's records are
+/// trusted only by their signatures.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ContactCard {
+    pub(crate) addresses: Vec<Address>,
+    pub(crate) form: CardVersion,
+    pub(crate) name: LocalText,
+    pub(crate) network: Hash,
+    pub(crate) node: PublicKey,
+    pub(crate) party: Party,
+    /// The X25519 key that documents are encrypted to; `None` if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) reading: Option<Hash>,
+}
+
+impl ContactCard {
+    pub(crate) fn to_text(&self) -> Result<String, UserError> {
+        let json = serde_json::to_vec(self).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+        Ok(format!("{CARD_PREFIX}{}", URL_SAFE_NO_PAD.encode(json)))
+    }
+
+    pub(crate) fn parse(text: &str) -> Result<Self, UserError> {
+        let bad = || UserError::new(ErrorCode::DeskBadCard).at("card");
+        let coded = text.trim().strip_prefix(CARD_PREFIX).ok_or_else(bad)?;
+        let json = URL_SAFE_NO_PAD.decode(coded).map_err(|_| bad())?;
+        serde_json::from_slice(&json).map_err(|_| bad())
+    }
+
+    pub(crate) fn contact(&self) -> Contact {
+        Contact {
+            addresses: self.addresses.clone(),
+            node: self.node,
+            party: self.party,
+        }
+    }
+}
+
+/// The cards of all contacts.
+pub(crate) fn contact_cards(workspace: &Workspace) -> Result<Vec<ContactCard>, UserError> {
+    let stored = workspace.local_store.list(CONTACTS_NAMESPACE)?;
+    // A card that an older build stored in another format must be added again.
+    Ok(stored
+        .into_iter()
+        .filter_map(|(_, card, _)| serde_json::from_value(card).ok())
+        .collect())
+}

@@ -1,0 +1,124 @@
+//! Exports a subject as a PDF, with the list of its source records and, on request, its evidence.
+
+use super::DisclosureScan;
+use crate::api::{ExportReply, PdfKind};
+use crate::business;
+use crate::business::pdf_data::{PdfData, too_early_error};
+use crate::core::convert::{parse_language, parse_subject};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::pdf::{self, DocumentSource, PdfDocument, SourceRecord};
+use crate::query::{evidence, names, timeline, views};
+use crate::records::private;
+use crate::records::subjects::{main_subject, written_subjects};
+use ledger::{Opening, Subject, Time};
+use serde_json::json;
+
+/// Exports a PDF about a subject. Its evidence is embedded only on request.
+pub(crate) fn export_pdf(
+    workspace: &Workspace,
+    kind: PdfKind,
+    subject: &str,
+    language: &str,
+    embed: Option<bool>,
+) -> Result<ExportReply, UserError> {
+    let (subject, language) = (parse_subject(subject)?, parse_language(language)?);
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", &subject)
+    };
+    let pdf_data = business::pdf(workspace, kind, &views::view(workspace, &subject)?.ok_or_else(unknown)?)?;
+    let evidence = if embed == Some(true) {
+        Some(build_evidence(workspace, &subject, &pdf_data)?)
+    } else {
+        evidence::verify_subject(workspace, &subject)?;
+        None
+    };
+    let mut findings = DisclosureScan::default();
+    let document = PdfDocument {
+        source: source_list(workspace, &subject, &pdf_data, &mut findings)?,
+        content: pdf_data.content,
+    };
+    let file = pdf::render(&document, language, evidence.as_deref())?;
+    findings.scan_pdf(&document);
+    evidence.iter().for_each(|evidence| findings.scan_json(evidence));
+    let (kind, name) = (json!(kind), super::file_name(&subject, "pdf"));
+    let name = format!("{}-{name}", kind.as_str().unwrap_or_default());
+    super::export_reply(workspace, name, &file, findings)
+}
+
+/// Builds a PDF's evidence, opening the private fields that the PDF shows.
+fn build_evidence(workspace: &Workspace, subject: &Subject, pdf_data: &PdfData) -> Result<Vec<u8>, UserError> {
+    let mut openings = Vec::new();
+    for (record, shown) in &pdf_data.source_records {
+        let open = private::openings(workspace, record)?.into_iter();
+        openings.extend(open.filter(|opening| shown.contains(&opening.name.as_str())));
+    }
+    openings.sort_by(|one: &Opening, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
+    match evidence::build(&workspace.node, subject, openings) {
+        Err(error) if error.code == ErrorCode::NodeUnknown => Err(UserError::new(ErrorCode::PaperEvidenceTooLarge)),
+        evidence => evidence,
+    }
+}
+
+/// A time zone's offset from UTC at `time`, in seconds.
+fn utc_offset_seconds(zone: &impl chrono::TimeZone, time: Time) -> i32 {
+    let utc = chrono::DateTime::from_timestamp_millis(time.millis());
+    utc.map_or(0, |utc| {
+        utc.with_timezone(zone).fixed_offset().offset().local_minus_utc()
+    })
+}
+
+/// Builds the list of source records at the end of a PDF and adds the subjects it names to `findings`.
+fn source_list(
+    workspace: &Workspace,
+    subject: &Subject,
+    pdf_data: &PdfData,
+    findings: &mut DisclosureScan,
+) -> Result<DocumentSource, UserError> {
+    let head = workspace.node.head().ok_or_else(too_early_error)?;
+    let mut records = Vec::new();
+    for (record, _) in &pdf_data.source_records {
+        if let Some(stored) = workspace.node.record(record)? {
+            let decoded = timeline::decode(stored)?;
+            let record = &decoded.stored.record;
+            // Attribute a record to the PDF's subject where possible: a shipment's reader wants to see that it was
+            // packed, not which items were.
+            let own =
+                !systems::is_sink(subject) && written_subjects(&decoded.payload, record.party()).contains(subject);
+            let about = if own { subject.clone() } else { main_subject(record)? };
+            findings.add_subject(&about);
+            records.push(SourceRecord {
+                record: record.id(),
+                kind: record.kind().without_form().to_owned(),
+                about: names::row(workspace, &about)?.number,
+                by: names::party_name(workspace, record.party())?,
+                at: decoded.stored.time,
+            });
+        }
+    }
+    records.sort_by_key(|entry| entry.at);
+    let genesis = workspace.node.genesis();
+    Ok(DocumentSource {
+        by: names::party_name(workspace, &workspace.identity().party)?,
+        subject: subject.clone(),
+        record: pdf_data.record,
+        network: genesis.name().to_owned(),
+        network_id: workspace.node.network(),
+        height: head.height,
+        time: head.time,
+        utc_offset: |time| utc_offset_seconds(&chrono::Local, time),
+        records,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn utc_offset_follows_daylight_saving_at_printed_time() {
+        let hours = |time: &str| super::utc_offset_seconds(&chrono_tz::Europe::Berlin, time.parse().unwrap()) / 3600;
+        assert_eq!(hours("2026-03-29T00:59:59.000Z"), 1);
+        assert_eq!(hours("2026-03-29T01:00:00.000Z"), 2);
+    }
+}

@@ -1,0 +1,71 @@
+//! Composes, validates and signs payloads, with the private fields and checks that the business systems add.
+
+use crate::api::SignResult;
+use crate::business;
+use crate::core::workspace::{Identity, Workspace};
+use crate::error::{ErrorCode, UserError};
+use crate::records::compose::{Composer, PrivateValues, SaltedFields};
+use crate::records::submit::{sign_all, signed_from_receipts};
+use ledger::{Record, RecordDraft};
+use systems::Payload;
+
+/// Maximum records in one review.
+const MAX_REVIEW_RECORDS: usize = 1_000;
+
+/// Builds the drafts, each with its salted private fields.
+pub(crate) fn compose_all(
+    workspace: &Workspace,
+    identity: &Identity,
+    payloads: &[Payload],
+    private: &[PrivateValues],
+) -> Result<(Vec<RecordDraft>, Vec<SaltedFields>), UserError> {
+    if payloads.is_empty() || payloads.len() > MAX_REVIEW_RECORDS {
+        return Err(UserError::new(ErrorCode::ReviewSize)
+            .with("expected", MAX_REVIEW_RECORDS)
+            .with("value", payloads.len()));
+    }
+    if private.len() > payloads.len() {
+        return Err(UserError::new(ErrorCode::BadCall).with("what", "private fields without a payload"));
+    }
+    let (mut composer, none, now) = (Composer::new(workspace), PrivateValues::new(), workspace.clock.now());
+    let private = private.iter().chain(std::iter::repeat(&none));
+    let composed = payloads.iter().zip(private).map(|(payload, private)| {
+        let mut private = private.clone();
+        private.extend(business::derived_private_fields(workspace, payload)?);
+        composer.draft_with_private(&identity.party, payload, &private, now)
+    });
+    Ok(composed.collect::<Result<Vec<_>, _>>()?.into_iter().unzip())
+}
+
+/// Validates records in order, each against the state left by the earlier ones. Includes the checks that
+/// the business systems add to the rules.
+pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>, UserError> {
+    let checked = workspace.node.check(records)?;
+    let many = checked.len() > 1;
+    let mut problems = Vec::new();
+    for (i, (record, outcome)) in records.iter().zip(checked).enumerate() {
+        let problem = match outcome {
+            Ok(()) => business::check(workspace, record, &records[..i])?,
+            Err(violation) => Some(UserError::from(violation)),
+        };
+        problems.extend(problem.map(|error| if many { error.with("record", i + 1) } else { error }));
+    }
+    Ok(problems)
+}
+
+/// Signs payloads for submission in the given order.
+pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<Record>, UserError> {
+    let identity = workspace.identity();
+    sign_all(
+        workspace,
+        &identity,
+        &compose_all(workspace, &identity, payloads, &[])?.0,
+    )
+}
+
+/// Signs and submits without a review, for ledger creation and scripted stories.
+pub(crate) fn without_review(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult, UserError> {
+    let signed = signed_from_receipts(workspace.node.submit(sign_payloads(workspace, &payloads)?)?)?;
+    workspace.node.wait_for_views();
+    Ok(signed)
+}

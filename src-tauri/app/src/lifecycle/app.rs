@@ -1,0 +1,148 @@
+//! The running application: its data folder and the stage that its ledger is in.
+
+use super::startup;
+use crate::business::alliance::connect::NodeOptions;
+use crate::core::listeners::{Listener, Listeners};
+use crate::core::logging::logged;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, UserError};
+use crate::features::trusted_networks::TrustStore;
+use node::{DataFolder, LocalStore};
+use parking_lot::RwLock;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// Options for opening the application.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// The data folder; `None` means `Sealroad` in the system's application data folder.
+    pub data: Option<PathBuf>,
+}
+
+/// The application's lifecycle state.
+pub(crate) enum Stage {
+    /// No ledger exists yet.
+    FirstRun,
+    /// The ledger cannot be opened, for this reason; only repair is possible.
+    Damaged(UserError),
+    /// A ledger is open: the sample company's, or our own, which is read-only until unlocked.
+    Ready(Arc<Workspace>),
+}
+
+/// The running application. It holds an exclusive lock on its data folder.
+pub struct App {
+    pub(crate) folder: DataFolder,
+    /// Settings, pinned networks and the drafts of our own ledger.
+    pub(crate) local_store: Arc<LocalStore>,
+    pub(crate) stage: RwLock<Stage>,
+    pub(crate) listeners: Listeners,
+    /// Node options for an alliance ledger.
+    pub(crate) node_options: NodeOptions,
+}
+
+impl Drop for App {
+    fn drop(&mut self) {
+        // Close the ledger before the folder's lock is released, even if others still hold a reference.
+        if let Stage::Ready(workspace) = &*self.stage.read() {
+            workspace.close();
+        }
+    }
+}
+
+impl App {
+    /// Opens the data folder (creates it if need be) and the ledger in it.
+    ///
+    /// # Errors
+    /// The folder is in use by a running instance, cannot be written, or what is in it is damaged.
+    pub fn open(options: Options) -> Result<Self, UserError> {
+        Self::open_with(options, NodeOptions::default())
+    }
+
+    /// Like [`App::open`], for a front end that offers repair: on a damaged ledger every call but `repair` reports the
+    /// damage.
+    ///
+    /// # Errors
+    /// As for [`App::open`], except for a damaged ledger.
+    pub fn open_repairable(options: Options) -> Result<Self, UserError> {
+        Self::open_or(options, NodeOptions::default(), |error| {
+            if error.code == ErrorCode::NodeDamaged {
+                Ok(Stage::Damaged(error))
+            } else {
+                Err(error)
+            }
+        })
+    }
+
+    /// Like [`App::open`], with node options for an alliance ledger.
+    pub fn open_with(options: Options, node_options: NodeOptions) -> Result<Self, UserError> {
+        Self::open_or(options, node_options, Err)
+    }
+
+    fn open_or(
+        options: Options,
+        node_options: NodeOptions,
+        on_error: impl FnOnce(UserError) -> Result<Stage, UserError>,
+    ) -> Result<Self, UserError> {
+        let path = match options.data {
+            Some(path) => path,
+            None => default_folder()?,
+        };
+        let folder = DataFolder::open(&path)?;
+        let local_store = Arc::new(LocalStore::open(&folder)?);
+        let listeners = Listeners::default();
+        let stage = logged("open data folder", || {
+            startup::initial_stage(&folder, &local_store, &listeners, node_options)
+        })
+        .or_else(on_error)?;
+        Ok(Self {
+            folder,
+            local_store,
+            stage: RwLock::new(stage),
+            listeners,
+            node_options,
+        })
+    }
+
+    /// Calls `listener` with an object after every change: `{"event":"touched","height":…,"subjects":[…]}`,
+    /// `{"event":"import","import":…}`, `{"event":"session"}` (identity, drafts, settings).
+    pub fn subscribe(&self, listener: Listener) {
+        self.listeners.add(listener);
+    }
+
+    /// The opened data folder.
+    #[must_use]
+    pub fn folder(&self) -> &DataFolder {
+        &self.folder
+    }
+
+    /// The anchors that Verify trusts.
+    pub(crate) fn trust_store(&self) -> TrustStore<'_> {
+        TrustStore {
+            local_store: &self.local_store,
+            own: self.workspace().ok().map(|workspace| workspace.node.anchor()),
+        }
+    }
+
+    /// The open workspace.
+    pub fn workspace(&self) -> Result<Arc<Workspace>, UserError> {
+        match &*self.stage.read() {
+            Stage::Ready(workspace) => {
+                workspace.sync_clock();
+                Ok(Arc::clone(workspace))
+            }
+            Stage::FirstRun => Err(UserError::new(ErrorCode::FirstRun)),
+            Stage::Damaged(error) => Err(error.clone()),
+        }
+    }
+}
+
+/// The default data folder, under `XDG_DATA_HOME` or `~/.local/share` on Linux, `~/Library/Application Support` on
+/// macOS, the roaming application data folder on Windows.
+///
+/// # Errors
+/// The user has no home folder.
+pub fn default_folder() -> Result<PathBuf, UserError> {
+    dirs::data_dir()
+        .map(|base| base.join("Sealroad"))
+        .ok_or_else(|| UserError::new(ErrorCode::NoHome))
+}

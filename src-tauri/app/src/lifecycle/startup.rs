@@ -1,0 +1,300 @@
+//! Creates and opens ledgers, and starts what runs beside them.
+
+use super::app::Stage;
+use super::background;
+use crate::attachments::attach;
+use crate::business;
+use crate::business::alliance::connect::{self, NodeOptions};
+use crate::business::alliance::{local_state, upgrade};
+use crate::core::keys::{ROOT, VOTE_KEY};
+use crate::core::listeners::Listeners;
+use crate::core::workspace::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
+use crate::error::{ErrorCode, UserError};
+use crate::features::{direct_exchange, sample};
+use ledger::validators::{Clock as GenesisClock, Profile};
+use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
+use node::{
+    AttachmentIndex, BlobStore, Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Node,
+    SimulatedClock, SystemClock,
+};
+use std::sync::Arc;
+
+/// The sample's folder inside the data folder.
+pub(crate) const SAMPLE: &str = "sample";
+
+/// Determines the application's stage right after its data folder is opened.
+pub(crate) fn initial_stage(
+    folder: &DataFolder,
+    local_store: &Arc<LocalStore>,
+    listeners: &Listeners,
+    node_options: NodeOptions,
+) -> Result<Stage, UserError> {
+    connect::recreate_lost_ledger(folder, local_store, None)?;
+    if folder.has_ledger() {
+        let read_only = || {
+            let workspace = open_read_only(folder, Arc::clone(local_store), listeners, ROOT, node_options)?;
+            Ok(Stage::Ready(workspace))
+        };
+        return match Keystore::state(folder) {
+            KeyState::Keychain => {
+                let place = LedgerFolder::Own(folder);
+                match open(
+                    place,
+                    Arc::clone(local_store),
+                    listeners,
+                    KeyLock::Keychain,
+                    &[ROOT],
+                    node_options,
+                ) {
+                    // The keys were in another machine's keychain. Open read-only; the recovery kit restores signing.
+                    Err(error) if error.code == ErrorCode::NodeNoKeychain => read_only(),
+                    opened => Ok(Stage::Ready(opened?)),
+                }
+            }
+            KeyState::Locked | KeyState::None => read_only(),
+        };
+    }
+    let path = folder.path().join(SAMPLE);
+    if !path.exists() {
+        return Ok(Stage::FirstRun);
+    }
+    let folder = DataFolder::open(&path)?;
+    if !folder.has_ledger() {
+        return Ok(Stage::FirstRun);
+    }
+    let local_store = Arc::new(LocalStore::open(&folder)?);
+    let lock = KeyLock::Passphrase(sample::PASSPHRASE.to_owned());
+    let clock = Arc::new(SimulatedClock::new(SystemClock.now()));
+    Ok(Stage::Ready(open(
+        LedgerFolder::Sample(folder, clock),
+        local_store,
+        listeners,
+        lock,
+        &sample::root_key_names(),
+        node_options,
+    )?))
+}
+
+/// Parameters for creating a ledger.
+pub(crate) struct NewLedger<'a> {
+    /// The network's name.
+    pub(crate) name: &'a str,
+    /// How the keystore is protected.
+    pub(crate) lock: KeyLock,
+    /// Names of the parties' root keys; the first runs the validator.
+    pub(crate) roots: &'a [&'a str],
+}
+
+/// Creates a ledger in `folder` with new keys.
+pub(crate) fn create(
+    folder: LedgerFolder,
+    local_store: Arc<LocalStore>,
+    listeners: &Listeners,
+    params: NewLedger<'_>,
+) -> Result<Arc<Workspace>, UserError> {
+    let mut keys = Keystore::create(folder.folder(), &params.lock)?;
+    let mut first = None;
+    for root in params.roots {
+        let key = keys.get_or_create(root)?;
+        first.get_or_insert(Identity {
+            party: Party::of(key),
+            key: (*root).to_owned(),
+        });
+    }
+    let identity = first.ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+    keys.get_or_create(VOTE_KEY)?;
+    let vote = vote_key(&mut keys)?;
+    let validators = ValidatorSet::new(vec![Validator {
+        key: vote.public(),
+        party: identity.party,
+        weight: 1,
+    }])
+    .map_err(|error| UserError::new(ErrorCode::BadFounding).with("what", error))?;
+    let mode = match &folder {
+        LedgerFolder::Own(_) => GenesisClock::System,
+        LedgerFolder::Sample(..) => GenesisClock::Simulated,
+    };
+    let clock = folder.clock();
+    let genesis = Genesis::new(
+        params.name,
+        Profile::Solo,
+        mode,
+        clock.now(),
+        node::random()?,
+        validators,
+    )
+    .map_err(|error| UserError::new(ErrorCode::BadFounding).with("what", error))?;
+    let node = Node::create(folder.folder(), &genesis, vote, Arc::clone(&clock))?;
+    let opened = OpenedLedger {
+        node: Arc::new(node),
+        keys: Some(keys),
+        alliance: None,
+    };
+    Ok(assemble(opened, identity, folder, local_store, listeners))
+}
+
+/// Opens the ledger in `folder`, signing with the first of `roots` that is in the keystore. For an alliance it also
+/// starts networking.
+pub(crate) fn open(
+    folder: LedgerFolder,
+    local_store: Arc<LocalStore>,
+    listeners: &Listeners,
+    lock: KeyLock,
+    roots: &[&str],
+    node_options: NodeOptions,
+) -> Result<Arc<Workspace>, UserError> {
+    let keys = Keystore::open(folder.folder(), &lock)?;
+    open_with(folder, local_store, listeners, keys, roots, node_options)
+}
+
+/// Like [`open`], with the keystore already unlocked.
+pub(crate) fn open_with(
+    folder: LedgerFolder,
+    local_store: Arc<LocalStore>,
+    listeners: &Listeners,
+    mut keys: Keystore,
+    roots: &[&str],
+    node_options: NodeOptions,
+) -> Result<Arc<Workspace>, UserError> {
+    let key = roots
+        .iter()
+        .find(|root| keys.get(root).is_some())
+        .ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+    let secret = keys.get(key).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+    let mut identity = Identity {
+        party: Party::of(secret.public()),
+        key: (*key).to_owned(),
+    };
+    let clock = folder.clock();
+    let (node, alliance) = match Invitation::load(folder.folder().path())? {
+        Some(invitation) => {
+            // The firm's identifier does not change when its keys do.
+            let party = local_state::local_party(folder.folder().path(), &local_store)?.unwrap_or(identity.party);
+            if party != identity.party {
+                keys.set_party(party)?;
+            }
+            identity.party = party;
+            attach::ensure_decryption_key(&mut keys)?;
+            let (node, network) = connect::open(
+                folder.folder(),
+                &local_store,
+                invitation,
+                &mut keys,
+                &clock,
+                party,
+                node_options,
+            )?;
+            let attachments = open_attachments(folder.folder(), &local_store, identity.party)?;
+            (node, Some((Some(network), attachments)))
+        }
+        None => {
+            let vote = vote_key(&mut keys)?;
+            let node = Node::open(folder.folder(), Some(vote), Arc::clone(&clock))?;
+            if matches!(folder, LedgerFolder::Own(_)) {
+                identity.party = founder(&node).unwrap_or(identity.party);
+            }
+            (Arc::new(node), None)
+        }
+    };
+    let opened = OpenedLedger {
+        node,
+        keys: Some(keys),
+        alliance,
+    };
+    let workspace = assemble(opened, identity, folder, local_store, listeners);
+    upgrade::on_start(&workspace);
+    if workspace.is_alliance() {
+        direct_exchange::open(&workspace)?;
+        workspace.set_background(background::start(Arc::downgrade(&workspace), node_options)?);
+    }
+    Ok(workspace)
+}
+
+/// Opens the application's own ledger read-only: nothing is signed or confirmed.
+pub(crate) fn open_read_only(
+    folder: &DataFolder,
+    local_store: Arc<LocalStore>,
+    listeners: &Listeners,
+    root: &str,
+    node_options: NodeOptions,
+) -> Result<Arc<Workspace>, UserError> {
+    let clock = LedgerFolder::Own(folder).clock();
+    let is_alliance = Invitation::load(folder.path())?.is_some();
+    let node = connect::open_read_only(folder, is_alliance, &clock, node_options)?;
+    let own_party = if is_alliance {
+        local_state::local_party(folder.path(), &local_store)?
+    } else {
+        founder(&node)
+    };
+    let identity = Identity {
+        party: own_party.ok_or_else(|| UserError::new(ErrorCode::NoKey))?,
+        key: root.to_owned(),
+    };
+    let alliance = match is_alliance {
+        true => Some((None, open_attachments(folder, &local_store, identity.party)?)),
+        false => None,
+    };
+    let opened = OpenedLedger {
+        node: Arc::new(node),
+        keys: None,
+        alliance,
+    };
+    Ok(assemble(
+        opened,
+        identity,
+        LedgerFolder::Own(folder),
+        local_store,
+        listeners,
+    ))
+}
+
+fn assemble(
+    opened: OpenedLedger,
+    identity: Identity,
+    folder: LedgerFolder,
+    local_store: Arc<LocalStore>,
+    listeners: &Listeners,
+) -> Arc<Workspace> {
+    let workspace = Arc::new(Workspace::new(opened, identity, folder, local_store, listeners));
+    business::on_open(&workspace);
+    let height = workspace.node.head().map_or(0, |head| head.height);
+    tracing::info!(
+        height,
+        alliance = workspace.is_alliance(),
+        read_only = workspace.is_locked(),
+        "ledger opened"
+    );
+    workspace
+}
+
+/// Creates the sample ledger in an empty folder and replays the story up to yesterday.
+pub(crate) fn create_sample(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Workspace>, UserError> {
+    let story = sample::story()?;
+    let today = sample::midnight(SystemClock.now());
+    let local_store = Arc::new(LocalStore::open(&folder)?);
+    let founding = NewLedger {
+        name: &story.network,
+        lock: KeyLock::Passphrase(sample::PASSPHRASE.to_owned()),
+        roots: &sample::root_key_names(),
+    };
+    let clock = Arc::new(SimulatedClock::new(story.start_time(today)?));
+    let workspace = create(LedgerFolder::Sample(folder, clock), local_store, listeners, founding)?;
+    sample::replay(&workspace, today)?;
+    Ok(workspace)
+}
+
+/// Opens the attachment index of an alliance member and deletes files orphaned by forms and reviews.
+fn open_attachments(
+    folder: &DataFolder,
+    local_store: &Arc<LocalStore>,
+    us: Party,
+) -> Result<Arc<AttachmentIndex>, UserError> {
+    let attachments = AttachmentIndex::open(us, BlobStore::for_folder(folder), Arc::clone(local_store))?;
+    attach::delete_orphans(local_store, &attachments)?;
+    Ok(Arc::new(attachments))
+}
+
+/// The validator's key.
+fn vote_key(keys: &mut Keystore) -> Result<SecretKey, UserError> {
+    keys.take(VOTE_KEY).ok_or_else(|| UserError::new(ErrorCode::NoKey))
+}

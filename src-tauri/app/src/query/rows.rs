@@ -1,0 +1,54 @@
+//! Common queries on the table rows of subjects.
+
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use ledger::Party;
+use node::{RowPage, RowQuery};
+use systems::view::Row;
+
+/// The most recently changed rows of these types.
+pub(crate) fn newest(workspace: &Workspace, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>, UserError> {
+    let query = RowQuery {
+        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
+        reader: Some(workspace.party()),
+        chip: chip.to_owned(),
+        sort: "at".to_owned(),
+        descending: true,
+        limit,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    };
+    Ok(workspace.node.rows(&query)?.rows)
+}
+
+/// Our open subjects of these types, most recently changed first. Filtered by party, since a full node holds every
+/// firm's.
+pub(crate) fn open(workspace: &Workspace, types: &[&str], limit: u32) -> Result<RowPage, UserError> {
+    let query = RowQuery {
+        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
+        reader: Some(workspace.party()),
+        open: true,
+        sort: "at".to_owned(),
+        descending: true,
+        limit,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    };
+    Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?)
+}
+
+/// Maximum number of rows scanned, newest first.
+pub(crate) const MAX_ROWS_SCANNED: u32 = 200;
+
+/// The subjects of one type that a party created, newest first.
+pub(crate) fn newest_created_by(workspace: &Workspace, subject_type: &str, by: &Party) -> Result<Vec<Row>, UserError> {
+    let query = RowQuery {
+        type_filter: vec![subject_type.to_owned()],
+        by: by.to_string(),
+        sort: "at".to_owned(),
+        descending: true,
+        limit: MAX_ROWS_SCANNED,
+        ..RowQuery::default()
+    };
+    Ok(workspace.node.rows(&query)?.rows)
+}

@@ -1,0 +1,122 @@
+//! Loads the view of a subject from its state and records.
+
+use super::pending::PendingView;
+use super::timeline::{self, DecodedRecord};
+use crate::api::View;
+use crate::core::convert::parse_subject;
+use crate::core::workspace::Workspace;
+use crate::error::UserError;
+use ledger::Subject;
+use node::RowQuery;
+use systems::marketplace::state::ListingState;
+use systems::parties::view::PartyView;
+use systems::{Entry, State, view};
+
+/// Maximum parties in a pick list.
+const MAX_PARTIES: u32 = 500;
+
+/// The view of a subject with its pending records applied.
+pub(crate) fn view_with_pending(workspace: &Workspace, subject: &Subject) -> Result<Option<View>, UserError> {
+    PendingView::new(workspace).view(subject)
+}
+
+/// The records from which a subject's view is built.
+pub(crate) fn view_records(
+    workspace: &Workspace,
+    subject: &Subject,
+    entry: &Entry,
+) -> Result<Vec<DecodedRecord>, UserError> {
+    match &*entry.state {
+        State::Listing(listing) => listing_history(workspace, subject, entry, listing),
+        _ => timeline::history(workspace, subject),
+    }
+}
+
+/// Builds the view of a subject from its entry and records.
+pub(crate) fn build_view(
+    pending: &PendingView<'_>,
+    subject: &Subject,
+    entry: &Entry,
+    records: &[DecodedRecord],
+) -> Result<Option<View>, UserError> {
+    let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
+    let now = pending.workspace.clock.now();
+    let lookup = |subject: &Subject| pending.state(subject);
+    Ok(match &*entry.state {
+        State::Product(_) => view::product(subject, entry, &committed).map(View::Product),
+        State::Lot(_) => view::lot(subject, entry, &committed).map(View::Lot),
+        State::Serial(_) => view::serial(subject, entry, &committed, &lookup).map(View::Item),
+        State::Shipment(_) => view::shipment(subject, entry, &committed).map(View::Shipment),
+        State::Party(_) => view::party(subject, entry, &committed).map(View::Party),
+        State::Partner(_) => view::party(subject, entry, &committed).map(View::Partner),
+        State::Event(_) => view::event(subject, entry, &committed).map(View::Event),
+        State::Listing(_) => view::listing(subject, entry, &committed, now, &lookup)
+            .map(Box::new)
+            .map(View::Listing),
+        State::Certificate(_) => view::certificate(subject, entry, &committed, now).map(View::Certificate),
+        State::Review(_) => view::reviews(&committed).pop().map(View::Review),
+        State::Order(_) => view::order(subject, entry, &committed, now).map(View::Order),
+        State::Invoice(_) => view::invoice(subject, &committed, now).map(View::Invoice),
+        State::Contract(_) => view::contract(subject, entry, &committed, now, &lookup).map(View::Contract),
+        State::Filing(_) => view::filing(subject, entry, &committed, now)
+            .map(Box::new)
+            .map(View::Filing),
+        State::Credit(_) => view::credit_file(subject, entry, &committed, now).map(View::Credit),
+        State::Inquiry(_) => view::inquiry(&committed, now).map(View::Inquiry),
+        State::Guarantee(_) => view::guarantee(subject, entry, now, &lookup).map(View::Guarantee),
+        State::Finance(_) => view::finance(subject, entry, now, &lookup).map(View::Finance),
+        State::Code(_) | State::Member(_) | State::Validators(_) | State::Validator(_) => None,
+    })
+}
+
+/// The view of one subject.
+pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>, UserError> {
+    let Some(entry) = workspace.node.entry(subject)? else {
+        return Ok(None);
+    };
+    let records = view_records(workspace, subject, &entry)?;
+    build_view(&PendingView::new(workspace), subject, &entry, &records)
+}
+
+/// A party or partner as the screens show it.
+pub(crate) fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Option<PartyView>, UserError> {
+    Ok(match view(workspace, subject)? {
+        Some(View::Party(view) | View::Partner(view)) => Some(view),
+        _ => None,
+    })
+}
+
+/// Parties and partners for pick lists.
+pub(crate) fn parties(workspace: &Workspace) -> Result<Vec<PartyView>, UserError> {
+    let query = RowQuery {
+        type_filter: vec!["party".to_owned(), "partner".to_owned()],
+        sort: "name".to_owned(),
+        limit: MAX_PARTIES,
+        ..RowQuery::default()
+    };
+    let mut views = Vec::new();
+    let rows = workspace.node.rows(&query)?.rows;
+    for row in rows.iter().filter(|row| row.status != "archived") {
+        views.extend(party_view(workspace, &parse_subject(&row.subject)?)?);
+    }
+    Ok(views)
+}
+
+/// Maximum number of a listing's newest records that are read: it may have a hundred thousand reviews.
+const MAX_LISTING_RECORDS: u32 = 500;
+
+/// The record with a listing's page and the listing's newest records, oldest first.
+fn listing_history(
+    workspace: &Workspace,
+    subject: &Subject,
+    entry: &Entry,
+    listing: &ListingState,
+) -> Result<Vec<DecodedRecord>, UserError> {
+    let first = entry.count.saturating_sub(u64::from(MAX_LISTING_RECORDS));
+    let newest = workspace.node.history(subject, first, MAX_LISTING_RECORDS)?;
+    let page = match newest.iter().any(|stored| stored.record.id() == listing.page) {
+        true => None,
+        false => workspace.node.record(&listing.page)?,
+    };
+    page.into_iter().chain(newest).map(timeline::decode).collect()
+}
