@@ -3,6 +3,7 @@
 
 mod tidy {
     pub mod architecture;
+    pub mod imports;
     pub mod paths;
     pub mod purity;
     pub mod rust;
@@ -59,6 +60,8 @@ rules! {
     purity::pure_crates,
     purity::test_code_apart,
     architecture::crate_edges,
+    architecture::no_cycle_crosses_a_folder,
+    architecture::app_layers,
     architecture::tauri_stays_in_the_shell,
     architecture::database_stays_in_node,
     architecture::system_layers,

@@ -95,6 +95,167 @@ pub mod crate_edges {
     }
 }
 
+/// In `app` and `node`, imports may form a cycle only among the plain files of one folder. Test code is exempt.
+pub mod no_cycle_crosses_a_folder {
+    use super::super::{
+        imports::{Crate, Import},
+        tree::{Example, Offence, Tree},
+    };
+    use std::collections::{BTreeMap, BTreeSet};
+
+    const CRATES: &[&str] = &["src-tauri/app/src/", "src-tauri/node/src/"];
+    /// One direction hides behind a re-export, the other behind `super`.
+    pub const BAD: Example = &[
+        ("src-tauri/node/src/lib.rs", "pub use runtime::node::Node as Handle;\n"),
+        ("src-tauri/node/src/runtime/mod.rs", "pub mod node;\n"),
+        (
+            "src-tauri/node/src/runtime/node.rs",
+            "use super::super::store::Store;\npub struct Node;\n",
+        ),
+        ("src-tauri/node/src/store.rs", "pub struct Store(crate::Handle);\n"),
+    ];
+    pub const GOOD: Example = &[
+        (
+            "src-tauri/node/src/lib.rs",
+            "pub use runtime::node::Node;\npub use store::*;\n",
+        ),
+        ("src-tauri/node/src/runtime/mod.rs", "pub mod driver;\npub mod node;\n"),
+        (
+            "src-tauri/node/src/runtime/driver.rs",
+            "use super::node::Node;\npub struct Driver;\n",
+        ),
+        (
+            "src-tauri/node/src/runtime/node.rs",
+            "use super::driver::Driver;\nuse crate::Store;\npub struct Node;\n",
+        ),
+        (
+            "src-tauri/node/src/store.rs",
+            "pub struct Store;\n#[cfg(test)]\nuse crate::Node;\n",
+        ),
+    ];
+
+    /// The two children of their closest common folder that an import connects. A folder's own file has its path.
+    fn edge<'a>(import: &'a Import<'_>) -> (&'a [String], &'a [String]) {
+        let common = import
+            .from
+            .iter()
+            .zip(&import.to)
+            .take_while(|(one, other)| one == other)
+            .count();
+        let child = |module: &'a [String]| &module[..module.len().min(common + 1)];
+        (child(&import.from), child(&import.to))
+    }
+
+    fn reachable<T: Ord + Copy>(edges: &BTreeSet<(T, T)>, start: T) -> BTreeSet<T> {
+        let (mut reached, mut queue) = (BTreeSet::new(), vec![start]);
+        while let Some(next) = queue.pop() {
+            let targets = edges.iter().filter(|(from, _)| *from == next).map(|(_, to)| *to);
+            queue.extend(targets.filter(|to| reached.insert(*to)));
+        }
+        reached
+    }
+
+    pub fn check(tree: &Tree) -> Vec<Offence> {
+        let mut found = Vec::new();
+        for modules in CRATES.iter().map(|folder| Crate::read(tree, folder)) {
+            let imports = modules.imports();
+            let mut folders: BTreeMap<&[String], Vec<&Import<'_>>> = BTreeMap::new();
+            for import in &imports {
+                let (from, to) = edge(import);
+                let folder = &from[..from.len().max(to.len()) - 1];
+                folders.entry(folder).or_default().push(import);
+            }
+            for (folder, imports) in folders {
+                let edges: BTreeSet<_> = imports.iter().map(|import| edge(import)).collect();
+                let children: BTreeSet<_> = edges.iter().flat_map(|(from, to)| [*from, *to]).collect();
+                let reach: BTreeMap<_, _> = children
+                    .iter()
+                    .map(|child| (*child, reachable(&edges, *child)))
+                    .collect();
+                let subfolders = children
+                    .iter()
+                    .filter(|child| **child != folder && modules.is_folder(child));
+                let subfolders: Vec<_> = subfolders.collect();
+                for import in imports {
+                    let (from, to) = edge(import);
+                    let on_cycle =
+                        |subfolder: &&&&[String]| reach[**subfolder].contains(from) && reach[to].contains(**subfolder);
+                    if let Some(subfolder) = subfolders.iter().find(on_cycle) {
+                        let message = format!("{}: on a cycle through {}/", import.path, subfolder.join("/"));
+                        found.push(import.source.offence(import.line, message));
+                    }
+                }
+            }
+        }
+        found
+    }
+}
+
+/// A top-level module of `app` imports only those listed before it.
+pub mod app_layers {
+    use super::super::{
+        imports::Crate,
+        tree::{Example, Offence, Tree},
+    };
+
+    const LAYERS: &[&str] = &[
+        "i18n",
+        "error",
+        "api",
+        "core",
+        "reference",
+        "pdf",
+        "records",
+        "query",
+        "attachments",
+        "business",
+        "features",
+        "lifecycle",
+        "dispatch",
+        "fuzzing",
+    ];
+    pub const BAD: Example = &[
+        ("src-tauri/app/src/lib.rs", "pub use lifecycle::App;\n"),
+        ("src-tauri/app/src/lifecycle/mod.rs", "pub struct App;\n"),
+        ("src-tauri/app/src/query/mod.rs", "use crate::App;\n"),
+    ];
+    pub const GOOD: Example = &[
+        ("src-tauri/app/src/lib.rs", "pub use lifecycle::App;\n"),
+        (
+            "src-tauri/app/src/lifecycle/mod.rs",
+            "use crate::query::View;\npub struct App;\n",
+        ),
+        ("src-tauri/app/src/query/mod.rs", "pub struct View;\n"),
+    ];
+
+    pub fn check(tree: &Tree) -> Vec<Offence> {
+        let layer = |module: &[String]| {
+            LAYERS
+                .iter()
+                .position(|layer| module.first().is_some_and(|name| name == layer))
+        };
+        let mut found = Vec::new();
+        // `lib.rs` is above all layers.
+        for import in Crate::read(tree, "src-tauri/app/src/")
+            .imports()
+            .iter()
+            .filter(|import| !import.from.is_empty())
+        {
+            let problem = match (layer(&import.from), layer(&import.to)) {
+                (Some(from), Some(to)) if to <= from => continue,
+                (Some(_), Some(_)) => "imports a higher layer",
+                _ => "leaves the layers that this rule lists",
+            };
+            found.push(
+                import
+                    .source
+                    .offence(import.line, format!("{}: {problem}", import.path)),
+            );
+        }
+        found
+    }
+}
+
 /// Only the shell uses Tauri.
 pub mod tauri_stays_in_the_shell {
     use super::super::tree::{Example, Offence, Tree};

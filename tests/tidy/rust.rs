@@ -158,21 +158,33 @@ pub fn named_paths(code: &str) -> Vec<(usize, String)> {
             }
         }
     }
-    let mut from = 0;
-    while let Some(at) = code[from..].find("use ") {
-        let start = from + at;
-        let end = code[start..].find(';').map_or(code.len(), |length| start + length);
+    found.extend(uses(code).into_iter().map(|(line, path, _)| (line, path)));
+    found
+}
+
+/// Returns the paths of the flattened `use` declarations, each with its line and the name that it binds.
+pub fn uses(code: &str) -> Vec<(usize, String, String)> {
+    let mut found = Vec::new();
+    for (start, _) in code.match_indices("use ") {
+        if code[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_') {
+            continue;
+        }
+        let tree = code[start + 4..].split(';').next().unwrap_or_default();
         let line = code[..start].matches('\n').count();
-        flatten("", code[start + 4..end].trim(), &mut |path| found.push((line, path)));
-        from = end;
+        flatten("", tree.trim(), &mut |leaf| {
+            let (path, alias) = leaf
+                .split_once(" as ")
+                .map_or((&*leaf, None), |(path, alias)| (path, Some(alias)));
+            let name = alias.or_else(|| path.rsplit("::").find(|part| *part != "self"));
+            found.push((line, path.to_owned(), name.unwrap_or(path).to_owned()));
+        });
     }
     found
 }
 
 fn flatten(prefix: &str, tree: &str, emit: &mut dyn FnMut(String)) {
     let Some(open) = tree.find('{') else {
-        let name = tree.split(" as ").next().unwrap_or(tree).trim();
-        emit(format!("{prefix}{name}"));
+        emit(format!("{prefix}{tree}"));
         return;
     };
     let head = format!("{prefix}{}", tree[..open].trim());
