@@ -69,10 +69,10 @@ it("shows the tour step and opens its prefilled form", async () => {
   ]);
 });
 
-const PREPARED = { body: '{"number":"R1"}', private: "{}" };
+const PREPARED = { said: '{"number":"R1"}', confided: "{}" };
 
 it.each([
-  ["with the thread's step if that is ours", OWN_PARTY, PREPARED],
+  ["with the tour step if that is ours", OWN_PARTY, PREPARED],
   ["without the tour step if that belongs to another company", BANK, {}],
 ])("opens the form from the subject's own page %s", async (_, actingParty, prepared) => {
   const kind = "marketplace.invoiced";
@@ -88,8 +88,8 @@ it.each([
       place: "13",
       of: "27",
       kind: `${kind}.1`,
-      body: PREPARED.body,
-      private: PREPARED.private,
+      body: PREPARED.said,
+      private: PREPARED.confided,
     },
   };
   const sold = { buyer: { party: M.SELLER }, seller: { party: OWN_PARTY }, invoices: [] };

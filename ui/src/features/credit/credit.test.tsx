@@ -273,7 +273,7 @@ describe("guarantee", () => {
   it("shows the called and remaining amounts", async () => {
     renderApp(fresh, page(GUARANTEE), { open });
     expect(await screen.findByTestId("cap")).toHaveTextContent("Limit 10%Called 3%Remaining 7%");
-    expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Owed");
+    expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Payable");
   });
 
   it("calls the outstanding amount within the cap", async () => {
