@@ -5,7 +5,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
-import type { Profile, Session, UserError } from "../../api/generated";
+import type { Call, Profile, Session, UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { ErrorBanner } from "../../shared/ErrorBanner";
 import { assemble } from "../../shared/form/assemble";
@@ -24,6 +24,8 @@ const FIELDS: Field[] = [
   },
 ];
 const MIN_PASSPHRASE_LENGTH = 8;
+
+type SetUpCall = Extract<Call, { call: "set-up" }>;
 
 /** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
 export function useEnterLedger(page = "#/") {
@@ -45,22 +47,17 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
   const [values, setValues] = useState<FormValues>({ roles: ["exporter"] });
   const [secret, setSecret] = useState("");
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<{
-    call: "set-up";
-    profile: Profile;
-    passphrase: string | null;
-    invitation?: string;
-  }>(enter);
+  const mutation = useCallMutation<SetUpCall>(enter);
   const { invitation } = props;
   const assembled = assemble(FIELDS, values);
-  const short = secret.length > 0 && secret.length < MIN_PASSPHRASE_LENGTH;
+  const short = secret.length < MIN_PASSPHRASE_LENGTH;
   const refused: UserError[] = mutation.error?.field
     ? [{ ...mutation.error, field: mutation.error.field.replace(/^profile\./, "") }]
     : [];
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setSubmitted(true);
-    if (assembled.problems.length || secret.length < MIN_PASSPHRASE_LENGTH) return;
+    if (assembled.problems.length || short) return;
     const profile = { ...assembled.body, identifiers: [] } as unknown as Profile;
     mutation.mutate({
       call: "set-up",
@@ -70,7 +67,7 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
     });
   };
   const problem =
-    submitted && (short || !secret)
+    submitted && short
       ? t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })
       : mutation.error?.field === "passphrase"
         ? errorMessage(t, mutation.error)

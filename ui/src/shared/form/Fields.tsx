@@ -241,16 +241,15 @@ function FieldInput(props: FieldsProps & { field: Field }) {
   const label = t(labelKeys(props.kind, field, path)) + (field.type === "grams" ? " (kg)" : "");
   if (field.type === "list") return <ListField {...props} path={path} label={label} />;
   if (field.type === "group") return <GroupField {...props} path={path} label={label} />;
+  const value = props.values[field.path];
+  const set = (next: unknown) => props.set({ ...props.values, [field.path]: next });
+  const c: FieldControl = { label, path, required: !field.optional, error: undefined, value, set };
   if (field.type === "prices") {
-    const set = (value: unknown) => props.set({ ...props.values, [field.path]: value });
-    const c = { label, path, required: !field.optional, error: undefined, value: props.values[field.path], set };
     const names = props.detail?.names ?? {};
     return <PricesField c={c} lines={pricedLines(field, props.body ?? {})} names={names} problems={props.problems} />;
   }
   if (field.custom) {
     const nestedProblems = props.problems.filter((p) => p.field === path || p.field?.startsWith(`${path}.`));
-    const update = (value: unknown) => props.set({ ...props.values, [field.path]: value });
-    const value = props.values[field.path];
     return (
       <field.custom.Input
         label={label}
@@ -258,7 +257,7 @@ function FieldInput(props: FieldsProps & { field: Field }) {
         problems={nestedProblems}
         value={value}
         detail={props.detail}
-        set={update}
+        set={set}
       />
     );
   }
@@ -268,9 +267,12 @@ function FieldInput(props: FieldsProps & { field: Field }) {
       ? props.problems.filter((p) => p.field === path || !STOP_ERROR_CODES.has(p.code))
       : props.problems;
   const problem = problemAt(shown, path, true);
-  const set = (value: unknown) => props.set({ ...props.values, [field.path]: value });
-  const error = problem && errorMessage(t, problem);
-  const c: FieldControl = { label, path, required: !field.optional, error, value: props.values[field.path], set };
+  return <ValueInput {...props} c={{ ...c, error: problem && errorMessage(t, problem) }} />;
+}
+
+/** The input for a field that holds a single value. */
+function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
+  const { field, c } = props;
   const known = props.detail
     ? [...Object.values(props.detail.names), props.detail.row].filter((row) => row !== undefined)
     : [];

@@ -211,36 +211,43 @@ interface FormBodyProps extends FormPageProps {
 
 const DefaultLayout = (props: FormLayoutProps) => props.children;
 
-function FormBody(props: FormBodyProps) {
-  const { t } = useTranslation();
+/** The form's input, kept as a draft, with the record it gives and the errors to show. */
+function useFormInput(props: FormBodyProps) {
   const { form, start, about, origin } = props;
   const [values, setValues] = useState(props.initialValues);
   const [dirty, setDirty] = useState(false);
   const [submitted, setSubmitted] = useState(false);
   const [attached, setAttached] = useState(props.attached);
   const draft = useDraft(form.kind, draftMetadata(about, origin, attached), props.draft, values, dirty);
-  const { body, privateBody, problems: parseErrors, record } = useAssembledRecord(form, values, start, origin);
-  const checked = useRuleCheck(record);
-  const problems = [
-    ...(submitted ? parseErrors : parseErrors.filter((p) => p.code !== "required")),
-    ...checked.problems,
-  ];
+  const assembled = useAssembledRecord(form, values, start, origin);
+  const checked = useRuleCheck(assembled.record);
+  const problems = [...assembled.problems.filter((p) => submitted || p.code !== "required"), ...checked.problems];
+  const update = (next: FormValues, files: AttachedFile[]) => {
+    setValues(form.deriveValues?.(start, values, next) ?? next);
+    setAttached(files);
+    setDirty(true);
+  };
+  return { values, attached, draft, assembled, checked, problems, update, markSubmitted: () => setSubmitted(true) };
+}
 
+function FormBody(props: FormBodyProps) {
+  const { t } = useTranslation();
+  const { form, start, origin } = props;
+  const { values, attached, draft, assembled, checked, problems, update, markSubmitted } = useFormInput(props);
+  const { body, privateBody, record } = assembled;
   const { review, setReview, busy, failed, requestReview, clearError } = useReview(draft.save);
   const formRef = useStepFocus(review ? null : form.kind);
   const after = exitTarget(props);
   const signAtOnce = useSignWithoutReview(props, draft);
   const submit = (sign?: typeof signAtOnce) => {
-    setSubmitted(true);
+    markSubmitted();
     if (record) requestReview(record, attached, sign);
     if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);
   };
   const save = () => submit(signAtOnce);
   useShortcuts({ "ctrl+enter": () => submit(), ...(form.routine && { "ctrl+s": save }) }, !review);
   const change = (next: FormValues, files = attached) => {
-    setValues(form.deriveValues?.(start, values, next) ?? next);
-    setAttached(files);
-    setDirty(true);
+    update(next, files);
     // The input changed, so the previous error no longer applies.
     clearError();
   };
