@@ -90,13 +90,8 @@ fn render_bindings() -> String {
     );
     collector.visit::<PartyView>();
     collector.visit::<Template>();
-    collector.visit::<api::RecordEffects>();
-    collector.visit::<api::ContractReplay>();
-    collector.visit::<api::FilingDraft>();
-    collector.visit::<api::CustomsCase>();
-    collector.visit::<api::CebExport>();
-    collector.visit::<api::CreditPage>();
-    collector.visit::<api::DepositModelPage>();
+    visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
+    visit!(FilingDraft, CustomsCase, CebExport);
     // Types of private fields.
     collector.visit::<Prices>();
     collector.visit::<Money>();

@@ -41,11 +41,28 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
 
 /// The effects of signing one of our kinds.
 pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
-    let mut effects = clause_effects(signing)?;
-    let by = match signing.payload {
+    let Signing {
+        workspace, us, payload, ..
+    } = *signing;
+    let mut effects = match payload {
+        Payload::ClaimDisputed(_) => vec![effect_message("consequence.claim-halted", [])],
+        Payload::ContractOffered(record) => {
+            let perspective = ContractPerspective::new(workspace, us, &record.order, [&record.buyer, &record.seller])?;
+            let mut lines = perspective.obligations(record.clauses.iter(), record.by);
+            let counts = weights::line_weights(&record.lines);
+            let priced = weights::order_prices(workspace, &record.order)?;
+            lines.extend(weights::weight_effect(record.clauses.iter(), &counts, priced));
+            lines
+        }
+        _ => match affected_contract(workspace, payload)? {
+            Some(contract) => clause_effects(signing, &contract)?,
+            None => Vec::new(),
+        },
+    };
+    let by = match payload {
         Payload::ContractOffered(record) => Some(record.by),
         Payload::ContractAccepted(record) => {
-            let entry = signing.workspace.node.pending_entry(&record.contract)?;
+            let entry = workspace.node.pending_entry(&record.contract)?;
             match entry.as_ref().map(|entry| &*entry.state) {
                 Some(State::Contract(contract)) => Some(contract.by),
                 _ => None,
@@ -53,47 +70,34 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserE
         }
         _ => None,
     };
-    effects.extend(by.and_then(|by| past_delivery_warning(signing.workspace, by)));
+    effects.extend(by.and_then(|by| past_delivery_warning(workspace, by)));
     Ok(effects)
 }
 
+/// The existing contract whose clauses a payload bears on.
+fn affected_contract(workspace: &Workspace, payload: &Payload) -> Result<Option<Subject>, UserError> {
+    Ok(match payload {
+        Payload::ContractAccepted(record) => Some(record.contract.clone()),
+        Payload::ContractClaimed(record) => Some(record.contract.clone()),
+        Payload::ObligationMet(record) => Some(record.contract.clone()),
+        Payload::SettlementOffered(record) => Some(record.contract.clone()),
+        Payload::SettlementAccepted(record) => Some(record.contract.clone()),
+        _ => match order_change(payload) {
+            Some((order, _)) => load_order(workspace, order)?.and_then(|order| order.contract?.parse().ok()),
+            None => None,
+        },
+    })
+}
+
 /// What a payload means for the clauses of its contract.
-fn clause_effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+fn clause_effects(signing: &Signing<'_>, subject: &Subject) -> Result<Vec<SigningEffect>, UserError> {
     let Signing {
         workspace,
         us,
         payload,
         private,
     } = *signing;
-    let subject = match payload {
-        Payload::ClaimDisputed(_) => return Ok(vec![effect_message("consequence.claim-halted", [])]),
-        Payload::ContractOffered(record) => {
-            let perspective = ContractPerspective::new(workspace, us, &record.order, [&record.buyer, &record.seller])?;
-            let mut lines = perspective.obligations(record.clauses.iter(), record.by);
-            let (counts, priced) = (
-                weights::line_weights(&record.lines),
-                weights::order_prices(workspace, &record.order)?,
-            );
-            lines.extend(weights::weight_effect(record.clauses.iter(), &counts, priced));
-            return Ok(lines);
-        }
-        Payload::ContractAccepted(record) => record.contract.clone(),
-        Payload::ContractClaimed(record) => record.contract.clone(),
-        Payload::ObligationMet(record) => record.contract.clone(),
-        Payload::SettlementOffered(record) => record.contract.clone(),
-        Payload::SettlementAccepted(record) => record.contract.clone(),
-        _ => {
-            let of = order_change(payload)
-                .map(|(subject, _)| load_order(workspace, subject))
-                .transpose()?;
-            let contract = of.flatten().and_then(|order| order.contract?.parse().ok());
-            let Some(contract) = contract else {
-                return Ok(Vec::new());
-            };
-            contract
-        }
-    };
-    let entry = workspace.node.pending_entry(&subject)?;
+    let entry = workspace.node.pending_entry(subject)?;
     let Some(State::Contract(contract)) = entry.as_ref().map(|entry| &*entry.state) else {
         return Ok(Vec::new());
     };

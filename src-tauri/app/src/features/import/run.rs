@@ -139,17 +139,9 @@ pub(super) fn plan(
                 &importer(workspace)?,
             );
             for invalid in &read.invalid {
-                report.refused.extend(
-                    invalid
-                        .errors
-                        .iter()
-                        .map(|error| row_problem(invalid.row, &invalid.id, error, language)),
-                );
-                let warnings = invalid
-                    .warnings
-                    .iter()
-                    .map(|warning| row_problem(invalid.row, &invalid.id, warning, language));
-                report.doubtful.extend(warnings);
+                let problem = |remark: &Remark| row_problem(invalid.row, &invalid.id, remark, language);
+                report.refused.extend(invalid.errors.iter().map(problem));
+                report.doubtful.extend(invalid.warnings.iter().map(problem));
             }
             let skipped = read.skipped.iter();
             let skipped = skipped.map(|(row, id, remark)| row_problem(*row, id, remark, language));
