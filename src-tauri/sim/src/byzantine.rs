@@ -149,14 +149,8 @@ impl Adversary {
                     Some(_) if rng.one_in(2) => None,
                     _ => Some(Hash::of(&rng.next().to_be_bytes())),
                 };
-                let second = signed_vote(
-                    validator.key,
-                    &validator.network,
-                    vote.kind,
-                    (vote.height, vote.round),
-                    block,
-                )
-                .to_bytes();
+                let step = (vote.height, vote.round);
+                let second = signed_vote(validator.key, &validator.network, vote.kind, step, block).to_bytes();
                 sent.extend(to.iter().filter(|_| rng.one_in(2)).map(|at| (*at, second.clone())));
                 self.false_messages += 1;
                 sent

@@ -123,7 +123,7 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
         "--json",
     ]);
     let (file, data) = (folder.path_of("founded/invitation.json"), folder.path_of("bern"));
-    let joined = json(&[
+    let join = [
         "network",
         "join",
         &file,
@@ -133,21 +133,11 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
         "Bern AG",
         "--country",
         "CH",
-        "--json",
-    ]);
+    ];
+    let joined = json(&[&join[..], &["--json"]].concat());
     let descriptor: Value = serde_json::from_slice(&std::fs::read(&validator_files[0]).unwrap()).unwrap();
     assert_eq!(joined["party"], descriptor["party"]);
-    let again = sealroad(&[
-        "network",
-        "join",
-        &file,
-        "--data",
-        &data,
-        "--name",
-        "Bern AG",
-        "--country",
-        "CH",
-    ]);
+    let again = sealroad(&join);
     assert_eq!(again.status.code(), Some(2));
     let validator = NodeProcess::start(&["validator", "--data", &data, "--port", "0"]);
     assert_eq!(

@@ -4,7 +4,7 @@ use super::Side;
 use crate::Payload;
 use crate::contracts::records::ContractClaimed;
 use crate::customs::records::Decision;
-use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
+use crate::logistics::records::{Arrived, Corrected, CorrectionReason, Delivered, Departed, ShipmentPlanned};
 use crate::marketplace::records::{Change, Delivery, ReturnReason};
 use crate::shared::context::CommittedRecord;
 use crate::shared::goods::{PartyRef, Place};
@@ -226,15 +226,15 @@ impl Deal {
         Some(match committed.payload {
             Payload::ShipmentPlanned(record) => return self.return_shipment(committed.record.party(), record),
             // A departure from the place of delivery counts too: the buyer may take the goods over there.
-            Payload::Departed(record) => {
-                return self.arrival_at_destination(&record.shipment, &record.place, record.at.time);
-            }
-            Payload::Arrived(record) => {
-                return self.arrival_at_destination(&record.shipment, &record.place, record.at.time);
-            }
-            Payload::Delivered(record) => {
-                return self.arrival_at_destination(&record.shipment, &record.place, record.at.time);
-            }
+            Payload::Departed(Departed {
+                shipment, place, at, ..
+            })
+            | Payload::Arrived(Arrived {
+                shipment, place, at, ..
+            })
+            | Payload::Delivered(Delivered {
+                shipment, place, at, ..
+            }) => return self.arrival_at_destination(shipment, place, at.time),
             Payload::GoodsReceived(record) => DealEventKind::Counted {
                 shipment: record.shipment.clone(),
                 at: record.at.time,
