@@ -85,7 +85,7 @@ fn configure_webkit(arguments: &[OsString]) {
     /// JavaScriptCore (`OptionsList.h` of WebKitGTK 2.50) compiles a function after a few hundred calls, which half of
     /// the page's code reaches during start-up. These settings compile only long-running code and collect garbage after
     /// 8 MiB instead of 32.
-    const ALWAYS: [(&str, &str); 5] = [
+    const JAVASCRIPT_SETTINGS: [(&str, &str); 5] = [
         ("JSC_thresholdForJITAfterWarmUp", "20000"),
         ("JSC_thresholdForOptimizeAfterWarmUp", "1000000"),
         ("JSC_thresholdForOptimizeAfterLongWarmUp", "1000000"),
@@ -94,7 +94,7 @@ fn configure_webkit(arguments: &[OsString]) {
     ];
     /// Without this, WebKit renders through a software GPU, which costs 100 MiB and half of the start-up time.
     const WITHOUT_GRAPHICS_CARD: [(&str, &str); 1] = [("WEBKIT_DISABLE_DMABUF_RENDERER", "1")];
-    let missing: Vec<_> = ALWAYS
+    let missing: Vec<_> = JAVASCRIPT_SETTINGS
         .iter()
         .chain(WITHOUT_GRAPHICS_CARD.iter().filter(|_| !Path::new("/dev/dri").exists()))
         .filter(|(name, _)| env::var_os(name).is_none())

@@ -21,20 +21,20 @@ fn host() -> Ipv4Addr {
 
 /// Returns the first of `count` consecutive ports that this process has not tried yet.
 fn next_candidate(count: u16) -> u16 {
-    static TRIED: AtomicU16 = AtomicU16::new(0);
+    static PORTS_TRIED: AtomicU16 = AtomicU16::new(0);
     let process = u16::try_from(std::process::id() % u32::from(PORT_COUNT)).unwrap_or_default();
-    let tried = TRIED.fetch_add(count, Ordering::Relaxed);
+    let tried = PORTS_TRIED.fetch_add(count, Ordering::Relaxed);
     FIRST_PORT + process.wrapping_add(tried) % (PORT_COUNT - count)
 }
 
 /// Tries to reserve a port until this process ends. The tests use no UDP, so binding the UDP port of the same number
 /// acts as a lock across processes.
 fn try_reserve(host: Ipv4Addr, port: u16) -> bool {
-    static HELD: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
+    static RESERVATIONS: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
     let Ok(held) = UdpSocket::bind((Ipv4Addr::LOCALHOST, port)) else {
         return false;
     };
-    HELD.lock().unwrap_or_else(PoisonError::into_inner).push(held);
+    RESERVATIONS.lock().unwrap_or_else(PoisonError::into_inner).push(held);
     // A non-test process, or one listening on all addresses, may hold the TCP port.
     TcpListener::bind((host, port)).is_ok()
 }

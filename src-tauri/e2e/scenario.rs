@@ -2,10 +2,10 @@
 //! four validators. `story.txt` holds the script, one step per line:
 //!
 //! ```text
-//! exporter opens lot L-2026-1101    the search finds it by its number
-//! exporter says supply-chain.recalled  a step of what is open, as its page offers it
-//! exporter writes field-number L-1  types into a field, in place of what stood there
-//! exporter picks field-place CNCGC > (CNCGC)   types into a list and takes the entry that says the rest
+//! exporter opens lot L-2026-1101    searches for it by number
+//! exporter says supply-chain.recalled  starts this action on the open subject
+//! exporter writes field-number L-1  replaces the field's text
+//! exporter picks field-place CNCGC > (CNCGC)   types a query and selects the matching option
 //! exporter signs                    reviews, signs, and waits until the validators have confirmed it
 //! ```
 //!

@@ -99,7 +99,7 @@ fn penalises_slow_response_body() {
 }
 
 /// Returns the truncated start of a TLS handshake.
-fn half_a_handshake() -> Vec<u8> {
+fn truncated_handshake() -> Vec<u8> {
     let mut bytes = vec![0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01, 0xfc, 0x03, 0x03];
     bytes.extend([7; 32]);
     bytes
@@ -127,7 +127,7 @@ fn serves_light_node_during_connection_flood() {
             // Writes fail on connections that were rejected at once.
             let _sent = match number % 3 {
                 0 => Ok(()),
-                1 => stream.write_all(&half_a_handshake()).await,
+                1 => stream.write_all(&truncated_handshake()).await,
                 _ => stream.write_all(b"GET / HTTP/1.1\r\n\r\n").await,
             };
             held.push(stream);

@@ -15,7 +15,7 @@ const CUT_POINTS: usize = 24;
 /// Simulated restart time in milliseconds since the founding, later than the end of the recorded run.
 const RESTART_MILLIS: u64 = 60_000;
 /// How long a validator runs alone, in simulated milliseconds: enough for several rounds.
-const ALONE_MILLIS: u64 = 20_000;
+const ISOLATED_RUN_MILLIS: u64 = 20_000;
 
 /// A key may sign one message per slot: key, height, round and vote kind, or `None` for the proposal.
 type Slot = (PublicKey, u64, u32, Option<VoteKind>);
@@ -153,7 +153,7 @@ fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> 
     let first = loss.victim.unwrap_or(loss.end % VALIDATORS);
     alliance.start(first);
     alliance.submit(first, &recording.batches.concat());
-    while alliance.millis() < RESTART_MILLIS + ALONE_MILLIS {
+    while alliance.millis() < RESTART_MILLIS + ISOLATED_RUN_MILLIS {
         alliance.step();
     }
     if !is_honest {

@@ -57,7 +57,10 @@ fn json(reply: impl Serialize) -> Result<Value, UserError> {
 }
 
 /// Changes something on the direct exchange page and returns the new page.
-fn change_exchange(app: &App, change: impl FnOnce(&Workspace) -> Result<(), UserError>) -> Result<Value, UserError> {
+fn update_direct_exchange(
+    app: &App,
+    change: impl FnOnce(&Workspace) -> Result<(), UserError>,
+) -> Result<Value, UserError> {
     let workspace = app.workspace()?;
     change(&workspace)?;
     json(direct_exchange::page(&workspace)?)
@@ -224,15 +227,19 @@ fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
         Call::BringLook { folder } => json(migrate::preview(&*workspace()?, &folder)?),
         Call::Bring { folder, subjects } => json(migrate::migrate(&*workspace()?, &folder, &subjects)?),
         Call::Desks {} => json(direct_exchange::page(&*workspace()?)?),
-        Call::DeskListen { port } => change_exchange(app, |workspace| direct_exchange::listen(workspace, port)),
-        Call::DeskMeet { card } => change_exchange(app, |workspace| direct_exchange::add_contact(workspace, &card)),
-        Call::DeskForget { node } => {
-            change_exchange(app, |workspace| direct_exchange::remove_contact(workspace, &node))
+        Call::DeskListen { port } => update_direct_exchange(app, |workspace| direct_exchange::listen(workspace, port)),
+        Call::DeskMeet { card } => {
+            update_direct_exchange(app, |workspace| direct_exchange::add_contact(workspace, &card))
         }
-        Call::DeskChoose { rival, theirs } => change_exchange(app, |workspace| {
+        Call::DeskForget { node } => {
+            update_direct_exchange(app, |workspace| direct_exchange::remove_contact(workspace, &node))
+        }
+        Call::DeskChoose { rival, theirs } => update_direct_exchange(app, |workspace| {
             direct_exchange::resolve_conflict(workspace, &rival, theirs)
         }),
-        Call::AsideDone { id } => change_exchange(app, |workspace| direct_exchange::dismiss_rejected(workspace, &id)),
+        Call::AsideDone { id } => {
+            update_direct_exchange(app, |workspace| direct_exchange::dismiss_rejected(workspace, &id))
+        }
         Call::DocumentAttach { name, media_type, file } => {
             json(attach::attach(&*workspace()?, &name, &media_type, &file)?)
         }

@@ -1,4 +1,4 @@
-//! Identifier types: parties, subjects, record kinds and times (sections 2 and 3 of `docs/protocol.md`).
+//! Identifier types: parties, subjects and record kinds (sections 2 and 3 of `docs/protocol.md`).
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

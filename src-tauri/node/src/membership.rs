@@ -78,7 +78,7 @@ pub enum BadInvitation {
     #[error("not an invitation: {0}")]
     Unreadable(String),
     /// It lists this many validators; the limit is [`ledger::limits::VALIDATORS`].
-    #[error("{0} validators, at most {SEATS}")]
+    #[error("{0} validators, at most {MAX_VALIDATORS}")]
     TooMany(usize),
     /// The named validator has no address.
     #[error("{0} has no address")]
@@ -111,7 +111,7 @@ impl BadInvitation {
     /// The values for the translated message. Parser messages are omitted, as they are not translated.
     pub(crate) fn values(&self) -> Vec<(&'static str, String)> {
         match self {
-            Self::TooMany(count) => vec![("value", count.to_string()), ("expected", SEATS.to_string())],
+            Self::TooMany(count) => vec![("value", count.to_string()), ("expected", MAX_VALIDATORS.to_string())],
             Self::NoAddress(name) => vec![("value", name.clone())],
             Self::Unreadable(_) | Self::Uncertified(_) | Self::OtherNetwork | Self::Older => Vec::new(),
         }
@@ -119,7 +119,7 @@ impl BadInvitation {
 }
 
 /// Maximum validators per invitation, as in a validator set.
-const SEATS: usize = ledger::limits::VALIDATORS;
+const MAX_VALIDATORS: usize = ledger::limits::VALIDATORS;
 /// Maximum size of an invitation, in bytes.
 const MAX_INVITATION_BYTES: u64 = 256 * 1024;
 
@@ -163,7 +163,7 @@ impl Invitation {
     pub fn parse(bytes: &[u8]) -> Result<Self, NodeError> {
         let invitation: Self =
             serde_json::from_slice(bytes).map_err(|error| BadInvitation::Unreadable(error.to_string()))?;
-        if invitation.seats.len() > SEATS {
+        if invitation.seats.len() > MAX_VALIDATORS {
             return Err(BadInvitation::TooMany(invitation.seats.len()).into());
         }
         if let Some(validator) = invitation.seats.iter().find(|validator| validator.addresses.is_empty()) {

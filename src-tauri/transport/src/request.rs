@@ -130,7 +130,7 @@ async fn serve(
     };
     if route.path == Path::Peers {
         let peers = connection.shared.book.peers_response(start);
-        return Ok((whole(200, peers), route));
+        return Ok((ready_response(200, peers), route));
     }
     let until = start + route.timeout;
     let mut worked = run_handler(connection, peer_request, role, held, until).await?;
@@ -151,12 +151,12 @@ async fn serve(
             source: BodySource::LongPoll(first, chunks),
             ..worked
         },
-        None => whole(204, Bytes::new()),
+        None => ready_response(204, Bytes::new()),
     };
     Ok((ready, route))
 }
 
-const fn whole(status: u16, bytes: Bytes) -> ReadyResponse {
+const fn ready_response(status: u16, bytes: Bytes) -> ReadyResponse {
     ReadyResponse {
         status,
         source: BodySource::Whole(Some(bytes), None),

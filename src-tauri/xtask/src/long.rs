@@ -1,4 +1,4 @@
-//! What `cargo xtask test --long` checks after the test suites have run with `SEALROAD_LONG=1`.
+//! Extra checks of `cargo xtask test --long`, after the test suites have run with `SEALROAD_LONG=1`.
 
 use crate::{
     paths,

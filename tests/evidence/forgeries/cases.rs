@@ -76,11 +76,11 @@ pub fn record_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
             &record(delivered, "claimed"),
             good["records"][arrived]["record"]["claimed"].clone(),
         ),
-        Forgery::new("signed with what was signed elsewhere", "signature", good).set(
+        Forgery::new("a signature copied from another record", "signature", good).set(
             &proof(delivered),
             good["records"][arrived]["record"]["proof"]["proofValue"].clone(),
         ),
-        Forgery::new("said by another party", "signature", good)
+        Forgery::new("attributed to another party", "signature", good)
             .set(&record(delivered, "party"), registered["party"].clone()),
         Forgery::new("about another shipment", "signature", good)
             .set(&record(delivered, "nonce"), registered["nonce"].clone()),
@@ -102,8 +102,7 @@ pub fn inclusion_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
         Forgery::new("two records in each other's place", "inclusion", good)
             .set("/records/0/record", good["records"][1]["record"].clone())
             .set("/records/1/record", good["records"][0]["record"].clone()),
-        Forgery::new("a record in a place that is not there", "inclusion", good)
-            .set(&format!("/records/{recalled}/index"), 1),
+        Forgery::new("a record position out of range", "inclusion", good).set(&format!("/records/{recalled}/index"), 1),
         Forgery::new("records of another root", "inclusion", good)
             .set("/blocks/1/header/records_root", root("records_root")),
         Forgery::new("a block at another time", "history", good).set("/blocks/1/header/time", time),
@@ -135,13 +134,13 @@ pub fn head_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
             .set("/subjects", good["subjects"].clone()),
         Forgery::new("a newer ledger with older subjects", "completeness", good)
             .set("/subjects", older["subjects"].clone()),
-        Forgery::new("an older story told as today's", "inclusion", older)
+        Forgery::new("older evidence under the newest head", "inclusion", older)
             .set("/head", good["head"].clone())
             .set("/head/height", height)
             .set("/commit", good["commit"].clone()),
         Forgery::new("another index under the certificate", "quorum", good).set("/head/index_root", earlier),
         Forgery::new("a head at another time", "quorum", good).set("/head/time", older["head"]["time"].clone()),
-        Forgery::new("no quorum of anybody", "quorum", good).set("/commit/round", 1),
+        Forgery::new("a certificate of another round", "quorum", good).set("/commit/round", 1),
     ]
 }
 
@@ -182,7 +181,12 @@ pub fn mandate_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
     vec![
         forge("a mandate that expired", "mandate", "until", founded),
         forge("a mandate that was revoked", "mandate", "revoked", json!(2)),
-        forge("a mandate for other things", "mandate", "kinds", json!(["parties.*"])),
+        forge(
+            "a mandate for other record kinds",
+            "mandate",
+            "kinds",
+            json!(["parties.*"]),
+        ),
         forge(
             "a mandate that came later",
             "mandate",
@@ -218,8 +222,7 @@ pub fn closure_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
     vec![
         cut("the cloth and its recall cut off", cloth),
         // The other lot in the shipment is made of the same cloth, so the closure is the same.
-        Forgery::new("a lot that was made of nothing", "state", good)
-            .set(&format!("/subjects/{at}/state/links"), remaining),
+        Forgery::new("a lot without its inputs", "state", good).set(&format!("/subjects/{at}/state/links"), remaining),
         Forgery::new("about a piece that is not shown", "closure", good).set("/about", unknown),
         Forgery::new("the whole file of another shipment beside it", "closure", good)
             .merge("subjects", &fixtures.other, |entry| {
@@ -263,7 +266,7 @@ pub fn state_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
         Forgery::new("nothing was ever recorded about it", "completeness", good)
             .set(&format!("/subjects/{at}/state"), Value::Null)
             .set(&format!("/subjects/{at}/value"), Value::Null),
-        Forgery::new("a price that nobody committed to", "openings", good).set(
+        Forgery::new("an opening without a commitment", "openings", good).set(
             "/openings",
             json!([{"name": "price", "record": "0".repeat(64), "salt": "0".repeat(64), "value": 1}]),
         ),
@@ -284,8 +287,8 @@ pub fn encoding_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
     vec![
         noted,
         forge("each record twice").set("/records", twice),
-        forge("the story told backwards").set("/records", backwards),
-        forge("a key that is none").set("/commit/signatures/0/key", "did:key:z6Mk"),
-        forge("a form of tomorrow").set("/form", "sealroad-evidence.2"),
+        forge("records in reverse order").set("/records", backwards),
+        forge("an invalid key").set("/commit/signatures/0/key", "did:key:z6Mk"),
+        forge("an unknown form version").set("/form", "sealroad-evidence.2"),
     ]
 }

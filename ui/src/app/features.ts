@@ -1,4 +1,4 @@
-// The list of features, and what they declare taken together. No other module knows them all.
+// The feature registry: lists all features and merges their declarations. No other module imports them all.
 
 import type { ComponentType } from "react";
 import { contracts } from "../features/contracts";

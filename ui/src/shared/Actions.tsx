@@ -1,5 +1,5 @@
-// The action bar of a subject, built from the actions the core allows. A refused action is listed with its reason, not
-// as a disabled button.
+// A subject's action bar and export menu, built from the actions the core allows. A refused action is listed with its
+// reason, not as a disabled button.
 
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";

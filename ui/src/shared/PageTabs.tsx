@@ -1,4 +1,4 @@
-// Tab navigation between the parts of a page.
+// Tab navigation between the parts of a page, and the tabs of the orders page.
 
 import { Tabs } from "@mantine/core";
 import { useEffect } from "react";

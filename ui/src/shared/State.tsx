@@ -1,4 +1,5 @@
 // Status chips: one label, icon and colour for each state, used throughout the app.
+// Also provides a row's other badges: source count, lateness and star rating.
 
 import {
   type Icon,

@@ -1,4 +1,5 @@
 // Loads a subject's detail and passes it to its children, showing a placeholder or the error until then.
+// Also provides the detail panel's expand and close buttons.
 
 import { ActionIcon } from "@mantine/core";
 import { IconArrowsMaximize, IconX } from "@tabler/icons-react";

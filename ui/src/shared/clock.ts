@@ -1,4 +1,5 @@
 // Provides the current time: the system clock, or the ledger's if it uses a simulated one.
+// Also computes the gap between a record's claimed and witnessed time.
 
 let simulatedTime: string | null = null;
 

@@ -4,9 +4,9 @@ import { hash, bytesEqual, utf8 } from "./bytes";
 import { ensure } from "./refusal";
 
 /** The misspelling is that of jmt 0.12. */
-const NODE = utf8("JMT::IntrnalNode");
-const LEAF = utf8("JMT::LeafNode");
-const EMPTY = utf8("SPARSE_MERKLE_PLACEHOLDER_HASH__");
+const NODE_DOMAIN = utf8("JMT::IntrnalNode");
+const LEAF_DOMAIN = utf8("JMT::LeafNode");
+const PLACEHOLDER_HASH = utf8("SPARSE_MERKLE_PLACEHOLDER_HASH__");
 
 /** Another subject's leaf at the position where the queried one would be. */
 export type OtherLeaf = { readonly key: Uint8Array; readonly value: Uint8Array };
@@ -26,11 +26,11 @@ export function checkIndex(subject: string, value: Uint8Array | null, proof: Ind
 
 /** Whether the index key has the value with this hash (null: no value) under the root. */
 export function isIndexed(key: Uint8Array, value: Uint8Array | null, proof: IndexProof, root: Uint8Array): boolean {
-  let node = value === null ? exclusionStartHash(key, proof) : hash(LEAF, key, value);
+  let node = value === null ? exclusionStartHash(key, proof) : hash(LEAF_DOMAIN, key, value);
   if (node === null) return false;
   const depth = proof.siblings.length;
   for (const [j, sibling] of proof.siblings.entries()) {
-    node = bit(key, depth - j - 1) === 0 ? hash(NODE, node, sibling) : hash(NODE, sibling, node);
+    node = bit(key, depth - j - 1) === 0 ? hash(NODE_DOMAIN, node, sibling) : hash(NODE_DOMAIN, sibling, node);
   }
   return bytesEqual(node, root);
 }
@@ -38,10 +38,10 @@ export function isIndexed(key: Uint8Array, value: Uint8Array | null, proof: Inde
 /** The starting hash of an exclusion proof; null if the other leaf is not on the key's path. */
 function exclusionStartHash(key: Uint8Array, proof: IndexProof): Uint8Array | null {
   const other = proof.leaf;
-  if (other === null) return EMPTY;
+  if (other === null) return PLACEHOLDER_HASH;
   if (bytesEqual(other.key, key)) return null;
   for (let i = 0; i < proof.siblings.length; i++) if (bit(other.key, i) !== bit(key, i)) return null;
-  return hash(LEAF, other.key, other.value);
+  return hash(LEAF_DOMAIN, other.key, other.value);
 }
 
 /** Bit `i` of the key, most significant bit of the first byte first. */

@@ -1,4 +1,4 @@
-//! A thread that runs until it is told to stop.
+//! A background thread with a stop signal.
 
 use crate::error::{ErrorCode, UserError};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};

@@ -1,7 +1,7 @@
 //! Sends `tracing` events to a rotating file in the data folder or to standard error.
 //!
 //! Events never carry a passphrase, key, token, record body or confidential value. Events of other libraries are
-//! dropped, because nobody has checked them for that.
+//! dropped, because they are not audited for secrets.
 
 use std::path::Path;
 use tracing_appender::rolling::{RollingFileAppender, Rotation};

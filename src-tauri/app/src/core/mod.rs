@@ -1,4 +1,4 @@
-//! The open ledger and what every layer above needs of it: keys, settings, contacts, drafts and files.
+//! The open ledger and the services that all higher layers use: keys, settings, contacts, drafts and files.
 
 pub(crate) mod background;
 pub(crate) mod backup;

@@ -1,4 +1,4 @@
-//! The running application: its data folder and the stage that its ledger is in.
+//! The running application: its data folder and its ledger's lifecycle state.
 
 use super::startup;
 use crate::business::alliance::connect::NodeOptions;

@@ -1,4 +1,4 @@
-//! Creates and opens ledgers, and starts what runs beside them.
+//! Creates and opens ledgers, and starts their background tasks.
 
 use super::app::Stage;
 use super::background;

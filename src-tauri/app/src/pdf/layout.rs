@@ -85,7 +85,7 @@ pub(super) fn paginate(sheet: &Sheet, footer: &[String; 2], fonts: &FontSet) -> 
         if number == sheet.header_sections {
             paginator.y = paginator.y.max(QR_BOX[1] + QR_BOX[2] + 4.0);
         }
-        paginator.section(number, section, sheet.sections.get(number + 1));
+        paginator.draw_section(number, section, sheet.sections.get(number + 1));
     }
     paginator.break_page();
     let count = paginator.done.len().to_string();
@@ -98,9 +98,9 @@ pub(super) fn paginate(sheet: &Sheet, footer: &[String; 2], fonts: &FontSet) -> 
         let row = paginator.wrap(&boxes, &footer.each_ref().map(filled), false);
         std::mem::swap(&mut paginator.page, &mut paginator.done[number]);
         paginator.y = FOOTER_TOP - PADDING;
-        paginator.rule(false);
+        paginator.draw_rule(false);
         paginator.y = FOOTER_TOP;
-        paginator.draw(None, &boxes, &mut slices(&row), PAGE_SIZE[1]);
+        paginator.draw_lines(None, &boxes, &mut cell_slices(&row), PAGE_SIZE[1]);
         std::mem::swap(&mut paginator.page, &mut paginator.done[number]);
     }
     paginator.done
@@ -132,19 +132,19 @@ const fn spacing(kind: SectionKind) -> [f32; 2] {
     }
 }
 
-fn height(row: &WrappedRow, padding: f32) -> f32 {
+fn row_height(row: &WrappedRow, padding: f32) -> f32 {
     let cells = row
         .iter()
         .map(|lines| lines.iter().map(|(style, _)| style.leading()).sum());
     cells.fold(0.0, f32::max) + 2.0 * padding
 }
 
-fn slices(row: &WrappedRow) -> Vec<&[(Style, String)]> {
+fn cell_slices(row: &WrappedRow) -> Vec<&[(Style, String)]> {
     row.iter().map(Vec::as_slice).collect()
 }
 
 impl Paginator<'_> {
-    fn section(&mut self, number: usize, section: &Section, next: Option<&Section>) {
+    fn draw_section(&mut self, number: usize, section: &Section, next: Option<&Section>) {
         let [before, padding] = spacing(section.kind);
         let (is_table, boxes) = (section.kind == SectionKind::Table, column_boxes(&section.columns));
         let rows: Vec<WrappedRow> = section
@@ -160,32 +160,32 @@ impl Paginator<'_> {
             let with_sums = at + section.sums + 1 == rows.len();
             let together = if with_sums { &rows[at..] } else { &rows[at..=at] };
             let attached_height = match (section.kind, at) {
-                (SectionKind::Heading, _) => next.map_or(0.0, |next| self.leading_height(next)),
-                (SectionKind::Table, 0) => height(&head, padding),
+                (SectionKind::Heading, _) => next.map_or(0.0, |next| self.first_rows_height(next)),
+                (SectionKind::Table, 0) => row_height(&head, padding),
                 _ => 0.0,
             };
-            self.ensure_space(attached_height + together.iter().map(|row| height(row, padding)).sum::<f32>());
+            self.ensure_space(attached_height + together.iter().map(|row| row_height(row, padding)).sum::<f32>());
             if at == 0 && !head.is_empty() {
-                self.row(Some([number, 0]), &boxes, &head, padding);
+                self.draw_row(Some([number, 0]), &boxes, &head, padding);
                 self.head = Some((boxes.clone(), head.clone()));
             }
             if is_table {
-                self.rule(section.sums > 0 && at + section.sums == rows.len());
+                self.draw_rule(section.sums > 0 && at + section.sums == rows.len());
             }
-            self.row(Some([number, at + 1]), &boxes, row, padding);
+            self.draw_row(Some([number, at + 1]), &boxes, row, padding);
         }
         self.head = None;
     }
 
     /// The height that must share a page with a section's heading: its header and first row.
-    fn leading_height(&self, section: &Section) -> f32 {
+    fn first_rows_height(&self, section: &Section) -> f32 {
         let ([before, padding], boxes) = (spacing(section.kind), column_boxes(&section.columns));
         let rows = [
             Some(&section.head).filter(|head| !head.is_empty()),
             section.rows.first(),
         ];
         let rows = rows.into_iter().flatten().map(|row| self.wrap(&boxes, row, false));
-        before + rows.map(|row| height(&row, padding)).sum::<f32>()
+        before + rows.map(|row| row_height(&row, padding)).sum::<f32>()
     }
 
     /// Wraps a row's texts into lines. Empty table cells get a space, for screen readers.
@@ -207,7 +207,7 @@ impl Paginator<'_> {
 
     /// Breaks the page if this height does not fit. Content too tall for an empty page starts where it can.
     fn ensure_space(&mut self, needed: f32) {
-        let head = self.head.as_ref().map_or(0.0, |(_, head)| height(head, PADDING));
+        let head = self.head.as_ref().map_or(0.0, |(_, head)| row_height(head, PADDING));
         let needed = if TOP + head + needed > BOTTOM {
             MIN_START_HEIGHT
         } else {
@@ -222,28 +222,28 @@ impl Paginator<'_> {
         self.done.push(std::mem::take(&mut self.page));
         self.y = TOP;
         if let Some((boxes, head)) = self.head.take() {
-            self.row(None, &boxes, &head, PADDING);
+            self.draw_row(None, &boxes, &head, PADDING);
             self.head = Some((boxes, head));
         }
     }
 
     /// Draws a row, continuing on the next page if it does not fit.
-    fn row(&mut self, position: Option<[usize; 2]>, boxes: &[ColumnBox], row: &WrappedRow, padding: f32) {
-        let mut rest = slices(row);
+    fn draw_row(&mut self, position: Option<[usize; 2]>, boxes: &[ColumnBox], row: &WrappedRow, padding: f32) {
+        let mut rest = cell_slices(row);
         loop {
             self.y += padding;
-            self.draw(position, boxes, &mut rest, BOTTOM);
+            self.draw_lines(position, boxes, &mut rest, BOTTOM);
             self.y += padding;
             if rest.iter().all(|lines| lines.is_empty()) {
                 return;
             }
             self.break_page();
-            self.rule(false);
+            self.draw_rule(false);
         }
     }
 
     /// Draws the lines that fit above `bottom` and leaves the others in `rest`.
-    fn draw(
+    fn draw_lines(
         &mut self,
         position: Option<[usize; 2]>,
         boxes: &[ColumnBox],
@@ -275,7 +275,7 @@ impl Paginator<'_> {
         self.y = lowest;
     }
 
-    fn rule(&mut self, dark: bool) {
+    fn draw_rule(&mut self, dark: bool) {
         let (from, length) = ([LEFT, self.y], RIGHT - LEFT);
         self.page.rules.push(Rule { from, length, dark });
     }

@@ -34,7 +34,8 @@ impl Candidate {
     /// Parses the body. Signatures are verified elsewhere, in batches.
     pub fn read(record: Record) -> Self {
         // Rules are total; should one panic anyway, its record is refused and leaves no trace.
-        let payload = catch_unwind(|| ValidatedPayload::parse(&record)).unwrap_or_else(|_| Err(panicked(&record)));
+        let payload =
+            catch_unwind(|| ValidatedPayload::parse(&record)).unwrap_or_else(|_| Err(panic_violation(&record)));
         Self { record, payload }
     }
 }
@@ -169,7 +170,7 @@ impl Overlay {
                 .collect::<Result<_, _>>()
                 .map(Ok),
             Ok(Err(violation)) => Ok(Err(violation)),
-            Err(_) => Ok(Err(panicked(record))),
+            Err(_) => Ok(Err(panic_violation(record))),
         }
     }
 
@@ -345,7 +346,7 @@ fn envelope_violation(record: &Record, network: &Hash, now: Time) -> Option<Viol
     None
 }
 
-fn panicked(record: &Record) -> Violation {
+fn panic_violation(record: &Record) -> Violation {
     violation("node.rule-panicked", "kind", record.kind().as_str())
 }
 

@@ -322,15 +322,15 @@ impl Store {
         offset: u64,
         limit: u32,
     ) -> Result<(Vec<u64>, u64), NodeError> {
-        const AMONG: &str =
+        const FROM_WHERE_SQL: &str =
             "FROM places JOIN blocks USING(height) WHERE time >= ?1 AND time < ?2 AND height BETWEEN ?3 AND ?4";
         let (bottom, top) = (height.map_or(0, signed), height.map_or(i64::MAX, signed));
         let (from, to) = (from.map_or(i64::MIN, Time::millis), to.map_or(i64::MAX, Time::millis));
         let total: i64 = self
             .connection
-            .prepare_cached(&format!("SELECT count(*) {AMONG}"))?
+            .prepare_cached(&format!("SELECT count(*) {FROM_WHERE_SQL}"))?
             .query_row(params![from, to, bottom, top], |row| row.get(0))?;
-        let sql = format!("SELECT number {AMONG} ORDER BY height DESC, place DESC LIMIT ?5 OFFSET ?6");
+        let sql = format!("SELECT number {FROM_WHERE_SQL} ORDER BY height DESC, place DESC LIMIT ?5 OFFSET ?6");
         let mut statement = self.connection.prepare_cached(&sql)?;
         let rows = statement.query_map(params![from, to, bottom, top, limit, signed(offset)], |row| {
             row.get::<_, i64>(0)

@@ -77,7 +77,7 @@ const CHIPS: [(&str, &str); 11] = [
 ];
 /// Matches rows that are finished or lapsed but could be reopened by a return, claim or appeal. They leave the open
 /// list after a time.
-const DORMANT: &str = "at < ? AND due < ?
+const DORMANT_CONDITION: &str = "at < ? AND due < ?
     AND (type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order cancelled', 'contract binding',
     'contract cancelled', 'filing released', 'filing refused', 'filing withdrawn', 'inquiry asked', 'inquiry consented',
     'guarantee offered', 'guarantee standing'))";
@@ -216,7 +216,7 @@ fn with_open_filter(condition: Condition, query: &RowQuery) -> Condition {
         Err(_) => String::new(),
     };
     let values = [since.clone(), since].map(Value::from);
-    participating.and(&format!("NOT ({DORMANT})"), values)
+    participating.and(&format!("NOT ({DORMANT_CONDITION})"), values)
 }
 
 /// The condition for the listing filters.

@@ -22,11 +22,11 @@ use ledger::{Hash, Subject};
 /// below 16 KiB.
 const MAX_TERMS_BYTES: usize = 6_220;
 /// Extra bytes of a clause with a claim and a settlement offer.
-const TERM_BYTES: usize = 370;
+const CLAIM_OVERHEAD_BYTES: usize = 370;
 /// Extra bytes of a clause for which certificates were presented.
-const SHOWN_BYTES: usize = 75;
+const CERTIFICATE_OVERHEAD_BYTES: usize = 75;
 /// Extra bytes of a clause whose inspection failed.
-const FAILED_BYTES: usize = 440;
+const INSPECTION_OVERHEAD_BYTES: usize = 440;
 /// Bytes of a line with the greatest amounts.
 const LINE_BYTES: usize = 92;
 
@@ -83,11 +83,11 @@ fn require_creditor(meta: &RecordMeta<'_>, contract: &ContractState, term: &Term
 pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize) -> Result<(), Violation> {
     let bytes = |clause: &Clause| {
         let more = match clause.when {
-            Condition::Uncertified { .. } => SHOWN_BYTES,
-            Condition::Failed { .. } => FAILED_BYTES,
+            Condition::Uncertified { .. } => CERTIFICATE_OVERHEAD_BYTES,
+            Condition::Failed { .. } => INSPECTION_OVERHEAD_BYTES,
             _ => 0,
         };
-        ledger::canonical::to_bytes(clause).map_or(MAX_TERMS_BYTES, |bytes| bytes.len() + TERM_BYTES + more)
+        ledger::canonical::to_bytes(clause).map_or(MAX_TERMS_BYTES, |bytes| bytes.len() + CLAIM_OVERHEAD_BYTES + more)
     };
     let size = clauses.map(bytes).sum::<usize>() + lines * LINE_BYTES;
     require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")

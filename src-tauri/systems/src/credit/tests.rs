@@ -168,7 +168,7 @@ fn first_trade_date() -> Scenario {
         steps.push(expect_value(file, "/since", json!(World::now())));
         steps.push(expect_value(file, "/settled", json!(0)));
     }
-    Scenario("a credit file knows since when its party trades", steps)
+    Scenario("a credit file records when its party began trading", steps)
 }
 
 /// The scenarios that need only the credit system.

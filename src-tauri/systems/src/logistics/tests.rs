@@ -80,7 +80,7 @@ fn malformed_records() -> Scenario {
     let twice = |body: Value| json!([body["packages"][0], body["packages"][0]]);
     let two = json!([{"subject": "item:@M:COVER.1", "quantity": amount(2, "H87")}]);
     scenario(
-        "shipments have the form the standards demand",
+        "shipments must be well-formed",
         planned_shipment(),
         vec![
             wrong("consignee", json!({"party": "@M"}), "logistics.same-parties"),
@@ -225,7 +225,11 @@ fn capacity_limit() -> Scenario {
         .map(|i| json!({"subject": format!("lot:@M:{i}"), "quantity": amount(1, "KGM")}))
         .collect();
     steps.push(step("M", "packed", body(&many), "shared.subjects-many"));
-    scenario("a shipment is full before its state is", planned_shipment(), steps)
+    scenario(
+        "packing limits apply before the state size limit",
+        planned_shipment(),
+        steps,
+    )
 }
 
 fn movement() -> Scenario {
@@ -426,7 +430,7 @@ fn received_goods() -> Scenario {
         )
     };
     scenario(
-        "goods that came are the consignee's to use and send on",
+        "the consignee may use and reship delivered goods",
         packed_shipment(),
         vec![
             Step(

@@ -19,7 +19,7 @@ fn malformed_profiles() -> Scenario {
     let updated = |name: &str, value: Value, rule| Step("", "M", "parties.updated", profile_with(name, value), rule);
     let identifier = |scheme: &str, value: &str| json!([{"scheme": scheme, "value": value}]);
     Scenario(
-        "a profile has the form its registers demand",
+        "profiles must be well-formed",
         vec![
             updated("name", json!({}), "shared.name-missing"),
             updated("name", json!({"en": ""}), "shared.text-length"),
@@ -223,7 +223,7 @@ fn mandate_size_limit() -> Scenario {
         profile_with("name", json!({"en": long, "zh": long, "de": long})),
         "",
     ));
-    Scenario("mandates end at the limit of the state", steps)
+    Scenario("the number of mandates is limited", steps)
 }
 
 pub(crate) fn scenarios() -> Vec<Scenario> {

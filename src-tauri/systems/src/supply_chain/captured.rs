@@ -213,7 +213,7 @@ pub fn event(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]
     // Validation guarantees that the text is one event.
     let document = parse(record.event.as_bytes(), record.event.len()).ok()?;
     let summary = summary(document.events().first()?, document.context());
-    let goods = goods(&summary);
+    let goods = goods_with_roles(&summary);
     let named = |kind: String, id: EpcRef| EventNamedView { kind, id: id.canonical };
     let documents = summary.biz_transactions.into_iter();
     Some(EventView {
@@ -246,7 +246,7 @@ pub fn event(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]
 }
 
 /// All goods of an event with their roles.
-fn goods(summary: &EventSummary) -> Vec<EventGoodsView> {
+fn goods_with_roles(summary: &EventSummary) -> Vec<EventGoodsView> {
     let one = |role: &str, thing: &EpcRef| EventGoodsView {
         role: role.to_owned(),
         id: thing.canonical.clone(),
@@ -290,14 +290,14 @@ pub(crate) mod tests {
         })
     }
 
-    fn captured(event: &Value) -> Value {
+    fn captured_body(event: &Value) -> Value {
         json!(record_from_text(&event.to_string()).unwrap())
     }
 
     pub(crate) fn scenario() -> Scenario {
-        let good = captured(&observed(1, 2));
+        let good = captured_body(&observed(1, 2));
         let step = |who, body: &Value, rule| Step("", who, "supply-chain.event-captured", body.clone(), rule);
-        let other = captured(&observed(2, 2));
+        let other = captured_body(&observed(2, 2));
         let spaced = good["event"].as_str().unwrap().replacen(',', ", ", 1);
         let wrong = good["event"].as_str().unwrap().replace("OBSERVE", "SEE");
         let upper = good["event_hash"].as_str().unwrap().replace("sha-256", "SHA-256");
@@ -322,7 +322,7 @@ pub(crate) mod tests {
         steps.extend([
             step(
                 "M",
-                &captured(&serde_json::from_str(&late).unwrap()),
+                &captured_body(&serde_json::from_str(&late).unwrap()),
                 "shared.time-future",
             ),
             step("M", &good, ""),
@@ -338,7 +338,7 @@ pub(crate) mod tests {
         let mut declared = observed(1, 2);
         declared["errorDeclaration"] =
             json!({ "declarationTime": "2026-01-06T08:00:00+08:00", "reason": "did_not_occur" });
-        let (original, declared) = (captured(&observed(1, 2)), captured(&declared));
+        let (original, declared) = (captured_body(&observed(1, 2)), captured_body(&declared));
         let retracting = |body: &Value, retracts: bool| with_field(body.clone(), "retracts", json!(retracts));
         let subject = format!("event:@M:{}", digest(original["event_hash"].as_str().unwrap()).unwrap());
         for set in crate::RuleSet::ALL {
@@ -365,7 +365,7 @@ pub(crate) mod tests {
     #[test]
     fn event_is_keyed_by_hash_and_shown_whole() {
         let mut world = World::with_parties(&["M"]);
-        let body = captured(&observed(1, 2));
+        let body = captured_body(&observed(1, 2));
         world
             .submit("", "M", "supply-chain.event-captured", body.clone())
             .unwrap();

@@ -115,7 +115,7 @@ fn malformed_records() -> Scenario {
         )
     };
     scenario(
-        "goods have the form the standards demand",
+        "goods records must be well-formed",
         vec![
             defined("gtin", json!("4006381333932"), "supply-chain.gtin"),
             defined("hs", json!("63022"), "supply-chain.hs"),
@@ -206,7 +206,7 @@ fn processing() -> Scenario {
     );
     let foreign = with_field(input(10), "0.received_in", json!("shipment:@M:S"));
     scenario(
-        "no more comes out than went in, and no more goes in than is left",
+        "output cannot exceed input, nor input the remaining stock",
         vec![
             step("M", twice(input(1)), output("C1", 1), "supply-chain.input-twice"),
             step("M", input(1), twice(output("C1", 1)), "supply-chain.output-twice"),

@@ -13,7 +13,7 @@ import { ClauseTextList } from "./ClauseText";
 import { ContractTerms } from "./ContractTerms";
 import { buildClauses, draftsFromClauses } from "./clauses";
 
-const HOME = ["orders", "contracts"];
+const LIST_PATH = ["orders", "contracts"];
 
 const contractRef = (from: FormContext): Body => ({ contract: contractViewOf(from)?.subject });
 
@@ -52,9 +52,9 @@ function termsFromOrder(order: OrderView, prices: Prices | undefined): Body {
   };
 }
 
-const offered: Form = {
+const offerContractForm: Form = {
   kind: "contracts.offered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "number", type: "text" },
     {
@@ -84,17 +84,17 @@ const offered: Form = {
   },
 };
 
-const accepted: Form = {
+const acceptContractForm: Form = {
   kind: "contracts.accepted",
-  home: HOME,
+  home: LIST_PATH,
   fields: [],
   fixed: (from) => ({ ...contractRef(from), order: contractViewOf(from)?.order }),
   Layout: ContractTerms,
 };
 
-const declined: Form = {
+const declineContractForm: Form = {
   kind: "contracts.declined",
-  home: HOME,
+  home: LIST_PATH,
   fields: [],
   fixed: contractRef,
   Layout: ContractTerms,
@@ -104,7 +104,7 @@ const declined: Form = {
 function targetedForm(kind: string, path: string, more: Partial<Form> = {}): Form {
   return {
     kind,
-    home: HOME,
+    home: LIST_PATH,
     start: (from) => ({ [path]: actionsOfKind(kind, from)[0]?.target }),
     fixed: contractRef,
     ...more,
@@ -136,9 +136,9 @@ const settlement = targetedForm("contracts.settlement-offered", "claim", {
 });
 
 export const forms: Form[] = [
-  offered,
-  accepted,
-  declined,
+  offerContractForm,
+  acceptContractForm,
+  declineContractForm,
   claimed,
   shown,
   disputed,

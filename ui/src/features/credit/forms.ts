@@ -58,7 +58,7 @@ function originParty(from: FormContext): string | undefined {
   return (view && "party" in view && typeof view.party === "string" && view.party) || undefined;
 }
 
-const inquired: Form = {
+const inquiryForm: Form = {
   kind: "credit.inquired",
   home: ["credit", "inquiries"],
   fields: [
@@ -70,7 +70,7 @@ const inquired: Form = {
   start: (from) => ({ number: defaultNumber(), about: originParty(from), purpose: "trade", until: dateInputInDays(7) }),
 };
 
-const answered: Form = {
+const answerInquiryForm: Form = {
   kind: "credit.answered",
   home: ["credit", "inquiries"],
   fields: [{ path: "consent", type: "custom", custom: ANSWER }],
@@ -81,14 +81,14 @@ const answered: Form = {
   }),
 };
 
-const read: Form = {
+const readReportForm: Form = {
   kind: "credit.read",
   home: ["credit", "inquiries"],
   fields: [],
   fixed: (from) => ({ inquiry: subject(from) }),
 };
 
-const offered: Form = {
+const offerGuaranteeForm: Form = {
   kind: "credit.guarantee-offered",
   home: ["credit", "guarantees"],
   fields: [{ path: "debtor", type: "custom", custom: SIDE }, { path: "cap", type: "share" }, UNTIL, NUMBER],
@@ -102,7 +102,7 @@ const offered: Form = {
 
 const guarantee = (from: FormContext) => ({ guarantee: subject(from) });
 
-const accepted: Form = {
+const acceptGuaranteeForm: Form = {
   kind: "credit.guarantee-accepted",
   home: ["credit", "guarantees"],
   fields: [],
@@ -112,7 +112,7 @@ const accepted: Form = {
   }),
 };
 
-const called: Form = {
+const callGuaranteeForm: Form = {
   kind: "credit.guarantee-called",
   home: ["credit", "guarantees"],
   fields: [{ path: "clause", type: "custom", custom: CLAIM }],
@@ -122,14 +122,14 @@ const called: Form = {
   },
 };
 
-const released: Form = {
+const releaseGuaranteeForm: Form = {
   kind: "credit.guarantee-released",
   home: ["credit", "guarantees"],
   fields: [],
   fixed: guarantee,
 };
 
-const financeRequested: Form = {
+const requestFinanceForm: Form = {
   kind: "credit.finance-asked",
   home: ["credit", "finance"],
   fields: [{ path: "invoice", type: "subject", from: ["invoices"] }, NUMBER, { path: "lenders", type: "parties" }],
@@ -141,7 +141,7 @@ const financeRequested: Form = {
 
 const finance = (from: FormContext) => ({ finance: subject(from) });
 
-const financeOffered: Form = {
+const offerFinanceForm: Form = {
   kind: "credit.finance-offered",
   home: ["credit", "finance"],
   fields: [{ path: "advance", type: "share" }, { path: "fee", type: "share" }, UNTIL],
@@ -150,7 +150,7 @@ const financeOffered: Form = {
   Extra: lazy(async () => ({ default: (await import("./Choices")).InvoiceAmount })),
 };
 
-const financeAccepted: Form = {
+const acceptFinanceForm: Form = {
   kind: "credit.finance-accepted",
   home: ["credit", "finance"],
   fields: [{ path: "offer", type: "custom", custom: OFFER }],
@@ -170,20 +170,20 @@ const paymentForm = (kind: string): Form => ({
   fixed: finance,
 });
 
-const ended: Form = { kind: "credit.finance-ended", home: ["credit", "finance"], fields: [], fixed: finance };
+const endFinanceForm: Form = { kind: "credit.finance-ended", home: ["credit", "finance"], fields: [], fixed: finance };
 
 export const forms: Form[] = [
-  standalone(inquired),
-  answered,
-  read,
-  offered,
-  accepted,
-  called,
-  released,
-  standalone(financeRequested),
-  financeOffered,
-  financeAccepted,
+  standalone(inquiryForm),
+  answerInquiryForm,
+  readReportForm,
+  offerGuaranteeForm,
+  acceptGuaranteeForm,
+  callGuaranteeForm,
+  releaseGuaranteeForm,
+  standalone(requestFinanceForm),
+  offerFinanceForm,
+  acceptFinanceForm,
   paymentForm("credit.finance-drawn"),
   paymentForm("credit.finance-repaid"),
-  ended,
+  endFinanceForm,
 ];

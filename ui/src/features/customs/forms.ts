@@ -20,7 +20,7 @@ import {
 import { LiveChecks } from "./LiveChecks";
 import { valuationField } from "./Valuation";
 
-const HOME = ["customs"];
+const LIST_PATH = ["customs"];
 const REGIMES = ["eu-h7", "eu-h1", "cn9610", "cn9710", "cn9810"];
 /** The usual deadline in days for answering an authority's request. */
 const ANSWER_DAYS = 14;
@@ -62,21 +62,21 @@ const declarationField = (chosen: Field[]): Field => ({
   ],
 });
 
-const PERSON: Field[] = [
+const PERSON_FIELDS: Field[] = [
   { path: "name", type: "text", optional: true },
   { path: "number", type: "text", optional: true },
   { path: "address", type: "text", optional: true, wide: true },
   { path: "phone", type: "text", optional: true },
 ];
-const PRIVATE: Field[] = [
+const PRIVATE_FIELDS: Field[] = [
   { path: "values", type: "prices", priced: (body) => (body.declaration as Body | undefined)?.lines },
   { path: "valuation", type: "custom", custom: valuationField, optional: true },
   {
     path: "persons",
     type: "group",
     fields: [
-      { path: "exporter", type: "group", fields: PERSON, collapsible: true, wide: false },
-      { path: "consignee", type: "group", fields: PERSON, collapsible: true, wide: false },
+      { path: "exporter", type: "group", fields: PERSON_FIELDS, collapsible: true, wide: false },
+      { path: "consignee", type: "group", fields: PERSON_FIELDS, collapsible: true, wide: false },
       { path: "consumer", type: "yes-no", options: ["consumer", "firm"] },
       { path: "ioss", type: "text", optional: true },
       { path: "euro", type: "custom", custom: exchangeRateField, optional: true, wide: false },
@@ -84,9 +84,9 @@ const PRIVATE: Field[] = [
   },
 ];
 
-const filed: Form = {
+const filingForm: Form = {
   kind: "customs.filed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "number", type: "text" },
     { path: "shipment", type: "subject", from: ["shipments"] },
@@ -95,11 +95,11 @@ const filed: Form = {
       { path: "authority", type: "custom", custom: authorityField, optional: true, wide: false },
     ]),
   ],
-  private: PRIVATE,
+  private: PRIVATE_FIELDS,
   Layout: LiveChecks,
 };
 
-const AMENDED: Field[] = [
+const AMENDMENT_FIELDS: Field[] = [
   declarationField([
     { path: "regime", type: "custom", custom: readOnlyField, wide: false },
     { path: "authority", type: "custom", custom: readOnlyField, optional: true, wide: false },
@@ -113,31 +113,31 @@ function currentValues(from: FormContext): FormValues {
   const body = { declaration: view.declaration as unknown as JsonValue };
   const newest = view.versions.at(-1)?.record;
   const privateFields = from.detail?.timeline.find((entry) => entry.id === newest)?.private ?? {};
-  return { ...fill(AMENDED, body), ...fill(PRIVATE, privateFields as Body, body) };
+  return { ...fill(AMENDMENT_FIELDS, body), ...fill(PRIVATE_FIELDS, privateFields as Body, body) };
 }
 
 const filingRef = (from: FormContext): Body => ({ filing: filingViewOf(from)?.subject });
 
-const amended: Form = {
+const amendFilingForm: Form = {
   kind: "customs.amended",
-  home: HOME,
-  fields: [{ path: "reason", type: "long" }, ...AMENDED],
-  private: PRIVATE,
+  home: LIST_PATH,
+  fields: [{ path: "reason", type: "long" }, ...AMENDMENT_FIELDS],
+  private: PRIVATE_FIELDS,
   start: currentValues,
   fixed: filingRef,
   Layout: LiveChecks,
 };
 
-const withdrawn: Form = {
+const withdrawFilingForm: Form = {
   kind: "customs.withdrawn",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "reason", type: "long" }],
   fixed: filingRef,
 };
 
-const requested: Form = {
+const requestDocumentForm: Form = {
   kind: "customs.requested",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "what", type: "local", wide: true },
     { path: "until", type: "time", endOfDay: true },
@@ -150,9 +150,9 @@ const requested: Form = {
   fixed: filingRef,
 };
 
-const supplied: Form = {
+const supplyDocumentForm: Form = {
   kind: "customs.supplied",
-  home: HOME,
+  home: LIST_PATH,
   documents: true,
   fields: [
     { path: "request", type: "custom", custom: recordChoiceField(openRequests) },
@@ -163,9 +163,9 @@ const supplied: Form = {
   fixed: filingRef,
 };
 
-const decided: Form = {
+const decisionForm: Form = {
   kind: "customs.decided",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "decision", type: "select", options: ["inspect", "hold", "detain", "release", "refuse"] },
     { path: "at", type: "when" },
@@ -178,9 +178,9 @@ const decided: Form = {
   fixed: (from) => ({ ...filingRef(from), declaration: filingViewOf(from)?.versions.at(-1)?.record }),
 };
 
-const appealed: Form = {
+const appealForm: Form = {
   kind: "customs.appealed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "decision", type: "custom", custom: recordChoiceField(appealableDecisions) },
     { path: "grounds", type: "local", wide: true },
@@ -189,9 +189,9 @@ const appealed: Form = {
   fixed: filingRef,
 };
 
-const appealAnswered: Form = {
+const answerAppealForm: Form = {
   kind: "customs.appeal-answered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "appeal", type: "custom", custom: recordChoiceField(openAppeals) },
     { path: "upheld", type: "yes-no", options: ["upheld", "rejected"] },
@@ -204,4 +204,13 @@ const appealAnswered: Form = {
   },
 };
 
-export const forms: Form[] = [filed, amended, withdrawn, requested, supplied, decided, appealed, appealAnswered];
+export const forms: Form[] = [
+  filingForm,
+  amendFilingForm,
+  withdrawFilingForm,
+  requestDocumentForm,
+  supplyDocumentForm,
+  decisionForm,
+  appealForm,
+  answerAppealForm,
+];

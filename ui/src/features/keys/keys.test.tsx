@@ -275,7 +275,7 @@ describe("accessibility of the keys (axe)", () => {
   it.each([
     ["the page", PAGE, "keys-list", {}],
     ["a new kit", PAGE, "kit-new", withKeys({ kit: null, new_kit: NEW_KIT })],
-    ["a key that waits", PAGE, "own-key", withKeys({ ours: { ...CLERK, standing: "waiting" } })],
+    ["a key awaiting authorisation", PAGE, "own-key", withKeys({ ours: { ...CLERK, standing: "waiting" } })],
     ["recovery", `${PAGE}/recover`, "words", {}],
   ])("%s has no violations", async (_, hash, ready, own) => {
     renderApp(READY, hash, own);

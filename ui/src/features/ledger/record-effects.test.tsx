@@ -17,7 +17,7 @@ const ANSWER = { ...ENTRY, id: "cd".repeat(32) };
 const ORDER = row("order", "A1");
 const change = (what: string, before: unknown, after: unknown) => ({ what, before, after });
 
-const EFFECTS: SubjectEffect[] = [
+const SUBJECT_EFFECTS: SubjectEffect[] = [
   {
     row: row("shipment", "S1"),
     took: "changed",
@@ -43,8 +43,8 @@ const EFFECTS: SubjectEffect[] = [
   },
   { row: row("credit", "self"), took: "heard", collects: true, changes: [] },
 ];
-const CONSEQUENCES: RecordEffects = {
-  moved: EFFECTS,
+const RECORD_EFFECTS: RecordEffects = {
+  moved: SUBJECT_EFFECTS,
   followed: [
     { record: ANSWER, answers: ENTRY.id, moved: [{ row: ORDER, took: "noted", collects: false, changes: [] }] },
   ],
@@ -53,7 +53,7 @@ const CONSEQUENCES: RecordEffects = {
 
 describe("effects of a record", () => {
   it("are drawn as a graph and described per system", async () => {
-    const transport = renderApp(READY, `#/record/${ENTRY.id}`, { consequences: () => CONSEQUENCES });
+    const transport = renderApp(READY, `#/record/${ENTRY.id}`, { consequences: () => RECORD_EFFECTS });
     const part = await screen.findByTestId("moved");
     const effectOf = (type: string) => within(part).getAllByTestId(`moved-${type}`)[0];
     expect(effectOf("shipment")).toHaveTextContent("In transit → At Duisburg · Open exceptions: 1 → 0");

@@ -10,7 +10,7 @@ import { bodyOf, kindOf } from "../../shared/payload";
 import type { RouteTarget } from "../../shared/route";
 import { shipmentField } from "../../shared/shipmentFields";
 
-const HOME = ["shipments"];
+const LIST_PATH = ["shipments"];
 const PLACE: Field = { path: "place", type: "place" };
 const AT: Field = { path: "at", type: "when" };
 const MODE: Field = { path: "mode", type: "select", options: ["rail", "truck", "vessel", "barge", "air"] };
@@ -111,7 +111,7 @@ function unshippedContents(from: FormContext): FormValues[] {
 
 const planForm: Form = {
   kind: "logistics.shipment-planned",
-  home: HOME,
+  home: LIST_PATH,
   routine: true,
   creates: "shipment",
   nextPage: packingFormForLot,
@@ -146,7 +146,7 @@ const planForm: Form = {
 
 const packForm: Form = {
   kind: "logistics.packed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     {
       path: "packages",
@@ -182,7 +182,7 @@ const packForm: Form = {
 
 const departureForm: Form = {
   kind: "logistics.departed",
-  home: HOME,
+  home: LIST_PATH,
   routine: true,
   fields: [
     PLACE,
@@ -203,7 +203,7 @@ const departureForm: Form = {
 
 const arrivalForm: Form = {
   kind: "logistics.arrived",
-  home: HOME,
+  home: LIST_PATH,
   routine: true,
   fields: [PLACE, AT, MODE],
   start: (from) => {
@@ -215,7 +215,7 @@ const arrivalForm: Form = {
 
 const deliveryForm: Form = {
   kind: "logistics.delivered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [PLACE, AT, PACKAGES],
   start: (from) => ({ place: shipmentOf(from)?.legs.at(-1)?.to, at: nowInput(), packages: packageCountText(from) }),
   fixed: shipmentRef,
@@ -223,7 +223,7 @@ const deliveryForm: Form = {
 
 const handoverOfferForm: Form = {
   kind: "logistics.handover-offered",
-  home: HOME,
+  home: LIST_PATH,
   documents: true,
   fields: [
     { path: "to", type: "who", withKey: true },
@@ -238,7 +238,7 @@ const handoverOfferForm: Form = {
 
 const handoverAcceptForm: Form = {
   kind: "logistics.handover-accepted",
-  home: HOME,
+  home: LIST_PATH,
   documents: true,
   fields: [PACKAGES, AT, { path: "remark", type: "text", optional: true, wide: true }],
   start: (from) => ({ at: nowInput(), packages: String(shipmentOf(from)?.offer?.packages ?? "") }),
@@ -247,7 +247,7 @@ const handoverAcceptForm: Form = {
 
 const handoverEndForm: Form = {
   kind: "logistics.handover-ended",
-  home: HOME,
+  home: LIST_PATH,
   documents: true,
   fields: [{ path: "reason", type: "long" }],
   fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
@@ -255,7 +255,7 @@ const handoverEndForm: Form = {
 
 const custodyForm: Form = {
   kind: "logistics.custody-stated",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "from", type: "who" }, { path: "to", type: "who" }, PLACE, AT, PACKAGES],
   start: (from) => {
     const holder = shipmentOf(from)?.holder;
@@ -267,7 +267,7 @@ const custodyForm: Form = {
 
 const raiseExceptionForm: Form = {
   kind: "logistics.exception-raised",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "code", type: "select", options: ["delay", "damage", "shortage", "seal", "temperature", "held", "other"] },
     { path: "packages", type: "texts", optional: true },
@@ -282,7 +282,7 @@ const raiseExceptionForm: Form = {
 
 const resolveExceptionForm: Form = {
   kind: "logistics.exception-resolved",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "exception", type: "record", candidates: openExceptions },
     { path: "note", type: "long" },
@@ -293,7 +293,7 @@ const resolveExceptionForm: Form = {
 
 const correctionForm: Form = {
   kind: "logistics.corrected",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "record", type: "record", candidates: correctableRecords },
     { path: "reason", type: "select", options: ["incorrect-entry", "did-not-occur", "remeasured"] },
@@ -307,7 +307,7 @@ const correctionForm: Form = {
 
 const confirmationForm: Form = {
   kind: "logistics.confirmed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "record", type: "record", candidates: unconfirmedRecords }],
   start: (from) => ({ record: from.detail ? unconfirmedRecords(from.detail, from.me)[0]?.id : undefined }),
   fixed: shipmentRef,

@@ -10,10 +10,10 @@ import { picturesField } from "./Pictures";
 import { ReplyFormLayout } from "./Reviews";
 import { starsField } from "./Stars";
 
-const HOME = ["market"];
+const LIST_PATH = ["market"];
 export const CLAIM_TOPICS = ["origin", "quality", "safety", "material", "environment"] as const satisfies ClaimAbout[];
 
-const OPERATOR_FIELDS: Field[] = [
+const ECONOMIC_OPERATOR_FIELDS: Field[] = [
   { path: "name", type: "text" },
   { path: "country", type: "country" },
   { path: "address", type: "text" },
@@ -46,8 +46,8 @@ const PAGE_FIELD: Field = {
       ],
     },
     { path: "warnings", type: "local", optional: true, wide: true },
-    { path: "manufacturer", type: "group", optional: true, fields: OPERATOR_FIELDS },
-    { path: "responsible", type: "group", optional: true, fields: OPERATOR_FIELDS },
+    { path: "manufacturer", type: "group", optional: true, fields: ECONOMIC_OPERATOR_FIELDS },
+    { path: "responsible", type: "group", optional: true, fields: ECONOMIC_OPERATOR_FIELDS },
     { path: "gross_grams", type: "grams", optional: true },
     { path: "brand_owner", type: "text", optional: true },
     {
@@ -85,14 +85,14 @@ function certifiedClaims(from: FormContext): FormValues[] {
 
 const listingForm: Form = {
   kind: "marketplace.listed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "product", type: "subject", from: ["products"] }, PAGE_FIELD],
   start: (from) => ({ product: subjectOf(from, "product"), page: { claims: certifiedClaims(from) } }),
 };
 
 const changeListingForm: Form = {
   kind: "marketplace.listing-changed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [PAGE_FIELD],
   start: (from) =>
     from.detail?.view.type === "listing"
@@ -103,7 +103,7 @@ const changeListingForm: Form = {
 
 const endListingForm: Form = {
   kind: "marketplace.listing-ended",
-  home: HOME,
+  home: LIST_PATH,
   fields: [],
   fixed: (from) => ({ listing: subjectOf(from, "listing") }),
 };
@@ -148,7 +148,7 @@ function purchasedListing(from: FormContext): string | undefined {
 
 const reviewForm: Form = {
   kind: "marketplace.reviewed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     { path: "listing", type: "subject", from: ["listings"], when: (from) => !subjectOf(from, "listing") },
     { path: "order", type: "subject", from: ["orders"], when: (from) => !subjectOf(from, "order") },
@@ -164,7 +164,7 @@ const reviewForm: Form = {
 
 const replyForm: Form = {
   kind: "marketplace.review-answered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "text", type: "local", wide: true }],
   Layout: ReplyFormLayout,
   fixed: (from) => ({ review: subjectOf(from, "review") }),

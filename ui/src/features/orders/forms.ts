@@ -15,7 +15,7 @@ import { fieldCommitment, generateNumber, orderOf, partyKeyOf, pricesOf, quantit
 import { settlementForms } from "./settlementForms";
 import { TermsFormLayout } from "./Terms";
 
-const HOME = ["orders"];
+const LIST_PATH = ["orders"];
 const NUMBER: Field = { path: "number", type: "text" };
 const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject });
 
@@ -49,7 +49,7 @@ function currentTerms(from: FormContext): Body {
 
 const enquiryForm: Form = {
   kind: "marketplace.enquired",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "seller", type: "party" }, NUMBER, LINES, DELIVERY],
   private: [NOTE],
   start: newOrderValues,
@@ -57,7 +57,7 @@ const enquiryForm: Form = {
 
 const quotationForm: Form = {
   kind: "marketplace.quoted",
-  home: HOME,
+  home: LIST_PATH,
   fields: [LINES, DELIVERY, PERIODS, { path: "until", type: "time", endOfDay: true }],
   private: [PRICES, NOTE],
   start(from) {
@@ -79,7 +79,7 @@ const hiddenIfQuoted = (field: Field): Field => ({ ...field, when: (from) => !is
 
 const orderForm: Form = {
   kind: "marketplace.ordered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [
     ...[{ path: "seller", type: "party" } satisfies Field, NUMBER, LINES, DELIVERY, PERIODS].map(hiddenIfQuoted),
     { path: "until", type: "time", optional: true, endOfDay: true },
@@ -97,7 +97,7 @@ const orderForm: Form = {
 
 const acceptForm: Form = {
   kind: "marketplace.accepted",
-  home: HOME,
+  home: LIST_PATH,
   fields: [],
   fixed: (from) => ({
     ...orderRef(from),
@@ -107,11 +107,17 @@ const acceptForm: Form = {
   Layout: TermsFormLayout,
 };
 
-const declineForm: Form = { kind: "marketplace.declined", home: HOME, fields: [], private: [NOTE], fixed: orderRef };
+const declineForm: Form = {
+  kind: "marketplace.declined",
+  home: LIST_PATH,
+  fields: [],
+  private: [NOTE],
+  fixed: orderRef,
+};
 
 const enterOrderForm: Form = {
   kind: "marketplace.order-entered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "buyer", type: "who" }, { path: "seller", type: "who" }, NUMBER, LINES, DELIVERY, PERIODS],
   private: [{ ...PRICES, optional: true }, PRINTED_NOTE],
   start(from) {
@@ -122,7 +128,7 @@ const enterOrderForm: Form = {
 
 const confirmOrderForm: Form = {
   kind: "marketplace.confirmed",
-  home: HOME,
+  home: LIST_PATH,
   fields: [],
   fixed(from) {
     const view = orderOf(from);
@@ -139,7 +145,7 @@ const confirmOrderForm: Form = {
 
 const offerChangeForm: Form = {
   kind: "marketplace.change-offered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "change", type: "custom", custom: changeField }],
   private: [{ ...PRICES, priced: (body) => (body.change as Body | undefined)?.lines }, NOTE],
   relatedSubject: (detail) => orderOf({ detail })?.contract,
@@ -166,7 +172,7 @@ const offerChangeForm: Form = {
 
 const answerChangeForm: Form = {
   kind: "marketplace.change-answered",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "agreed", type: "custom", custom: answerField, optional: true }],
   start(from) {
     const view = orderOf(from);
@@ -209,7 +215,7 @@ function previousCounts(from: FormContext, quantities: LineQuantities): Body[] |
 
 const receiptForm: Form = {
   kind: "marketplace.received",
-  home: HOME,
+  home: LIST_PATH,
   fields: [{ path: "lines", type: "custom", custom: receiptField }, AT],
   private: [NOTE],
   start: (from) => ({ lines: initialReceipt(from), at: nowInput() }),

@@ -10,7 +10,7 @@ import { caseCount, seededRandom } from "./random";
 type Obj = { [key: string]: PlainJson };
 
 const author = new Signer("author");
-const about = `shipment:${author.did}:S-1`;
+const shipmentSubject = `shipment:${author.did}:S-1`;
 const self = `party:${author.did}:self`;
 
 /** Validators by name and weight. Each is its own party unless `party` is given. */
@@ -35,7 +35,7 @@ function newLedger(first: readonly TestValidator[]): TestLedger {
 }
 
 function commitRecord(ledger: TestLedger, next: readonly TestValidator[] | null = null): void {
-  ledger.commit([ledger.record(author, "logistics.departed.1", [about])], {}, next);
+  ledger.commit([ledger.record(author, "logistics.departed.1", [shipmentSubject])], {}, next);
 }
 
 const firstSet = validatorsWeighted({ a: 4, b: 3, c: 2 });
@@ -58,7 +58,7 @@ function ledgerWithChanges(overrides: { readonly [height: number]: Obj } = {}): 
 }
 
 const ledger = ledgerWithChanges();
-const file = ledger.evidence(about);
+const file = ledger.evidence(shipmentSubject);
 const anchor = readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: ledger.genesis }));
 
 const rows = (value: Obj, key: string): Obj[] => value[key] as Obj[];
@@ -93,9 +93,9 @@ describe("a changed validator set", () => {
   test("omits a change made in the head itself", () => {
     const own = newLedger(firstSet);
     own.changeValidators(secondSet);
-    const { form } = own.evidence(about);
+    const { form } = own.evidence(shipmentSubject);
     expect(form).toBe("sealroad-evidence.1");
-    expect(verifyEvidence(bytesOf(own.evidence(about)), {}).report.verdict).toBe("consistent");
+    expect(verifyEvidence(bytesOf(own.evidence(shipmentSubject)), {}).report.verdict).toBe("consistent");
   });
 
   test("is accepted when changed and changed back", () => {
@@ -103,8 +103,8 @@ describe("a changed validator set", () => {
     own.changeValidators(secondSet);
     own.changeValidators(firstSet);
     commitRecord(own);
-    expect(rows(own.evidence(about), "sets").length).toBe(2);
-    expect(verifyEvidence(bytesOf(own.evidence(about)), {}).report.verdict).toBe("consistent");
+    expect(rows(own.evidence(shipmentSubject), "sets").length).toBe(2);
+    expect(verifyEvidence(bytesOf(own.evidence(shipmentSubject)), {}).report.verdict).toBe("consistent");
   });
 
   test("needs two thirds of the weight, not of the votes", () => {
@@ -112,7 +112,7 @@ describe("a changed validator set", () => {
     const heavy = newLedger(validatorsWeighted({ a: 1_000_000, b: 1, c: 1 }));
     heavy.changeValidators(secondSet);
     commitRecord(heavy);
-    const evidence = heavy.evidence(about);
+    const evidence = heavy.evidence(shipmentSubject);
     certify(
       evidence,
       0,
@@ -140,7 +140,7 @@ const malformedCases: readonly Tampering[] = [
   ["no change at all", (v) => (v.sets = [])],
   ["null for the changes", (v) => (v.sets = null)],
   ["an object for the changes", (v) => (v.sets = {})],
-  ["a form that is none", (v) => (v.form = "sealroad-evidence.3")],
+  ["an unknown form", (v) => (v.form = "sealroad-evidence.3")],
   ["changes in reverse", (v) => rows(v, "sets").reverse()],
   ["a change twice", (v) => rows(v, "sets").push(changeAt(v, 1))],
   ["a change with more members", (v) => (changeAt(v, 0).path = [])],
@@ -150,12 +150,12 @@ const malformedCases: readonly Tampering[] = [
   ["an empty set", (v) => (changeAt(v, 0).validators = [])],
   ["a set out of order", (v) => rows(changeAt(v, 0), "validators").reverse()],
   ["a validator twice", (v) => rows(changeAt(v, 0), "validators").push(rows(changeAt(v, 0), "validators")[3] as Obj)],
-  ["a weight of nothing", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).weight = 0)],
+  ["a zero weight", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).weight = 0)],
   ["a weight above a million", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).weight = 1_000_001)],
   ["a validator with more members", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).name = "x")],
-  ["a key that is none", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).key = `did:key:z6Mk${"1".repeat(44)}`)],
+  ["an invalid key", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).key = `did:key:z6Mk${"1".repeat(44)}`)],
   ["more than 100 validators", (v) => (changeAt(v, 0).validators = validatorSetJson(manyValidators(101)))],
-  ["the set of before shown as the next", (v) => (changeAt(v, 0).validators = validatorSetJson(firstSet))],
+  ["the previous set given as the next", (v) => (changeAt(v, 0).validators = validatorSetJson(firstSet))],
   ["a header of height 0", (v) => (headerOf(v, 0).height = 0)],
   ["a time that does not exist", (v) => (headerOf(v, 0).time = "2026-02-30T08:00:00.000Z")],
   ["a signer twice", (v) => duplicateFirst(rows(member(changeAt(v, 0), "commit"), "signatures"))],
@@ -177,18 +177,24 @@ const quorumCases: readonly Tampering[] = [
   ["all changes left out", withoutSets],
   ["a weight other than certified", (v) => ((rows(changeAt(v, 1), "validators")[0] as Obj).weight = 6)],
   ["a party other than certified", (v) => ((rows(changeAt(v, 1), "validators")[0] as Obj).party = author.did)],
-  ["a validator more than certified", (v) => (changeAt(v, 1).validators = validatorSetJson([...thirdSet, ...validatorsWeighted({ x: 1 })]))],
-  ["a validator less than certified", (v) => (changeAt(v, 1).validators = validatorSetJson(thirdSet.slice(1)))],
-  ["another set than certified, in both places", (v) => swapSet(v, validatorsWeighted({ x: 1 }))],
-  ["another set than certified, and a head that it certifies", (v) => takeOver(v, validatorsWeighted({ x: 1 }))],
-  ["votes of the new set for its own coming", (v) => certify(v, 0, secondSet)],
-  ["two thirds of the weight and no more", (v) => certify(v, 0, [firstSet[0], firstSet[2]] as TestValidator[])],
-  ["many votes of little weight", (v) => certify(v, 0, firstSet.slice(1))],
-  ["an unknown validator's vote beside a quorum", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })])],
-  ["a vote of the next set beside enough", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ d: 1 })])],
-  ["a false vote beside enough", (v) => corruptSignature(rows(member(changeAt(v, 0), "commit"), "signatures")[2] as Obj)],
+  [
+    "an extra, uncertified validator",
+    (v) => (changeAt(v, 1).validators = validatorSetJson([...thirdSet, ...validatorsWeighted({ x: 1 })])),
+  ],
+  ["a certified validator missing", (v) => (changeAt(v, 1).validators = validatorSetJson(thirdSet.slice(1)))],
+  ["an uncertified set in both change and head", (v) => swapSet(v, validatorsWeighted({ x: 1 }))],
+  ["an uncertified set that certifies the head", (v) => takeOver(v, validatorsWeighted({ x: 1 }))],
+  ["a change certified by the new set", (v) => certify(v, 0, secondSet)],
+  ["exactly two thirds of the weight", (v) => certify(v, 0, [firstSet[0], firstSet[2]] as TestValidator[])],
+  ["a majority of votes without a quorum of weight", (v) => certify(v, 0, firstSet.slice(1))],
+  ["a quorum plus an unknown validator's vote", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })])],
+  ["a quorum plus a vote from the next set", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ d: 1 })])],
+  [
+    "a quorum plus an invalid signature",
+    (v) => corruptSignature(rows(member(changeAt(v, 0), "commit"), "signatures")[2] as Obj),
+  ],
   ["a certificate of another round than signed", (v) => (member(changeAt(v, 0), "commit").round = 1)],
-  ["prevotes for precommits", (v) => certify(v, 0, firstSet, { domain: "sealroad-prevote.1" })],
+  ["prevotes instead of precommits", (v) => certify(v, 0, firstSet, { domain: "sealroad-prevote.1" })],
   ["votes in another network", (v) => certify(v, 0, firstSet, { network: "00".repeat(32) })],
   ["a certificate of another change", (v) => (changeAt(v, 0).commit = changeAt(v, 1).commit as Obj)],
   ["a certificate of another height", (v) => (member(changeAt(v, 0), "commit").height = 4)],
@@ -196,15 +202,15 @@ const quorumCases: readonly Tampering[] = [
   ["a change in another network", (v) => forgeChange(v, 0, { network: "00".repeat(32) }, firstSet)],
   ["a change at the head's height", (v) => forgeChange(v, 1, { height: 7 }, secondSet)],
   ["a change above the head", (v) => forgeChange(v, 1, { height: 8 }, secondSet)],
-  ["a change at the same time as the one before", (v) => forgeChange(v, 1, { time: headerOf(v, 0).time as string }, secondSet)],
-  ["a change before the one before", (v) => forgeChange(v, 1, { time: "2026-11-02T08:02:59.999Z" }, secondSet)],
+  ["two changes with the same time", (v) => forgeChange(v, 1, { time: headerOf(v, 0).time as string }, secondSet)],
+  ["a change dated before its predecessor", (v) => forgeChange(v, 1, { time: "2026-11-02T08:02:59.999Z" }, secondSet)],
   ["a head at the time of the last change", (v) => forgeHead(v, { time: headerOf(v, 1).time as string })],
   ["a head before the last change", (v) => forgeHead(v, { time: "2026-11-02T08:04:59.999Z" })],
   ["the head certified by the first set", (v) => (v.commit = certificateOf(member(v, "head"), signersOf(firstSet)))],
   ["the head certified by the set before", (v) => (v.commit = certificateOf(member(v, "head"), signersOf(secondSet)))],
   ["a head that names the set before", (v) => certifyHeadBy(v, secondSet)],
   ["a head that names the first set", (v) => certifyHeadBy(v, firstSet)],
-  ["other first validators", (v) => (member(v, "genesis").validators = validatorSetJson(secondSet))],
+  ["different genesis validators", (v) => (member(v, "genesis").validators = validatorSetJson(secondSet))],
 ];
 
 function withoutSets(value: Obj): void {
@@ -271,7 +277,7 @@ describe("order and time", () => {
     const built = newLedger(genesis);
     for (const step of steps) step(built);
     built.commit([]);
-    const { report } = verifyEvidence(bytesOf(built.evidence(about)), {});
+    const { report } = verifyEvidence(bytesOf(built.evidence(shipmentSubject)), {});
     expect(report.verdict).toBe("consistent");
     return report.not_proved.includes(code);
   }
@@ -287,13 +293,13 @@ describe("order and time", () => {
 
   test.each<readonly [boolean, string, readonly TestValidator[], readonly Step[]]>([
     [true, "a record before others joined", own, [commitRecord, changeTo(others)]],
-    [true, "a record in the block that lets others join", own, [recordAndChangeTo(others)]],
+    [true, "a record in the block that adds other validators", own, [recordAndChangeTo(others)]],
     [false, "a record in the block after", own, [changeTo(others), commitRecord]],
     [false, "a record before the others left", others, [commitRecord, changeTo(own)]],
-    [false, "a record in the block that lets the others go", others, [recordAndChangeTo(own)]],
+    [false, "a record in the block that removes the others", others, [recordAndChangeTo(own)]],
     [true, "a record in the block after they left", others, [changeTo(own), commitRecord]],
     [true, "one of two records", others, [commitRecord, changeTo(own), commitRecord, changeTo(others)]],
-    [false, "one other among his own", [...own, ...validatorsWeighted({ a: 1 })], [commitRecord]],
+    [false, "one independent validator", [...own, ...validatorsWeighted({ a: 1 })], [commitRecord]],
     [false, "nothing recorded, though the author's party is the only validator", own, []],
   ])("self-certified %s: %s", (expected, _, genesis, steps) => {
     expect(isSelfCertified(steps, genesis)).toBe(expected);
@@ -314,7 +320,7 @@ describe("a change omitted together with the change back", () => {
       if (withRecords) commitRecord(built);
     }
     built.commit([]);
-    const evidence = built.evidence(about);
+    const evidence = built.evidence(shipmentSubject);
     expect(rows(evidence, "sets").length).toBe(setSequence.length - 1);
     evidence.sets = rows(evidence, "sets").filter((_, i) => !omitted.includes(i));
     if (rows(evidence, "sets").length === 0) withoutSets(evidence);
@@ -373,7 +379,7 @@ describe("random changes of the set", () => {
     let changes = 0;
     for (let i = 0; i < caseCount(40); i++) {
       const own = randomLedger(next);
-      const evidence = own.evidence(about) as Obj;
+      const evidence = own.evidence(shipmentSubject) as Obj;
       expect(verifyEvidence(bytesOf(evidence), {}).report.verdict, `ledger ${i}`).toBe("consistent");
       for (let at = 0; at < ((evidence.sets as Obj[] | undefined)?.length ?? 0); at++) {
         changes += 1;

@@ -31,11 +31,11 @@ const refusalCode = (object: Obj): string | null => doubleVoteError(network, toJ
 
 test.each<readonly [string, Obj, Obj]>([
   ["two precommits", vote("precommit"), vote("precommit", { block: blockB })],
-  ["a precommit for a block and one for nothing", vote("precommit"), vote("precommit", { block: null })],
+  ["a block precommit and a nil precommit", vote("precommit"), vote("precommit", { block: null })],
   ["two prevotes", vote("prevote"), vote("prevote", { block: blockB })],
-  ["a prevote for a block and one for nothing", vote("prevote"), vote("prevote", { block: null })],
+  ["a block prevote and a nil prevote", vote("prevote"), vote("prevote", { block: null })],
   ["two proposals", vote("proposal"), vote("proposal", { block: blockB })],
-  ["one block on two proofs", vote("proposal", { proof_round: 0 }), vote("proposal", { proof_round: 2 })],
+  ["one block with two proof rounds", vote("proposal", { proof_round: 0 }), vote("proposal", { proof_round: 2 })],
 ])("accepts %s, only in ascending order", (_, first, second) => {
   expect(refusalCode(proof(first, second))).toBeNull();
   expect(refusalCode(proof(second, first))).toBe("order");

@@ -1,4 +1,4 @@
-//! What a data folder stores about its place in an alliance: our party, the validator file and the validators'
+//! Alliance settings stored in a data folder: our party, the validator file and the validators'
 //! addresses.
 
 use crate::error::{ErrorCode, UserError};

@@ -40,7 +40,7 @@ pub(super) const SIDES: [ShipmentSide; 2] = [
     },
 ];
 
-/// The firms of a file with their countries, by the [`key`] of the name.
+/// The firms of a file with their countries, by [`normalised_name`].
 pub(super) type PartnerCountries = BTreeMap<String, MentionedPartner>;
 
 /// A firm that appears in a file.
@@ -52,7 +52,7 @@ pub(super) struct MentionedPartner {
 }
 
 /// Normalises a name so that its spelling variants are equal.
-fn key(name: &str) -> String {
+fn normalised_name(name: &str) -> String {
     let key = spelling::key(name);
     if key.is_empty() { name.to_owned() } else { key }
 }
@@ -68,7 +68,7 @@ impl RowParser<'_> {
                 .text(side.country_field)
                 .and_then(|text| countries::parse_exact(&text));
             let mentioned = known
-                .entry(key(&name))
+                .entry(normalised_name(&name))
                 .or_insert(MentionedPartner { name, country: None });
             let found = match (&mentioned.country, stated) {
                 (None | Some((_, false)), Some(country)) => Some((country, true)),
@@ -102,7 +102,7 @@ impl RowParser<'_> {
         {
             self.error(side.country_field, &text, "import.country-unknown");
         }
-        let mentioned = known.get(&key(&name));
+        let mentioned = known.get(&normalised_name(&name));
         let country = mentioned.and_then(|mentioned| Some(mentioned.country.as_ref()?.0.clone()));
         // A missing place is already reported as an error.
         if country.is_none() && self.text(side.place_field).is_some() {

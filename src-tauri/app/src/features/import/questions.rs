@@ -47,7 +47,7 @@ pub(super) fn check(options: &ImportOptions) -> Result<(), UserError> {
 }
 
 /// The format chosen for a field, else for all fields of its kind.
-fn chosen<T: Copy>(
+fn chosen_answer<T: Copy>(
     options: &ImportOptions,
     keys: [&str; 2],
     formats: &[(&'static str, T)],
@@ -58,12 +58,12 @@ fn chosen<T: Copy>(
 
 /// The decimal mark chosen for a field.
 pub(super) fn chosen_decimal_mark(options: &ImportOptions, field: &str) -> Option<DecimalMark> {
-    chosen(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.1)
+    chosen_answer(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.1)
 }
 
 /// The order of day and month chosen for a field.
 pub(super) fn chosen_order(options: &ImportOptions, field: &str) -> Option<DateOrder> {
-    chosen(options, [field, "dates"], &DATE_ORDERS).map(|format| format.1)
+    chosen_answer(options, [field, "dates"], &DATE_ORDERS).map(|format| format.1)
 }
 
 /// The mode chosen for the rows that state none.
@@ -114,7 +114,7 @@ pub(super) fn number_question<'a>(
             Some(((*name).to_owned(), ImportValue::Number(number.text())))
         };
         let readings: Vec<_> = DECIMAL_MARKS.iter().filter_map(read).collect();
-        let chosen = chosen(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.0);
+        let chosen = chosen_answer(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.0);
         matches!(&readings[..], [a, b] if a.1 != b.1).then(|| question(field, column, cell, readings, chosen))
     })
 }
@@ -133,7 +133,7 @@ pub(super) fn date_question(
     let read = |(name, order): &(&str, DateOrder)| {
         Some(((*name).to_owned(), ImportValue::Day(date.day(&[*order])?.to_string())))
     };
-    let chosen = chosen(options, [field, "dates"], &DATE_ORDERS).map(|format| format.0);
+    let chosen = chosen_answer(options, [field, "dates"], &DATE_ORDERS).map(|format| format.0);
     question(field, column, text, offered.filter_map(read).collect(), chosen)
 }
 

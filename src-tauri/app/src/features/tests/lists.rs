@@ -42,7 +42,7 @@ fn numbers_under_chip(app: &App, name: &str, chip: &str) -> String {
 }
 
 /// Code and number of each entry in Home's watch column.
-fn watched(app: &App) -> Vec<String> {
+fn home_watch_entries(app: &App) -> Vec<String> {
     let home = call_ok(app, json!({ "call": "home" }));
     let lines = home["watch"].as_array().unwrap().iter();
     let line = |line: &Value| {
@@ -105,7 +105,7 @@ fn raise_exception(app: &App, number: &str, code: &str) {
 }
 
 /// Asserts that the tables pass `fsck` and are identical when rebuilt from the ledger.
-fn assert_rebuilt_alike(app: App, folder: &TestFolder) {
+fn assert_rebuild_is_identical(app: App, folder: &TestFolder) {
     assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["faults"], json!([]));
     let tables = |app: &App| {
         ["products", "lots", "items", "listings", "shipments", "parties"].map(|name| table(app, name, "all"))
@@ -140,7 +140,7 @@ fn shortage_and_damage_show_on_page_list_and_home_after_delivery() {
     assert_eq!(found("FINE"), Value::Null);
     assert_eq!(numbers_under_chip(&app, "shipments", "discrepancy"), "DAMAGED SHORT");
     assert_eq!(numbers_under_chip(&app, "shipments", "exception"), "DAMAGED");
-    assert_eq!(watched(&app), ["exception DAMAGED", "shortage SHORT"]);
+    assert_eq!(home_watch_entries(&app), ["exception DAMAGED", "shortage SHORT"]);
     let home = call_ok(&app, json!({ "call": "home" }));
     let mut lines = home["watch"].as_array().unwrap().iter();
     let short = lines.find(|line| line["code"] == "shortage").unwrap();
@@ -150,8 +150,8 @@ fn shortage_and_damage_show_on_page_list_and_home_after_delivery() {
         "exception": newest_record(&app, "shipment", "DAMAGED"), "note": "Insurer paid" });
     sign_record(&app, "logistics.exception-resolved", resolved);
     assert_eq!(numbers_under_chip(&app, "shipments", "discrepancy"), "SHORT");
-    assert_eq!(watched(&app), ["shortage SHORT"]);
-    assert_rebuilt_alike(app, &folder);
+    assert_eq!(home_watch_entries(&app), ["shortage SHORT"]);
+    assert_rebuild_is_identical(app, &folder);
 }
 
 #[test]
@@ -285,7 +285,7 @@ fn recall_propagates_to_derived_subjects_until_ended() {
         ["C-1 C-2 L-1 W-1", "CABLE LAMP WIRE", "LAMP", "S"]
     );
     assert_eq!(
-        watched(&app),
+        home_watch_entries(&app),
         [
             "recall W-1",
             "recall-inherited C-1",
@@ -306,12 +306,12 @@ fn recall_propagates_to_derived_subjects_until_ended() {
     }
     sign_record(&app, "supply-chain.recall-ended", end);
     assert_eq!(recalled_numbers(&app), [""; 4]);
-    assert_eq!(watched(&app), [""; 0]);
+    assert_eq!(home_watch_entries(&app), [""; 0]);
 
     recall(&app, "product", "CABLE");
     assert_eq!(recalled_numbers(&app), ["C-1 C-2 L-1", "CABLE LAMP", "LAMP", "S"]);
-    assert_eq!(watched(&app), ["recall CABLE", "recall-inherited L-1"]);
-    assert_rebuilt_alike(app, &folder);
+    assert_eq!(home_watch_entries(&app), ["recall CABLE", "recall-inherited L-1"]);
+    assert_rebuild_is_identical(app, &folder);
 }
 
 #[test]

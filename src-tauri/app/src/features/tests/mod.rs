@@ -1,4 +1,4 @@
-//! Tests of the features that are a single file.
+//! Tests of the home page, lists, record effects and reviews.
 
 mod home;
 mod lists;

@@ -17,17 +17,12 @@ fn late_delivery_accrues_per_started_day() {
         vec![
             ("early", arrival_events("12"), "31", 0),
             ("at the last moment", arrival_events("20T23:59:59.000"), "31", 0),
-            (
-                "a thousandth of a second late",
-                arrival_events("20T23:59:59.001"),
-                "31",
-                20,
-            ),
+            ("one millisecond late", arrival_events("20T23:59:59.001"), "31", 20),
             ("a day late to the second", arrival_events("21T23:59:59.000"), "31", 20),
             ("into the fifth day", arrival_events("25"), "31", 100),
             ("over the end of the month", arrival_events("02-03"), "02-10", 280),
             ("capped", arrival_events("02-25"), "02-28", 500),
-            ("asked before they came", arrival_events("25"), "22", 40),
+            ("evaluated before arrival", arrival_events("25"), "22", 40),
             ("nothing was ever planned", vec![], "23", 60),
             ("still on the way", vec![plan_event("M", "S1", "B")], "23", 60),
             (
@@ -61,7 +56,7 @@ fn late_delivery_accrues_per_started_day() {
                 60,
             ),
             (
-                "goods that go back are not awaited",
+                "return shipments are ignored",
                 concat_events(vec![arrival_events("20"), vec![plan_event("M", "R1", "M")]]),
                 "31",
                 0,
@@ -121,7 +116,12 @@ fn late_delivery_accrues_per_started_day() {
         &late_delivery_clause(2, true),
         vec![
             ("grace to the second", arrival_events("22T23:59:59.000"), "31", 0),
-            ("a thousandth after grace", arrival_events("22T23:59:59.001"), "31", 20),
+            (
+                "one millisecond after the grace period",
+                arrival_events("22T23:59:59.001"),
+                "31",
+                20,
+            ),
         ],
     );
     let once = json!({"when": {"late": {"grace": 2, "held_apart": false}}, "owes": {"once": {"share": 300}}});
@@ -201,7 +201,7 @@ fn customs_holds_count_only_if_seller_is_at_fault() {
                 60,
             ),
             (
-                "held until now: the clock stands",
+                "an ongoing hold pauses the delay",
                 vec![plan_event("M", "S1", "B"), hold("hold", "22")],
                 "02-20",
                 40,

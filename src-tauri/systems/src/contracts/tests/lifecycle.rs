@@ -15,19 +15,22 @@ pub(super) const CONTRACT: &str = "contract:@B:K1";
 /// The last day of February; scenarios run on the day after.
 const AS_OF: &str = "2026-02-28T12:00:00.000Z";
 
-/// 0.5 % a day, at most 5 %.
+/// A late-delivery clause: 0.5 % a day, at most 5 %.
 pub(super) fn late(grace: u8) -> Value {
     json!({"when": {"late": {"grace": grace, "held_apart": true}}, "owes": {"per-day": {"share": 50, "cap": 500}}})
 }
 
+/// A clause with a one-off penalty.
 pub(super) fn once(when: Value, share: u32) -> Value {
     json!({"when": when, "owes": {"once": {"share": share}}})
 }
 
+/// A shortage clause with a proportional penalty.
 pub(super) fn short() -> Value {
     json!({"when": {"short": {}}, "owes": {"in-proportion": {"times": 10_000, "cap": 10_000}}})
 }
 
+/// A clause for a 20 % deposit by the buyer.
 pub(super) fn deposit() -> Value {
     once(
         json!({"due": {"debtor": "buyer", "by": "2026-01-10T00:00:00.000Z"}}),
@@ -120,7 +123,7 @@ pub(super) fn accept_settlement(who: &'static str, offer: &str, rule: &'static s
     step("", who, "contracts.settlement-accepted", body, rule)
 }
 
-fn met(who: &'static str, clause: u8, rule: &'static str) -> Step {
+fn mark_met(who: &'static str, clause: u8, rule: &'static str) -> Step {
     step(
         "",
         who,
@@ -214,7 +217,7 @@ fn offer_and_acceptance() -> Scenario {
     let mut early = trade::agreed();
     let accepted = early.pop().unwrap();
     scenario_from_parts(
-        "both conclude a contract, once for an order that binds them",
+        "a binding order gets one contract, accepted by the other side",
         vec![
             early,
             vec![
@@ -252,7 +255,7 @@ fn acceptance_after_delivery() -> Scenario {
     let line = json!({"product": "product:@M:COVER", "received": amount(20, "H87")});
     let received = json!({"order": ORDER, "shipment": SHIPMENT, "lines": [line], "at": day(26)});
     scenario_from_parts(
-        "a contract is concluded before the goods are there",
+        "a contract cannot be accepted after delivery",
         vec![
             trade::packed(),
             trade::transported(25),
@@ -281,7 +284,7 @@ fn claims_and_disputes() -> Scenario {
                 claim("", "C", (0, 250), "contracts.stranger"),
                 claim("", "B", (2, 250), "contracts.no-such-clause"),
                 step("", "B", "contracts.claimed", future_claim, "contracts.ahead"),
-                met("B", 0, "contracts.nothing-due"),
+                mark_met("B", 0, "contracts.nothing-due"),
                 claim("five", "B", (0, 250), ""),
                 step("", "", "same-block", json!(null), ""),
                 claim("once", "B", (1, 100), ""),
@@ -292,9 +295,9 @@ fn claims_and_disputes() -> Scenario {
                 dispute("M", "five", "contracts.claim-gone"),
                 advance_days(1),
                 dispute("M", "once", "contracts.dispute-late"),
-                met("M", 1, "contracts.not-creditor"),
-                met("B", 1, ""),
-                met("B", 1, "contracts.nothing-due"),
+                mark_met("M", 1, "contracts.not-creditor"),
+                mark_met("B", 1, ""),
+                mark_met("B", 1, "contracts.nothing-due"),
             ],
         ],
     )
@@ -302,7 +305,7 @@ fn claims_and_disputes() -> Scenario {
 
 fn settlements() -> Scenario {
     scenario_from_parts(
-        "a claim follows a correction, and ends with what both settle on",
+        "a claim reflects corrections and is closed by a settlement",
         vec![
             accepted_contract(json!([late(0)])),
             carried_by_c(25),
@@ -319,7 +322,7 @@ fn settlements() -> Scenario {
                 accept_settlement("B", "fair", ""),
                 claim("", "B", (0, 150), "contracts.settled"),
                 dispute("M", "five", "contracts.claim-gone"),
-                met("B", 0, ""),
+                mark_met("B", 0, ""),
             ],
         ],
     )
@@ -365,12 +368,12 @@ fn obligations() -> Scenario {
         vec![
             accepted_contract(json!([deposit(), deposit(), short()])),
             vec![
-                met("B", 0, "contracts.not-creditor"),
-                met("M", 0, ""),
+                mark_met("B", 0, "contracts.not-creditor"),
+                mark_met("M", 0, ""),
                 claim("", "M", (0, 2_000), "contracts.reckoned"),
                 claim("", "M", (1, 2_000), ""),
-                met("M", 1, ""),
-                met("M", 1, "contracts.nothing-due"),
+                mark_met("M", 1, ""),
+                mark_met("M", 1, "contracts.nothing-due"),
             ],
         ],
     )

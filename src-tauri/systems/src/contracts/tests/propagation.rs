@@ -21,7 +21,7 @@ pub(super) fn customs_hold() -> Scenario {
         step("", "D", "customs.decided", body, "")
     };
     scenario_from_parts(
-        "time that customs takes is left out",
+        "customs holds are excluded from the delay",
         vec![
             accepted_contract(json!([late(0)])),
             carried_by_c(25),
@@ -49,7 +49,7 @@ pub(super) fn paid_late() -> Scenario {
     let paid = json!({"invoice": "invoice:@M:R1", "at": on(2)});
     let confirmed = json!({"invoice": "invoice:@M:R1", "payment": "#paid", "whole": true, "at": on(3)});
     scenario_from_parts(
-        "money that comes late costs the buyer",
+        "late payment accrues a penalty for the buyer",
         vec![
             accepted_contract(json!([unpaid])),
             vec![

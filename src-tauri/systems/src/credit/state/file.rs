@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// repeat an unanswered inquiry.
 const MAX_OPEN_INQUIRIES: usize = 32;
 /// The minimum wait before an unanswered inquirer may ask again, however short its deadline.
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+const MIN_REPEAT_WAIT_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// A credit file: `credit:…:self`. It stores nothing negative, because a running total could not expire after five
 /// years as required.
@@ -50,7 +50,7 @@ impl CreditState {
         self.asked.retain(|inquiry| now <= inquiry.until);
         self.asked.push(OpenInquiry {
             by: *by,
-            until: until.max(now.plus_millis(DAY_MILLIS)),
+            until: until.max(now.plus_millis(MIN_REPEAT_WAIT_MILLIS)),
         });
         let more = self.asked.len().saturating_sub(MAX_OPEN_INQUIRIES);
         self.asked.drain(..more);

@@ -1,9 +1,9 @@
 //! Reads and writes a consignment's trade documents in the official customs formats of China and the EU.
 //!
 //! ```text
-//! files ──► recognise ──► read ──► papers of each consignment ──► checks
-//! papers and what only customs ask ──► ceb::write ──► messages for the customs client, unsigned
-//! papers ──► eu::write ──► data elements, each with the record it comes from
+//! files ──► recognise ──► read ──► documents of each consignment ──► checks
+//! documents and filing particulars ──► ceb::write ──► messages for the customs client, unsigned
+//! documents ──► eu::write ──► data elements, each with the record it comes from
 //! ```
 //!
 //! Reading is lenient: it extracts what it can and reports deviations from the format. Writing is strict: it emits

@@ -23,7 +23,7 @@ fn request_scenarios() -> Vec<Scenario> {
     ]);
     vec![
         filed_scenario(
-            "an officer asks, the declarant answers, the goods go on",
+            "goods are released after a document request is answered",
             vec![
                 requests_document("asked", 9, ""),
                 expect_value("/requests/0/record", json!("#asked")),
@@ -97,9 +97,9 @@ fn decision_scenarios() -> Vec<Scenario> {
                 requests_document("", 9, "customs.stage"),
             ],
         ),
-        filed_scenario("a final decision always fits", many),
+        filed_scenario("a final decision is accepted at the decision limit", many),
         packed_scenario(
-            "what is decided on one filing leaves the other as it is",
+            "a decision on one filing does not affect another",
             vec![
                 files("filed", "M", "F1", ""),
                 files("", "M", "F2", ""),
@@ -145,7 +145,7 @@ fn decision_scenarios() -> Vec<Scenario> {
 fn appeal_scenarios() -> Vec<Scenario> {
     vec![
         filed_scenario(
-            "an appeal that is upheld frees the goods and counts against nobody",
+            "an upheld appeal releases the goods without fault",
             vec![
                 at_fault("refused", "refuse", 12, ""),
                 expect_held_by(json!("#refused")),
@@ -171,7 +171,7 @@ fn appeal_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "after the release a merchant can still clear its name",
+            "a merchant can still appeal after the release",
             vec![
                 at_fault("held", "hold", 12, ""),
                 decides("released", "release", 13, ""),
@@ -185,7 +185,7 @@ fn appeal_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "an appeal has sixty days",
+            "an appeal is accepted within sixty days",
             vec![
                 decides("early", "hold", 12, ""),
                 days_pass(60),
@@ -197,7 +197,7 @@ fn appeal_scenarios() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "after that a decision stands",
+            "an appeal is rejected after sixty days",
             vec![
                 decides("held", "hold", 12, ""),
                 days_pass(61),

@@ -18,7 +18,7 @@ fn invalid_declarations() -> Vec<Scenario> {
     let without_values = with_field(filing("X", declaration()), "~", json!({}));
     vec![
         packed_scenario(
-            "a declaration has the form that customs reads",
+            "declarations must be well-formed",
             vec![
                 files("", "M", "2026/17", "customs.reference"),
                 files("", "M", "F1234567890123456789012", "customs.reference"),
@@ -36,7 +36,7 @@ fn invalid_declarations() -> Vec<Scenario> {
             ],
         ),
         packed_scenario(
-            "what is declared has a value that nobody can change later",
+            "a declaration must commit to its values",
             vec![
                 Step("", "M", "customs.filed", without_values, "customs.values"),
                 files("filed", "M", "F1", ""),
@@ -144,7 +144,7 @@ fn authorities() -> Vec<Scenario> {
             ],
         ),
         filed_scenario(
-            "nobody decides its own case, nor another's",
+            "a declarant cannot decide any filing",
             vec![
                 to(json!("@M"), "customs.own-case"),
                 decides_as("M", "customs.not-the-authority"),
@@ -174,7 +174,7 @@ fn authorities() -> Vec<Scenario> {
             ],
         ),
         packed_scenario(
-            "without an authority here a declaration stands as declared, until there is one",
+            "a filing stays declared until it has an authority",
             vec![
                 Step("filed", "M", "customs.filed", filing("F1", without_authority), ""),
                 decides_as("D", "customs.not-the-authority"),
@@ -207,7 +207,7 @@ fn versions() -> Vec<Scenario> {
     };
     vec![
         filed_scenario(
-            "an officer does not release what he has not read",
+            "a release must name the current version",
             vec![
                 amends("amended", declaration_with("lines.0.tariff", json!("630231")), ""),
                 release("#filed", "customs.superseded"),
@@ -231,10 +231,7 @@ fn versions() -> Vec<Scenario> {
                 release("#amended", ""),
             ],
         ),
-        filed_scenario(
-            "a declarant cannot amend for ever to keep the officer from deciding",
-            many,
-        ),
+        filed_scenario("the number of amendments is limited", many),
         filed_scenario(
             "a withdrawn filing is final",
             vec![
@@ -284,7 +281,7 @@ fn certificates() -> Scenario {
         supplies("M", "a2", json!(some(20..24)), ""),
         expect_value("/links/23", json!(certificate(23))),
     ]);
-    filed_scenario("a case shows its certificates, as many as it can hold", steps)
+    filed_scenario("a filing lists its certificates up to the limit", steps)
 }
 
 pub(super) fn scenarios() -> Vec<Scenario> {

@@ -21,10 +21,10 @@ impl DeclarationDocument {
     pub fn from_json(body: &Value) -> Self {
         let lines = body.get("lines").and_then(Value::as_array);
         Self {
-            regime: member(body, "regime"),
-            transport_document: member(body, "transport_document"),
-            gross: kilograms(body, "gross_grams"),
-            packages: member(body, "packages"),
+            regime: read_member(body, "regime"),
+            transport_document: read_member(body, "transport_document"),
+            gross: grams_as_kilograms(body, "gross_grams"),
+            packages: read_member(body, "packages"),
             lines: lines.into_iter().flatten().enumerate().map(read_line).collect(),
             ..Self::default()
         }
@@ -63,35 +63,35 @@ impl DeclarationDocument {
 }
 
 /// A member, if it is present and has the right type.
-fn member<T: DeserializeOwned>(body: &Value, name: &str) -> Option<T> {
+fn read_member<T: DeserializeOwned>(body: &Value, name: &str) -> Option<T> {
     serde_json::from_value(body.get(name)?.clone()).ok()
 }
 
-fn kilograms(body: &Value, name: &str) -> Option<Decimal> {
+fn grams_as_kilograms(body: &Value, name: &str) -> Option<Decimal> {
     Some(Decimal::from_minor(body.get(name)?.as_i64()?, 3))
 }
 
 fn read_line((at, body): (usize, &Value)) -> DeclaredLine {
-    let quantity: Option<Quantity> = member(body, "quantity");
-    let identifiers: Identifiers = member(body, "identifiers").unwrap_or_default();
+    let quantity: Option<Quantity> = read_member(body, "quantity");
+    let identifiers: Identifiers = read_member(body, "identifiers").unwrap_or_default();
     // Giving other identifiers but no standard number declares that none exists.
     let none = identifiers.standard.is_none() && (identifiers.merchant.is_some() || identifiers.manufacturer.is_some());
     DeclaredLine {
         number: u32::try_from(at + 1).ok(),
-        item: member(body, "product"),
-        tariff: member(body, "tariff"),
-        description: member(body, "description"),
-        origin: member(body, "origin"),
+        item: read_member(body, "product"),
+        tariff: read_member(body, "tariff"),
+        description: read_member(body, "description"),
+        origin: read_member(body, "origin"),
         quantity: quantity.as_ref().map(amount),
         unit: quantity.map(|quantity| format!("{:?}", quantity.unit)),
-        net: kilograms(body, "net_grams"),
-        gross: kilograms(body, "gross_grams"),
+        net: grams_as_kilograms(body, "net_grams"),
+        gross: grams_as_kilograms(body, "gross_grams"),
         no_standard: Some(none),
         merchant: identifiers.merchant,
         manufacturer: identifiers.manufacturer,
         standard: identifiers.standard,
-        procedures: member(body, "procedures").unwrap_or_default(),
-        certificates: member(body, "certificates").unwrap_or_default(),
+        procedures: read_member(body, "procedures").unwrap_or_default(),
+        certificates: read_member(body, "certificates").unwrap_or_default(),
         ..DeclaredLine::default()
     }
 }

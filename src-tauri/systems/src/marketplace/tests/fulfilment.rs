@@ -120,7 +120,7 @@ fn unreported_delivery() -> Scenario {
     let mut steps = trade::packed();
     steps.extend(trade::transported(19));
     let more = vec![step("", "B", "received", receipt(SHIPMENT, 20, 0), "")];
-    scenario("a delivery that nobody reports is counted all the same", steps, more)
+    scenario("an unreported delivery can have a goods receipt", steps, more)
 }
 
 fn unannounced_shipment() -> Scenario {
@@ -130,7 +130,7 @@ fn unannounced_shipment() -> Scenario {
         expect_state(ORDER, "/received", json!([20_000_000])),
     ];
     scenario(
-        "a parcel that nobody announced is counted all the same",
+        "an unannounced shipment can have a goods receipt",
         trade::agreed(),
         more,
     )
@@ -189,7 +189,7 @@ fn corrected_arrival() -> Scenario {
         correct("arrived", json!({"reason": "did-not-occur"})),
         expect_arrival(None),
     ];
-    scenario("an arrival that is corrected moves the order with it", steps, more)
+    scenario("a corrected arrival updates the order", steps, more)
 }
 
 fn collected_by_buyer() -> Scenario {
@@ -199,11 +199,7 @@ fn collected_by_buyer() -> Scenario {
         movement("", "logistics.departed", "CNXIA", 12),
         expect_arrival(Some("2026-01-12T04:00:00.000Z")),
     ];
-    scenario(
-        "goods that leave from where they are handed over were there",
-        steps,
-        more,
-    )
+    scenario("departure from the delivery place counts as arrival", steps, more)
 }
 
 fn rerouted_in_transit() -> Scenario {
@@ -221,7 +217,7 @@ fn rerouted_in_transit() -> Scenario {
         movement("", "logistics.arrived", "DEHAM", 21),
         expect_arrival(Some("2026-01-21T04:00:00.000Z")),
     ];
-    scenario("where goods are to be can change while they travel", steps, more)
+    scenario("the delivery place can change in transit", steps, more)
 }
 
 fn third_party_shipment() -> Scenario {
@@ -235,7 +231,7 @@ fn shipment_before_agreement() -> Scenario {
         step("", "B", "enquired", enquired, ""),
         planned("M", "S0", "marketplace.stage"),
     ];
-    scenario("goods are sent for an order that binds", trade::setup(), more)
+    scenario("shipping requires a binding order", trade::setup(), more)
 }
 
 /// Neither side can use the other's shipment slots.

@@ -95,7 +95,7 @@ fn quotation_accepted() -> Scenario {
         expect_state(ORDER, "/periods/payment", json!(30)),
         step("", "M", "quoted", quotation(20), "marketplace.stage"),
     ];
-    scenario("a quotation is taken as it stands", enquired(), more)
+    scenario("a quotation must be accepted unchanged", enquired(), more)
 }
 
 fn quotation_expires() -> Scenario {
@@ -119,7 +119,7 @@ fn quotation_expires() -> Scenario {
         ),
         step("", "B", "ordered", order_on_quotation("new", 20), ""),
     ];
-    scenario("a quotation holds until the time it names", enquired(), more)
+    scenario("a quotation expires at its stated time", enquired(), more)
 }
 
 fn order_expires() -> Scenario {
@@ -157,7 +157,7 @@ fn enquiry_withdrawn() -> Scenario {
         step("", "M", "quoted", quotation(20), "marketplace.stage"),
         decline("M", "marketplace.stage"),
     ];
-    scenario("an enquiry that nobody answers is taken back", enquired(), more)
+    scenario("an unanswered enquiry can be withdrawn", enquired(), more)
 }
 
 fn malformed_orders() -> Scenario {
@@ -321,7 +321,7 @@ fn retroactive_change() -> Scenario {
         agree("later", later),
         lines(23, ""),
     ];
-    scenario("nobody is made late by a change", steps, more)
+    scenario("a change cannot make a party late retroactively", steps, more)
 }
 
 fn cancelled_for_non_delivery() -> Scenario {
@@ -336,7 +336,7 @@ fn cancelled_for_non_delivery() -> Scenario {
     // The goods still arrive after the cancellation and can be returned.
     more.extend(trade::transported(25));
     more.push(step("", "B", "received", receipt(SHIPMENT, 20, 0), ""));
-    scenario("nobody waits for ever", steps, more)
+    scenario("the buyer can cancel an overdue order", steps, more)
 }
 
 /// The goods have arrived but are still uncounted 30 days after the deadline.
@@ -394,7 +394,7 @@ pub(super) fn delivered_at_gate() -> Vec<Step> {
 
 fn delivered_under_other_name() -> Scenario {
     scenario(
-        "goods that are delivered are there, whatever their place is called",
+        "delivery counts regardless of the place name",
         delivered_at_gate(),
         buyer_cancels(),
     )
@@ -403,7 +403,7 @@ fn delivered_under_other_name() -> Scenario {
 fn goods_never_collected() -> Scenario {
     let more = vec![step("", "M", "declined", json!({"order": ORDER}), "")];
     scenario(
-        "a seller does not wait for ever that its goods are taken",
+        "the seller can cancel if the goods are not collected",
         uncounted(),
         more,
     )
@@ -488,5 +488,5 @@ fn partner_resolves_to_author() -> Scenario {
         ),
         step("", "M", "confirmed", confirmed, "marketplace.same-sides"),
     ];
-    scenario("nobody trades with itself under another name", trade::setup(), more)
+    scenario("a party cannot trade with its own partner alias", trade::setup(), more)
 }

@@ -78,13 +78,13 @@ fn one_return_per_shipment() -> Scenario {
         request_return("first", 1, "defect", ""),
         request_return("second", 1, "defect", ""),
     ];
-    more.extend(sent_back(2));
+    more.extend(return_delivery_steps(2));
     more.extend([
         refund("first", 5_000, Some(RETURN_SHIPMENT), ""),
         refund("second", 0, Some(RETURN_SHIPMENT), "marketplace.not-back"),
         refund("second", 10_000, None, ""),
     ]);
-    scenario("what came back closes one return", steps_to_receipt(), more)
+    scenario("a return shipment closes only one return", steps_to_receipt(), more)
 }
 
 /// M ships itself one of its own covers and passes it off as B's return.
@@ -154,7 +154,7 @@ fn zero_receipt() -> Scenario {
         step("", "B", "received", found, ""),
         expect_state(ORDER, "/came", json!("2026-03-16T12:00:00.000Z")),
     ];
-    scenario("nobody withdraws from goods that are not there", steps, more)
+    scenario("withdrawal requires delivered goods", steps, more)
 }
 
 fn delivery_reported_by_seller() -> Scenario {
@@ -179,7 +179,7 @@ fn delivery_reported_by_seller() -> Scenario {
 }
 
 /// B ships `count` covers back, and M takes delivery.
-fn sent_back(count: i64) -> Vec<Step> {
+fn return_delivery_steps(count: i64) -> Vec<Step> {
     let leg = json!({"from": place("DEDUI"), "to": place("CNXIA"), "mode": "rail"});
     let plan = json!({"number": "BACK", "consignor": {"party": "@B"}, "consignee": {"party": "@M"}, "orders": [ORDER],
         "legs": [leg]});
@@ -222,14 +222,14 @@ fn partial_return() -> Scenario {
         refund("asked", 5_000, None, "marketplace.refund"),
         refund("asked", 5_000, Some(SHIPMENT), "marketplace.not-back"),
     ];
-    more.extend(sent_back(2));
+    more.extend(return_delivery_steps(2));
     more.extend([
         refund("asked", 5_000, Some(RETURN_SHIPMENT), ""),
         refund("asked", 10_000, None, "marketplace.return-gone"),
         expect_state(ORDER, "/returned", json!([2_000_000])),
         expect_state(ORDER, "/shipments/1", json!(null)),
     ]);
-    scenario("a part goes back, is looked at and refunded", steps_to_receipt(), more)
+    scenario("a partial return is inspected and refunded", steps_to_receipt(), more)
 }
 
 /// The trade with a 14-day withdrawal period.
@@ -265,7 +265,7 @@ fn withdrawn_late() -> Scenario {
         expect_state(ORDER, "/returned", json!([0])),
     ];
     scenario(
-        "a withdrawal that comes late is a request",
+        "a late withdrawal is treated as a return request",
         steps_with_withdrawal_period(),
         more,
     )
@@ -293,7 +293,7 @@ fn return_exceeds_receipt() -> Scenario {
         refund("all", 10_000, None, ""),
         request_return("", 1, "defect", "marketplace.return-left"),
     ];
-    scenario("no more goes back than came", steps_to_receipt(), more)
+    scenario("returns cannot exceed the received quantity", steps_to_receipt(), more)
 }
 
 fn buyer_cancels_return() -> Scenario {
@@ -369,5 +369,5 @@ fn no_change_during_return() -> Scenario {
         request_return("asked", 2, "defect", ""),
         step("", "M", "change-offered", fewer, "marketplace.came-already"),
     ];
-    scenario("while goods go back the lines stay", steps_to_receipt(), more)
+    scenario("order lines cannot change during a return", steps_to_receipt(), more)
 }

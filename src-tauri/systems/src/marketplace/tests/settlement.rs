@@ -97,7 +97,7 @@ fn invoice_terms() -> Scenario {
         due("2026-03-31T12:00:00.000Z", ""),
     ];
     let steps = override_step(steps_to_receipt(), "ordered", "periods", periods);
-    scenario("an invoice is what was agreed on", steps, more)
+    scenario("an invoice must match the agreed terms", steps, more)
 }
 
 fn final_acknowledgement() -> Scenario {
@@ -134,7 +134,7 @@ fn many_instalments() -> Scenario {
         confirm("M", Some("first"), false, ""),
         pay("", "B", ""),
     ]);
-    scenario("no reported payment is forgotten", steps_to_acknowledgement(), more)
+    scenario("reported payments are never dropped", steps_to_acknowledgement(), more)
 }
 
 #[test]
@@ -232,7 +232,11 @@ fn paid_in_part() -> Scenario {
         expect_state(INVOICE, "/paid", json!([])),
         Step("", "M", "credit.finance-asked", request, "credit.invoice-over"),
     ];
-    scenario("nobody lends on what is paid in part", steps_to_acknowledgement(), more)
+    scenario(
+        "a partly paid invoice cannot be financed",
+        steps_to_acknowledgement(),
+        more,
+    )
 }
 
 fn invoice_for_cancelled_order() -> Scenario {

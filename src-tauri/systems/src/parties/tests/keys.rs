@@ -49,7 +49,7 @@ fn rotation() -> Vec<Scenario> {
     let defines = |who, rule| Step("", who, "supply-chain.product-defined", product(), rule);
     vec![
         Scenario(
-            "another key is root from the next block on, and the firm is who it was",
+            "root rotation applies from the next block and preserves the party id",
             vec![
                 replaces("M", "R", ""),
                 updates_profile("M", "shared.mandate"),
@@ -135,7 +135,7 @@ fn key_succession() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "root keys and kits are keys of their own",
+            "root and recovery keys must be distinct from other keys",
             vec![
                 grants("M", "K", ""),
                 replaces("M", "K", "parties.key-used"),
@@ -162,7 +162,7 @@ fn theft() -> Vec<Scenario> {
     let stolen = theft_report("R", "20");
     vec![
         Scenario(
-            "a thief who replaced the key first does not hide what he signed with it",
+            "a thief cannot hide signed records by rotating the key first",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M", "T", ""),
@@ -183,7 +183,7 @@ fn theft() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "of two that replace the root key in one block the first decides: the owner's kit",
+            "the first root replacement in a block wins: the owner's kit",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M/E", "R", ""),
@@ -204,7 +204,7 @@ fn theft() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "a clerk replaces no root key and names no kit, whatever it may sign",
+            "a clerk cannot replace the root key or register a kit",
             vec![
                 Step(
                     "",
@@ -252,7 +252,7 @@ fn recovery() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "a kit is good as often as it is needed",
+            "a kit can be used repeatedly",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M/E", "R", ""),
@@ -263,7 +263,7 @@ fn recovery() -> Vec<Scenario> {
             ],
         ),
         Scenario(
-            "another kit takes the place of the first",
+            "a new kit replaces the previous one",
             vec![
                 names_kit("M", "E", ""),
                 names_kit("M", "D", ""),

@@ -245,7 +245,7 @@ fn kit_recovers_from_lost_keychain() {
 }
 
 #[test]
-fn a_kit_that_does_not_open_the_vote_key_changes_nothing() {
+fn recovery_without_vote_key_fails_without_side_effects() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let kit_phrase = set_up_kit(&app, &folder);
@@ -439,7 +439,7 @@ fn clerk_mandate_warns_expires_and_is_revoked_without_lockout() {
 }
 
 #[test]
-fn the_sample_has_nothing_to_recover() {
+fn sample_refuses_key_rotation_and_recovery() {
     let folder = TestFolder::new();
     let app = folder.open();
     call_ok(&app, json!({ "call": "load-sample" }));

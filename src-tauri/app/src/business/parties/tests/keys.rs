@@ -1,4 +1,4 @@
-//! Tests what a locked ledger can do, and which keys a ledger has.
+//! Tests the calls allowed on a locked ledger, and the contents of the keystore.
 
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product, table};
 use base64::Engine as _;

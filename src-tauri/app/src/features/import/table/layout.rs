@@ -98,7 +98,7 @@ fn texts(cells: &[Cell]) -> Vec<String> {
     cells.iter().map(|cell| cell.text.clone()).collect()
 }
 
-fn filled(cells: &[Cell]) -> impl Iterator<Item = &Cell> {
+fn filled_cells(cells: &[Cell]) -> impl Iterator<Item = &Cell> {
     cells.iter().filter(|cell| !cell.text.is_empty())
 }
 
@@ -118,8 +118,8 @@ fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32, UserEr
         return lines.rows.contains_key(&row).then_some(row).ok_or_else(empty);
     }
     let top = || lines.rows.iter().take(HEADER_SEARCH_ROWS);
-    let widest = top().map(|(_, cells)| filled(cells).count()).max().unwrap_or(0);
-    let wide = top().find(|(_, cells)| filled(cells).count() * 2 > widest);
+    let widest = top().map(|(_, cells)| filled_cells(cells).count()).max().unwrap_or(0);
+    let wide = top().find(|(_, cells)| filled_cells(cells).count() * 2 > widest);
     let (wide, _) = wide.ok_or_else(|| UserError::new(ErrorCode::ImportEmpty))?;
     // One known word may be chance, and so may a few among the codes and amounts of a row of data.
     let mut best = (1, *wide);
@@ -131,8 +131,8 @@ fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32, UserEr
             return Ok(*row);
         }
         let known = count_known_headers(&headers);
-        let coded = filled(cells).filter(|cell| has_digit(cell)).count();
-        let count = filled(cells).count();
+        let coded = filled_cells(cells).filter(|cell| has_digit(cell)).count();
+        let count = filled_cells(cells).count();
         if known > best.0 && count * 3 > widest && (row <= wide || coded * 4 <= count) {
             best = (known, *row);
         }
@@ -162,26 +162,30 @@ fn header_rows(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u32, u
 fn is_two_row_header(lines: &RawSheet, top: u32, bottom: u32) -> bool {
     let (upper, lower) = (lines.row(top), lines.row(bottom));
     let is_label = |cell: &Cell| !cell.is_numeric && !cell.text.starts_with(|c: char| c.is_ascii_digit());
-    if filled(upper).count() < 2 || lower.is_empty() || !filled(upper).chain(filled(lower)).all(is_label) {
+    if filled_cells(upper).count() < 2
+        || lower.is_empty()
+        || !filled_cells(upper).chain(filled_cells(lower)).all(is_label)
+    {
         return false;
     }
     let is_empty = |cells: &[Cell], column: usize| cells.get(column).is_none_or(|cell| cell.text.is_empty());
-    let no_digits = |cells: &[Cell]| !filled(cells).any(has_digit);
+    let no_digits = |cells: &[Cell]| !filled_cells(cells).any(has_digit);
     let is_known = |cells: &[Cell]| {
         let known = count_known_headers(&texts(cells));
-        known > 1 && known * 2 >= filled(cells).count()
+        known > 1 && known * 2 >= filled_cells(cells).count()
     };
     let merged = lines.merges.iter().any(|merge| merge.rows == (top, bottom));
-    let units = filled(lower).all(|cell| cell.text.starts_with(['(', '（', '[']))
-        || (filled(lower).all(is_unit) && (is_empty(lower, 0) || lower[0].text == "-"));
+    let units = filled_cells(lower).all(|cell| cell.text.starts_with(['(', '（', '[']))
+        || (filled_cells(lower).all(is_unit) && (is_empty(lower, 0) || lower[0].text == "-"));
     let subheadings = is_empty(lower, 0)
         && !is_empty(upper, 0)
         && no_digits(lower)
         && (1..upper.len().max(lower.len()))
             .any(|i| is_empty(upper, i) && !is_empty(lower, i) && !is_empty(lower, i - 1));
-    let same_width = filled(upper).count() == filled(lower).count();
-    let scripts =
-        |cells: &[Cell]| filled(cells).filter(|cell| !cell.text.is_ascii()).count() * 2 > filled(cells).count();
+    let same_width = filled_cells(upper).count() == filled_cells(lower).count();
+    let scripts = |cells: &[Cell]| {
+        filled_cells(cells).filter(|cell| !cell.text.is_ascii()).count() * 2 > filled_cells(cells).count()
+    };
     let translated = same_width && no_digits(upper) && scripts(upper) != scripts(lower);
     merged
         || units
@@ -227,7 +231,7 @@ fn is_unit(cell: &Cell) -> bool {
 
 /// A line drawn with dashes or the like.
 fn is_divider(cells: &[Cell]) -> bool {
-    filled(cells).all(|cell| cell.text.chars().all(|c| "-=_*~+:|`—─ ".contains(c)))
+    filled_cells(cells).all(|cell| cell.text.chars().all(|c| "-=_*~+:|`—─ ".contains(c)))
 }
 
 /// A word for totals with amounts: a product named `Total` has a number and a unit, a shipment of `Total` has places.
@@ -244,11 +248,11 @@ fn is_total(cells: &[Cell]) -> bool {
         let mut rest = words().filter_map(|word| letters.strip_prefix(word));
         !has_digit(cell) && rest.any(|rest| rest.is_empty() || words().any(|word| word == rest))
     };
-    let texts: Vec<&Cell> = filled(cells).filter(|cell| !is_amount(cell)).take(3).collect();
+    let texts: Vec<&Cell> = filled_cells(cells).filter(|cell| !is_amount(cell)).take(3).collect();
     match texts[..] {
         [label] => is_label(label),
         // `Total, 500, PCS`
-        [label, _] => is_label(label) && filled(cells).next() == Some(label) && filled(cells).count() > 2,
+        [label, _] => is_label(label) && filled_cells(cells).next() == Some(label) && filled_cells(cells).count() > 2,
         _ => false,
     }
 }

@@ -56,7 +56,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[("Orders delivered", 38), ("Orders in dispute", 0)],
     ),
     ScoreCase(
-        "goods that came to where they are no longer to be have not come in time",
+        "arrival at a superseded delivery place is not timely",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "C", 25);
@@ -120,7 +120,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[("Orders delivered", 38), ("Delivered in time", 34)],
     ),
     ScoreCase(
-        "an arrival that did not occur is none",
+        "a retracted arrival is ignored",
         |market| {
             market.build_reputation("M");
             let order = market.place_order("B", "M", 10);
@@ -141,7 +141,7 @@ const DELIVERY_CASES: &[ScoreCase] = &[
         &[],
     ),
     ScoreCase(
-        "goods that the buyer fetches were there when they left, however long it carries them",
+        "goods that the buyer collects count as delivered on departure",
         |market| {
             let order = market.place_order_with_terms("B", "M", 10, ("FCA", "CNXIA"));
             market.report_movement(&order, "C", 25, ("departed", "CNXIA"));

@@ -5,7 +5,7 @@ use super::cases::ScoreCase;
 
 pub(super) const CUSTOMS_CASES: &[ScoreCase] = &[
     ScoreCase(
-        "what an authority holds through the firm's fault counts against it, whatever else is late by that",
+        "a hold through the firm's fault counts against it",
         |market| {
             market.build_reputation("M");
             let order = market.place_order("B", "M", 10);
@@ -21,7 +21,7 @@ pub(super) const CUSTOMS_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "what it holds without that, or wrongly, or through another's does not",
+        "a faultless, overturned or third-party hold does not count",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.customs_hold(&order, "M", 25, false);
@@ -33,7 +33,7 @@ pub(super) const CUSTOMS_CASES: &[ScoreCase] = &[
         &[],
     ),
     ScoreCase(
-        "what comes late by that alone comes in time",
+        "a delay caused only by a hold is excused",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.customs_hold(&order, "M", 28, false);
@@ -45,7 +45,7 @@ pub(super) const CUSTOMS_CASES: &[ScoreCase] = &[
         &[("Orders delivered and", 38), ("Delivered in time", 34)],
     ),
     ScoreCase(
-        "and what would have been late all the same is late",
+        "a delay beyond the hold counts as late",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.customs_hold(&order, "M", 33, false);

@@ -14,13 +14,13 @@ fn empty_delivery(market: &mut Market, seller: &str, reporter: &str) {
 
 pub(super) const EMPTY_RECEIPT_CASES: &[ScoreCase] = &[
     ScoreCase(
-        "goods of which the buyer finds none have not come",
+        "an empty receipt means that the goods did not arrive",
         |market| empty_delivery(market, "M", "M"),
         ("M", Seller, 61),
         &[("Orders in dispute", 0)],
     ),
     ScoreCase(
-        "nobody need answer an invoice for goods that only the seller has seen",
+        "an invoice needs no answer if only the seller reports arrival",
         |market| empty_delivery(market, "K", "K"),
         ("B", Buyer, 61),
         &[],
@@ -32,7 +32,7 @@ pub(super) const EMPTY_RECEIPT_CASES: &[ScoreCase] = &[
         &[("Orders in dispute", 0)],
     ),
     ScoreCase(
-        "goods that come after all come when the buyer finds them",
+        "goods found later arrive at the time of the later receipt",
         |market| {
             let order = market.place_order("B", "M", 10);
             market.report_arrival(&order, "M", 25);
