@@ -1,6 +1,6 @@
 //! Stores and reads blocks, their records and their certificates.
 
-use super::{LEDGER, Store, hash_column, signed, unsigned};
+use super::{LEDGER, Sql, Store, hash_column, signed, unsigned};
 use crate::error::NodeError;
 use ledger::{CommitCertificate, Hash, Header, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
@@ -69,19 +69,14 @@ impl Store {
     pub(crate) fn newest_block(&self, certified: bool) -> Result<Option<BlockRow>, NodeError> {
         let condition = if certified { "WHERE certificate IS NOT NULL" } else { "" };
         let sql = format!("SELECT {BLOCK_COLUMNS} FROM blocks {condition} ORDER BY height DESC LIMIT 1");
-        Ok(self
-            .connection
-            .prepare_cached(&sql)?
-            .query_row([], block_row)
-            .optional()?)
+        Ok(self.connection.query_first(&sql, [], block_row).optional()?)
     }
 
     pub(crate) fn block_row(&self, height: u64) -> Result<Option<BlockRow>, NodeError> {
         let sql = format!("SELECT {BLOCK_COLUMNS} FROM blocks WHERE height = ?1");
         Ok(self
             .connection
-            .prepare_cached(&sql)?
-            .query_row([signed(height)], block_row)
+            .query_first(&sql, [signed(height)], block_row)
             .optional()?)
     }
 
@@ -91,17 +86,18 @@ impl Store {
             format!("SELECT {BLOCK_COLUMNS} FROM blocks WHERE first <= ?1 AND count > 0 ORDER BY first DESC LIMIT 1");
         Ok(self
             .connection
-            .prepare_cached(&sql)?
-            .query_row([signed(number)], block_row)
+            .query_first(&sql, [signed(number)], block_row)
             .optional()?)
     }
 
     pub(crate) fn block(&self, height: u64) -> Result<Option<StoredBlock>, NodeError> {
-        let mut statement = self
+        let found: Option<(Vec<u8>, Option<Vec<u8>>)> = self
             .connection
-            .prepare_cached("SELECT header, certificate FROM blocks WHERE height = ?1")?;
-        let found: Option<(Vec<u8>, Option<Vec<u8>>)> = statement
-            .query_row([signed(height)], |row| Ok((row.get(0)?, row.get(1)?)))
+            .query_first(
+                "SELECT header, certificate FROM blocks WHERE height = ?1",
+                [signed(height)],
+                |row| Ok((row.get(0)?, row.get(1)?)),
+            )
             .optional()?;
         found
             .map(|(header, certificate)| parse_block(height, &header, certificate.as_deref()))
@@ -109,21 +105,12 @@ impl Store {
     }
 
     pub(crate) fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>, NodeError> {
-        let mut statement = self.connection.prepare_cached(
-            "SELECT height, header, certificate FROM blocks WHERE height < ?1 AND certificate IS NOT NULL ORDER BY height DESC LIMIT ?2",
-        )?;
-        let rows = statement.query_map(params![below.map_or(i64::MAX, signed), limit], |row| {
-            Ok((
-                row.get::<_, i64>(0)?,
-                row.get::<_, Vec<u8>>(1)?,
-                row.get::<_, Option<Vec<u8>>>(2)?,
-            ))
-        })?;
-        rows.map(|row| {
-            let (height, header, certificate) = row?;
-            parse_block(unsigned(height), &header, certificate.as_deref())
-        })
-        .collect()
+        let sql = "SELECT height, header, certificate FROM blocks WHERE height < ?1 AND certificate IS NOT NULL ORDER BY height DESC LIMIT ?2";
+        self.connection
+            .query_all(sql, params![below.map_or(i64::MAX, signed), limit], |row| {
+                let (height, header, certificate): (i64, Vec<u8>, Option<Vec<u8>>) = row.try_into()?;
+                parse_block(unsigned(height), &header, certificate.as_deref())
+            })
     }
 
     /// Saves a header; `first` is the number of the block's first record. In solo mode the certificate follows once the
@@ -134,11 +121,10 @@ impl Store {
         first: u64,
         certificate: Option<&CommitCertificate>,
     ) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached(
-                "INSERT INTO blocks(height, id, time, first, count, header, certificate) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)",
-            )?
-            .execute(params![
+        let sql = "INSERT INTO blocks(height, id, time, first, count, header, certificate) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)";
+        self.connection.execute_cached(
+            sql,
+            params![
                 signed(header.height),
                 header.id().as_bytes(),
                 header.time.millis(),
@@ -146,7 +132,8 @@ impl Store {
                 signed(header.records_count),
                 header.to_bytes(),
                 certificate.map(CommitCertificate::to_bytes)
-            ])?;
+            ],
+        )?;
         Ok(())
     }
 
@@ -369,19 +356,22 @@ impl Store {
     ) -> Result<(u64, u64), NodeError> {
         let bounds = |row: &Row<'_>| -> rusqlite::Result<(Option<i64>, Option<i64>)> { Ok((row.get(0)?, row.get(1)?)) };
         let (first, end) = match height {
-            Some(height) => self
-                .connection
-                .prepare_cached("SELECT first, first + count FROM blocks WHERE height = ?1 AND certificate IS NOT NULL")?
-                .query_row([signed(height)], bounds)
-                .optional()?
-                .unwrap_or((None, None)),
-            None => self
-                .connection
-                .prepare_cached(
-                    "SELECT (SELECT first FROM blocks WHERE time >= ?1 AND time < ?2 AND certificate IS NOT NULL ORDER BY time LIMIT 1),
-                            (SELECT first + count FROM blocks WHERE time >= ?1 AND time < ?2 AND certificate IS NOT NULL ORDER BY time DESC LIMIT 1)",
+            Some(height) => {
+                let sql = "SELECT first, first + count FROM blocks WHERE height = ?1 AND certificate IS NOT NULL";
+                self.connection
+                    .query_first(sql, [signed(height)], bounds)
+                    .optional()?
+                    .unwrap_or((None, None))
+            }
+            None => {
+                let sql = "SELECT (SELECT first FROM blocks WHERE time >= ?1 AND time < ?2 AND certificate IS NOT NULL ORDER BY time LIMIT 1),
+                            (SELECT first + count FROM blocks WHERE time >= ?1 AND time < ?2 AND certificate IS NOT NULL ORDER BY time DESC LIMIT 1)";
+                self.connection.query_first(
+                    sql,
+                    params![from.map_or(i64::MIN, Time::millis), to.map_or(i64::MAX, Time::millis)],
+                    bounds,
                 )?
-                .query_row(params![from.map_or(i64::MIN, Time::millis), to.map_or(i64::MAX, Time::millis)], bounds)?,
+            }
         };
         Ok((unsigned(first.unwrap_or(0)), unsigned(end.unwrap_or(0))))
     }

@@ -1,6 +1,6 @@
 //! Storage specific to light nodes: the trusted state, the followed subjects and the positions of single records.
 
-use super::{LEDGER, Store, signed, unsigned};
+use super::{LEDGER, Sql, Store, signed, unsigned};
 use crate::error::NodeError;
 use ledger::light::{Certified, Fork};
 use ledger::{CommitCertificate, Hash, Header, Subject, Time, Trusted, merkle};
@@ -38,13 +38,12 @@ impl Store {
         let (Some(header), Some(commit)) = (trusted.header(), trusted.commit()) else {
             return Ok(());
         };
-        self.connection
-            .prepare_cached(
-                "DELETE FROM blocks WHERE certificate IS NOT NULL AND height < ?1
+        self.connection.execute_cached(
+            "DELETE FROM blocks WHERE certificate IS NOT NULL AND height < ?1
                  AND NOT EXISTS(SELECT 1 FROM places WHERE places.height = blocks.height)
                  AND NOT EXISTS(SELECT 1 FROM sets WHERE sets.height = blocks.height + 1)",
-            )?
-            .execute([signed(header.height)])?;
+            [signed(header.height)],
+        )?;
         self.save_header(header, Some(commit))?;
         if header.next_validators != header.validators {
             self.save_validators(header.height + 1, trusted.validators())?;
@@ -54,18 +53,17 @@ impl Store {
 
     /// Saves a header, retaining any certificate already stored.
     pub(crate) fn save_header(&self, header: &Header, commit: Option<&CommitCertificate>) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached(
-                "INSERT INTO blocks(height, id, time, first, count, header, certificate) VALUES(?1, ?2, ?3, 0, 0, ?4, ?5)
+        self.connection.execute_cached(
+            "INSERT INTO blocks(height, id, time, first, count, header, certificate) VALUES(?1, ?2, ?3, 0, 0, ?4, ?5)
                  ON CONFLICT(height) DO UPDATE SET certificate = coalesce(certificate, ?5)",
-            )?
-            .execute(params![
+            params![
                 signed(header.height),
                 header.id().as_bytes(),
                 header.time.millis(),
                 header.to_bytes(),
                 commit.map(CommitCertificate::to_bytes)
-            ])?;
+            ],
+        )?;
         Ok(())
     }
 
@@ -113,12 +111,11 @@ impl Store {
 
     /// Follows a subject as one that concerns us, even if it was followed only as an offer.
     pub(crate) fn follow(&self, subject: &Subject) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached(
-                "INSERT INTO followed(subject, seen, at, step) VALUES(?1, 0, 0, 0)
+        self.connection.execute_cached(
+            "INSERT INTO followed(subject, seen, at, step) VALUES(?1, 0, 0, 0)
                  ON CONFLICT DO UPDATE SET offered = 0 WHERE offered = 1",
-            )?
-            .execute([subject.as_str()])?;
+            [subject.as_str()],
+        )?;
         Ok(())
     }
 
@@ -131,26 +128,26 @@ impl Store {
         now: Time,
         fresh: Option<(u64, Hash)>,
     ) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached(
-                "INSERT INTO followed(subject, seen, at, step, value) VALUES(?1, ?2, ?3, coalesce(?4, 0), ?5)
+        self.connection.execute_cached(
+            "INSERT INTO followed(subject, seen, at, step, value) VALUES(?1, ?2, ?3, coalesce(?4, 0), ?5)
                  ON CONFLICT DO UPDATE SET seen = ?2, at = ?3, step = coalesce(?4, step), value = coalesce(?5, value)",
-            )?
-            .execute(params![
+            params![
                 subject.as_str(),
                 signed(height),
                 now.millis(),
                 fresh.map(|(step, _)| signed(step)),
                 fresh.map(|(_, value)| value.0)
-            ])?;
+            ],
+        )?;
         Ok(())
     }
 
     /// Defers the next request for a followed subject that could not be completed.
     pub(crate) fn defer_request(&self, subject: &Subject, now: Time) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached("UPDATE followed SET at = ?2 WHERE subject = ?1")?
-            .execute(params![subject.as_str(), now.millis()])?;
+        self.connection.execute_cached(
+            "UPDATE followed SET at = ?2 WHERE subject = ?1",
+            params![subject.as_str(), now.millis()],
+        )?;
         Ok(())
     }
 
@@ -179,96 +176,89 @@ impl Store {
 
     /// The hash of a followed subject's certified index value.
     pub(crate) fn followed_value(&self, subject: &Subject) -> Result<Option<Hash>, NodeError> {
-        let mut statement = self
+        let value: Option<Option<[u8; 32]>> = self
             .connection
-            .prepare_cached("SELECT value FROM followed WHERE subject = ?1")?;
-        let value: Option<Option<[u8; 32]>> = statement.query_row([subject.as_str()], |row| row.get(0)).optional()?;
+            .query_optional("SELECT value FROM followed WHERE subject = ?1", [subject.as_str()])?;
         Ok(value.flatten().map(Hash))
     }
 
     /// The sequence number of the latest response that contained records.
     pub(crate) fn step(&self) -> Result<u64, NodeError> {
-        let step: i64 = self
-            .connection
-            .prepare_cached("SELECT coalesce(max(step), 0) FROM followed")?
-            .query_row([], |row| row.get(0))?;
-        Ok(unsigned(step))
+        self.connection
+            .query_u64("SELECT coalesce(max(step), 0) FROM followed", [])
     }
 
     /// The subjects updated after sync step `step`, each with its step, in step order.
     pub(crate) fn updated_after(&self, step: u64, limit: u32) -> Result<Vec<(Subject, u64)>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT subject, step FROM followed WHERE step > ?1 ORDER BY step LIMIT ?2")?;
-        let rows = statement.query_map(params![signed(step), limit], |row| {
-            Ok((row.get::<_, String>(0)?, row.get::<_, i64>(1)?))
-        })?;
-        rows.map(|row| {
-            let (subject, step) = row?;
-            Ok((parse_subject(&subject)?, unsigned(step)))
-        })
-        .collect()
+        self.connection.query_all(
+            "SELECT subject, step FROM followed WHERE step > ?1 ORDER BY step LIMIT ?2",
+            params![signed(step), limit],
+            |row| {
+                let subject: String = row.get(0)?;
+                let step: i64 = row.get(1)?;
+                Ok((parse_subject(&subject)?, unsigned(step)))
+            },
+        )
     }
 
     /// The height up to which a subject is synced; `None` if it is not followed, 0 before the first response.
     pub(crate) fn synced_height(&self, subject: &Subject) -> Result<Option<u64>, NodeError> {
-        let mut statement = self
+        let seen: Option<i64> = self
             .connection
-            .prepare_cached("SELECT seen FROM followed WHERE subject = ?1")?;
-        let seen: Option<i64> = statement.query_row([subject.as_str()], |row| row.get(0)).optional()?;
+            .query_optional("SELECT seen FROM followed WHERE subject = ?1", [subject.as_str()])?;
         Ok(seen.map(unsigned))
     }
 
     /// Subjects that concern us and were last refreshed before `since`, oldest first.
     pub(crate) fn followed_before(&self, since: Time, limit: u32) -> Result<Vec<Subject>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT subject FROM followed WHERE offered = 0 AND at < ?1 ORDER BY at LIMIT ?2")?;
-        let rows = statement.query_map(params![since.millis(), limit], |row| row.get::<_, String>(0))?;
-        rows.map(|row| parse_subject(&row?)).collect()
+        self.query_subjects(
+            "SELECT subject FROM followed WHERE offered = 0 AND at < ?1 ORDER BY at LIMIT ?2",
+            params![since.millis(), limit],
+        )
     }
 
     /// The number of subjects followed because they concern us, and how many of them were never fetched.
     pub(crate) fn count_followed(&self) -> Result<(u64, u64), NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT count(*), coalesce(sum(seen = 0), 0) FROM followed WHERE offered = 0")?;
-        let counts: (i64, i64) = statement.query_row([], |row| Ok((row.get(0)?, row.get(1)?)))?;
+        let counts: (i64, i64) = self.connection.query_first(
+            "SELECT count(*), coalesce(sum(seen = 0), 0) FROM followed WHERE offered = 0",
+            [],
+            |row| Ok((row.get(0)?, row.get(1)?)),
+        )?;
         Ok((unsigned(counts.0), unsigned(counts.1)))
     }
 
     /// All followed subjects, including offers.
     pub(crate) fn followed(&self) -> Result<Vec<Subject>, NodeError> {
-        let mut statement = self.connection.prepare_cached("SELECT subject FROM followed")?;
-        let rows = statement.query_map([], |row| row.get::<_, String>(0))?;
-        rows.map(|row| parse_subject(&row?)).collect()
+        self.query_subjects("SELECT subject FROM followed", [])
     }
 
     /// The governance subjects; validators first, since the members may exceed the limit.
     pub(crate) fn governance_subjects(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
-        let mut statement = self.connection.prepare_cached(
+        self.query_subjects(
             "SELECT name FROM subjects WHERE name >= 'alliance:' AND name < 'alliance;' ORDER BY name DESC LIMIT ?1",
-        )?;
-        let rows = statement.query_map([limit], |row| row.get::<_, String>(0))?;
-        rows.map(|row| parse_subject(&row?)).collect()
+            [limit],
+        )
     }
 
     /// Saves the position of the record with this number.
     pub(crate) fn save_position(&self, number: u64, place: &RecordPosition) -> Result<(), NodeError> {
         let path: Vec<u8> = place.path.iter().flat_map(|hash| hash.0).collect();
-        self.connection
-            .prepare_cached("INSERT INTO places VALUES(?1, ?2, ?3, ?4)")?
-            .execute(params![signed(number), signed(place.height), signed(place.index), path])?;
+        self.connection.execute_cached(
+            "INSERT INTO places VALUES(?1, ?2, ?3, ?4)",
+            params![signed(number), signed(place.height), signed(place.index), path],
+        )?;
         Ok(())
     }
 
     /// The position of the record with this number.
     pub(crate) fn position(&self, number: u64) -> Result<Option<RecordPosition>, NodeError> {
-        let mut statement = self
+        let row: Option<(i64, i64, Vec<u8>)> = self
             .connection
-            .prepare_cached("SELECT height, place, path FROM places WHERE number = ?1")?;
-        let row: Option<(i64, i64, Vec<u8>)> = statement
-            .query_row([signed(number)], |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))
+            .query_first(
+                "SELECT height, place, path FROM places WHERE number = ?1",
+                [signed(number)],
+                |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)),
+            )
             .optional()?;
         row.map(|(height, index, path)| {
             let (path, over) = path.as_chunks::<32>();
@@ -289,28 +279,24 @@ impl Store {
 
     /// The heights of all stored headers.
     pub(crate) fn heights(&self) -> Result<Vec<u64>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT height FROM blocks ORDER BY height")?;
-        let rows = statement.query_map([], |row| row.get::<_, i64>(0))?;
-        rows.map(|row| Ok(unsigned(row?))).collect()
+        self.connection
+            .query_all("SELECT height FROM blocks ORDER BY height", [], |row| {
+                Ok(unsigned(row.get(0)?))
+            })
     }
 
     /// The numbers of all stored records.
     pub(crate) fn positioned_numbers(&self) -> Result<Vec<u64>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT number FROM places ORDER BY number")?;
-        let rows = statement.query_map([], |row| row.get::<_, i64>(0))?;
-        rows.map(|row| Ok(unsigned(row?))).collect()
+        self.connection
+            .query_all("SELECT number FROM places ORDER BY number", [], |row| {
+                Ok(unsigned(row.get(0)?))
+            })
     }
 
     /// The next unused record number.
     pub(crate) fn next_record_number(&self) -> Result<u64, NodeError> {
-        let next: i64 = self
-            .connection
-            .query_row("SELECT coalesce(max(number) + 1, 0) FROM places", [], |row| row.get(0))?;
-        Ok(unsigned(next))
+        self.connection
+            .query_u64("SELECT coalesce(max(number) + 1, 0) FROM places", [])
     }
 
     /// The numbers of the records witnessed in `[from, to)`, or in one block, newest first, with their total count.
@@ -328,14 +314,12 @@ impl Store {
         let (from, to) = (from.map_or(i64::MIN, Time::millis), to.map_or(i64::MAX, Time::millis));
         let total: i64 = self
             .connection
-            .prepare_cached(&format!("SELECT count(*) {FROM_WHERE_SQL}"))?
-            .query_row(params![from, to, bottom, top], |row| row.get(0))?;
+            .query_value(&format!("SELECT count(*) {FROM_WHERE_SQL}"), params![from, to, bottom, top])?;
         let sql = format!("SELECT number {FROM_WHERE_SQL} ORDER BY height DESC, place DESC LIMIT ?5 OFFSET ?6");
-        let mut statement = self.connection.prepare_cached(&sql)?;
-        let rows = statement.query_map(params![from, to, bottom, top, limit, signed(offset)], |row| {
-            row.get::<_, i64>(0)
-        })?;
-        let numbers = rows.map(|row| Ok(unsigned(row?))).collect::<Result<_, NodeError>>()?;
+        let values = params![from, to, bottom, top, limit, signed(offset)];
+        let numbers = self
+            .connection
+            .query_all(&sql, values, |row| Ok(unsigned(row.get(0)?)))?;
         Ok((numbers, unsigned(total)))
     }
 

@@ -3,10 +3,10 @@
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::NodeError;
 use crate::folder::DataFolder;
-use crate::store::open_database;
+use crate::store::{Sql, open_database};
 use ledger::Time;
 use parking_lot::{Mutex, MutexGuard};
-use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
+use rusqlite::{Connection, OpenFlags, params};
 use serde_json::Value;
 use std::path::Path;
 
@@ -79,11 +79,10 @@ impl LocalStore {
         let mut connection = self.connection();
         let transaction = connection.transaction()?;
         for (key, value) in entries {
-            transaction
-                .prepare_cached(
-                    "INSERT INTO desk VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET value = ?3, changed = ?4",
-                )?
-                .execute(params![space, key, value.to_string(), now])?;
+            transaction.execute_cached(
+                "INSERT INTO desk VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET value = ?3, changed = ?4",
+                params![space, key, value.to_string(), now],
+            )?;
         }
         Ok(transaction.commit()?)
     }
@@ -95,12 +94,7 @@ impl LocalStore {
     pub fn get(&self, space: &str, key: &str) -> Result<Option<Value>, NodeError> {
         let text: Option<String> = self
             .connection()
-            .query_row(
-                "SELECT value FROM desk WHERE space = ?1 AND key = ?2",
-                [space, key],
-                |row| row.get(0),
-            )
-            .optional()?;
+            .query_optional("SELECT value FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
         text.map(|text| parse(&text)).transpose()
     }
 
@@ -164,9 +158,7 @@ impl LocalStore {
         let mut connection = self.connection();
         let transaction = connection.transaction()?;
         for key in keys {
-            transaction
-                .prepare_cached("DELETE FROM desk WHERE space = ?1 AND key = ?2")?
-                .execute([space, key.as_str()])?;
+            transaction.execute_cached("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key.as_str()])?;
         }
         Ok(transaction.commit()?)
     }
@@ -186,17 +178,15 @@ impl LocalStore {
     /// # Errors
     /// If the read fails.
     pub fn page(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, Value)>, NodeError> {
-        let connection = self.connection();
-        let mut statement = connection
-            .prepare_cached("SELECT key, value FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3")?;
-        let rows = statement.query_map(params![space, after, limit], |row| {
-            Ok((row.get(0)?, row.get::<_, String>(1)?))
-        })?;
-        rows.map(|row| {
-            let (key, text) = row?;
-            Ok((key, parse(&text)?))
-        })
-        .collect()
+        self.connection().query_all(
+            "SELECT key, value FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3",
+            params![space, after, limit],
+            |row| {
+                let key = row.get(0)?;
+                let text: String = row.get(1)?;
+                Ok((key, parse(&text)?))
+            },
+        )
     }
 
     /// Up to `limit` most recently written keys of a namespace, newest first.
@@ -204,11 +194,8 @@ impl LocalStore {
     /// # Errors
     /// If the read fails.
     pub fn newest(&self, space: &str, limit: u32) -> Result<Vec<String>, NodeError> {
-        let connection = self.connection();
-        let mut statement =
-            connection.prepare_cached("SELECT key FROM desk WHERE space = ?1 ORDER BY changed DESC, key LIMIT ?2")?;
-        let keys = statement.query_map(params![space, limit], |row| row.get::<_, String>(0))?;
-        Ok(keys.collect::<Result<_, _>>()?)
+        let sql = "SELECT key FROM desk WHERE space = ?1 ORDER BY changed DESC, key LIMIT ?2";
+        self.connection().query_column(sql, params![space, limit])
     }
 
     /// All entries of a namespace with their modification times, newest first.
@@ -216,17 +203,12 @@ impl LocalStore {
     /// # Errors
     /// If the read fails.
     pub fn list(&self, space: &str) -> Result<Vec<(String, Value, Time)>, NodeError> {
-        let connection = self.connection();
-        let mut statement =
-            connection.prepare("SELECT key, value, changed FROM desk WHERE space = ?1 ORDER BY changed DESC, key")?;
-        let rows = statement.query_map([space], |row| {
-            Ok((row.get(0)?, row.get::<_, String>(1)?, row.get::<_, i64>(2)?))
-        })?;
-        rows.map(|row| {
-            let (key, text, changed) = row?;
-            Ok((key, parse(&text)?, Time::from_millis(changed).unwrap_or(Time::MIN)))
+        let sql = "SELECT key, value, changed FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
+        self.connection().query_all(sql, [space], |row| {
+            let (key, text): (String, String) = (row.get(0)?, row.get(1)?);
+            let changed = Time::from_millis(row.get(2)?).unwrap_or(Time::MIN);
+            Ok((key, parse(&text)?, changed))
         })
-        .collect()
     }
 }
 

@@ -11,6 +11,7 @@ pub mod local_store;
 mod offers;
 mod pending;
 mod rule_sets;
+mod sql;
 mod subjects;
 mod tree;
 mod validator_sets;
@@ -19,6 +20,7 @@ mod votes;
 pub use blocks::{BlockRow, StoredBlock, StoredRecord, lines};
 pub use exchange::{ConflictingRecord, RejectedRecord};
 pub use light::RecordPosition;
+pub(crate) use sql::Sql;
 pub use subjects::{HashedSubject, SubjectRow};
 pub use tree::TreeCache;
 pub use votes::{Vote, VoteStore};
@@ -304,16 +306,16 @@ impl Store {
     }
 
     pub(crate) fn set_meta(&self, key: &str, value: &[u8]) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached("INSERT INTO meta VALUES(?1, ?2) ON CONFLICT DO UPDATE SET value = ?2")?
-            .execute(params![key, value])?;
+        self.connection.execute_cached(
+            "INSERT INTO meta VALUES(?1, ?2) ON CONFLICT DO UPDATE SET value = ?2",
+            params![key, value],
+        )?;
         Ok(())
     }
 
     pub(crate) fn delete_meta(&self, key: &str) -> Result<(), NodeError> {
         self.connection
-            .prepare_cached("DELETE FROM meta WHERE key = ?1")?
-            .execute([key])?;
+            .execute_cached("DELETE FROM meta WHERE key = ?1", [key])?;
         Ok(())
     }
 

@@ -2,51 +2,45 @@
 //! follow them in addition to their own firms' subjects.
 
 use super::light::parse_subject;
-use super::{Store, signed, unsigned};
+use super::{Sql, Store, signed, unsigned};
 use crate::error::NodeError;
 use ledger::light::page::{OFFERS, Offer, OffersRequest};
 use ledger::{Party, Subject};
-use rusqlite::{ToSql, params};
+use rusqlite::{Params, params};
 
 impl Store {
     /// Listings, products and certificates of any owner that changed in the requested range, newest first.
     pub(crate) fn offers(&self, request: &OffersRequest) -> Result<Vec<Offer>, NodeError> {
         // The type ranges must be written as in the partial index, or SQLite does not use it.
-        let mut statement = self.connection.prepare_cached(
-            "SELECT changed, name FROM subjects
+        let sql = "SELECT changed, name FROM subjects
              WHERE (name >= 'certificate:' AND name < 'certificate;' OR name >= 'listing:' AND name < 'listing;'
                OR name >= 'product:' AND name < 'product;')
-             AND changed > ?1 AND changed <= ?2 AND (changed < ?2 OR name > ?3) ORDER BY changed DESC, name LIMIT ?4",
-        )?;
+             AND changed > ?1 AND changed <= ?2 AND (changed < ?2 OR name > ?3) ORDER BY changed DESC, name LIMIT ?4";
         let after = request.after.as_ref();
         let (height, name) = after.map_or((i64::MAX, ""), |last| (signed(last.changed), last.subject.as_str()));
         let page_size = u32::try_from(OFFERS).unwrap_or(u32::MAX);
-        let rows = statement.query_map(params![signed(request.above), height, name, page_size], |row| {
-            Ok((row.get::<_, i64>(0)?, row.get::<_, String>(1)?))
-        })?;
-        rows.map(|row| {
-            let (changed, name) = row?;
-            Ok(Offer {
-                changed: unsigned(changed),
-                subject: parse_subject(&name)?,
+        self.connection
+            .query_all(sql, params![signed(request.above), height, name, page_size], |row| {
+                Ok(Offer {
+                    changed: unsigned(row.get(0)?),
+                    subject: parse_subject(&row.get::<_, String>(1)?)?,
+                })
             })
-        })
-        .collect()
     }
 
     /// Starts following an offered subject, unless it is already followed.
     pub(crate) fn follow_offer(&self, subject: &Subject) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached("INSERT OR IGNORE INTO followed(subject, seen, at, step, offered) VALUES(?1, 0, 0, 0, 1)")?
-            .execute([subject.as_str()])?;
+        self.connection.execute_cached(
+            "INSERT OR IGNORE INTO followed(subject, seen, at, step, offered) VALUES(?1, 0, 0, 0, 1)",
+            [subject.as_str()],
+        )?;
         Ok(())
     }
 
     /// Marks a followed subject as changed, so that it is requested again.
     pub(crate) fn mark_for_refetch(&self, subject: &Subject) -> Result<(), NodeError> {
         self.connection
-            .prepare_cached("UPDATE followed SET at = 0 WHERE subject = ?1")?
-            .execute([subject.as_str()])?;
+            .execute_cached("UPDATE followed SET at = 0 WHERE subject = ?1", [subject.as_str()])?;
         Ok(())
     }
 
@@ -61,35 +55,31 @@ impl Store {
     /// Stops following a subject that was followed only as an offer. Returns false if it is followed for another
     /// reason.
     pub(crate) fn unfollow_offer(&self, subject: &Subject) -> Result<bool, NodeError> {
-        let deleted = self
-            .connection
-            .prepare_cached("DELETE FROM followed WHERE subject = ?1 AND offered = 1")?
-            .execute([subject.as_str()])?;
+        let deleted = self.connection.execute_cached(
+            "DELETE FROM followed WHERE subject = ?1 AND offered = 1",
+            [subject.as_str()],
+        )?;
         Ok(deleted > 0)
     }
 
     /// Counts the subjects followed as offers or as their dependencies.
     pub(crate) fn count_offered(&self) -> Result<u64, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT count(*) FROM followed WHERE offered = 1")?;
-        Ok(unsigned(statement.query_row([], |row| row.get(0))?))
+        self.connection
+            .query_u64("SELECT count(*) FROM followed WHERE offered = 1", [])
     }
 
     /// Counts the followed listings of a seller.
     pub(crate) fn count_listings(&self, seller: &Party) -> Result<u64, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT count(*) FROM followed WHERE subject >= ?1 AND subject < ?2")?;
+        let sql = "SELECT count(*) FROM followed WHERE subject >= ?1 AND subject < ?2";
         let (first, end) = (format!("listing:{seller}:"), format!("listing:{seller};"));
-        Ok(unsigned(statement.query_row([first, end], |row| row.get(0))?))
+        self.connection.query_u64(sql, [first, end])
     }
 
     /// Offers that need fetching. A partly fetched one comes first, because it ended the previous response.
     pub(crate) fn offers_due(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
         self.query_subjects(
             "SELECT subject FROM followed WHERE offered = 1 AND at = 0 ORDER BY seen, subject LIMIT ?1",
-            &[&limit],
+            [limit],
         )
     }
 
@@ -97,7 +87,7 @@ impl Store {
     pub(crate) fn watched_subjects(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
         self.query_subjects(
             "SELECT subject FROM followed WHERE offered = 0 ORDER BY at LIMIT ?1",
-            &[&limit],
+            [limit],
         )
     }
 
@@ -105,14 +95,13 @@ impl Store {
     pub(crate) fn watched_subjects_of_type(&self, subject_type: &str, limit: u32) -> Result<Vec<Subject>, NodeError> {
         self.query_subjects(
             "SELECT subject FROM followed WHERE offered = 0 AND subject >= ?1 AND subject < ?2 ORDER BY step DESC LIMIT ?3",
-            &[&format!("{subject_type}:"), &format!("{subject_type};"), &limit],
+            params![format!("{subject_type}:"), format!("{subject_type};"), limit],
         )
     }
 
-    fn query_subjects(&self, sql: &str, values: &[&dyn ToSql]) -> Result<Vec<Subject>, NodeError> {
-        let mut statement = self.connection.prepare_cached(sql)?;
-        let rows = statement.query_map(values, |row| row.get::<_, String>(0))?;
-        rows.map(|row| parse_subject(&row?)).collect()
+    pub(super) fn query_subjects(&self, sql: &str, values: impl Params) -> Result<Vec<Subject>, NodeError> {
+        self.connection
+            .query_all(sql, values, |row| parse_subject(&row.get::<_, String>(0)?))
     }
 }
 

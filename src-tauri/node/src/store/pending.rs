@@ -1,32 +1,31 @@
 //! Persists the outbox: records signed on this node that are not confirmed yet.
 
-use super::{LEDGER, Store};
+use super::{LEDGER, Sql, Store};
 use crate::error::NodeError;
 use ledger::{Hash, Record};
 use rusqlite::params;
 
 impl Store {
     pub(crate) fn save_pending(&self, record: &Record) -> Result<(), NodeError> {
-        self.connection
-            .prepare_cached("INSERT OR IGNORE INTO pending(id, record) VALUES(?1, ?2)")?
-            .execute(params![record.id().as_bytes(), record.bytes()])?;
+        self.connection.execute_cached(
+            "INSERT OR IGNORE INTO pending(id, record) VALUES(?1, ?2)",
+            params![record.id().as_bytes(), record.bytes()],
+        )?;
         Ok(())
     }
 
     /// The outbox records in signing order.
     pub(crate) fn pending(&self) -> Result<Vec<Record>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT record FROM pending ORDER BY place")?;
-        let rows = statement.query_map([], |row| row.get::<_, Vec<u8>>(0))?;
-        rows.map(|row| Record::parse(&row?).map_err(|error| NodeError::damaged(LEDGER, format!("outbox: {error}"))))
-            .collect()
+        self.connection
+            .query_all("SELECT record FROM pending ORDER BY place", [], |row| {
+                Record::parse(&row.get::<_, Vec<u8>>(0)?)
+                    .map_err(|error| NodeError::damaged(LEDGER, format!("outbox: {error}")))
+            })
     }
 
     /// The number of outbox records.
     pub(crate) fn pending_count(&self) -> Result<u64, NodeError> {
-        let mut statement = self.connection.prepare_cached("SELECT count(*) FROM pending")?;
-        Ok(super::unsigned(statement.query_row([], |row| row.get(0))?))
+        self.connection.query_u64("SELECT count(*) FROM pending", [])
     }
 
     /// Looks a record up in the given outbox records, then among the confirmed ones.
@@ -42,8 +41,7 @@ impl Store {
     pub(crate) fn is_pending(&self, id: &Hash) -> Result<bool, NodeError> {
         Ok(self
             .connection
-            .prepare_cached("SELECT EXISTS(SELECT 1 FROM pending WHERE id = ?1)")?
-            .query_row([id.as_bytes()], |row| row.get(0))?)
+            .query_value("SELECT EXISTS(SELECT 1 FROM pending WHERE id = ?1)", [id.as_bytes()])?)
     }
 
     /// Whether a record is confirmed or waits in the outbox.
@@ -53,15 +51,12 @@ impl Store {
 
     /// The outbox ids, each with its record if that can be parsed.
     pub(crate) fn pending_ids(&self) -> Result<Vec<(Hash, Option<Record>)>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT id, record FROM pending ORDER BY place")?;
-        let rows = statement.query_map([], |row| Ok((super::hash_column(row, 0)?, row.get::<_, Vec<u8>>(1)?)))?;
-        rows.map(|row| {
-            let (id, bytes) = row?;
-            Ok((id, Record::parse(&bytes).ok()))
-        })
-        .collect()
+        self.connection
+            .query_all("SELECT id, record FROM pending ORDER BY place", [], |row| {
+                let id = super::hash_column(row, 0)?;
+                let bytes: Vec<u8> = row.get(1)?;
+                Ok((id, Record::parse(&bytes).ok()))
+            })
     }
 
     /// Removes records from the outbox; unknown ids are ignored.
@@ -79,7 +74,7 @@ impl Store {
     }
 
     fn delete_by_ids(&self, any: &str, delete: &str, ids: impl Iterator<Item = Hash>) -> Result<(), NodeError> {
-        let any: bool = self.connection.prepare_cached(any)?.query_row([], |row| row.get(0))?;
+        let any: bool = self.connection.query_value(any, [])?;
         if any {
             let mut delete = self.connection.prepare_cached(delete)?;
             for id in ids {

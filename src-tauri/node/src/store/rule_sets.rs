@@ -1,10 +1,9 @@
 //! Reads the rule set of a stored block, and maintains the format number that keeps older programs from opening a
 //! ledger they cannot validate.
 
-use super::{LEDGER, LEDGER_SCHEMA_VERSION, Store, schema_version};
+use super::{LEDGER, LEDGER_SCHEMA_VERSION, Sql, Store, schema_version, signed};
 use crate::error::NodeError;
 use ledger::Hash;
-use rusqlite::OptionalExtension;
 use serde::Deserialize;
 use systems::RuleSet;
 
@@ -27,11 +26,8 @@ impl Store {
     /// no program has and count as set 1. A light node that meets a newer set halts, and validates its outbox under the
     /// newest set it has.
     pub(crate) fn rule_set_at(&self, height: u64) -> Result<Option<RuleSet>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT header FROM blocks WHERE height = ?1")?;
-        let height = i64::try_from(height).unwrap_or(i64::MAX);
-        let header: Option<Vec<u8>> = statement.query_row([height], |row| row.get(0)).optional()?;
+        let sql = "SELECT header FROM blocks WHERE height = ?1";
+        let header: Option<Vec<u8>> = self.connection.query_optional(sql, [signed(height)])?;
         let Some(header) = header else { return Ok(None) };
         let named: HeaderRules = serde_json::from_slice(&header)
             .map_err(|error| NodeError::damaged(LEDGER, format!("the header of block {height}: {error}")))?;

@@ -1,6 +1,6 @@
 //! Persists subjects: the state of each, and the list of records that wrote it.
 
-use super::{LEDGER, Store, signed, unsigned};
+use super::{LEDGER, Sql, Store, signed, unsigned};
 use crate::error::NodeError;
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
@@ -98,8 +98,7 @@ impl Store {
             return Ok(None);
         };
         let sql = format!("SELECT {column} FROM subjects WHERE number = ?1");
-        let mut statement = self.connection.prepare_cached(&sql)?;
-        Ok(statement.query_row([signed(number)], |row| row.get(0)).optional()?)
+        Ok(self.connection.query_optional(&sql, [signed(number)])?)
     }
 
     /// The height at which the subject with an index key last changed.
@@ -108,10 +107,8 @@ impl Store {
     }
 
     pub(crate) fn newest_subject_number(&self) -> Result<u64, NodeError> {
-        let number: i64 = self
-            .connection
-            .query_row("SELECT coalesce(max(number), 0) FROM subjects", [], |row| row.get(0))?;
-        Ok(unsigned(number))
+        self.connection
+            .query_u64("SELECT coalesce(max(number), 0) FROM subjects", [])
     }
 
     /// Saves subjects. Those numbered above `newest` are known to be new; the others may already have a row.
@@ -174,24 +171,19 @@ impl Store {
 
     /// Sequence numbers of a subject's records, oldest first.
     pub(crate) fn record_numbers(&self, subject: u64, from: u64, limit: u32) -> Result<Vec<u64>, NodeError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT record FROM touches WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3")?;
-        let rows = statement.query_map(params![signed(subject), signed(from), limit], |row| {
-            row.get::<_, i64>(0)
-        })?;
-        rows.map(|row| Ok(unsigned(row?))).collect()
+        self.connection.query_all(
+            "SELECT record FROM touches WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3",
+            params![signed(subject), signed(from), limit],
+            |row| Ok(unsigned(row.get(0)?)),
+        )
     }
 
     /// All sequence numbers of a subject's records in position order; empty unless the positions are exactly 0, 1, 2 …
     pub(crate) fn contiguous_record_numbers(&self, subject: u64) -> Result<Vec<u64>, NodeError> {
-        let mut statement = self
+        let sql = "SELECT place, record FROM touches WHERE subject = ?1 ORDER BY place";
+        let rows: Vec<(i64, i64)> = self
             .connection
-            .prepare_cached("SELECT place, record FROM touches WHERE subject = ?1 ORDER BY place")?;
-        let rows = statement.query_map([signed(subject)], |row| {
-            Ok((row.get::<_, i64>(0)?, row.get::<_, i64>(1)?))
-        })?;
-        let rows = rows.collect::<Result<Vec<_>, _>>()?;
+            .query_all(sql, [signed(subject)], |row| Ok((row.get(0)?, row.get(1)?)))?;
         let in_order = (0..).zip(&rows).all(|(place, (found, _))| place == *found);
         Ok(if in_order {
             rows.into_iter().map(|(_, record)| unsigned(record)).collect()

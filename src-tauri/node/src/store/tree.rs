@@ -4,12 +4,12 @@
 //! periodically; `meta.tree` holds the flushed height. After a crash the subjects of the later blocks are reapplied,
 //! and the root must match the head's header.
 
-use super::{LEDGER, Store, signed, unsigned};
+use super::{LEDGER, Sql, Store, signed, unsigned};
 use crate::error::NodeError;
 use ledger::Hash;
 use ledger::index::{IndexStore, NibblePath, Node, UpdateBatch};
 use lru::LruCache;
-use rusqlite::{OptionalExtension, params};
+use rusqlite::params;
 use std::cell::RefCell;
 use std::collections::HashMap;
 use std::num::NonZeroUsize;
@@ -150,10 +150,9 @@ impl TreeCache {
 
 impl Store {
     pub(crate) fn tree_bytes(&self, key: &[u8]) -> Result<Option<Box<[u8]>>, NodeError> {
-        let mut statement = self
+        Ok(self
             .connection
-            .prepare_cached("SELECT node FROM tree WHERE path = ?1")?;
-        Ok(statement.query_row([key], |row| row.get(0)).optional()?)
+            .query_optional("SELECT node FROM tree WHERE path = ?1", [key])?)
     }
 
     /// Whether the stored tree height is well-formed, or no node has been flushed yet.
@@ -162,7 +161,7 @@ impl Store {
             Some(bytes) => Ok(bytes.len() == 8),
             None => Ok(self
                 .connection
-                .query_row("SELECT NOT EXISTS(SELECT 1 FROM tree)", [], |row| row.get(0))?),
+                .query_value("SELECT NOT EXISTS(SELECT 1 FROM tree)", [])?),
         }
     }
 

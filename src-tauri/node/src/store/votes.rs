@@ -1,7 +1,7 @@
 //! Persists this validator's signed votes and consensus write-ahead log (`votes.db`). It is written before a
 //! certificate is made, and never backed up or restored.
 
-use super::{VOTES, hash_column, open_database, open_reader, resync_wal, signed, unsigned};
+use super::{Sql, VOTES, hash_column, open_database, open_reader, resync_wal, signed, unsigned};
 use crate::error::NodeError;
 use consensus::WalEntry;
 use ledger::{Hash, Record};
@@ -48,7 +48,7 @@ fn open(folder: &Path) -> Result<Connection, NodeError> {
 
 fn nothing_signed(connection: &Connection) -> rusqlite::Result<bool> {
     let sql = "SELECT NOT EXISTS(SELECT 1 FROM votes) AND NOT EXISTS(SELECT 1 FROM log)";
-    connection.query_row(sql, [], |row| row.get(0))
+    connection.query_value(sql, [])
 }
 
 /// Whether the file has no tables, or neither a network id nor votes. An unreadable file is an error, not unfinished.
@@ -126,14 +126,11 @@ impl VoteStore {
     /// # Errors
     /// It cannot be read.
     pub fn highest_height(&self) -> Result<u64, NodeError> {
-        let height: i64 = self
-            .0
-            .prepare_cached(
-                "SELECT max(coalesce((SELECT max(height) FROM votes), 0), (SELECT max(height) FROM floor),
+        self.0.query_u64(
+            "SELECT max(coalesce((SELECT max(height) FROM votes), 0), (SELECT max(height) FROM floor),
                             coalesce((SELECT max(height) FROM log), 0), coalesce((SELECT max(height) FROM seen), 0))",
-            )?
-            .query_row([], |row| row.get(0))?;
-        Ok(unsigned(height))
+            [],
+        )
     }
 
     /// The heights whose votes must be stored once `newest` is certified: those above the floor that are not pruned.
@@ -141,9 +138,7 @@ impl VoteStore {
     /// # Errors
     /// It cannot be read.
     pub fn required_heights(&self, newest: u64) -> Result<std::ops::RangeInclusive<u64>, NodeError> {
-        let floor: i64 = self
-            .0
-            .query_row("SELECT coalesce(max(height), 0) FROM floor", [], |row| row.get(0))?;
+        let floor: i64 = self.0.query_value("SELECT coalesce(max(height), 0) FROM floor", [])?;
         let oldest_retained = self.highest_height()?.max(newest).saturating_sub(RETAINED_HEIGHTS - 1);
         Ok((unsigned(floor) + 1).max(oldest_retained)..=newest)
     }
@@ -161,17 +156,18 @@ impl VoteStore {
     /// # Errors
     /// It cannot be read.
     pub fn vote_at(&self, height: u64) -> Result<Option<Vote>, NodeError> {
-        let mut statement = self
-            .0
-            .prepare_cached("SELECT round, block, signature FROM votes WHERE height = ?1")?;
-        let vote = statement.query_row([signed(height)], |row| {
-            Ok(Vote {
-                height,
-                round: row.get(0)?,
-                block: hash_column(row, 1)?,
-                signature: row.get(2)?,
-            })
-        });
+        let vote = self.0.query_first(
+            "SELECT round, block, signature FROM votes WHERE height = ?1",
+            [signed(height)],
+            |row| {
+                Ok(Vote {
+                    height,
+                    round: row.get(0)?,
+                    block: hash_column(row, 1)?,
+                    signature: row.get(2)?,
+                })
+            },
+        );
         Ok(vote.optional()?)
     }
 
@@ -180,14 +176,10 @@ impl VoteStore {
     /// # Errors
     /// It cannot be saved, or a vote for that height already exists.
     pub fn save(&self, vote: &Vote) -> Result<(), NodeError> {
-        self.0
-            .prepare_cached("INSERT INTO votes VALUES(?1, ?2, ?3, ?4)")?
-            .execute(params![
-                signed(vote.height),
-                vote.round,
-                vote.block.as_bytes(),
-                vote.signature
-            ])?;
+        self.0.execute_cached(
+            "INSERT INTO votes VALUES(?1, ?2, ?3, ?4)",
+            params![signed(vote.height), vote.round, vote.block.as_bytes(), vote.signature],
+        )?;
         if vote.height.is_multiple_of(RETAINED_HEIGHTS) {
             self.0.execute(
                 "DELETE FROM votes WHERE height < ?1",
@@ -202,10 +194,7 @@ impl VoteStore {
     /// # Errors
     /// It cannot be read.
     pub fn floor(&self) -> Result<u64, NodeError> {
-        let height: i64 = self
-            .0
-            .query_row("SELECT coalesce(max(height), 0) FROM floor", [], |row| row.get(0))?;
-        Ok(unsigned(height))
+        self.0.query_u64("SELECT coalesce(max(height), 0) FROM floor", [])
     }
 
     /// Sentinel for a floor that is not known yet.
@@ -237,12 +226,8 @@ impl VoteStore {
         let transaction = self.0.transaction()?;
         {
             let settled = [signed(height)];
-            transaction
-                .prepare_cached("DELETE FROM log WHERE height < ?1")?
-                .execute(settled)?;
-            transaction
-                .prepare_cached("DELETE FROM bodies WHERE height < ?1")?
-                .execute(settled)?;
+            transaction.execute_cached("DELETE FROM log WHERE height < ?1", settled)?;
+            transaction.execute_cached("DELETE FROM bodies WHERE height < ?1", settled)?;
             let mut insert = transaction.prepare_cached("INSERT INTO log(height, entry) VALUES(?1, ?2)")?;
             for entry in entries {
                 let bytes = serde_json::to_vec(entry).map_err(|error| NodeError::Unknown(error.to_string()))?;
@@ -260,12 +245,11 @@ impl VoteStore {
     /// # Errors
     /// It cannot be read or is corrupt; nothing may then be signed at this height.
     pub fn log(&self, height: u64) -> Result<Vec<WalEntry>, NodeError> {
-        let mut statement = self
-            .0
-            .prepare_cached("SELECT entry FROM log WHERE height = ?1 ORDER BY place")?;
-        let rows = statement.query_map([signed(height)], |row| row.get::<_, Vec<u8>>(0))?;
-        rows.map(|row| serde_json::from_slice(&row?).map_err(|error| NodeError::damaged(VOTES, error)))
-            .collect()
+        self.0.query_all(
+            "SELECT entry FROM log WHERE height = ?1 ORDER BY place",
+            [signed(height)],
+            |row| serde_json::from_slice(&row.get::<_, Vec<u8>>(0)?).map_err(|error| NodeError::damaged(VOTES, error)),
+        )
     }
 
     /// The records of a block validated at the current height, one per line.
@@ -273,8 +257,9 @@ impl VoteStore {
     /// # Errors
     /// It cannot be read.
     pub fn body(&self, block: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
-        let mut statement = self.0.prepare_cached("SELECT body FROM bodies WHERE block = ?1")?;
-        Ok(statement.query_row([block.as_bytes()], |row| row.get(0)).optional()?)
+        Ok(self
+            .0
+            .query_optional("SELECT body FROM bodies WHERE block = ?1", [block.as_bytes()])?)
     }
 
     /// Notes that the ledger reached this height through peers, without our vote, so that a restart can see that this
@@ -299,9 +284,10 @@ fn save_body(transaction: &Connection, height: u64, block: &Hash, records: &[Rec
     let lines: usize = records.iter().map(|record| record.bytes().len() + 1).sum();
     let length = lines.saturating_sub(1);
     let blank = ZeroBlob(length as u64);
-    let inserted = transaction
-        .prepare_cached("INSERT OR IGNORE INTO bodies VALUES(?1, ?2, ?3)")?
-        .execute(params![block.as_bytes(), signed(height), blank])?;
+    let inserted = transaction.execute_cached(
+        "INSERT OR IGNORE INTO bodies VALUES(?1, ?2, ?3)",
+        params![block.as_bytes(), signed(height), blank],
+    )?;
     if inserted == 0 {
         return Ok(());
     }

@@ -1,6 +1,7 @@
 //! Indexes listings by the marketplace filters: origin, HS chapter, seller, rating and claims backed by evidence.
 
 use crate::error::NodeError;
+use crate::store::Sql;
 use ledger::Subject;
 use rusqlite::{Connection, params};
 use systems::marketplace::records::ClaimAbout;
@@ -37,13 +38,16 @@ pub fn write(
     let hs = hs_code(listing, lookup).unwrap_or_default();
     let seller = subject.owner().map(|party| Subject::party(&party).to_string());
     let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, seller, rating) VALUES(?1, ?2, ?3, ?4, ?5)";
-    views.prepare_cached(sql)?.execute(params![
-        id,
-        listing.origin,
-        hs.get(..2).unwrap_or_default(),
-        seller.unwrap_or_default(),
-        i64::try_from(listing.rating()).unwrap_or_default()
-    ])?;
+    views.execute_cached(
+        sql,
+        params![
+            id,
+            listing.origin,
+            hs.get(..2).unwrap_or_default(),
+            seller.unwrap_or_default(),
+            i64::try_from(listing.rating()).unwrap_or_default()
+        ],
+    )?;
     write_backings(views, id, subject, listing, lookup)
 }
 
@@ -54,8 +58,7 @@ fn write_backings(
     listing: &ListingState,
     lookup: &Lookup<'_>,
 ) -> Result<(), NodeError> {
-    let mut delete = views.prepare_cached("DELETE FROM backed WHERE offer = ?1")?;
-    delete.execute([id])?;
+    views.execute_cached("DELETE FROM backed WHERE offer = ?1", [id])?;
     let sql = "INSERT INTO backed(offer, evidence, about, since, until) VALUES(?1, ?2, ?3, ?4, ?5)";
     let mut insert = views.prepare_cached(sql)?;
     for backing in backings(subject, listing, lookup) {
@@ -80,11 +83,7 @@ fn write_backings(
 /// inspection.
 pub fn refresh_backings(views: &Connection, evidence: &Subject, lookup: &Lookup<'_>) -> Result<(), NodeError> {
     let sql = "SELECT DISTINCT id, subject FROM backed JOIN rows ON id = offer WHERE evidence = ?1";
-    let mut listings = views.prepare_cached(sql)?;
-    let found = listings.query_map([evidence.as_str()], |row| {
-        Ok((row.get::<_, i64>(0)?, row.get::<_, String>(1)?))
-    })?;
-    let found: Vec<(i64, String)> = found.collect::<Result<_, _>>()?;
+    let found: Vec<(i64, String)> = views.query_all(sql, [evidence.as_str()], |row| Ok((row.get(0)?, row.get(1)?)))?;
     for (id, subject) in found {
         let Ok(subject) = subject.parse::<Subject>() else {
             continue;

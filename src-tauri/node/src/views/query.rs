@@ -2,6 +2,7 @@
 
 use super::{offers, short};
 use crate::error::NodeError;
+use crate::store::Sql;
 use ledger::{Party, Time};
 use rusqlite::types::Value;
 use rusqlite::{Connection, OptionalExtension, params_from_iter};
@@ -274,12 +275,9 @@ fn count_chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeM
 }
 
 fn fetch_rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Value>) -> Result<Vec<Row>, NodeError> {
-    let mut statement = views.prepare_cached(sql)?;
-    let found = statement.query_map(params_from_iter(values), |row| row.get::<_, String>(0))?;
-    let mut rows = Vec::new();
-    for text in found {
-        rows.push(parse_row(&text?)?);
-    }
+    let mut rows = views.query_all(sql, params_from_iter(values), |row| {
+        parse_row(&row.get::<_, String>(0)?)
+    })?;
     fill_shipment_places(views, &mut rows)?;
     Ok(rows)
 }

@@ -4,6 +4,7 @@
 //! A row is recalled if one of its sources' rows is. When that changes for a row, its dependants are written again.
 
 use crate::error::NodeError;
+use crate::store::Sql;
 use ledger::Subject;
 use rusqlite::Connection;
 use systems::State;
@@ -14,9 +15,7 @@ fn of_type<'a>(links: &'a [Subject], prefix: &'a str) -> impl Iterator<Item = &'
 }
 
 fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Subject>, NodeError> {
-    let mut statement = views.prepare_cached(sql)?;
-    let found = statement.query_map([of.as_str()], |row| row.get(0))?;
-    let found: Vec<String> = found.collect::<Result<_, _>>()?;
+    let found: Vec<String> = views.query_column(sql, [of.as_str()])?;
     Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
 }
 
@@ -24,7 +23,7 @@ fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Sub
 pub fn link(views: &Connection, derived: &Subject, source: &Subject) -> Result<(), NodeError> {
     let sql = "INSERT OR IGNORE INTO sources(derived, source) VALUES(?1, ?2)";
     let pair = [derived.as_str(), source.as_str()];
-    views.prepare_cached(sql)?.execute(pair)?;
+    views.execute_cached(sql, pair)?;
     Ok(())
 }
 
@@ -55,9 +54,7 @@ pub fn inherit(views: &Connection, subject: &Subject, state: &State, row: &mut R
     }
     if let Some(product) = product {
         let sql = "SELECT count(DISTINCT lot) FROM recalled WHERE product = ?1";
-        let lots: u32 = views
-            .prepare_cached(sql)?
-            .query_row([product.as_str()], |row| row.get(0))?;
+        let lots: u32 = views.query_value(sql, [product.as_str()])?;
         row.recalled_lots = (lots > 0).then_some(lots);
         return Ok(if lots > 0 { "lots" } else { "" });
     }
@@ -89,11 +86,7 @@ pub fn dependants(
         true => "INSERT OR IGNORE INTO recalled(product, lot, goods) VALUES(?1, ?2, ?3)",
         false => "DELETE FROM recalled WHERE product = ?1 AND lot = ?2 AND goods = ?3",
     };
-    if views
-        .prepare_cached(sql)?
-        .execute([product, lot, subject].map(Subject::as_str))?
-        > 0
-    {
+    if views.execute_cached(sql, [product, lot, subject].map(Subject::as_str))? > 0 {
         found.push(product.clone());
         // A listing has the owner and number of its product.
         let listing = product.as_str().replacen("product:", "listing:", 1);

@@ -3,7 +3,7 @@
 use super::terms::{join_languages, search_text};
 use super::{FILE, offers, recalls};
 use crate::error::NodeError;
-use crate::store::Store;
+use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
 use rusqlite::{Connection, OptionalExtension, params};
 use std::cell::RefCell;
@@ -142,9 +142,7 @@ impl<'a> RowWriter<'a> {
     fn packed_into(&self, lot: &Subject) -> Result<Option<String>, NodeError> {
         let sql =
             "SELECT derived FROM sources WHERE source = ?1 AND derived BETWEEN 'shipment:' AND 'shipment;' LIMIT 2";
-        let mut statement = self.views.prepare_cached(sql)?;
-        let found = statement.query_map([lot.as_str()], |row| row.get(0))?;
-        let found: Vec<String> = found.collect::<Result<_, _>>()?;
+        let found: Vec<String> = self.views.query_column(sql, [lot.as_str()])?;
         Ok(<[String; 1]>::try_from(found).ok().map(|[only]| only))
     }
 
@@ -170,9 +168,7 @@ impl<'a> RowWriter<'a> {
         let mut referring = self.renamed_in(touched)?;
         for subject in touched.keys().filter(|_| self.ledger.light) {
             let sql = "DELETE FROM awaited WHERE missing = ?1 RETURNING subject";
-            let mut statement = self.views.prepare_cached(sql)?;
-            let found = statement.query_map([subject.as_str()], |row| row.get(0))?;
-            let found: Vec<String> = found.collect::<Result<_, _>>()?;
+            let found: Vec<String> = self.views.query_column(sql, [subject.as_str()])?;
             referring.extend(found.iter().filter_map(|subject| subject.parse::<Subject>().ok()));
         }
         referring.retain(|subject| !touched.contains_key(subject));
@@ -230,10 +226,11 @@ impl<'a> RowWriter<'a> {
         self.missing.borrow_mut().clear();
         let existing: Option<(i64, String, String)> = self
             .views
-            .prepare_cached("SELECT id, words, recall FROM rows WHERE subject = ?1")?
-            .query_row([subject.as_str()], |existing| {
-                Ok((existing.get(0)?, existing.get(1)?, existing.get(2)?))
-            })
+            .query_first(
+                "SELECT id, words, recall FROM rows WHERE subject = ?1",
+                [subject.as_str()],
+                |existing| Ok((existing.get(0)?, existing.get(1)?, existing.get(2)?)),
+            )
             .optional()?;
         if existing.is_none() {
             recalls::link_sources(self.views, subject, &entry.state)?;
@@ -277,7 +274,7 @@ impl<'a> RowWriter<'a> {
         for missing in &*self.missing.borrow() {
             let sql = "INSERT OR IGNORE INTO awaited(missing, subject) VALUES(?1, ?2)";
             let named = [missing.as_str(), subject.as_str()];
-            self.views.prepare_cached(sql)?.execute(named)?;
+            self.views.execute_cached(sql, named)?;
         }
         let before = existing.map(|(_, words, _)| words);
         Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange { row: id, before, after }))
@@ -292,9 +289,7 @@ impl<'a> RowWriter<'a> {
         }
         let counted: Option<Option<u32>> = self
             .views
-            .prepare_cached("SELECT packages FROM counts WHERE shipment = ?1")?
-            .query_row([&row.subject], |count| count.get(0))
-            .optional()?;
+            .query_optional("SELECT packages FROM counts WHERE shipment = ?1", [&row.subject])?;
         summary::summarise(row, shipment, &bodies, counted.flatten());
         let mut terms = Vec::from_iter(shipment.tracking.clone());
         for who in [&shipment.consignor, &shipment.consignee] {
@@ -321,9 +316,10 @@ impl<'a> RowWriter<'a> {
             return Ok(BTreeSet::new());
         }
         let sql = "SELECT name FROM subjects WHERE EXISTS(SELECT 1 FROM json_each(?1) WHERE instr(CAST(state AS TEXT), '\"' || value || '\"'))";
-        let mut statement = self.ledger.connection.prepare_cached(sql)?;
-        let found = statement.query_map([serde_json::json!(amended).to_string()], |row| row.get(0))?;
-        let found: Vec<String> = found.collect::<Result<_, _>>()?;
+        let found: Vec<String> = self
+            .ledger
+            .connection
+            .query_column(sql, [serde_json::json!(amended).to_string()])?;
         Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
     }
 
@@ -332,9 +328,7 @@ impl<'a> RowWriter<'a> {
         if parts.is_empty() {
             return Ok(());
         }
-        self.views
-            .prepare_cached("DELETE FROM parts WHERE id = ?1")?
-            .execute([id])?;
+        self.views.execute_cached("DELETE FROM parts WHERE id = ?1", [id])?;
         let sql = format!("INSERT INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED})");
         let mut insert = self.views.prepare_cached(&sql)?;
         for party in parts {
@@ -356,30 +350,33 @@ impl<'a> RowWriter<'a> {
                single, shipment, other, recall, discrepancy, pending)
              VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20, ?21, ?22)"
         };
-        self.views.prepare_cached(sql)?.execute(params![
-            id,
-            row.subject,
-            row.r#type,
-            row.number,
-            names,
-            row.status,
-            row.place.as_ref().map(join_languages).unwrap_or_default(),
-            row.at,
-            row.due.as_deref().unwrap_or_default(),
-            join_languages(&row.owner),
-            row.quantity.as_ref().map_or(0, |quantity| quantity.value),
-            row.code.as_deref().unwrap_or_default(),
-            text,
-            words,
-            row.expected.as_deref().unwrap_or_default(),
-            row.exceptions,
-            row.single_sourced,
-            row.shipment.as_deref().unwrap_or_default(),
-            row.other.as_ref().map(join_languages).unwrap_or_default(),
-            recall,
-            row.discrepancy.is_some(),
-            row.pending.is_some()
-        ])?;
+        self.views.execute_cached(
+            sql,
+            params![
+                id,
+                row.subject,
+                row.r#type,
+                row.number,
+                names,
+                row.status,
+                row.place.as_ref().map(join_languages).unwrap_or_default(),
+                row.at,
+                row.due.as_deref().unwrap_or_default(),
+                join_languages(&row.owner),
+                row.quantity.as_ref().map_or(0, |quantity| quantity.value),
+                row.code.as_deref().unwrap_or_default(),
+                text,
+                words,
+                row.expected.as_deref().unwrap_or_default(),
+                row.exceptions,
+                row.single_sourced,
+                row.shipment.as_deref().unwrap_or_default(),
+                row.other.as_ref().map(join_languages).unwrap_or_default(),
+                recall,
+                row.discrepancy.is_some(),
+                row.pending.is_some()
+            ],
+        )?;
         Ok(id.unwrap_or_else(|| self.views.last_insert_rowid()))
     }
 }

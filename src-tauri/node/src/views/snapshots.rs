@@ -2,17 +2,18 @@
 
 use super::{FILE, Views};
 use crate::error::NodeError;
-use crate::store::open_writer;
+use crate::store::{Sql, open_writer};
 use ledger::Subject;
-use rusqlite::{OptionalExtension, params};
+use rusqlite::params;
 
 impl Views {
     /// The snapshot of a subject, if it was saved by the same `code` version.
     pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>, NodeError> {
         self.read(|views| {
-            let mut statement = views.prepare_cached("SELECT body FROM folded WHERE subject = ?1 AND code = ?2")?;
-            let found = statement.query_row(params![subject.as_str(), code], |row| row.get(0));
-            Ok(found.optional()?)
+            Ok(views.query_optional(
+                "SELECT body FROM folded WHERE subject = ?1 AND code = ?2",
+                params![subject.as_str(), code],
+            )?)
         })
     }
 

@@ -2,7 +2,7 @@
 
 use super::Checker;
 use crate::error::NodeError;
-use crate::store::{LEDGER, Store, signed};
+use crate::store::{LEDGER, Sql, Store, signed};
 use ledger::Header;
 use ledger::history::{self, HashReader, StoreError, StoredHash, stored_hash_index};
 
@@ -12,8 +12,7 @@ impl StoredHashes<'_> {
     fn hash(&self, number: u64) -> rusqlite::Result<[u8; 32]> {
         self.0
             .connection
-            .prepare_cached("SELECT hash FROM history WHERE number = ?1")?
-            .query_row([signed(number)], |row| row.get(0))
+            .query_value("SELECT hash FROM history WHERE number = ?1", [signed(number)])
     }
 }
 
@@ -48,10 +47,7 @@ impl Checker {
                 return Ok(());
             }
         }
-        let stored: i64 = self
-            .store
-            .connection
-            .query_row("SELECT count(*) FROM history", [], |row| row.get(0))?;
+        let stored: i64 = self.store.connection.query_value("SELECT count(*) FROM history", [])?;
         if i64::try_from(count) != Ok(stored) || self.store.history_root(head.height)? != self.blocks.root() {
             self.report(LEDGER, None, None, "the stored history tree is damaged");
         }

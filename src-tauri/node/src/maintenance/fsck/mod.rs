@@ -12,7 +12,7 @@ pub use side_files::fsck_keys;
 
 use crate::error::NodeError;
 use crate::membership::Invitation;
-use crate::store::{BlockRow, LEDGER, Store, TreeCache, VOTES};
+use crate::store::{BlockRow, LEDGER, Sql, Store, TreeCache, VOTES};
 use ledger::history::Frontier;
 use ledger::{Genesis, Hash, Header, Record, Subject, ValidatorSet};
 use rand::SeedableRng;
@@ -400,10 +400,7 @@ impl Checker {
             let state = self.store.state_bytes(subject)?.unwrap_or_default();
             changes.push((subject.index_key(), row.index_value(Hash::of(&state)).hash()));
         }
-        let stored: i64 = self
-            .store
-            .connection
-            .query_row("SELECT count(*) FROM subjects", [], |row| row.get(0))?;
+        let stored: i64 = self.store.connection.query_value("SELECT count(*) FROM subjects", [])?;
         if usize::try_from(stored) != Ok(subjects.len()) {
             self.report(
                 LEDGER,

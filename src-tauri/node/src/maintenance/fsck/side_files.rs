@@ -5,7 +5,7 @@ use crate::error::NodeError;
 use crate::keystore::Keystore;
 use crate::membership::Invitation;
 use crate::store::blob_store::BlobStore;
-use crate::store::{VOTES, VoteStore, open_reader};
+use crate::store::{Sql, VOTES, VoteStore, open_reader};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags};
 use std::path::Path;
@@ -93,7 +93,7 @@ impl Checker {
     /// Whether nothing was ever recorded or signed here, in which case the local store has nothing to lose.
     fn is_new(&self) -> bool {
         let sql = "SELECT NOT EXISTS(SELECT 1 FROM bodies) AND NOT EXISTS(SELECT 1 FROM pending)";
-        let is_new = self.store.connection.query_row(sql, [], |row| row.get(0));
+        let is_new = self.store.connection.query_value(sql, []);
         is_new.unwrap_or(false)
     }
 

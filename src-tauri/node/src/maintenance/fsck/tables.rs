@@ -3,7 +3,7 @@
 use super::side_files::has_no_schema;
 use super::{Checker, SubjectHistory, describe_fault};
 use crate::error::{NodeError, warn_on_error};
-use crate::store::{LEDGER, Store, open_reader, unsigned};
+use crate::store::{LEDGER, Sql, Store, open_reader, unsigned};
 use crate::views;
 use ledger::Subject;
 use rusqlite::{Connection, OptionalExtension};
@@ -94,7 +94,7 @@ impl Checker {
                 "{wrong} rows do not say what the ledger says, one of them {first}"
             )));
         }
-        let rows: i64 = views.query_row("SELECT count(*) FROM rows", [], |row| row.get(0))?;
+        let rows: i64 = views.query_value("SELECT count(*) FROM rows", [])?;
         // Rows may be added during the check, also for subjects that the views had not reached.
         let known = subjects.len();
         let count_is_wrong = unsigned(rows) < expected
@@ -130,11 +130,14 @@ fn row_matches(
     };
     let mut expected = systems::view::row(subject, &stored.entry, &last, &lookup);
     let found = views
-        .prepare_cached("SELECT row, type, number, name, status, at, due, code FROM rows WHERE subject = ?1")?
-        .query_row([subject.as_str()], |row| {
-            let columns: Result<Vec<String>, _> = (1..8).map(|column| row.get(column)).collect();
-            Ok((row.get::<_, String>(0)?, columns?))
-        })
+        .query_first(
+            "SELECT row, type, number, name, status, at, due, code FROM rows WHERE subject = ?1",
+            [subject.as_str()],
+            |row| {
+                let columns: Result<Vec<String>, _> = (1..8).map(|column| row.get(column)).collect();
+                Ok((row.get::<_, String>(0)?, columns?))
+            },
+        )
         .optional()?;
     let Some((text, columns)) = found else { return Ok(false) };
     let Ok(row) = serde_json::from_str::<Row>(&text) else {
