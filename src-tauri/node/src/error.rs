@@ -2,7 +2,7 @@
 
 use crate::membership::BadInvitation;
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// An error from a node operation.
 #[derive(Debug, thiserror::Error)]
@@ -139,6 +139,11 @@ impl NodeError {
             std::io::ErrorKind::StorageFull | std::io::ErrorKind::QuotaExceeded => Self::DiskFull,
             _ => Self::Io { what, source },
         }
+    }
+
+    /// Like [`Self::io`], for an action on a file or folder.
+    pub(crate) fn io_at(action: &str, path: &Path) -> impl FnOnce(std::io::Error) -> Self + use<> {
+        Self::io(format!("{action} {}", path.display()))
     }
 
     pub(crate) fn damaged(file: &'static str, what: impl std::fmt::Display) -> Self {

@@ -59,7 +59,7 @@ impl DataFolder {
     /// As [`Self::open`].
     pub fn open_for_restore(path: impl Into<PathBuf>) -> Result<Self, NodeError> {
         let path = path.into();
-        std::fs::create_dir_all(&path).map_err(NodeError::io(format!("make {}", path.display())))?;
+        std::fs::create_dir_all(&path).map_err(NodeError::io_at("make", &path))?;
         let file = path.join(LOCK);
         let mut options = OpenOptions::new();
         options.read(true).write(true).create(true).truncate(false);
@@ -69,13 +69,11 @@ impl DataFolder {
             use std::os::unix::fs::OpenOptionsExt;
             options.mode(0o600);
         }
-        let lock = options
-            .open(&file)
-            .map_err(NodeError::io(format!("open {}", file.display())))?;
+        let lock = options.open(&file).map_err(NodeError::io_at("open", &file))?;
         let started = Instant::now();
         while let Err(error) = lock.try_lock() {
             if let TryLockError::Error(error) = error {
-                return Err(NodeError::io(format!("lock {}", file.display()))(error));
+                return Err(NodeError::io_at("lock", &file)(error));
             }
             let holder = read_holder(&path).unwrap_or_default();
             if !holder.url.is_empty() || started.elapsed() >= LOCK_TIMEOUT {
@@ -164,7 +162,7 @@ fn read_holder(path: &Path) -> Option<LockHolder> {
 /// If the write fails.
 pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<(), NodeError> {
     let temp = path.with_extension("new");
-    let failed = || NodeError::io(format!("write {}", path.display()));
+    let failed = || NodeError::io_at("write", path);
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(true);
     #[cfg(unix)]
@@ -182,12 +180,12 @@ pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<(), NodeError> {
 /// # Errors
 /// If the rename or the folder sync fails.
 pub fn rename(temp: &Path, path: &Path) -> Result<(), NodeError> {
-    std::fs::rename(temp, path).map_err(NodeError::io(format!("name {}", path.display())))?;
+    std::fs::rename(temp, path).map_err(NodeError::io_at("name", path))?;
     // Where folders cannot be opened (Windows), names are saved with the file.
     if let Some(folder) = path.parent().and_then(|folder| File::open(folder).ok()) {
         folder
             .sync_all()
-            .map_err(NodeError::io(format!("save the names beside {}", path.display())))?;
+            .map_err(NodeError::io_at("save the names beside", path))?;
     }
     Ok(())
 }
@@ -232,9 +230,7 @@ pub fn remove_database(folder: &Path, name: &str) -> Result<(), NodeError> {
 
 fn remove(path: &Path) -> Result<(), NodeError> {
     match std::fs::remove_file(path) {
-        Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
-            Err(NodeError::io(format!("remove {}", path.display()))(error))
-        }
+        Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(NodeError::io_at("remove", path)(error)),
         _ => Ok(()),
     }
 }

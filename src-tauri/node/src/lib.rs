@@ -1,6 +1,6 @@
 //! A Sealroad node: the ledger on disk, its validator, its keys and its clock.
 //!
-//! Only this crate uses SQLite, files, threads, the clock and randomness. `systems` defines what records mean and
+//! Only this crate uses SQLite. `systems` defines what records mean and
 //! `ledger` verifies proofs; this crate runs both and persists the results. [`Node`] is the only public interface to
 //! the ledger.
 //!

@@ -189,12 +189,12 @@ impl Invitation {
         let file = match std::fs::File::open(&path) {
             Ok(file) => file,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(NodeError::io(format!("open {}", path.display()))(error)),
+            Err(error) => return Err(NodeError::io_at("open", &path)(error)),
         };
         let mut bytes = Vec::new();
         file.take(MAX_INVITATION_BYTES)
             .read_to_end(&mut bytes)
-            .map_err(NodeError::io(format!("read {}", path.display())))?;
+            .map_err(NodeError::io_at("read", &path))?;
         let damaged = |bad: NodeError| NodeError::Damaged {
             file: INVITATION_FILE,
             what: bad.to_string(),

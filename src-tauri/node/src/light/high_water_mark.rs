@@ -32,7 +32,7 @@ impl HighWaterMark {
         let mark = match std::fs::read(&path) {
             Ok(bytes) => Some(serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(FILE, error))?),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => None,
-            Err(error) => return Err(NodeError::io(format!("read {}", path.display()))(error)),
+            Err(error) => return Err(NodeError::io_at("read", &path)(error)),
         };
         Ok(Self { path, mark })
     }

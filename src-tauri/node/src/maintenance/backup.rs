@@ -26,7 +26,7 @@ pub fn write(folder: &Path, to: &Path) -> Result<(), NodeError> {
     // Written under a temporary name, so that an interrupted backup is never mistaken for a complete one.
     let draft = temp_path(to);
     let _absent = std::fs::remove_dir_all(&draft);
-    std::fs::create_dir_all(&draft).map_err(NodeError::io(format!("make {}", draft.display())))?;
+    std::fs::create_dir_all(&draft).map_err(NodeError::io_at("make", &draft))?;
     copy_database(&folder.join(LEDGER), &draft.join(LEDGER))?;
     for name in COMPANION_FILES {
         let from = folder.join(name);
@@ -119,7 +119,7 @@ fn stage_restore(
     staged: &Path,
     local_store: Option<&LocalStore>,
 ) -> Result<(), NodeError> {
-    std::fs::create_dir_all(staged).map_err(NodeError::io(format!("make {}", staged.display())))?;
+    std::fs::create_dir_all(staged).map_err(NodeError::io_at("make", staged))?;
     for name in COMPANION_FILES {
         let to = if name == INVITATION_FILE { staged } else { folder };
         if backup.join(name).exists() && !folder.join(name).exists() {

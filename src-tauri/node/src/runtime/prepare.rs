@@ -54,7 +54,7 @@ fn convert_to_full_node(folder: &Path) -> Result<(), NodeError> {
     drop(store);
     // Built in a subfolder and then swapped in, so that a crash loses no signed record.
     let staging = folder.join("whole");
-    let failed = |path: &Path| NodeError::io(format!("write {}", path.display()));
+    let failed = |path: &Path| NodeError::io_at("write", path);
     let _left_over = std::fs::remove_dir_all(&staging);
     std::fs::create_dir_all(&staging).map_err(failed(&staging))?;
     Driver::create(&staging, &genesis)?;

@@ -240,7 +240,7 @@ fn remove(path: &Path, hash: &Hash) -> Result<(), NodeError> {
 
 /// SHA-256 of a file, read in chunks.
 fn hash_file(path: &Path) -> Result<Hash, NodeError> {
-    let failed = || NodeError::io(format!("read {}", path.display()));
+    let failed = || NodeError::io_at("read", path);
     let mut file = File::open(path).map_err(failed())?;
     let mut hasher = Sha256::new();
     let mut chunk = vec![0; READ_BUFFER_BYTES];

@@ -163,7 +163,7 @@ pub fn checkpoint(path: &Path) -> Result<(), NodeError> {
 /// Rewrites and syncs a WAL file, because after a failed sync the OS treats unwritten pages as written.
 pub fn resync_wal(log: &Path) -> Result<(), NodeError> {
     use std::io::Write;
-    let failed = || NodeError::io(format!("save {}", log.display()));
+    let failed = || NodeError::io_at("save", log);
     let Ok(bytes) = std::fs::read(log) else { return Ok(()) };
     let mut file = std::fs::OpenOptions::new().write(true).open(log).map_err(failed())?;
     file.write_all(&bytes).map_err(failed())?;

@@ -2,7 +2,7 @@
 
 use super::Checker;
 use crate::error::NodeError;
-use crate::store::{LEDGER, Sql, Store, signed};
+use crate::store::{Sql, Store, signed};
 use ledger::Header;
 use ledger::history::{self, HashReader, StoreError, StoredHash, stored_hash_index};
 
@@ -42,14 +42,14 @@ impl Checker {
                 });
             if !is_valid {
                 let description = "what the history tree keeps of it is damaged";
-                self.report(LEDGER, Some(height), None, description);
+                self.report_block(height, description);
                 // All later hashes depend on this one.
                 return Ok(());
             }
         }
         let stored: i64 = self.store.connection.query_value("SELECT count(*) FROM history", [])?;
         if i64::try_from(count) != Ok(stored) || self.store.history_root(head.height)? != self.blocks.root() {
-            self.report(LEDGER, None, None, "the stored history tree is damaged");
+            self.report_ledger("the stored history tree is damaged");
         }
         Ok(())
     }

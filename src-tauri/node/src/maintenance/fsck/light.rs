@@ -19,17 +19,12 @@ impl Checker {
     fn check_light_snapshot(&mut self) -> Result<Option<Header>, NodeError> {
         let trusted = self.store.trusted()?;
         if trusted.as_ref().map(Trusted::genesis) != Some(&self.genesis) {
-            self.report(LEDGER, None, None, "what is trusted is of another network");
+            self.report_ledger("what is trusted is of another network");
         }
         let newest = trusted.and_then(|trusted| trusted.header().cloned());
         let height = newest.as_ref().map_or(0, |header| header.height);
         if !self.store.scan_heights_are_valid(height)? {
-            self.report(
-                LEDGER,
-                None,
-                None,
-                "how far blocks were looked through, and offers named, is not known",
-            );
+            self.report_ledger("how far blocks were looked through, and offers named, is not known");
         }
         for height in self.store.heights()? {
             let description = match self.is_header_valid(height) {
@@ -37,18 +32,18 @@ impl Checker {
                 Ok(false) => "the header is not the one that was certified".to_owned(),
                 Err(error) => error.to_string(),
             };
-            self.report(LEDGER, Some(height), None, description);
+            self.report_block(height, description);
         }
         for number in self.store.positioned_numbers()? {
             if let Err(error) = self.check_inclusion(number) {
-                self.report(LEDGER, None, None, error.to_string());
+                self.report_ledger(error.to_string());
             }
         }
         // A damaged record would also be reported for every subject it wrote.
         if self.faults.is_empty() {
             for subject in self.store.followed()? {
                 if let Err(error) = self.check_followed_subject(&subject, height) {
-                    self.report(LEDGER, None, None, error.to_string());
+                    self.report_ledger(error.to_string());
                 }
             }
         }
@@ -119,12 +114,12 @@ impl Checker {
     fn check_followed_subject(&mut self, subject: &Subject, newest: u64) -> Result<(), NodeError> {
         if self.store.synced_height(subject)? > Some(newest) {
             let description = format!("how far subject {subject} was asked about is not known");
-            self.report(LEDGER, None, None, description);
+            self.report_ledger(description);
         }
         let certified = self.store.followed_value(subject)?;
         let Some(row) = self.store.subject(subject)? else {
             if certified.is_some() {
-                self.report(LEDGER, None, None, format!("subject {subject} is missing"));
+                self.report_ledger(format!("subject {subject} is missing"));
             }
             return Ok(()); // the subject has no records
         };

@@ -132,7 +132,7 @@ pub fn fsck(folder: &Path) -> Result<FsckReport, NodeError> {
         Ok(head) => head,
         Err(error) => {
             let description = describe_fault(folder, error)?;
-            check.report(LEDGER, None, None, description);
+            check.report_ledger(description);
             None
         }
     };
@@ -144,7 +144,7 @@ pub fn fsck(folder: &Path) -> Result<FsckReport, NodeError> {
         && let Err(error) = check.check_states(head.as_ref())
     {
         let description = describe_fault(folder, error)?;
-        check.report(LEDGER, None, None, description);
+        check.report_ledger(description);
     }
     check.check_outbox();
     if !light {
@@ -239,6 +239,15 @@ impl Checker {
         }
     }
 
+    /// Reports a fault of the ledger that belongs to no block.
+    fn report_ledger(&mut self, description: impl Into<String>) {
+        self.report(LEDGER, None, None, description);
+    }
+
+    fn report_block(&mut self, height: u64, description: impl Into<String>) {
+        self.report(LEDGER, Some(height), None, description);
+    }
+
     /// Runs SQLite's integrity check.
     fn check_pages(&mut self) {
         let lines: Result<Vec<String>, _> = self
@@ -248,12 +257,12 @@ impl Checker {
             .and_then(|mut statement| statement.query_map([], |row| row.get(0))?.collect());
         match lines {
             Ok(lines) if lines == ["ok"] => {}
-            Ok(lines) => lines.into_iter().for_each(|line| self.report(LEDGER, None, None, line)),
-            Err(error) => self.report(LEDGER, None, None, error.to_string()),
+            Ok(lines) => lines.into_iter().for_each(|line| self.report_ledger(line)),
+            Err(error) => self.report_ledger(error.to_string()),
         }
         // An unreadable header is reported with its block.
         if matches!(self.store.format_fits_rules(), Ok(false)) {
-            self.report(LEDGER, None, None, "its format is not that of its rule set");
+            self.report_ledger("its format is not that of its rule set");
         }
     }
 
@@ -269,19 +278,17 @@ impl Checker {
             let row = match self.store.block_row(height) {
                 Ok(Some(row)) => row,
                 Ok(None) => {
-                    self.report(LEDGER, Some(height), None, "the block is missing");
+                    self.report_block(height, "the block is missing");
                     continue;
                 }
                 Err(error) => {
-                    self.report(LEDGER, Some(height), None, error.to_string());
+                    self.report_block(height, error.to_string());
                     continue;
                 }
             };
             if row.first != number {
-                self.report(
-                    LEDGER,
-                    Some(height),
-                    None,
+                self.report_block(
+                    height,
                     format!("its first record has number {}, expected {number}", row.first),
                 );
             }
@@ -295,13 +302,13 @@ impl Checker {
                     self.blocks.push(&block.header.id());
                     self.previous = Some(block.header);
                 }
-                Ok(None) => self.report(LEDGER, Some(height), None, "the block is missing"),
-                Err(error) => self.report(LEDGER, Some(height), None, error.to_string()),
+                Ok(None) => self.report_block(height, "the block is missing"),
+                Err(error) => self.report_block(height, error.to_string()),
             }
         }
         self.check_staged_records()?;
         if self.store.count_validator_sets()? != self.set_changes {
-            self.report(LEDGER, None, None, "a stored validator set is named by no block");
+            self.report_ledger("a stored validator set is named by no block");
         }
         Ok(self.previous.clone())
     }
@@ -314,17 +321,11 @@ impl Checker {
         self.set_changes += 1;
         match self.store.validators_at(header.height + 1) {
             Ok(Some(set)) if set.hash() == header.next_validators => self.validators = set,
-            _ => self.report(
-                LEDGER,
-                Some(header.height),
-                None,
-                "its next validator set differs from the stored one",
-            ),
+            _ => self.report_block(header.height, "its next validator set differs from the stored one"),
         }
     }
 
     fn check_header(&mut self, row: &BlockRow, header: &Header) {
-        let height = Some(row.height);
         let expected = self.previous.as_ref().map_or(self.genesis.network(), Header::id);
         let validators = self.validators.hash();
         let wrong = [
@@ -342,12 +343,7 @@ impl Checker {
             ),
         ];
         for (_, description) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
-            self.report(
-                LEDGER,
-                height,
-                None,
-                format!("{description} of the block is not what it must be"),
-            );
+            self.report_block(row.height, format!("{description} of the block is not what it must be"));
         }
     }
 
@@ -357,10 +353,10 @@ impl Checker {
             // A crash between storing the newest block and voting for it leaves it uncertified; the next start
             // completes it.
             None if height == newest => {}
-            None => self.report(LEDGER, Some(height), None, "the commit certificate is missing"),
+            None => self.report_block(height, "the commit certificate is missing"),
             Some(certificate) => {
                 if let Err(error) = certificate.verify(&block.header, &self.validators) {
-                    self.report(LEDGER, Some(height), None, format!("commit certificate: {error}"));
+                    self.report_block(height, format!("commit certificate: {error}"));
                 }
             }
         }
@@ -372,9 +368,9 @@ impl Checker {
         subjects.sort_unstable_by(|one, other| one.0.cmp(&other.0));
         let mut changes = Vec::with_capacity(subjects.len());
         for (subject, written) in &subjects {
-            let height = Some(written.changed);
+            let height = written.changed;
             let Some(row) = self.store.subject(subject)? else {
-                self.report(LEDGER, height, None, format!("subject {subject} is missing"));
+                self.report_block(height, format!("subject {subject} is missing"));
                 continue;
             };
             if row.frontier != written.tree
@@ -382,32 +378,23 @@ impl Checker {
                 || row.entry.changed != written.changed
                 || self.store.contiguous_record_numbers(row.number)? != written.records
             {
-                self.report(
-                    LEDGER,
+                self.report_block(
                     height,
-                    None,
                     format!("subject {subject} does not hold the records that wrote it"),
                 );
             }
             if self.store.subject_name(subject)?.as_deref() != Some(subject.as_str()) {
-                self.report(
-                    LEDGER,
-                    height,
-                    None,
-                    format!("subject {subject} stands under another name"),
-                );
+                self.report_block(height, format!("subject {subject} stands under another name"));
             }
             let state = self.store.state_bytes(subject)?.unwrap_or_default();
             changes.push((subject.index_key(), row.index_value(Hash::of(&state)).hash()));
         }
         let stored: i64 = self.store.connection.query_value("SELECT count(*) FROM subjects", [])?;
         if usize::try_from(stored) != Ok(subjects.len()) {
-            self.report(
-                LEDGER,
-                None,
-                None,
-                format!("{stored} subjects are stored, the records write {}", subjects.len()),
-            );
+            self.report_ledger(format!(
+                "{stored} subjects are stored, the records write {}",
+                subjects.len()
+            ));
         }
         let expected = head.map_or(ledger::index::EMPTY, |header| header.index_root);
         let nodes = std::collections::BTreeMap::new();
@@ -435,7 +422,7 @@ impl Checker {
     ) -> Result<(), NodeError> {
         let written = self.store.tree_height()?;
         if written > head.height || !self.store.is_tree_height_valid()? {
-            self.report(LEDGER, None, None, "how far the subject index is written is not known");
+            self.report_ledger("how far the subject index is written is not known");
         }
         let damaged = if written == head.height {
             let mut differing = false;
@@ -453,7 +440,7 @@ impl Checker {
             TreeCache::new().update(&self.store, &later)?.root != head.index_root
         };
         if damaged {
-            self.report(LEDGER, None, None, "the written subject index is damaged");
+            self.report_ledger("the written subject index is damaged");
         }
         Ok(())
     }
@@ -475,7 +462,7 @@ impl Checker {
                     self.report(LEDGER, None, Some(id), description);
                 }
             }
-            Err(error) => self.report(LEDGER, None, None, format!("outbox: {error}")),
+            Err(error) => self.report_ledger(format!("outbox: {error}")),
         }
         self.check_rejected_and_conflicting();
     }
@@ -499,7 +486,7 @@ impl Checker {
                         self.report(LEDGER, None, Some(record.id()), description);
                     }
                 }
-                Err(error) => self.report(LEDGER, None, None, format!("beside the outbox: {error}")),
+                Err(error) => self.report_ledger(format!("beside the outbox: {error}")),
             }
         }
     }

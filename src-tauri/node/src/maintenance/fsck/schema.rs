@@ -1,7 +1,6 @@
 //! Checks that the ledger database has exactly the expected tables and indexes.
 
 use super::Checker;
-use crate::store::LEDGER;
 use rusqlite::Connection;
 use std::collections::BTreeSet;
 
@@ -60,13 +59,13 @@ impl Checker {
             Ok((found, expected)) => {
                 let differing: Vec<SchemaObject> = found.symmetric_difference(&expected).cloned().collect();
                 for (name, _) in differing {
-                    self.report(LEDGER, None, None, format!("the {name} is not as it was made"));
+                    self.report_ledger(format!("the {name} is not as it was made"));
                 }
             }
-            Err(error) => self.report(LEDGER, None, None, error.to_string()),
+            Err(error) => self.report_ledger(error.to_string()),
         }
         if let Err(error) = scan_indexes(&self.store.connection) {
-            self.report(LEDGER, None, None, format!("an index: {error}"));
+            self.report_ledger(format!("an index: {error}"));
         }
     }
 }

@@ -45,7 +45,7 @@ impl Checker {
             Ok(Some(description)) => description,
             Err(error @ NodeError::Damaged { file: LEDGER, .. }) => {
                 let description = describe_fault(folder, error)?;
-                self.report(LEDGER, None, None, description);
+                self.report_ledger(description);
                 return Ok(());
             }
             Err(error) => describe_fault(folder, error)?,

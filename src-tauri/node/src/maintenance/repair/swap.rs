@@ -13,7 +13,7 @@ const QUARANTINE_DIR: &str = "damaged";
 fn sync_file(path: &Path) -> Result<(), NodeError> {
     std::fs::File::open(path)
         .and_then(|file| file.sync_all())
-        .map_err(NodeError::io(format!("save {}", path.display())))
+        .map_err(NodeError::io_at("save", path))
 }
 
 /// The staging folder of a ledger being rebuilt; deleted on drop.
@@ -24,7 +24,7 @@ impl StagedLedger {
         let path = folder.join(STAGING_DIR);
         let draft = Self(path);
         draft.clear();
-        std::fs::create_dir_all(&draft.0).map_err(NodeError::io(format!("make {}", draft.0.display())))?;
+        std::fs::create_dir_all(&draft.0).map_err(NodeError::io_at("make", &draft.0))?;
         Ok(draft)
     }
 
@@ -83,7 +83,7 @@ impl Quarantine {
 
     /// Preserves a database with its logs, as hard links if possible and as copies otherwise.
     pub fn preserve(&self, folder: &Path, name: &str) -> Result<(), NodeError> {
-        std::fs::create_dir_all(&self.0).map_err(NodeError::io(format!("make {}", self.0.display())))?;
+        std::fs::create_dir_all(&self.0).map_err(NodeError::io_at("make", &self.0))?;
         for part in ["", LOG_SUFFIXES[0], LOG_SUFFIXES[1]] {
             let name = format!("{name}{part}");
             let (from, to) = (folder.join(&name), self.0.join(&name));
@@ -104,7 +104,7 @@ impl Quarantine {
         if !verified {
             return Ok(Some(self.0));
         }
-        std::fs::remove_dir_all(&self.0).map_err(NodeError::io(format!("remove {}", self.0.display())))?;
+        std::fs::remove_dir_all(&self.0).map_err(NodeError::io_at("remove", &self.0))?;
         Ok(None)
     }
 }
