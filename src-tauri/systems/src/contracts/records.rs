@@ -129,7 +129,6 @@ impl Clause {
 /// `contracts.offered.1`: one side of an order offers the other a contract on it. Subject `contract:<us>:<number>`. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "ContractOffered")]
 pub struct ContractOffered {
     /// Our own number, 1–60 code points.
     pub number: String,
@@ -209,7 +208,6 @@ fn check_clause(clause: &Clause) -> Result<(), Violation> {
 /// `contracts.accepted.1`: the other side accepts, and the contract becomes binding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "ContractAccepted")]
 pub struct ContractAccepted {
     /// The contract.
     #[ts(type = "string")]
@@ -235,7 +233,6 @@ impl RecordBody for ContractAccepted {
 /// `contracts.declined.1`: an offered contract is declined or withdrawn.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "ContractDeclined")]
 pub struct ContractDeclined {
     /// The contract.
     #[ts(type = "string")]
@@ -256,7 +253,6 @@ impl RecordBody for ContractDeclined {
 /// `contracts.shown.1`: the seller presents the certificates that a clause requires.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "CertificateShown")]
 pub struct CertificateShown {
     /// The contract.
     #[ts(type = "string")]
@@ -288,7 +284,6 @@ impl RecordBody for CertificateShown {
 /// replaces any earlier claim on the clause, and is due when the dispute period ends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "ContractClaimed")]
 pub struct ContractClaimed {
     /// The contract.
     #[ts(type = "string")]
@@ -336,7 +331,6 @@ pub enum DisputeReason {
 /// `contracts.disputed.1`: the debtor disputes a claim in time. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "ClaimDisputed")]
 pub struct ClaimDisputed {
     /// The contract.
     #[ts(type = "string")]
@@ -429,7 +423,6 @@ impl RecordBody for SettlementAccepted {
 /// claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "ObligationMet")]
 pub struct ObligationMet {
     /// The contract.
     #[ts(type = "string")]

@@ -62,7 +62,6 @@ pub struct Trade {
 
 /// The deposit that the model recommends for a trade.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
-#[ts(rename = "DepositProposal")]
 pub struct DepositProposal {
     /// Whether the promise is honoured without a deposit.
     pub keeps: bool,
@@ -148,7 +147,6 @@ pub enum CurveParameter {
 
 /// A point of the curve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
-#[ts(rename = "DepositPoint")]
 pub struct DepositPoint {
     /// The value of the varied parameter.
     #[ts(type = "number")]

@@ -29,7 +29,6 @@ pub enum Purpose {
 /// the other's credit file and creates that if needed, so a firm that has not traded yet can be asked too.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "CreditInquired")]
 pub struct CreditInquired {
     /// Our own number, 1–60 code points.
     pub number: String,
@@ -61,7 +60,6 @@ impl RecordBody for CreditInquired {
 /// the inquirer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "CreditAnswered")]
 pub struct CreditAnswered {
     /// The inquiry.
     #[ts(type = "string")]
@@ -100,7 +98,6 @@ fn inquiry(subject: &Subject) -> Result<(), Violation> {
 /// `credit.read.1`: the inquirer's receipt for the answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "CreditRead")]
 pub struct CreditRead {
     /// The inquiry.
     #[ts(type = "string")]

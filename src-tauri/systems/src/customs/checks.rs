@@ -38,7 +38,6 @@ use ts_rs::TS;
 /// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-#[ts(rename = "FindingLevel")]
 pub enum FindingLevel {
     /// Two fields cannot both be true, or a rule forbids the value.
     Contradiction,
@@ -50,6 +49,7 @@ pub enum FindingLevel {
 
 /// A problem to correct or review before filing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+#[ts(optional_fields)]
 pub struct Finding {
     /// Which check found it: one of [`CHECKS`].
     #[ts(type = "string")]
@@ -60,7 +60,6 @@ pub struct Finding {
     pub field: String,
     /// The field that it conflicts with.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub against: Option<String>,
     /// The records that both fields come from.
     #[ts(type = "Array<string>")]
@@ -69,7 +68,6 @@ pub struct Finding {
     pub reason: LocalText,
     /// The id of the underlying rule in a rule pack.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub rule: Option<String>,
 }
 

@@ -42,29 +42,27 @@ pub struct Consignment {
 /// A line of goods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "GoodsToLand")]
+#[ts(rename = "GoodsToLand", optional_fields)]
 pub struct Goods {
     /// Tariff code, digits only.
     pub tariff: String,
     /// The description in the declaration.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub description: Option<String>,
     /// Country of origin, where it is declared.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub origin: Option<String>,
     /// The value of the line without freight.
     #[ts(type = "number")]
     pub value: i64,
     /// The ordinary rate of duty, if the user knows it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub rate: Option<Bps>,
 }
 
 /// One duty, tax or fee, with its rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+#[ts(optional_fields)]
 pub struct Charge {
     /// Its display name.
     pub what: LocalText,
@@ -77,7 +75,6 @@ pub struct Charge {
     pub count: Option<usize>,
     /// At which rate, where it is a share.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub rate: Option<Bps>,
     /// Paid with the purchase, not at the border.
     pub at_sale: bool,
@@ -87,7 +84,6 @@ pub struct Charge {
     pub source: String,
     /// The day the rule took effect.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub since: Option<Day>,
     /// The day the source was last reviewed.
     pub read: Day,
@@ -97,7 +93,6 @@ pub struct Charge {
 
 /// The landed cost of a consignment. All amounts are euro cents.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
-#[ts(rename = "LandedCost")]
 pub struct LandedCost {
     /// The goods.
     #[ts(type = "number")]

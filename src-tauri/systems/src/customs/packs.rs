@@ -25,7 +25,7 @@ pub enum Confidence {
 
 /// The id, source and validity period of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[ts(rename = "DatedRule")]
+#[ts(rename = "DatedRule", optional_fields)]
 pub struct RuleInfo {
     /// Its stable identifier: `eu-item-duty`.
     pub id: String,
@@ -37,11 +37,9 @@ pub struct RuleInfo {
     pub confidence: Confidence,
     /// First day in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub from: Option<Day>,
     /// First day no longer in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub until: Option<Day>,
 }
 
@@ -221,7 +219,6 @@ rule! {
 /// The European Union's rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "EuRules")]
 pub struct EuRules {
     /// Low-value limits.
     pub low_value: Vec<LowValue>,

@@ -160,7 +160,6 @@ impl Declaration {
 /// `customs.filed.1`: a declaration about a shipment. Subject `filing:<us>:<number>`. Private: `values`, `persons`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "FilingMade")]
 pub struct FilingMade {
     /// Our own reference (LRN), 1–22 letters, digits and hyphens.
     pub number: String,
@@ -198,7 +197,6 @@ impl RecordBody for FilingMade {
 /// decided on. Private: `values`, `persons`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "FilingAmended")]
 pub struct FilingAmended {
     /// The filing.
     #[ts(type = "string")]
@@ -231,7 +229,6 @@ impl RecordBody for FilingAmended {
 /// `customs.withdrawn.1`: withdraws the declaration, if no decision on it is in force.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "FilingWithdrawn")]
 pub struct FilingWithdrawn {
     /// The filing.
     #[ts(type = "string")]
@@ -260,7 +257,6 @@ impl RecordBody for FilingWithdrawn {
 /// prices.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "DocumentRequested")]
 pub struct DocumentRequested {
     /// The filing.
     #[ts(type = "string")]
@@ -288,7 +284,6 @@ impl RecordBody for DocumentRequested {
 /// `customs.supplied.1`: the declarant answers a request; files are sent as attachments. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "DocumentSupplied")]
 pub struct DocumentSupplied {
     /// The filing.
     #[ts(type = "string")]
@@ -359,7 +354,6 @@ impl Decision {
 /// `customs.decided.1`: signed by the authority that the filing names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "CustomsDecided")]
 pub struct CustomsDecided {
     /// The filing.
     #[ts(type = "string")]
@@ -413,7 +407,6 @@ impl RecordBody for CustomsDecided {
 /// `customs.appealed.1`: the declarant appeals a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "DecisionAppealed")]
 pub struct DecisionAppealed {
     /// The filing.
     #[ts(type = "string")]

@@ -9,18 +9,16 @@ use ts_rs::TS;
 /// Each at most 200 code points.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct LocalText {
     /// English.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub en: Option<String>,
     /// Simplified Chinese.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub zh: Option<String>,
     /// German.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub de: Option<String>,
 }
 
@@ -148,24 +146,21 @@ impl fmt::Display for Quantity {
 /// A place: by UN/LOCODE, GLN or name; a name is always given so that people can read it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct Place {
     /// Common name, 1–100 code points.
     pub name: String,
     /// ISO 3166-1 alpha-2.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub country: Option<String>,
     /// UN/LOCODE, five characters without space.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub locode: Option<String>,
     /// GS1 Global Location Number, 13 digits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub gln: Option<String>,
     /// Coordinates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub point: Option<Point>,
 }
 

@@ -22,7 +22,6 @@ pub struct Sale {
 
 /// An applicable export mode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
-#[ts(rename = "ExportChoice")]
 pub struct ExportChoice {
     /// The mode, with its requirements.
     pub mode: ExportMode,

@@ -111,7 +111,7 @@ impl RecordBody for ExceptionResolved {
 /// `logistics.corrected.1`: our own earlier record was wrong. Both stay visible.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "ShipmentCorrected")]
+#[ts(rename = "ShipmentCorrected", optional_fields)]
 pub struct Corrected {
     /// The shipment.
     #[ts(type = "string")]
@@ -123,11 +123,9 @@ pub struct Corrected {
     pub reason: CorrectionReason,
     /// The corrected place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub place: Option<Place>,
     /// The corrected time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub at: Option<EventTime>,
     /// Explanation, 1–1,000 code points.
     pub note: String,

@@ -39,6 +39,7 @@ pub struct Leg {
 /// `container:<number>`, `tracking:<number>` when given. The planner holds custody at first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct ShipmentPlanned {
     /// Our own shipment number, 1–60 code points.
     pub number: String,
@@ -50,11 +51,9 @@ pub struct ShipmentPlanned {
     pub legs: Vec<Leg>,
     /// Container number, ISO 6346.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub container: Option<String>,
     /// Postal or carrier tracking number (UPU S10 when it has that form).
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub tracking: Option<String>,
     /// Agreed delivery date.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -70,7 +69,6 @@ pub struct ShipmentPlanned {
         deserialize_with = "deserialize_later_member",
         skip_serializing_if = "Option::is_none"
     )]
-    #[ts(optional)]
     pub more_containers: Option<Vec<String>>,
     /// Number of the bill of lading or waybill, 1–60 code points.
     #[serde(
@@ -78,7 +76,6 @@ pub struct ShipmentPlanned {
         deserialize_with = "deserialize_later_member",
         skip_serializing_if = "Option::is_none"
     )]
-    #[ts(optional)]
     pub bill_of_lading: Option<String>,
     /// The customer's reference, 1–100 code points.
     #[serde(
@@ -86,7 +83,6 @@ pub struct ShipmentPlanned {
         deserialize_with = "deserialize_later_member",
         skip_serializing_if = "Option::is_none"
     )]
-    #[ts(optional)]
     pub reference: Option<String>,
     /// Name of the carrier, 1–100 code points.
     #[serde(
@@ -94,7 +90,6 @@ pub struct ShipmentPlanned {
         deserialize_with = "deserialize_later_member",
         skip_serializing_if = "Option::is_none"
     )]
-    #[ts(optional)]
     pub carrier: Option<String>,
     /// Vessel and voyage, or train; 1–60 code points.
     #[serde(
@@ -102,7 +97,6 @@ pub struct ShipmentPlanned {
         deserialize_with = "deserialize_later_member",
         skip_serializing_if = "Option::is_none"
     )]
-    #[ts(optional)]
     pub conveyance: Option<String>,
     /// Estimated arrival at the destination (DCSA event classifier EST).
     #[serde(
@@ -118,7 +112,6 @@ pub struct ShipmentPlanned {
         deserialize_with = "deserialize_later_member",
         skip_serializing_if = "Option::is_none"
     )]
-    #[ts(optional)]
     pub cargo: Option<Cargo>,
 }
 

@@ -39,20 +39,18 @@ impl Operator {
 /// 2026/1022).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct Identifiers {
     /// The merchant's identifier (M-PID, document code C127), 1–128 code points. On a listing, given only if it differs
     /// from the product's number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub merchant: Option<String>,
     /// The manufacturer's own (NS-PID, C128), 1–64 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub manufacturer: Option<String>,
     /// A standard identifier such as a GTIN (S-PID, C129), 1–128 code points; without it Y081 (none exists) is
     /// declared. On a listing, given only if it differs from the product's GTIN.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub standard: Option<String>,
 }
 
@@ -122,18 +120,16 @@ pub struct Claim {
 /// legal information is flagged rather than rejected, because the applicable law depends on the buyer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct Page {
     /// Description; at most 1,000 code points per language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub text: Option<LocalText>,
     /// Brand, 1–60 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub brand: Option<String>,
     /// Brand owner, 1–200 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub brand_owner: Option<String>,
     /// Country of origin, ISO 3166-1 alpha-2.
     pub origin: String,
@@ -147,15 +143,12 @@ pub struct Page {
     pub pictures: Vec<Picture>,
     /// Manufacturer (Article 19, letter a).
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub manufacturer: Option<Operator>,
     /// Responsible person in the EU (letter b); required if the manufacturer is not established there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub responsible: Option<Operator>,
     /// Warnings and safety information (letter d), each at most 1,000 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub warnings: Option<LocalText>,
     /// Identifiers for customs.
     pub identifiers: Identifiers,

@@ -19,18 +19,17 @@ const MAX_GRAMS: i64 = check::MAX_MILLIONTHS / check::MILLION * 1000;
 /// `supply-chain.product-defined.1`: a kind of goods. Subject `product:<us>:<number>` and, with a GTIN, `gs1:01/<gtin>`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct ProductDefined {
     /// Our own article number, 1–60 code points.
     pub number: String,
     /// GS1 Global Trade Item Number, 8, 12, 13 or 14 digits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub gtin: Option<String>,
     /// Product name.
     pub name: LocalText,
     /// Material, use and form, for customs and buyers.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub description: Option<LocalText>,
     /// The unit it is counted in.
     pub unit: Unit,
@@ -40,7 +39,6 @@ pub struct ProductDefined {
     pub net_grams: Option<i64>,
     /// Harmonized System code, 6 digits (HS 2022).
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub hs: Option<String>,
     /// National tariff number, 8 to 13 digits that begin with `hs`. From rule set 2 on.
     #[serde(
@@ -48,11 +46,9 @@ pub struct ProductDefined {
         deserialize_with = "deserialize_later_member",
         skip_serializing_if = "Option::is_none"
     )]
-    #[ts(optional)]
     pub tariff: Option<String>,
     /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub brought: Option<Provenance>,
 }
 
@@ -112,6 +108,7 @@ impl Amendable for ProductDefined {
 /// `supply-chain.lot-made.1`: creates a lot that was harvested, produced or bought in. Subject `lot:<us>:<number>`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct LotMade {
     /// Our own lot number, 1–60 code points.
     pub number: String,
@@ -132,15 +129,12 @@ pub struct LotMade {
     pub origin: String,
     /// The maker, if not the author; the record is then entered on its behalf.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub maker: Option<PartyRef>,
     /// The lot commits to the serial numbers of its pieces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub serials: Option<Serials>,
     /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub brought: Option<Provenance>,
 }
 
@@ -378,6 +372,7 @@ pub struct LotOutput {
 /// `supply-chain.processed.1`: input lots become output lots (EPCIS TransformationEvent).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct Processed {
     /// Inputs, 1–30.
     pub inputs: Vec<LotUse>,
@@ -389,11 +384,9 @@ pub struct Processed {
     pub at: EventTime,
     /// Explains why the mass out is more than the mass in (water taken up, packaging); without it that is refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub difference: Option<String>,
     /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub brought: Option<Provenance>,
 }
 

@@ -49,6 +49,7 @@ impl CertificateReference {
 /// `supply-chain.inspected.1`: goods were inspected, tested or certified. Commuting, so it blocks no other record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
 pub struct Inspected {
     /// The lot, item or product.
     #[ts(type = "string")]
@@ -57,11 +58,9 @@ pub struct Inspected {
     pub outcome: Outcome,
     /// The inspector, if not the author.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub inspector: Option<PartyRef>,
     /// The certificate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub certificate: Option<CertificateReference>,
     /// The contract for which it was made, which is notified of the outcome.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -69,13 +68,11 @@ pub struct Inspected {
     pub contract: Option<Subject>,
     /// Where.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub place: Option<Place>,
     /// When.
     pub at: EventTime,
     /// 1–1,000 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub note: Option<String>,
 }
 
@@ -133,7 +130,7 @@ pub enum CorrectionReason {
 /// `supply-chain.corrected.1`: our own earlier record was wrong. Both stay visible.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-#[ts(rename = "GoodsCorrected")]
+#[ts(rename = "GoodsCorrected", optional_fields)]
 pub struct Corrected {
     /// The lot or item it is about.
     #[ts(type = "string")]
@@ -145,15 +142,12 @@ pub struct Corrected {
     pub reason: CorrectionReason,
     /// The corrected quantity, for a lot.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub quantity: Option<Quantity>,
     /// The corrected place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub place: Option<Place>,
     /// The corrected time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
     pub at: Option<EventTime>,
     /// Explanation, 1–1,000 code points.
     pub note: String,
