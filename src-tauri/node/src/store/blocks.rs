@@ -96,7 +96,7 @@ impl Store {
             .query_first(
                 "SELECT header, certificate FROM blocks WHERE height = ?1",
                 [signed(height)],
-                |row| Ok((row.get(0)?, row.get(1)?)),
+                |row| row.try_into(),
             )
             .optional()?;
         found

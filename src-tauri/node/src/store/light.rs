@@ -222,7 +222,7 @@ impl Store {
         let counts: (i64, i64) = self.connection.query_first(
             "SELECT count(*), coalesce(sum(seen = 0), 0) FROM followed WHERE offered = 0",
             [],
-            |row| Ok((row.get(0)?, row.get(1)?)),
+            |row| row.try_into(),
         )?;
         Ok((unsigned(counts.0), unsigned(counts.1)))
     }
@@ -257,7 +257,7 @@ impl Store {
             .query_first(
                 "SELECT height, place, path FROM places WHERE number = ?1",
                 [signed(number)],
-                |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)),
+                |row| row.try_into(),
             )
             .optional()?;
         row.map(|(height, index, path)| {

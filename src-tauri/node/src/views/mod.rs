@@ -407,9 +407,7 @@ fn stored_height(folder: &Path, network: &Hash) -> Option<u64> {
     }
     let views = open_reader(&path, FILE, 1).ok()?;
     let (height, found_code, found): (i64, String, Vec<u8>) = views
-        .query_row("SELECT height, code, network FROM progress", [], |row| {
-            Ok((row.get(0)?, row.get(1)?, row.get(2)?))
-        })
+        .query_row("SELECT height, code, network FROM progress", [], |row| row.try_into())
         .ok()?;
     (!folder.join(DAMAGED_MARKER).exists() && found_code == code_hash() && found == network.as_bytes())
         .then(|| unsigned(height))

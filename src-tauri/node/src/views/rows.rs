@@ -229,7 +229,7 @@ impl<'a> RowWriter<'a> {
             .query_first(
                 "SELECT id, words, recall FROM rows WHERE subject = ?1",
                 [subject.as_str()],
-                |existing| Ok((existing.get(0)?, existing.get(1)?, existing.get(2)?)),
+                |existing| existing.try_into(),
             )
             .optional()?;
         if existing.is_none() {

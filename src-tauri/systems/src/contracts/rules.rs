@@ -59,7 +59,7 @@ fn contract_at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> 
             require(contract.stage == stage, "contracts.stage", "contract")?;
             Ok(contract)
         }
-        _ => Err(Violation::new("shared.subject-type", "contract")),
+        _ => Err(Violation::subject_type("contract")),
     }
 }
 
@@ -96,7 +96,7 @@ pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: u
 /// An order that has no contract yet.
 fn order_without_contract<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<OrderFacts<'a>, Violation> {
     let order = ctx.existing(subject, "order")?.order();
-    let order = order.ok_or_else(|| Violation::new("shared.subject-type", "order"))?;
+    let order = order.ok_or_else(|| Violation::subject_type("order"))?;
     require(order.contract.is_none(), "contracts.one", "order")?;
     Ok(order)
 }

@@ -57,7 +57,7 @@ fn check_inquiry(meta: &RecordMeta<'_>, record: &CreditInquired, ctx: &Context<'
 fn inquiry_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InquiryState, Violation> {
     match ctx.existing(subject, "inquiry")? {
         State::Inquiry(inquiry) => Ok(inquiry),
-        _ => Err(Violation::new("shared.subject-type", "inquiry")),
+        _ => Err(Violation::subject_type("inquiry")),
     }
 }
 
@@ -84,13 +84,13 @@ fn check_receipt(meta: &RecordMeta<'_>, record: &CreditRead, ctx: &Context<'_>) 
 fn guarantee_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a GuaranteeState, Violation> {
     match ctx.existing(subject, "guarantee")? {
         State::Guarantee(guarantee) => Ok(guarantee),
-        _ => Err(Violation::new("shared.subject-type", "guarantee")),
+        _ => Err(Violation::subject_type("guarantee")),
     }
 }
 
 fn contract_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<ContractFacts<'a>, Violation> {
     let contract = ctx.existing(subject, "contract")?.contract();
-    contract.ok_or_else(|| Violation::new("shared.subject-type", "contract"))
+    contract.ok_or_else(|| Violation::subject_type("contract"))
 }
 
 fn check_guarantee_offer(meta: &RecordMeta<'_>, record: &GuaranteeOffered, ctx: &Context<'_>) -> Result<(), Violation> {
@@ -163,13 +163,13 @@ fn check_guarantee_release(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Conte
 fn finance_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FinanceState, Violation> {
     match ctx.existing(subject, "finance")? {
         State::Finance(finance) => Ok(finance),
-        _ => Err(Violation::new("shared.subject-type", "finance")),
+        _ => Err(Violation::subject_type("finance")),
     }
 }
 
 fn invoice_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<InvoiceFacts<'a>, Violation> {
     let invoice = ctx.existing(subject, "invoice")?.invoice();
-    invoice.ok_or_else(|| Violation::new("shared.subject-type", "invoice"))
+    invoice.ok_or_else(|| Violation::subject_type("invoice"))
 }
 
 /// Checks that an invoice can be financed now.

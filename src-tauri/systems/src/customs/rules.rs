@@ -50,7 +50,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 fn filing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState, Violation> {
     match ctx.existing(subject, "filing")? {
         State::Filing(filing) => Ok(filing),
-        _ => Err(Violation::new("shared.subject-type", "filing")),
+        _ => Err(Violation::subject_type("filing")),
     }
 }
 
@@ -92,7 +92,7 @@ fn require_stage(filing: &FilingState, good: bool) -> Result<(), Violation> {
 
 fn check_new_filing(meta: &RecordMeta<'_>, record: &FilingMade, ctx: &Context<'_>) -> Result<(), Violation> {
     let shipment = ctx.existing(&record.shipment, "shipment")?.shipment();
-    let shipment = shipment.ok_or_else(|| Violation::new("shared.subject-type", "shipment"))?;
+    let shipment = shipment.ok_or_else(|| Violation::subject_type("shipment"))?;
     let planner = record.shipment.owner();
     let named = |party: &Party| {
         planner == Some(*party) || is_party(shipment.consignor, party) || is_party(shipment.consignee, party)

@@ -50,7 +50,7 @@ fn check_available(
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
     let facts = ctx.existing(&content.subject, "subject")?.goods();
-    let facts = facts.ok_or_else(|| Violation::new("shared.subject-type", "subject"))?;
+    let facts = facts.ok_or_else(|| Violation::subject_type("subject"))?;
     let (GoodsFacts::Lot {
         made_at: made, void, ..
     }

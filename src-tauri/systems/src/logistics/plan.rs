@@ -95,7 +95,7 @@ pub(super) fn check(
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
     let State::Shipment(state) = record.target(meta, ctx)? else {
-        return Err(Violation::new("shared.subject-type", "details.number"));
+        return Err(Violation::subject_type("details.number"));
     };
     let plan = &record.details;
     let orders = state.tells.iter().skip(state.held.len());

@@ -38,7 +38,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 pub(super) fn shipment_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ShipmentState, Violation> {
     match ctx.existing(subject, "shipment")? {
         State::Shipment(shipment) => Ok(shipment),
-        _ => Err(Violation::new("shared.subject-type", "shipment")),
+        _ => Err(Violation::subject_type("shipment")),
     }
 }
 

@@ -69,7 +69,7 @@ pub(crate) fn subject(subject: &Subject, types: &[&str], field: &str) -> Result<
     if types.contains(&type_of(subject)) {
         return Ok(());
     }
-    Err(Violation::new("shared.subject-type", field).with("types", types.join(", ")))
+    Err(Violation::subject_type(field).with("types", types.join(", ")))
 }
 
 /// Checks that a partner reference names a `partner` subject.

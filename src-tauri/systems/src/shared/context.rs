@@ -32,6 +32,11 @@ impl Violation {
         }
     }
 
+    /// `field` names a subject of the wrong type.
+    pub(crate) fn subject_type(field: &str) -> Self {
+        Self::new("shared.subject-type", field)
+    }
+
     /// Adds a message argument.
     pub(crate) fn with(mut self, name: &str, value: impl ToString) -> Self {
         self.values.insert(name.to_owned(), value.to_string());

@@ -18,7 +18,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     match payload {
         Payload::ProductAmended(record) => {
             let State::Product(product) = record.target(meta, ctx)? else {
-                return Err(Violation::new("shared.subject-type", "details.number"));
+                return Err(Violation::subject_type("details.number"));
             };
             // Prices on its listing are per unit.
             require_unchanged(product.listing.is_none() || product.unit == record.details.unit, "unit")
@@ -39,14 +39,14 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 fn product_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a ProductState, Violation> {
     match ctx.existing(subject, field)? {
         State::Product(product) => Ok(product),
-        _ => Err(Violation::new("shared.subject-type", field)),
+        _ => Err(Violation::subject_type(field)),
     }
 }
 
 fn lot_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a LotState, Violation> {
     match ctx.existing(subject, field)? {
         State::Lot(lot) => require(!lot.void, "supply-chain.never-made", field).map(|()| lot),
-        _ => Err(Violation::new("shared.subject-type", field)),
+        _ => Err(Violation::subject_type(field)),
     }
 }
 
@@ -211,7 +211,7 @@ fn goods_status<'a>(
         State::Serial(serial) => {
             require(!serial.void, "supply-chain.never-made", field).map(|()| (&serial.standing, Some(serial.at)))
         }
-        _ => Err(Violation::new("shared.subject-type", field)),
+        _ => Err(Violation::subject_type(field)),
     }
 }
 
@@ -254,7 +254,7 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
     let founded = match ctx.existing(&record.about, "about")? {
         State::Lot(lot) => lot.founded,
         State::Serial(serial) => serial.founded,
-        _ => return Err(Violation::new("shared.subject-type", "about")),
+        _ => return Err(Violation::subject_type("about")),
     };
     require(founded == record.record, "supply-chain.correct-unknown", "record")?;
     require(

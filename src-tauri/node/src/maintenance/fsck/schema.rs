@@ -19,7 +19,7 @@ type SchemaObject = (String, Option<String>);
 
 fn read_schema(file: &Connection) -> rusqlite::Result<BTreeSet<SchemaObject>> {
     let mut statement = file.prepare("SELECT type || ' ' || name || ' of ' || tbl_name, sql FROM sqlite_schema")?;
-    let rows = statement.query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    let rows = statement.query_map([], |row| row.try_into())?;
     rows.collect()
 }
 

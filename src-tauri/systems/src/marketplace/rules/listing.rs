@@ -38,7 +38,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState, Violation> {
     match ctx.existing(subject, "listing")? {
         State::Listing(listing) => Ok(listing),
-        _ => Err(Violation::new("shared.subject-type", "listing")),
+        _ => Err(Violation::subject_type("listing")),
     }
 }
 
@@ -73,7 +73,7 @@ fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -
 
 fn check_review_answered(meta: &RecordMeta<'_>, record: &ReviewAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
     let State::Review(review) = ctx.existing(&record.review, "review")? else {
-        return Err(Violation::new("shared.subject-type", "review"));
+        return Err(Violation::subject_type("review"));
     };
     let owns_listing = review.tells.iter().any(|listing| owned_by(listing, meta.party));
     require(owns_listing && !review.answered, "marketplace.review-reply", "review")

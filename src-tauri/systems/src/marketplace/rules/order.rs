@@ -46,7 +46,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 pub(super) fn order_state<'a>(subject: &Subject, field: &str, ctx: &Context<'a>) -> Result<&'a OrderState, Violation> {
     match ctx.existing(subject, field)? {
         State::Order(order) => Ok(order),
-        _ => Err(Violation::new("shared.subject-type", field)),
+        _ => Err(Violation::subject_type(field)),
     }
 }
 

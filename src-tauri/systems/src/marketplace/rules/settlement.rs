@@ -50,7 +50,7 @@ fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -
 /// Looks up an invoice and requires that it is not settled.
 fn unsettled_invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState, Violation> {
     let State::Invoice(invoice) = ctx.existing(subject, "invoice")? else {
-        return Err(Violation::new("shared.subject-type", "invoice"));
+        return Err(Violation::subject_type("invoice"));
     };
     require(!invoice.settled, "marketplace.settled", "invoice").map(|()| invoice.as_ref())
 }

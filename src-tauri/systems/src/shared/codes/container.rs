@@ -19,7 +19,7 @@ impl ContainerNumber {
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
-            return Err(CodeError::new(CodeRule::Empty, 0));
+            return Err(CodeRule::Empty.at(0));
         }
         for (at, c) in code.chars().enumerate() {
             let allowed = match at {
@@ -28,11 +28,11 @@ impl ContainerNumber {
                 _ => c.is_ascii_digit(),
             };
             if !allowed {
-                return Err(CodeError::new(CodeRule::Character, at));
+                return Err(CodeRule::Character.at(at));
             }
         }
         if code.len() != 11 {
-            return Err(CodeError::new(CodeRule::Length, code.len()));
+            return Err(CodeRule::Length.at(code.len()));
         }
         let sum: u32 = code
             .bytes()
@@ -41,7 +41,7 @@ impl ContainerNumber {
             .map(|(byte, place)| char_value(byte) << place)
             .sum();
         if u32::from(code.as_bytes()[10] - b'0') != sum % 11 % 10 {
-            return Err(CodeError::new(CodeRule::CheckDigit, 10));
+            return Err(CodeRule::CheckDigit.at(10));
         }
         Ok(Self(code))
     }

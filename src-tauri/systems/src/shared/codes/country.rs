@@ -66,12 +66,12 @@ pub(crate) fn is_country(text: &str) -> bool {
 
 fn check_listed(text: &str, list: &str) -> Result<(), CodeError> {
     if text.is_empty() {
-        return Err(CodeError::new(CodeRule::Empty, 0));
+        return Err(CodeRule::Empty.at(0));
     }
     if list_contains(list, text) {
         Ok(())
     } else {
-        Err(CodeError::new(CodeRule::Country, 0))
+        Err(CodeRule::Country.at(0))
     }
 }
 

@@ -163,14 +163,11 @@ impl DigitalLink {
     pub(super) fn from_elements(elements: Vec<(&'static str, String)>) -> Result<Self, CodeError> {
         for (place, (ai, value)) in elements.iter().enumerate() {
             let list: &[Ai] = if place == 0 { &KEYS } else { &QUALIFIERS };
-            let ai = list
-                .iter()
-                .find(|known| known.0 == *ai)
-                .ok_or(CodeError::new(CodeRule::Form, 0))?;
+            let ai = list.iter().find(|known| known.0 == *ai).ok_or(CodeRule::Form.at(0))?;
             check_shape(ai.2, value)?;
         }
         if elements.is_empty() {
-            Err(CodeError::new(CodeRule::Empty, 0))
+            Err(CodeRule::Empty.at(0))
         } else {
             Ok(Self { elements })
         }
@@ -183,7 +180,7 @@ pub fn normalise(uri: &str) -> Option<String> {
 }
 
 fn from_link(uri: &str) -> Result<DigitalLink, CodeError> {
-    let form = CodeError::new(CodeRule::Form, 0);
+    let form = CodeRule::Form.at(0);
     let rest = uri
         .strip_prefix("https://")
         .or_else(|| uri.strip_prefix("http://"))
@@ -218,8 +215,8 @@ fn from_pairs(pairs: &[&str]) -> Result<DigitalLink, CodeError> {
         let ai = list
             .iter()
             .find(|ai| matches_segment(ai, pair[0]))
-            .ok_or(CodeError::new(CodeRule::Form, 0))?;
-        let mut value = unescape(pair[1]).ok_or(CodeError::new(CodeRule::Character, 0))?;
+            .ok_or(CodeRule::Form.at(0))?;
+        let mut value = unescape(pair[1]).ok_or(CodeRule::Character.at(0))?;
         if ai.0 == "01" && matches!(value.len(), 8 | 12 | 13) {
             value = format!("{value:0>14}");
         }
@@ -234,7 +231,7 @@ fn check_shape(shape: Shape, value: &str) -> Result<(), CodeError> {
         if ok {
             Ok(())
         } else {
-            Err(CodeError::new(CodeRule::Length, value.len()))
+            Err(CodeRule::Length.at(value.len()))
         }
     };
     let tail = |digits: usize, check: fn(&str) -> Result<(), CodeError>| {

@@ -67,8 +67,8 @@ const SCHEMES: [Scheme; 16] = [
 
 /// Parses an EPC, EPC class or EPC pattern URN. A pattern denotes the class, so its `*` adds nothing.
 pub(super) fn read(urn: &str) -> Result<DigitalLink, CodeError> {
-    let body = urn.strip_prefix("urn:epc:").ok_or(CodeError::new(CodeRule::Form, 0))?;
-    let unknown = CodeError::new(CodeRule::Form, 8);
+    let body = urn.strip_prefix("urn:epc:").ok_or(CodeRule::Form.at(0))?;
+    let unknown = CodeRule::Form.at(8);
     let (kind, rest) = body.split_once(':').ok_or(unknown)?;
     let (name, value) = rest.split_once(':').ok_or(unknown)?;
     let pattern = kind == "idpat";
@@ -81,7 +81,7 @@ pub(super) fn read(urn: &str) -> Result<DigitalLink, CodeError> {
 }
 
 fn elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static str, String)>, CodeError> {
-    let form = CodeError::new(CodeRule::Form, 0);
+    let form = CodeRule::Form.at(0);
     let (prefix, rest) = value.split_once('.').ok_or(form)?;
     if !(6..=12).contains(&prefix.len()) || !prefix.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(form);
@@ -94,7 +94,7 @@ fn elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static
             .ok_or(form)?,
     };
     let mut key = key_digits(scheme.build, prefix, reference)?;
-    let plain = |text: &str| unescape(text).ok_or(CodeError::new(CodeRule::Character, value.len() - text.len()));
+    let plain = |text: &str| unescape(text).ok_or(CodeRule::Character.at(value.len() - text.len()));
     let mut qualifier = None;
     match (scheme.tail, tail) {
         (_, Some("*")) if pattern && !matches!(scheme.tail, Tail::Pieces(_)) => {}
@@ -120,12 +120,12 @@ fn elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static
 }
 
 fn key_digits(build: KeyLayout, prefix: &str, reference: &str) -> Result<String, CodeError> {
-    let wrong = CodeError::new(CodeRule::Length, prefix.len() + 1);
+    let wrong = CodeRule::Length.at(prefix.len() + 1);
     let digits = match build {
         KeyLayout::Free => {
             return unescape(reference)
                 .map(|text| format!("{prefix}{text}"))
-                .ok_or(CodeError::new(CodeRule::Character, prefix.len() + 1));
+                .ok_or(CodeRule::Character.at(prefix.len() + 1));
         }
         KeyLayout::Indicator(total) if prefix.len() + reference.len() == total && reference.is_ascii() => {
             let (first, others) = reference.split_at_checked(1).ok_or(wrong)?;
@@ -135,7 +135,7 @@ fn key_digits(build: KeyLayout, prefix: &str, reference: &str) -> Result<String,
         KeyLayout::Asset if prefix.len() + reference.len() == 12 => format!("0{prefix}{reference}"),
         _ => return Err(wrong),
     };
-    let check = mod10_check_digit(&digits).ok_or(CodeError::new(CodeRule::Character, prefix.len() + 1))?;
+    let check = mod10_check_digit(&digits).ok_or(CodeRule::Character.at(prefix.len() + 1))?;
     Ok(format!("{digits}{check}"))
 }
 

@@ -19,14 +19,14 @@ pub fn mod10_check_digit(digits: &str) -> Option<char> {
 /// Checks a digit string whose last digit is its GS1 check digit.
 pub(super) fn check_mod10(text: &str) -> Result<(), CodeError> {
     if text.is_empty() {
-        return Err(CodeError::new(CodeRule::Empty, 0));
+        return Err(CodeRule::Empty.at(0));
     }
     check_chars(text, |c| c.is_ascii_digit())?;
     let (body, last) = text.split_at(text.len() - 1);
     if mod10_check_digit(body).is_some_and(|digit| last.starts_with(digit)) {
         Ok(())
     } else {
-        Err(CodeError::new(CodeRule::CheckDigit, text.len() - 1))
+        Err(CodeRule::CheckDigit.at(text.len() - 1))
     }
 }
 
@@ -34,11 +34,11 @@ pub(super) fn check_mod10(text: &str) -> Result<(), CodeError> {
 fn numeric_key(text: &str, lengths: &[usize]) -> Result<String, CodeError> {
     let digits = compact(text);
     if digits.is_empty() {
-        return Err(CodeError::new(CodeRule::Empty, 0));
+        return Err(CodeRule::Empty.at(0));
     }
     check_chars(&digits, |c| c.is_ascii_digit())?;
     if !lengths.contains(&digits.len()) {
-        return Err(CodeError::new(CodeRule::Length, digits.len()));
+        return Err(CodeRule::Length.at(digits.len()));
     }
     check_mod10(&digits)?;
     Ok(digits)

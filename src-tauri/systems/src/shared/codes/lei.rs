@@ -19,15 +19,15 @@ impl Lei {
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
-            return Err(CodeError::new(CodeRule::Empty, 0));
+            return Err(CodeRule::Empty.at(0));
         }
         check_chars(&code, |c| c.is_ascii_alphanumeric())?;
         if code.len() != 20 {
-            return Err(CodeError::new(CodeRule::Length, code.len()));
+            return Err(CodeRule::Length.at(code.len()));
         }
         check_chars(&code[18..], |c| c.is_ascii_digit()).map_err(|e| e.shifted(18))?;
         if mod97(&code) != Some(1) {
-            return Err(CodeError::new(CodeRule::CheckDigit, 18));
+            return Err(CodeRule::CheckDigit.at(18));
         }
         Ok(Self(code))
     }

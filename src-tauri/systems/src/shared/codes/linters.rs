@@ -63,7 +63,7 @@ pub(super) fn csetnumeric(text: &str) -> Result<(), CodeError> {
 pub(super) fn nozeroprefix(text: &str) -> Result<(), CodeError> {
     csetnumeric(text)?;
     if text.starts_with('0') {
-        Err(CodeError::new(CodeRule::Range, 0))
+        Err(CodeRule::Range.at(0))
     } else {
         Ok(())
     }
@@ -72,22 +72,22 @@ pub(super) fn nozeroprefix(text: &str) -> Result<(), CodeError> {
 /// Two numbers of equal length, neither zero, the first not above the second.
 pub(super) fn pieceoftotal(text: &str) -> Result<(), CodeError> {
     if text.is_empty() {
-        return Err(CodeError::new(CodeRule::Empty, 0));
+        return Err(CodeRule::Empty.at(0));
     }
     csetnumeric(text)?;
     if text.len() % 2 == 1 {
-        return Err(CodeError::new(CodeRule::Length, 0));
+        return Err(CodeRule::Length.at(0));
     }
     let (piece, total) = text.split_at(text.len() / 2);
     let all_zero = |part: &str| part.bytes().all(|byte| byte == b'0');
     if all_zero(piece) {
-        return Err(CodeError::new(CodeRule::Range, 0));
+        return Err(CodeRule::Range.at(0));
     }
     if all_zero(total) {
-        return Err(CodeError::new(CodeRule::Range, piece.len()));
+        return Err(CodeRule::Range.at(piece.len()));
     }
     if piece > total {
-        Err(CodeError::new(CodeRule::Range, 0))
+        Err(CodeRule::Range.at(0))
     } else {
         Ok(())
     }
@@ -96,11 +96,11 @@ pub(super) fn pieceoftotal(text: &str) -> Result<(), CodeError> {
 /// Zeros only.
 pub(super) fn zero(text: &str) -> Result<(), CodeError> {
     if text.is_empty() {
-        return Err(CodeError::new(CodeRule::Empty, 0));
+        return Err(CodeRule::Empty.at(0));
     }
     if text.bytes().all(|byte| byte == b'0') {
         Ok(())
     } else {
-        Err(CodeError::new(CodeRule::Range, 0))
+        Err(CodeRule::Range.at(0))
     }
 }

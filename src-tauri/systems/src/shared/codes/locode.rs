@@ -23,13 +23,13 @@ impl UnLocode {
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
-            return Err(CodeError::new(CodeRule::Empty, 0));
+            return Err(CodeRule::Empty.at(0));
         }
         if let Some(at) = code.chars().enumerate().position(|(at, c)| !allowed(at, c)) {
-            return Err(CodeError::new(CodeRule::Character, at));
+            return Err(CodeRule::Character.at(at));
         }
         if code.len() != 5 {
-            return Err(CodeError::new(CodeRule::Length, code.len()));
+            return Err(CodeRule::Length.at(code.len()));
         }
         let country = &code[..2];
         if !matches!(country, "XZ" | "XK") {

@@ -53,6 +53,11 @@ pub enum CodeRule {
 }
 
 impl CodeRule {
+    /// The error of breaking this rule at a character.
+    pub(crate) fn at(self, position: usize) -> CodeError {
+        CodeError::new(self, position)
+    }
+
     /// The rule's message key.
     pub fn id(self) -> &'static str {
         match self {
@@ -102,7 +107,7 @@ pub(crate) fn compact(text: &str) -> String {
 /// Fails at the first character for which `allowed` is false.
 pub(crate) fn check_chars(text: &str, allowed: impl Fn(char) -> bool) -> Result<(), CodeError> {
     match text.chars().position(|c| !allowed(c)) {
-        Some(at) => Err(CodeError::new(CodeRule::Character, at)),
+        Some(at) => Err(CodeRule::Character.at(at)),
         None => Ok(()),
     }
 }

@@ -51,7 +51,7 @@ impl S10 {
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
-            return Err(CodeError::new(CodeRule::Empty, 0));
+            return Err(CodeRule::Empty.at(0));
         }
         for (at, c) in code.chars().enumerate() {
             let allowed = if (2..11).contains(&at) {
@@ -60,11 +60,11 @@ impl S10 {
                 c.is_ascii_uppercase()
             };
             if !allowed {
-                return Err(CodeError::new(CodeRule::Character, at));
+                return Err(CodeRule::Character.at(at));
             }
         }
         if code.len() != 13 {
-            return Err(CodeError::new(CodeRule::Length, code.len()));
+            return Err(CodeRule::Length.at(code.len()));
         }
         CountryCode::parse(&code[11..]).map_err(|e| e.shifted(11))?;
         let digits = code.as_bytes();
@@ -79,7 +79,7 @@ impl S10 {
             other => other,
         };
         if u32::from(digits[10] - b'0') != check {
-            return Err(CodeError::new(CodeRule::CheckDigit, 10));
+            return Err(CodeRule::CheckDigit.at(10));
         }
         Ok(Self(code))
     }

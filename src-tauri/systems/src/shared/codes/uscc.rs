@@ -27,22 +27,22 @@ impl Uscc {
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
-            return Err(CodeError::new(CodeRule::Empty, 0));
+            return Err(CodeRule::Empty.at(0));
         }
         let mut values = Vec::with_capacity(18);
         for (at, c) in code.chars().enumerate() {
-            let value = ALPHABET.find(c).ok_or(CodeError::new(CodeRule::Character, at))?;
+            let value = ALPHABET.find(c).ok_or(CodeRule::Character.at(at))?;
             if (2..8).contains(&at) && !c.is_ascii_digit() {
-                return Err(CodeError::new(CodeRule::Character, at));
+                return Err(CodeRule::Character.at(at));
             }
             values.push(value);
         }
         if values.len() != 18 {
-            return Err(CodeError::new(CodeRule::Length, values.len()));
+            return Err(CodeRule::Length.at(values.len()));
         }
         let sum: usize = values.iter().zip(WEIGHTS).map(|(value, weight)| value * weight).sum();
         if values[17] != (31 - sum % 31) % 31 {
-            return Err(CodeError::new(CodeRule::CheckDigit, 17));
+            return Err(CodeRule::CheckDigit.at(17));
         }
         Ok(Self(code))
     }

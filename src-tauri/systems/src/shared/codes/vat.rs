@@ -89,7 +89,7 @@ impl EuVat {
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let (number, issuer) = parse_format(text)?;
         if !(issuer.check)(&number[2..]) {
-            return Err(CodeError::new(CodeRule::CheckDigit, number.len() - 1));
+            return Err(CodeRule::CheckDigit.at(number.len() - 1));
         }
         Ok(Self(number))
     }
@@ -116,10 +116,10 @@ fn parse_format(text: &str) -> Result<(String, &'static VatIssuer), CodeError> {
         .map(|c| c.to_ascii_uppercase())
         .collect();
     if number.is_empty() {
-        return Err(CodeError::new(CodeRule::Empty, 0));
+        return Err(CodeRule::Empty.at(0));
     }
     let issuer = ISSUERS.iter().find(|issuer| number.starts_with(issuer.prefix));
-    let issuer = issuer.ok_or(CodeError::new(CodeRule::Country, 0))?;
+    let issuer = issuer.ok_or(CodeRule::Country.at(0))?;
     let rest = &number[2..];
     if issuer.forms.iter().any(|form| first_mismatch(form, rest).is_none()) {
         return Ok((number, issuer));
@@ -127,8 +127,8 @@ fn parse_format(text: &str) -> Result<(String, &'static VatIssuer), CodeError> {
     let same_length = issuer.forms.iter().filter(|form| form.len() == rest.chars().count());
     let furthest = same_length.filter_map(|form| first_mismatch(form, rest)).max();
     Err(match furthest {
-        Some(at) => CodeError::new(CodeRule::Character, at + 2),
-        None => CodeError::new(CodeRule::Length, number.chars().count()),
+        Some(at) => CodeRule::Character.at(at + 2),
+        None => CodeRule::Length.at(number.chars().count()),
     })
 }
 
