@@ -4,6 +4,9 @@ use crate::membership::BadInvitation;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+/// The result of a node operation.
+pub type Result<T, E = NodeError> = std::result::Result<T, E>;
+
 /// An error from a node operation.
 #[derive(Debug, thiserror::Error)]
 pub enum NodeError {

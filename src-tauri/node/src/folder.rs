@@ -1,7 +1,7 @@
 //! The data folder and its lock, which prevents two processes from writing the same ledger; also atomic file writes
 //! and the last step of a restore, which opening the folder completes.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::membership::INVITATION_FILE;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -47,7 +47,7 @@ impl DataFolder {
     ///
     /// # Errors
     /// [`NodeError::InUse`] if another process holds it; [`NodeError::Io`] if it cannot be created.
-    pub fn open(path: impl Into<PathBuf>) -> Result<Self, NodeError> {
+    pub fn open(path: impl Into<PathBuf>) -> Result<Self> {
         let folder = Self::open_for_restore(path)?;
         finish_restore(&folder.path)?;
         Ok(folder)
@@ -57,7 +57,7 @@ impl DataFolder {
     ///
     /// # Errors
     /// As [`Self::open`].
-    pub fn open_for_restore(path: impl Into<PathBuf>) -> Result<Self, NodeError> {
+    pub fn open_for_restore(path: impl Into<PathBuf>) -> Result<Self> {
         let path = path.into();
         std::fs::create_dir_all(&path).map_err(NodeError::io_at("make", &path))?;
         let file = path.join(LOCK);
@@ -115,7 +115,7 @@ impl DataFolder {
     ///
     /// # Errors
     /// The lock file cannot be written.
-    pub fn announce(&self, url: &str, token: &str) -> Result<(), NodeError> {
+    pub fn announce(&self, url: &str, token: &str) -> Result<()> {
         self.write_holder(&LockHolder {
             pid: std::process::id(),
             url: url.to_owned(),
@@ -134,7 +134,7 @@ impl DataFolder {
         (!holder.url.is_empty()).then_some((holder.url, holder.token))
     }
 
-    fn write_holder(&self, holder: &LockHolder) -> Result<(), NodeError> {
+    fn write_holder(&self, holder: &LockHolder) -> Result<()> {
         let text = serde_json::to_vec(holder).unwrap_or_default();
         let mut file = self.lock.lock();
         file.set_len(0)
@@ -160,7 +160,7 @@ fn read_holder(path: &Path) -> Option<LockHolder> {
 ///
 /// # Errors
 /// If the write fails.
-pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<(), NodeError> {
+pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<()> {
     let temp = path.with_extension("new");
     let failed = || NodeError::io_at("write", path);
     let mut options = OpenOptions::new();
@@ -179,7 +179,7 @@ pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<(), NodeError> {
 ///
 /// # Errors
 /// If the rename or the folder sync fails.
-pub fn rename(temp: &Path, path: &Path) -> Result<(), NodeError> {
+pub fn rename(temp: &Path, path: &Path) -> Result<()> {
     std::fs::rename(temp, path).map_err(NodeError::io_at("name", path))?;
     // Where folders cannot be opened (Windows), names are saved with the file.
     if let Some(folder) = path.parent().and_then(|folder| File::open(folder).ok()) {
@@ -194,7 +194,7 @@ pub fn rename(temp: &Path, path: &Path) -> Result<(), NodeError> {
 ///
 /// # Errors
 /// If the ledger cannot be moved into place.
-pub fn finish_restore(folder: &Path) -> Result<(), NodeError> {
+pub fn finish_restore(folder: &Path) -> Result<()> {
     let restored = folder.join(RESTORED);
     if !folder.join(LEDGER).exists() {
         if !restored.exists() {
@@ -215,7 +215,7 @@ pub fn finish_restore(folder: &Path) -> Result<(), NodeError> {
 }
 
 /// Removes a database's WAL and shared-memory files.
-pub fn remove_logs(folder: &Path, name: &str) -> Result<(), NodeError> {
+pub fn remove_logs(folder: &Path, name: &str) -> Result<()> {
     for log in LOG_SUFFIXES {
         remove(&folder.join(format!("{name}{log}")))?;
     }
@@ -223,12 +223,12 @@ pub fn remove_logs(folder: &Path, name: &str) -> Result<(), NodeError> {
 }
 
 /// Removes a database.
-pub fn remove_database(folder: &Path, name: &str) -> Result<(), NodeError> {
+pub fn remove_database(folder: &Path, name: &str) -> Result<()> {
     remove(&folder.join(name))?;
     remove_logs(folder, name)
 }
 
-fn remove(path: &Path) -> Result<(), NodeError> {
+fn remove(path: &Path) -> Result<()> {
     match std::fs::remove_file(path) {
         Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(NodeError::io_at("remove", path)(error)),
         _ => Ok(()),

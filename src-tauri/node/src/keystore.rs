@@ -4,7 +4,7 @@
 //! (draft-irtf-cfrg-xchacha-03) with the header as associated data. A passphrase is stretched with Argon2id (RFC 9106;
 //! 64 MiB, 3 passes, 1 lane: above its second recommended choice for one lane). Keys never leave this process.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, write_atomic};
 use argon2::{Algorithm, Argon2, Params, Version};
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
@@ -89,7 +89,7 @@ impl Keystore {
     ///
     /// # Errors
     /// [`NodeError::KeysExist`], [`NodeError::PassphraseTooShort`], [`NodeError::NoKeychain`], or it cannot be written.
-    pub fn create(folder: &DataFolder, lock: &KeyLock) -> Result<Self, NodeError> {
+    pub fn create(folder: &DataFolder, lock: &KeyLock) -> Result<Self> {
         let path = folder.path().join(FILE);
         if path.exists() {
             return Err(NodeError::KeysExist(folder.path().to_path_buf()));
@@ -130,7 +130,7 @@ impl Keystore {
     ///
     /// # Errors
     /// [`NodeError::NoKeys`], [`NodeError::WrongPassphrase`], [`NodeError::NoKeychain`], or the file is damaged.
-    pub fn open(folder: &DataFolder, lock: &KeyLock) -> Result<Self, NodeError> {
+    pub fn open(folder: &DataFolder, lock: &KeyLock) -> Result<Self> {
         let path = folder.path().join(FILE);
         let file = read(&path)?;
         let sealing = sealing_key(&file.header, lock)?;
@@ -159,7 +159,7 @@ impl Keystore {
     ///
     /// # Errors
     /// As [`Keystore::open`].
-    pub(crate) fn verify_file(folder: &Path, passphrase: Option<&str>) -> Result<(), NodeError> {
+    pub(crate) fn verify_file(folder: &Path, passphrase: Option<&str>) -> Result<()> {
         let file = read(&folder.join(FILE))?;
         let header = &file.header;
         let bytes = |text: &str| hex::decode(text).map_or(0, |bytes| bytes.len());
@@ -190,7 +190,7 @@ impl Keystore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn get_or_create(&mut self, name: &str) -> Result<PublicKey, NodeError> {
+    pub fn get_or_create(&mut self, name: &str) -> Result<PublicKey> {
         // The seeds include keys that were taken.
         if let Some(seed) = self.seeds.get(name) {
             return Ok(SecretKey::from_seed(seed).public());
@@ -239,7 +239,7 @@ impl Keystore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn set_party(&mut self, party: Party) -> Result<(), NodeError> {
+    pub fn set_party(&mut self, party: Party) -> Result<()> {
         if self.header.party == Some(party) {
             return Ok(());
         }
@@ -257,7 +257,7 @@ impl Keystore {
     ///
     /// # Errors
     /// If the operating system has no randomness.
-    pub fn export_key(&self, name: &str, secret: &[u8; 32]) -> Result<Option<String>, NodeError> {
+    pub fn export_key(&self, name: &str, secret: &[u8; 32]) -> Result<Option<String>> {
         let Some(seed) = self.seeds.get(name) else {
             return Ok(None);
         };
@@ -278,7 +278,7 @@ impl Keystore {
     ///
     /// # Errors
     /// [`NodeError::WrongPassphrase`] if the secret or name is wrong or the text was altered; or if the write fails.
-    pub fn import_key(&mut self, name: &str, exported: &str, secret: &[u8; 32]) -> Result<PublicKey, NodeError> {
+    pub fn import_key(&mut self, name: &str, exported: &str, secret: &[u8; 32]) -> Result<PublicKey> {
         let seed = decrypt_exported(name, exported, secret).ok_or(NodeError::WrongPassphrase)?;
         let key = SecretKey::from_seed(&seed);
         let public = key.public();
@@ -299,7 +299,7 @@ impl Keystore {
     ///
     /// # Errors
     /// It cannot be renamed.
-    pub fn archive_key_file(folder: &DataFolder) -> Result<Option<PathBuf>, NodeError> {
+    pub fn archive_key_file(folder: &DataFolder) -> Result<Option<PathBuf>> {
         let path = folder.path().join(FILE);
         if !path.exists() {
             return Ok(None);
@@ -318,7 +318,7 @@ impl Keystore {
         self.keys.keys().cloned().collect()
     }
 
-    fn save(&self) -> Result<(), NodeError> {
+    fn save(&self) -> Result<()> {
         let nonce = crate::random::<24>()?;
         let plain: BTreeMap<&String, String> = self
             .seeds
@@ -339,7 +339,7 @@ impl Keystore {
     }
 }
 
-fn read(path: &Path) -> Result<SealedFile, NodeError> {
+fn read(path: &Path) -> Result<SealedFile> {
     let bytes = match std::fs::read(path) {
         Ok(bytes) => bytes,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
@@ -354,7 +354,7 @@ fn read(path: &Path) -> Result<SealedFile, NodeError> {
     Ok(file)
 }
 
-fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<BTreeMap<String, Zeroizing<[u8; 32]>>, NodeError> {
+fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<BTreeMap<String, Zeroizing<[u8; 32]>>> {
     let damaged = || NodeError::damaged(FILE, "not in the form we write");
     let nonce: [u8; 24] = hex::decode(&file.nonce)
         .ok()
@@ -400,7 +400,7 @@ fn decrypt_exported(name: &str, exported: &str, secret: &[u8; 32]) -> Option<Zer
     Some(Zeroizing::new(seed))
 }
 
-fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 32]>, NodeError> {
+fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 32]>> {
     let mut key = Zeroizing::new([0; 32]);
     match lock {
         KeyLock::Passphrase(_) if header.lock != "argon2id" => return Err(NodeError::WrongPassphrase),
@@ -428,7 +428,7 @@ fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 3
     Ok(key)
 }
 
-fn keychain(header: &SealedHeader) -> Result<keyring::Entry, NodeError> {
+fn keychain(header: &SealedHeader) -> Result<keyring::Entry> {
     keyring::Entry::new(KEYCHAIN_SERVICE, &header.salt).map_err(no_keychain)
 }
 

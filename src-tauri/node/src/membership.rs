@@ -1,6 +1,6 @@
 //! The membership files with which firms found and join a network: validator descriptors and invitations.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::{Anchor, Checkpoint, Genesis, Party, PublicKey, Trusted};
 use serde::{Deserialize, Serialize};
 use std::path::Path;
@@ -147,7 +147,7 @@ impl Invitation {
     ///
     /// # Errors
     /// [`BadInvitation`] if its checkpoint is invalid or of another network.
-    pub fn trusted(&self) -> Result<Trusted, NodeError> {
+    pub fn trusted(&self) -> Result<Trusted> {
         match &self.checkpoint {
             None => Ok(Trusted::from_anchor(&Anchor::of(self.genesis.clone()))),
             Some(checkpoint) if *checkpoint.genesis() != self.genesis => Err(BadInvitation::OtherNetwork.into()),
@@ -160,7 +160,7 @@ impl Invitation {
     ///
     /// # Errors
     /// [`BadInvitation`] with the reason.
-    pub fn parse(bytes: &[u8]) -> Result<Self, NodeError> {
+    pub fn parse(bytes: &[u8]) -> Result<Self> {
         let invitation: Self =
             serde_json::from_slice(bytes).map_err(|error| BadInvitation::Unreadable(error.to_string()))?;
         if invitation.seats.len() > MAX_VALIDATORS {
@@ -183,7 +183,7 @@ impl Invitation {
     ///
     /// # Errors
     /// If the file cannot be read or parsed.
-    pub fn load(folder: &Path) -> Result<Option<Self>, NodeError> {
+    pub fn load(folder: &Path) -> Result<Option<Self>> {
         use std::io::Read;
         let path = folder.join(INVITATION_FILE);
         let file = match std::fs::File::open(&path) {
@@ -206,7 +206,7 @@ impl Invitation {
     ///
     /// # Errors
     /// The file cannot be written.
-    pub fn save(&self, folder: &Path) -> Result<(), NodeError> {
+    pub fn save(&self, folder: &Path) -> Result<()> {
         crate::folder::write_atomic(&folder.join(INVITATION_FILE), self.to_text().as_bytes())
     }
 }

@@ -1,7 +1,7 @@
 //! The `Payload` enum: the typed body of a record, with one variant per record kind.
 
 use crate::shared::amendment::Amendment;
-use crate::shared::context::{AccessSet, Lookup, Violation};
+use crate::shared::context::{AccessSet, Lookup, Result, Violation};
 use crate::shared::disclosure;
 use crate::shared::goods::EventTime;
 use crate::shared::propagation::{is_optional_subscriber, transitive_subscribers};
@@ -194,7 +194,7 @@ impl Payload {
     /// # Errors
     /// `shared.kind-unknown`, `shared.body` (a member is missing, unknown or of the wrong type), or the rule of the
     /// first malformed field.
-    pub fn parse(kind: &Kind, body_json: &str) -> Result<Self, Violation> {
+    pub fn parse(kind: &Kind, body_json: &str) -> Result<Self> {
         let unknown = || Violation::new("shared.kind-unknown", "kind").with("kind", kind);
         let payload = Self::read(kind.as_str(), body_json)
             .ok_or_else(unknown)?
@@ -220,13 +220,13 @@ impl Payload {
     ///
     /// # Errors
     /// The rule of the first malformed field.
-    pub fn access_set(&self, party: &Party) -> Result<AccessSet, Violation> {
+    pub fn access_set(&self, party: &Party) -> Result<AccessSet> {
         self.record_body().validate()?;
         self.access_set_unchecked(party)
     }
 
     /// Like [`Payload::access_set`], for a body that is already validated.
-    pub(crate) fn access_set_unchecked(&self, party: &Party) -> Result<AccessSet, Violation> {
+    pub(crate) fn access_set_unchecked(&self, party: &Party) -> Result<AccessSet> {
         let mut access = AccessSet::default();
         self.record_body().declare_access(party, &mut access)?;
         access.normalise()
@@ -247,7 +247,7 @@ impl Payload {
         &self,
         party: &Party,
         subscribers_of: impl Fn(&Subject) -> Option<Vec<Subject>>,
-    ) -> Result<AccessSet, Violation> {
+    ) -> Result<AccessSet> {
         let access = self.access_set(party)?;
         match self.propagates() {
             true => {

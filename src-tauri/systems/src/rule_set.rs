@@ -3,7 +3,7 @@
 //! There is one copy of the rules. Where a later set differs, the code asks [`Alliance::rules`](crate::Alliance::rules).
 
 use crate::Payload;
-use crate::shared::context::{Violation, require};
+use crate::shared::context::{Result, require};
 use ledger::{Hash, Kind};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
@@ -63,7 +63,7 @@ impl RuleSet {
     }
 
     /// Rejects a payload that a node with only this rule set could not parse.
-    pub(crate) fn admits(self, payload: &Payload) -> Result<(), Violation> {
+    pub(crate) fn admits(self, payload: &Payload) -> Result<()> {
         match self {
             Self::One => {
                 uses_only(&SET_1_KINDS, payload)?;
@@ -95,7 +95,7 @@ const fn has_later_members(payload: &Payload) -> bool {
     }
 }
 
-fn uses_only(kinds: &BTreeSet<String>, payload: &Payload) -> Result<(), Violation> {
+fn uses_only(kinds: &BTreeSet<String>, payload: &Payload) -> Result<()> {
     require(kinds.contains(payload.kind_text()), "shared.rule-set", "")?;
     let Payload::MandateGranted(mandate) = payload else {
         return Ok(());

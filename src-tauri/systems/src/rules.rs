@@ -1,6 +1,6 @@
 //! The validation pipeline that every record passes, and the catalogue of all rules.
 
-use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Rule, Violation};
+use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Result, Rule, Violation};
 use crate::shared::rules as common;
 use crate::shared::{amendment, propagation, provenance};
 use crate::{Payload, alliance, contracts, credit, customs, logistics, marketplace, parties, supply_chain};
@@ -19,7 +19,7 @@ impl ValidatedPayload {
     ///
     /// # Errors
     /// The first violated rule; see [`Payload::parse`].
-    pub fn parse(record: &Record) -> Result<Self, Violation> {
+    pub fn parse(record: &Record) -> Result<Self> {
         let payload = Payload::parse(record.kind(), record.body_json())?;
         let access = payload.access_set_unchecked(record.party())?;
         Self::with_access_modes(record, payload, &access)
@@ -29,7 +29,7 @@ impl ValidatedPayload {
     ///
     /// # Errors
     /// The first violated rule.
-    pub fn from_payload(record: &Record, payload: Payload) -> Result<Self, Violation> {
+    pub fn from_payload(record: &Record, payload: Payload) -> Result<Self> {
         if record.kind().as_str() != payload.kind_text() {
             return Err(Violation::new("shared.kind-differs", "kind"));
         }
@@ -37,7 +37,7 @@ impl ValidatedPayload {
         Self::with_access_modes(record, payload, &access)
     }
 
-    fn with_access_modes(record: &Record, payload: Payload, access: &AccessSet) -> Result<Self, Violation> {
+    fn with_access_modes(record: &Record, payload: Payload, access: &AccessSet) -> Result<Self> {
         let accesses = common::check_access_lists(record, access, payload.propagates())?;
         Ok(Self { payload, accesses })
     }
@@ -71,7 +71,7 @@ pub fn authority_subjects(author: &Party) -> [Subject; 3] {
 ///
 /// # Errors
 /// The first violated rule. [`rules`] lists them all.
-pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -> Result<()> {
     let ValidatedPayload { payload, accesses } = validated;
     ctx.alliance.rules.admits(payload)?;
     let [author, membership, validators] = authority_subjects(record.party());

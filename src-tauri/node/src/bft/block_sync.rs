@@ -4,7 +4,7 @@ use super::message::{self, DecidedBlock, PeerMessage};
 use super::{BftAction, BftNode, Now, Recipient};
 use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::store::Store;
 use consensus::WalEntry;
 use ledger::{CommitCertificate, Hash, Header, PublicKey, Record};
@@ -130,7 +130,7 @@ pub struct PeerHeights {
 }
 
 /// Loads decided blocks starting at `from`, as many as fit in one response.
-pub fn decided_blocks(store: &Store, from: u64) -> Result<Vec<DecidedBlock>, NodeError> {
+pub fn decided_blocks(store: &Store, from: u64) -> Result<Vec<DecidedBlock>> {
     let mut bytes = 0;
     let mut blocks = Vec::new();
     for height in from..from.saturating_add(MAX_BLOCKS_PER_RESPONSE) {
@@ -185,7 +185,7 @@ impl BftNode {
         header: &Header,
         certificate: &CommitCertificate,
         candidates: &[Arc<Candidate>],
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         if header.height != chain.height() + 1 {
             return Ok(());
         }
@@ -228,7 +228,7 @@ impl BftNode {
 
     /// Logs a height we may not have voted at before its block is committed, so that a restart does not take the vote
     /// log for stale. A log that really is stale stays so until enough peers have reported their height.
-    pub(super) fn note_seen(&mut self, height: u64) -> Result<(), NodeError> {
+    pub(super) fn note_seen(&mut self, height: u64) -> Result<()> {
         if self.saved_height < height && !self.recovering {
             self.votes.note_seen(height)?;
             self.saved_height = height;
@@ -248,7 +248,7 @@ impl BftNode {
 
     /// After a restart, reloads the blocks that were validated before it, so that a decision for one of them can be
     /// committed.
-    pub(super) fn restore_bodies(&mut self, chain: &mut Chain, log: &[WalEntry]) -> Result<(), NodeError> {
+    pub(super) fn restore_bodies(&mut self, chain: &mut Chain, log: &[WalEntry]) -> Result<()> {
         for logged in log {
             let WalEntry::Validated { header, good: true, .. } = logged else {
                 continue;

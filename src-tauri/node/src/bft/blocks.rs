@@ -5,7 +5,7 @@ use super::message::PeerMessage;
 use super::{BftAction, BftNode, MAX_BUILD_ATTEMPTS, MAX_CLOCK_SKEW_MILLIS, Now, Recipient};
 use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::types::Outcome;
 use consensus::{Input, ValidationRequest};
 use ledger::{CommitCertificate, Header, Record, Time};
@@ -13,7 +13,7 @@ use std::sync::Arc;
 use systems::RuleSet;
 
 impl BftNode {
-    pub(super) fn propose(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<(), NodeError> {
+    pub(super) fn propose(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<()> {
         match self.build_proposal(chain, now, round)? {
             Some(input) => self.step(chain, now, input),
             None => Ok(()),
@@ -21,12 +21,7 @@ impl BftNode {
     }
 
     /// Builds a proposal from the mempool when this validator is the proposer.
-    pub(super) fn build_proposal(
-        &mut self,
-        chain: &mut Chain,
-        now: Now,
-        round: u32,
-    ) -> Result<Option<Input>, NodeError> {
+    pub(super) fn build_proposal(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<Option<Input>> {
         // The previous proposer's clock was ahead: wait until ours passes that block's time.
         if chain.head.is_some_and(|head| now.time <= head.time) {
             self.deferred_round = Some(round);
@@ -54,7 +49,7 @@ impl BftNode {
         rules: RuleSet,
         time: Time,
         candidates: &[Arc<Candidate>],
-    ) -> Result<Option<Header>, NodeError> {
+    ) -> Result<Option<Header>> {
         let (outcomes, prepared) = chain.build(rules, time, candidates, true)?;
         self.evict_unincluded(chain, candidates, outcomes);
         let Some(prepared) = prepared else { return Ok(None) };
@@ -103,7 +98,7 @@ impl BftNode {
         chain: &mut Chain,
         now: Now,
         check: ValidationRequest,
-    ) -> Result<Option<Input>, NodeError> {
+    ) -> Result<Option<Input>> {
         let block = check.header.id();
         if let Some(good) = self.bodies.verdict(&block) {
             return Ok(Some(Input::Validated { check, valid: good }));
@@ -157,7 +152,7 @@ impl BftNode {
         self.invalid_block_reasons.push_back(reason);
     }
 
-    pub(super) fn validate_waiting(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+    pub(super) fn validate_waiting(&mut self, chain: &mut Chain, now: Now) -> Result<()> {
         for check in self.bodies.take_waiting() {
             if let Some(input) = self.validate_proposal(chain, now, check)? {
                 self.step(chain, now, input)?;
@@ -172,7 +167,7 @@ impl BftNode {
         now: Now,
         header: &Header,
         certificate: &CommitCertificate,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let block = header.id();
         let prepared = match self.bodies.take(&block) {
             Some(prepared) => prepared,

@@ -7,7 +7,7 @@
 use super::pacing::HEARTBEAT_MILLIS;
 use super::{BftNode, Now};
 use crate::chain::Chain;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::VoteStore;
 use ledger::{CommitCertificate, Header};
 
@@ -16,7 +16,7 @@ const VOTE_LOOKAHEAD: u64 = 2;
 
 impl BftNode {
     /// Whether this validator may sign at `height`: it must be in the set and the height above the signing floor.
-    pub(super) fn may_vote(&mut self, chain: &Chain, height: u64) -> Result<bool, NodeError> {
+    pub(super) fn may_vote(&mut self, chain: &Chain, height: u64) -> Result<bool> {
         if chain.validators().get(&self.key).is_none() || (self.recovering && !self.try_set_floor(chain)?) {
             return Ok(false);
         }
@@ -25,7 +25,7 @@ impl BftNode {
 
     /// Sets the height above which voting resumes, once enough peers have reported their height, we have caught up, and
     /// no operator confirmation is outstanding.
-    fn try_set_floor(&mut self, chain: &Chain) -> Result<bool, NodeError> {
+    fn try_set_floor(&mut self, chain: &Chain) -> Result<bool> {
         let others = other_validator_count(chain);
         let own_count = usize::from(self.operator_confirmed);
         // Requires more than two thirds of the others; with the operator's confirmation, enough to form a quorum with
@@ -77,7 +77,7 @@ impl BftNode {
     }
 
     /// Records the operator's confirmation that nothing later was signed.
-    pub fn confirm_nothing_signed_later(&mut self) -> Result<(), NodeError> {
+    pub fn confirm_nothing_signed_later(&mut self) -> Result<()> {
         self.votes.set_floor(VoteStore::FLOOR_CONFIRMED)?;
         (self.recovering, self.operator_confirmed) = (true, true);
         Ok(())

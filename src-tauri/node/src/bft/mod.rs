@@ -14,7 +14,7 @@ mod preproposal;
 
 use crate::chain::Chain;
 use crate::chain::execute::Candidate;
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::store::VoteStore;
 use crate::types::Outcome;
 use approvals::{APPROVAL_HEIGHT, Approvals};
@@ -154,13 +154,7 @@ impl BftNode {
     /// Creates an idle validator; the first [`BftEvent::Tick`] starts it.
     ///
     /// With a key outside the validator set it only follows: it stores decided blocks and signs nothing.
-    pub fn new(
-        chain: &Chain,
-        key: Arc<SecretKey>,
-        votes: VoteStore,
-        timeouts: Timeouts,
-        now: Now,
-    ) -> Result<Self, NodeError> {
+    pub fn new(chain: &Chain, key: Arc<SecretKey>, votes: VoteStore, timeouts: Timeouts, now: Now) -> Result<Self> {
         let (saved, floor) = (votes.highest_height()?, votes.floor()?);
         let recovering = floor >= VoteStore::FLOOR_CONFIRMED || saved < chain.height();
         let signing_floor = floor.max(saved.saturating_sub(1));
@@ -194,7 +188,7 @@ impl BftNode {
     ///
     /// # Errors
     /// On storage errors. If votes could not be persisted, nothing more is sent until restart.
-    pub fn handle(&mut self, chain: &mut Chain, now: Now, event: BftEvent) -> Result<Vec<BftAction>, NodeError> {
+    pub fn handle(&mut self, chain: &mut Chain, now: Now, event: BftEvent) -> Result<Vec<BftAction>> {
         let result = self.dispatch(chain, now, event);
         if result.is_err() && !self.unsaved.is_empty() {
             self.halted.get_or_insert(HaltReason::PersistFailed);
@@ -203,7 +197,7 @@ impl BftNode {
         Ok(std::mem::take(&mut self.actions))
     }
 
-    fn dispatch(&mut self, chain: &mut Chain, now: Now, event: BftEvent) -> Result<(), NodeError> {
+    fn dispatch(&mut self, chain: &mut Chain, now: Now, event: BftEvent) -> Result<()> {
         self.build_announced(chain, now)?;
         match event {
             BftEvent::Message { from, message } => self.on_message(chain, now, from, message)?,
@@ -226,13 +220,7 @@ impl BftNode {
         self.tick(chain, now)
     }
 
-    fn on_message(
-        &mut self,
-        chain: &mut Chain,
-        now: Now,
-        from: PublicKey,
-        peer_message: PeerMessage,
-    ) -> Result<(), NodeError> {
+    fn on_message(&mut self, chain: &mut Chain, now: Now, from: PublicKey, peer_message: PeerMessage) -> Result<()> {
         match peer_message {
             PeerMessage::Engine(engine_message) => {
                 let height = engine_message.height();
@@ -282,7 +270,7 @@ impl BftNode {
         now: Now,
         from: Option<PublicKey>,
         candidates: Vec<Arc<Candidate>>,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let mut fresh = Vec::new();
         let mut shares = BTreeMap::new();
         for candidate in candidates {
@@ -315,7 +303,7 @@ impl BftNode {
 
     /// The mempool quota that a party's records count against: its own, or one shared by all non-members, however many
     /// identities they use.
-    fn quota_owner(&self, chain: &Chain, party: &Party) -> Result<Party, NodeError> {
+    fn quota_owner(&self, chain: &Chain, party: &Party) -> Result<Party> {
         Ok(match chain.is_member(party)? {
             true => *party,
             false => Party::of(self.key),
@@ -338,7 +326,7 @@ impl BftNode {
 
     /// Runs time-driven work: fires expired timers, starts the next height and requests blocks from peers that are
     /// ahead.
-    fn tick(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+    fn tick(&mut self, chain: &mut Chain, now: Now) -> Result<()> {
         while let Some(timer) = self.expired_timer(now) {
             self.timers.remove(&timer);
             self.step(chain, now, Input::Elapsed(timer))?;
@@ -362,7 +350,7 @@ impl BftNode {
     }
 
     /// Feeds an input to the engine and executes effects until none remain.
-    fn step(&mut self, chain: &mut Chain, now: Now, input: Input) -> Result<(), NodeError> {
+    fn step(&mut self, chain: &mut Chain, now: Now, input: Input) -> Result<()> {
         let mut effects: VecDeque<Effect> = self.engine.step(input).into();
         while let Some(effect) = effects.pop_front() {
             if let Some(answer) = self.execute_effect(chain, now, effect)? {
@@ -373,7 +361,7 @@ impl BftNode {
     }
 
     /// Executes one effect; returns the input to feed back to the engine, if any.
-    fn execute_effect(&mut self, chain: &mut Chain, now: Now, effect: Effect) -> Result<Option<Input>, NodeError> {
+    fn execute_effect(&mut self, chain: &mut Chain, now: Now, effect: Effect) -> Result<Option<Input>> {
         match effect {
             Effect::Save(logged) => self.unsaved.push(logged),
             Effect::Send(message) => {
@@ -403,7 +391,7 @@ impl BftNode {
     }
 
     /// Persists pending votes and block bodies; must precede sending.
-    pub(super) fn save(&mut self, chain: &Chain) -> Result<(), NodeError> {
+    pub(super) fn save(&mut self, chain: &Chain) -> Result<()> {
         if self.halted.is_some() {
             return Err(NodeError::Stopped);
         }

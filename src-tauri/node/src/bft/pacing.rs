@@ -2,7 +2,7 @@
 
 use super::{BftNode, Now};
 use crate::chain::{Chain, MAX_BLOCK_RECORDS};
-use crate::error::NodeError;
+use crate::error::Result;
 use consensus::Input;
 
 /// With this many records in the mempool the next block starts at once; with fewer, they are batched for
@@ -66,7 +66,7 @@ impl BftNode {
 
     /// Starts the next height when there are records to confirm, another validator has started it, or the heartbeat is
     /// due.
-    pub(super) fn start_height_if_due(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+    pub(super) fn start_height_if_due(&mut self, chain: &mut Chain, now: Now) -> Result<()> {
         let height = chain.height() + 1;
         if self.is_deciding(height)
             || self.halted.is_some()

@@ -7,7 +7,7 @@ use super::message::{PeerMessage, Preproposal};
 use super::{BftNode, Now, Recipient};
 use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES, PreparedBlock};
-use crate::error::NodeError;
+use crate::error::Result;
 use consensus::Input;
 use ledger::{Hash, PublicKey, Time};
 use std::collections::BTreeSet;
@@ -69,7 +69,7 @@ impl BftNode {
     }
 
     /// Builds the block announced while handling the previous event.
-    pub(super) fn build_announced(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+    pub(super) fn build_announced(&mut self, chain: &mut Chain, now: Now) -> Result<()> {
         let Some(own) = self.preproposals.own.take() else {
             return Ok(());
         };
@@ -92,7 +92,7 @@ impl BftNode {
     }
 
     /// Pre-executes the received preproposal, if all its records are available.
-    pub(super) fn pre_execute(&mut self, chain: &mut Chain) -> Result<(), NodeError> {
+    pub(super) fn pre_execute(&mut self, chain: &mut Chain) -> Result<()> {
         let next = chain.height() + 1;
         let Some(received) = self.preproposals.received.take_if(|received| received.height == next) else {
             return Ok(());

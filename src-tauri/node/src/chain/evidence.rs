@@ -1,7 +1,7 @@
 //! Builds evidence files: everything a third party needs to verify a subject against the newest header.
 
 use crate::chain::Chain;
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, Result};
 use crate::store::{LEDGER, Store, StoredRecord, SubjectRow};
 use ledger::evidence::{ShownBlock, ShownRecord, ShownSubject};
 use ledger::{Evidence, Hash, InclusionProof, IndexValue, Opening, State, Subject, merkle};
@@ -19,14 +19,14 @@ struct EvidenceContents {
 }
 
 /// Builds the evidence about a subject, as canonical bytes.
-pub fn build(chain: &Chain, halt: Option<Halt>, about: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+pub fn build(chain: &Chain, halt: Option<Halt>, about: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
     let contents = collect_contents(&chain.store, about)?;
     prove(chain, halt, about, contents, openings)
 }
 
 /// Builds evidence of a subject's state without its records: enough for validation, and small however long its history
 /// is.
-pub fn build_state_proof(chain: &Chain, halt: Option<Halt>, about: &Subject) -> Result<Vec<u8>, NodeError> {
+pub fn build_state_proof(chain: &Chain, halt: Option<Halt>, about: &Subject) -> Result<Vec<u8>> {
     let (row, state) = load_subject(&chain.store, about)?.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
     let mut contents = EvidenceContents::default();
     let present = (row.index_value(state.hash()), state);
@@ -41,7 +41,7 @@ fn prove(
     about: &Subject,
     contents: EvidenceContents,
     openings: Vec<Opening>,
-) -> Result<Vec<u8>, NodeError> {
+) -> Result<Vec<u8>> {
     let head = chain.head.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
     let block = chain
         .store
@@ -62,7 +62,7 @@ fn prove(
                 proof,
             })
         })
-        .collect::<Result<Vec<_>, NodeError>>()?;
+        .collect::<Result<Vec<_>>>()?;
     let records = prove_records(&chain.store, &contents.records)?;
     let heights: BTreeSet<u64> = contents
         .records
@@ -82,7 +82,7 @@ fn prove(
                 path: chain.store.history_path(head.height - 1, height)?,
             })
         })
-        .collect::<Result<Vec<_>, NodeError>>()?;
+        .collect::<Result<Vec<_>>>()?;
     let evidence = Evidence {
         about: about.clone(),
         blocks,
@@ -100,7 +100,7 @@ fn prove(
 }
 
 /// Loads a subject's row and state; `None` if it has no records.
-fn load_subject(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, State)>, NodeError> {
+fn load_subject(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, State)>> {
     let Some(row) = store.subject(subject)? else {
         return Ok(None);
     };
@@ -113,7 +113,7 @@ fn load_subject(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, 
 }
 
 /// Collects the subject, everything it links to, and the parties that wrote their records.
-fn collect_contents(store: &Store, about: &Subject) -> Result<EvidenceContents, NodeError> {
+fn collect_contents(store: &Store, about: &Subject) -> Result<EvidenceContents> {
     let mut contents = EvidenceContents::default();
     let mut open = vec![about.clone()];
     while let Some(subject) = open.pop() {
@@ -146,7 +146,7 @@ fn collect_contents(store: &Store, about: &Subject) -> Result<EvidenceContents, 
 }
 
 /// Builds each record's inclusion proof, reading each block's leaves once.
-fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>, NodeError> {
+fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>> {
     let mut leaves: (u64, Vec<Hash>) = (0, Vec::new());
     records
         .values()
@@ -171,7 +171,7 @@ fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result
 }
 
 /// Adds openings of private fields to an evidence file.
-pub fn with_openings(bytes: &[u8], openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+pub fn with_openings(bytes: &[u8], openings: Vec<Opening>) -> Result<Vec<u8>> {
     if openings.is_empty() {
         return Ok(bytes.to_vec());
     }

@@ -1,7 +1,7 @@
 //! Executes records in order against the systems' rules, each on the state left by the previous ones, and tracks the
 //! changes.
 
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::{Store, SubjectRow};
 use ledger::history::Frontier;
 use ledger::{Hash, Record, Subject, Time};
@@ -74,7 +74,7 @@ impl Overlay {
     }
 
     /// The subject's committed state.
-    fn committed_row(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>, NodeError> {
+    fn committed_row(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>> {
         // `Err(None)` means that the subject does not exist.
         let found = self.cache.try_get_or_insert_ref(subject, || {
             let here = store.subject(subject).map_err(Some)?;
@@ -107,7 +107,7 @@ impl Overlay {
     }
 
     /// The subject's state in the block being built.
-    pub fn entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+    pub fn entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>> {
         if let Some(changed) = self.changed.get(subject) {
             return Ok(Some(changed.row.entry.clone()));
         }
@@ -125,7 +125,7 @@ impl Overlay {
         network: &Hash,
         at: &BlockContext<'_>,
         candidate: &Candidate,
-    ) -> Result<Result<Vec<(u64, u64)>, Violation>, NodeError> {
+    ) -> Result<Result<Vec<(u64, u64)>, Violation>> {
         let record = &candidate.record;
         let payload = match &candidate.payload {
             Ok(payload) => payload,
@@ -174,13 +174,7 @@ impl Overlay {
         }
     }
 
-    fn write(
-        &mut self,
-        store: &Store,
-        record: &Record,
-        at: &BlockContext<'_>,
-        new: NewState,
-    ) -> Result<(u64, u64), NodeError> {
+    fn write(&mut self, store: &Store, record: &Record, at: &BlockContext<'_>, new: NewState) -> Result<(u64, u64)> {
         let advance = |row: &mut SubjectRow| {
             let place = row.entry.count;
             row.entry = Entry {
@@ -212,7 +206,7 @@ impl Overlay {
     }
 
     /// The subject's committed entry.
-    pub fn committed_entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+    pub fn committed_entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>> {
         Ok(self.committed_row(store, subject)?.map(|row| row.entry.clone()))
     }
 

@@ -1,6 +1,6 @@
 //! Finds outbox records that are invalid because an earlier one is, in a single pass in signing order.
 
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::Store;
 use ledger::{Hash, Party, Record, Subject};
 use std::collections::BTreeMap;
@@ -41,7 +41,7 @@ impl<'a, T: Clone> InvalidatedRecords<'a, T> {
     }
 
     /// Visits the next record; returns the reason if an earlier record invalidates it.
-    pub fn visit(&mut self, record: &'a Record) -> Result<Option<T>, NodeError> {
+    pub fn visit(&mut self, record: &'a Record) -> Result<Option<T>> {
         let mut turns = Vec::with_capacity(record.seen().len());
         for (subject, turn) in record.seen() {
             let moves = self.update_counts.entry(subject).or_default();
@@ -71,7 +71,7 @@ impl<'a, T: Clone> InvalidatedRecords<'a, T> {
 
     /// Whether the record answers one that advanced the subject from this turn or a later one; its validity then
     /// depends on that record instead.
-    fn answers_since(&self, record: &Record, subject: &Subject, turn: u64) -> Result<bool, NodeError> {
+    fn answers_since(&self, record: &Record, subject: &Subject, turn: u64) -> Result<bool> {
         for id in record.refers() {
             let answered = self.store.find_record(self.outbox, id)?;
             if answered.is_some_and(|one| one.seen().get(subject).is_some_and(|seen| *seen >= turn)) {

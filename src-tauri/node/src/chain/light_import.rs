@@ -2,7 +2,7 @@
 
 use super::Chain;
 use crate::chain::execute::Overlay;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::{HashedSubject, RecordPosition, SubjectRow};
 use crate::types::{Head, Outcome};
 use ledger::{Hash, Record, Subject, ValidatorSet};
@@ -20,7 +20,7 @@ impl RecordPosition {
 
 impl Chain {
     /// Sets the head and the validator set of the next block.
-    pub fn set_head(&mut self, head: Option<Head>, validators: ValidatorSet) -> Result<(), NodeError> {
+    pub fn set_head(&mut self, head: Option<Head>, validators: ValidatorSet) -> Result<()> {
         self.head = head;
         debug!(height = self.height(), "trusted a new header");
         if self.validators != validators {
@@ -37,7 +37,7 @@ impl Chain {
     }
 
     /// Returns a subject's local number, allocating one if needed.
-    pub fn subject_number(&mut self, subject: &Subject) -> Result<u64, NodeError> {
+    pub fn subject_number(&mut self, subject: &Subject) -> Result<u64> {
         if let Some(row) = self.store.subject(subject)? {
             return Ok(row.number);
         }
@@ -46,7 +46,7 @@ impl Chain {
     }
 
     /// Releases subject and record numbers that were allocated but not stored.
-    pub fn reset_numbering(&mut self) -> Result<(), NodeError> {
+    pub fn reset_numbering(&mut self) -> Result<()> {
         self.newest_subject = self.store.newest_subject_number()?;
         self.next_record = self.store.next_record_number()?;
         self.overlay = Overlay::new(self.newest_subject);
@@ -61,7 +61,7 @@ impl Chain {
         row: &SubjectRow,
         hashed: &HashedSubject,
         records: &[(Record, RecordPosition)],
-    ) -> Result<Vec<(Hash, Outcome)>, NodeError> {
+    ) -> Result<Vec<(Hash, Outcome)>> {
         let previous_count = row
             .entry
             .count

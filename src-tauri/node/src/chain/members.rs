@@ -1,7 +1,7 @@
 //! Checks alliance membership as of the newest block.
 
 use super::Chain;
-use crate::error::NodeError;
+use crate::error::Result;
 use ledger::{Party, Profile, Subject};
 use systems::State;
 use systems::alliance::state::is_operator;
@@ -9,7 +9,7 @@ use systems::alliance::state::is_operator;
 impl Chain {
     /// Whether a party's records may be included in blocks. In a solo network whose validators were never voted on, any
     /// party's may.
-    pub fn is_member(&self, party: &Party) -> Result<bool, NodeError> {
+    pub fn is_member(&self, party: &Party) -> Result<bool> {
         let voted_on = || self.store.subject(&Subject::validators()).map(|set| set.is_some());
         if is_operator(party, self.validators()) || (self.genesis.profile() == Profile::Solo && !voted_on()?) {
             return Ok(true);

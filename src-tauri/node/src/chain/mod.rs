@@ -16,7 +16,7 @@ pub use invalidation::InvalidatedRecords;
 pub use pending_state::{AwaitedConfirmation, PeerRecordVerdict, encode_violation};
 pub use rule_sets::{RuleStatus, begin_with_newest};
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::failpoint::{Failpoint, SavePoint};
 use crate::store::{HashedSubject, LEDGER, Store, TreeCache};
 use crate::types::{Head, Outcome};
@@ -83,7 +83,7 @@ pub struct Chain {
 
 impl Chain {
     /// Opens a folder's ledger and rebuilds any derived state that a crash left behind.
-    pub fn open(folder: &Path, failpoint: Option<Failpoint>) -> Result<Self, NodeError> {
+    pub fn open(folder: &Path, failpoint: Option<Failpoint>) -> Result<Self> {
         let store = Store::open(folder)?;
         let genesis = store
             .genesis()?
@@ -147,7 +147,7 @@ impl Chain {
     }
 
     /// The validator set at `height`, which is at most the next height.
-    pub fn validators_of(&self, height: u64) -> Result<ValidatorSet, NodeError> {
+    pub fn validators_of(&self, height: u64) -> Result<ValidatorSet> {
         let found = self.store.validators_at(height)?;
         Ok(found.unwrap_or_else(|| self.genesis.validators().clone()))
     }
@@ -158,7 +158,7 @@ impl Chain {
     }
 
     /// Replays committed blocks that are not yet in the stored subject index.
-    fn recover_tree(&mut self) -> Result<(), NodeError> {
+    fn recover_tree(&mut self) -> Result<()> {
         let Some(head) = self.head else { return Ok(()) };
         let mut subjects = BTreeSet::new();
         for height in self.store.tree_height()? + 1..=head.height {
@@ -184,7 +184,7 @@ impl Chain {
         Ok(())
     }
 
-    fn stored_leaf(&self, subject: &Subject) -> Result<(Hash, Hash), NodeError> {
+    fn stored_leaf(&self, subject: &Subject) -> Result<(Hash, Hash)> {
         let missing = || NodeError::damaged(LEDGER, format!("subject {subject} is missing"));
         let row = self.store.subject(subject)?.ok_or_else(missing)?;
         let state = self.store.state_bytes(subject)?.ok_or_else(missing)?;
@@ -192,7 +192,7 @@ impl Chain {
     }
 
     /// The validator set decided by the records up to the newest block.
-    fn load_next_validators(&mut self) -> Result<ValidatorSet, NodeError> {
+    fn load_next_validators(&mut self) -> Result<ValidatorSet> {
         let entry = self.overlay.committed_entry(&self.store, &Subject::validators())?;
         let decided = entry.and_then(|entry| systems::alliance::decided_validator_set(&entry.state));
         Ok(decided.unwrap_or_else(|| self.validators.clone()))
@@ -211,7 +211,7 @@ impl Chain {
         time: Time,
         candidates: &[C],
         empty: bool,
-    ) -> Result<(Vec<Outcome>, Option<PreparedBlock>), NodeError> {
+    ) -> Result<(Vec<Outcome>, Option<PreparedBlock>)> {
         // Use one transaction; otherwise each read would lock and unlock the file.
         let owns_transaction = !self.store.in_transaction();
         if owns_transaction {
@@ -231,7 +231,7 @@ impl Chain {
         time: Time,
         candidates: &[C],
         empty: bool,
-    ) -> Result<(Vec<Outcome>, Option<PreparedBlock>), NodeError> {
+    ) -> Result<(Vec<Outcome>, Option<PreparedBlock>)> {
         let alliance = self.alliance(rules);
         let at = BlockContext {
             height: self.height() + 1,
@@ -283,7 +283,7 @@ impl Chain {
         at: &BlockContext<'_>,
         records: Vec<Record>,
         mut subject_writes: Vec<Vec<(u64, u64)>>,
-    ) -> Result<PreparedBlock, NodeError> {
+    ) -> Result<PreparedBlock> {
         let mut changed = self.overlay.take_changed();
         number_by_name(self.newest_subject, &mut changed, &mut subject_writes);
         let hashed = hash_changed(&changed);
@@ -314,11 +314,7 @@ impl Chain {
     }
 
     /// Stores a block, in one transaction with its certificate if there is one.
-    pub fn commit(
-        &mut self,
-        prepared: PreparedBlock,
-        certificate: Option<&CommitCertificate>,
-    ) -> Result<(), NodeError> {
+    pub fn commit(&mut self, prepared: PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
         if !self.store.in_transaction() {
             self.store.begin()?;
         }
@@ -355,7 +351,7 @@ impl Chain {
         self.apply_committed(&header, &records, changed)
     }
 
-    fn write(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<(), NodeError> {
+    fn write(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
         let header = &prepared.header;
         self.store
             .insert_decided(&header.id(), self.next_record, &prepared.records)?;
@@ -381,7 +377,7 @@ impl Chain {
         header: &Header,
         records: &[Record],
         changed: Vec<(Subject, ChangedSubject)>,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         if self.recent_changes.len() >= MAX_RECENT_BLOCKS {
             self.recent_changes.clear();
         }
@@ -425,7 +421,7 @@ impl Chain {
     }
 
     /// The outcome, with height and index, of the confirmed record with this number.
-    pub fn confirmed_outcome(&self, number: u64) -> Result<Outcome, NodeError> {
+    pub fn confirmed_outcome(&self, number: u64) -> Result<Outcome> {
         let (block, index) = self.store.position_of(number)?;
         Ok(Outcome::Confirmed {
             height: block.height,
@@ -434,7 +430,7 @@ impl Chain {
     }
 
     /// Flushes the cached subject index; called when idle and before shutdown.
-    pub fn flush(&mut self) -> Result<(), NodeError> {
+    pub fn flush(&mut self) -> Result<()> {
         let Some(head) = self.head.filter(|_| self.tree.is_dirty()) else {
             return Ok(());
         };

@@ -1,7 +1,7 @@
 //! Tracks the ledger's rule set and the one its operator has approved (protocol section 20).
 
 use super::{Chain, InvalidBlock, invalid_block};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::Store;
 use ledger::Header;
 use systems::RuleSet;
@@ -32,8 +32,8 @@ impl Default for RuleStatus {
 
 impl RuleStatus {
     /// Loads the status of a ledger whose newest block has this height.
-    pub(super) fn load(store: &Store, height: u64) -> Result<Self, NodeError> {
-        let stored = |key: &str| -> Result<RuleSet, NodeError> {
+    pub(super) fn load(store: &Store, height: u64) -> Result<Self> {
+        let stored = |key: &str| -> Result<RuleSet> {
             let hash = store.meta(key)?.unwrap_or_default();
             let found = RuleSet::ALL.into_iter().find(|set| set.hash().0[..] == hash[..]);
             Ok(found.unwrap_or(RuleSet::One))
@@ -48,7 +48,7 @@ impl RuleStatus {
 }
 
 /// Starts a new ledger under the newest rule set, within the caller's transaction.
-pub fn begin_with_newest(store: &Store) -> Result<(), NodeError> {
+pub fn begin_with_newest(store: &Store) -> Result<()> {
     store.set_meta(INITIAL, &RuleSet::NEWEST.hash().0)
 }
 
@@ -59,7 +59,7 @@ impl Chain {
     }
 
     /// Saves the operator's approval of a set.
-    pub fn approve(&mut self, set: RuleSet) -> Result<(), NodeError> {
+    pub fn approve(&mut self, set: RuleSet) -> Result<()> {
         if set > self.rules.approved {
             self.store.set_meta(APPROVED, &set.hash().0)?;
             self.rules.approved = set;
@@ -92,7 +92,7 @@ impl Chain {
     }
 
     /// Records a switch within the transaction of the set's first block; the headers then supersede `meta`.
-    pub(super) fn save_switch(&self, set: RuleSet) -> Result<(), NodeError> {
+    pub(super) fn save_switch(&self, set: RuleSet) -> Result<()> {
         self.store.delete_meta(INITIAL)?;
         if set >= self.rules.approved {
             self.store.delete_meta(APPROVED)?;
@@ -101,7 +101,7 @@ impl Chain {
     }
 
     /// Reloads the status after the head has changed.
-    pub(super) fn reload_rules(&mut self) -> Result<(), NodeError> {
+    pub(super) fn reload_rules(&mut self) -> Result<()> {
         self.rules = RuleStatus::load(&self.store, self.height())?;
         Ok(())
     }

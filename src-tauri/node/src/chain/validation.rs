@@ -2,7 +2,7 @@
 
 use super::{Chain, InvalidBlock, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock, invalid_block};
 use crate::chain::execute::Candidate;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::types::Outcome;
 use ledger::{Hash, Header, merkle};
 use std::borrow::Borrow;
@@ -15,7 +15,7 @@ impl Chain {
         &mut self,
         header: &Header,
         candidates: &[C],
-    ) -> Result<Result<PreparedBlock, InvalidBlock>, NodeError> {
+    ) -> Result<Result<PreparedBlock, InvalidBlock>> {
         let rules = match self.validate_header(header) {
             Ok(rules) => rules,
             Err(invalid) => return Ok(Err(invalid)),

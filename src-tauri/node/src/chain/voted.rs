@@ -1,13 +1,13 @@
 //! Persists a block's records before the vote for it is sent, so that committing need not write them again.
 
 use super::Chain;
-use crate::error::NodeError;
+use crate::error::Result;
 use ledger::{Hash, Header, Record};
 
 impl Chain {
     /// Writes the records of a block being voted for ahead of its commit. Returns false if another block's records are
     /// staged or a transaction is open.
-    pub fn stage_records(&self, block: &Hash, records: &[Record]) -> Result<bool, NodeError> {
+    pub fn stage_records(&self, block: &Hash, records: &[Record]) -> Result<bool> {
         if self.store.in_transaction() {
             return Ok(false);
         }
@@ -24,7 +24,7 @@ impl Chain {
     }
 
     /// The staged records of this block, if any.
-    pub fn staged_records(&self, header: &Header) -> Result<Option<Vec<Record>>, NodeError> {
+    pub fn staged_records(&self, header: &Header) -> Result<Option<Vec<Record>>> {
         if self.store.staged_block()? != Some(header.id()) {
             return Ok(None);
         }

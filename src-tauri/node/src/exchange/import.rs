@@ -4,7 +4,7 @@
 use super::message::PeerRefusal;
 use crate::chain::PeerRecordVerdict;
 use crate::chain::execute::{Candidate, violation};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::runtime::Driver;
 use crate::store::Store;
 use ledger::{Hash, Party, PublicKey, Record, Subject, Time};
@@ -53,7 +53,7 @@ fn precheck(
     from: &RecordSender,
     record: &Record,
     peer_count: usize,
-) -> Result<Option<Result<(), Violation>>, NodeError> {
+) -> Result<Option<Result<(), Violation>>> {
     if store.has_record(&record.id())? {
         return Ok(Some(Ok(())));
     }
@@ -71,11 +71,7 @@ fn precheck(
 ///
 /// # Errors
 /// On storage errors; none of the records is then stored.
-pub fn import_records(
-    driver: &mut Driver,
-    from: &RecordSender,
-    records: Vec<Candidate>,
-) -> Result<ImportResult, NodeError> {
+pub fn import_records(driver: &mut Driver, from: &RecordSender, records: Vec<Candidate>) -> Result<ImportResult> {
     let now = driver.time();
     let mut result = ImportResult::default();
     let mut unknown = Vec::new();
@@ -144,7 +140,7 @@ pub fn import_records(
 ///
 /// # Errors
 /// On storage errors.
-pub fn note_peer_copies(driver: &Driver, node: &PublicKey, have: &[Hash], now: Time) -> Result<bool, NodeError> {
+pub fn note_peer_copies(driver: &Driver, node: &PublicKey, have: &[Hash], now: Time) -> Result<bool> {
     let store = &driver.chain.store;
     let held = store.peer_copies()?;
     let mut changed = false;

@@ -8,7 +8,7 @@ pub use message::{ExchangeMessage, MAX_OPENINGS, MAX_RECORD_BYTES, OpeningVerdic
 
 use crate::chain::execute::{Candidate, violation};
 use crate::chain::{InvalidatedRecords, encode_violation};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::light::evidence_cache::is_valid_proof;
 use crate::runtime::offline_evidence::adopt_proved_states;
 use crate::runtime::{Driver, Node};
@@ -60,13 +60,7 @@ fn involves(record: &Record, party: &Party, name: &str) -> bool {
 }
 
 /// Whether a record names a party or answers a record that involves it.
-fn is_addressed_to(
-    store: &Store,
-    waiting: &[Record],
-    record: &Record,
-    party: &Party,
-    name: &str,
-) -> Result<bool, NodeError> {
+fn is_addressed_to(store: &Store, waiting: &[Record], record: &Record, party: &Party, name: &str) -> Result<bool> {
     if involves(record, party, name) {
         return Ok(true);
     }
@@ -88,7 +82,7 @@ fn select_records(
     wanted: &[Subject],
     awaited: &BTreeSet<Hash>,
     max_bytes: usize,
-) -> Result<Vec<Record>, NodeError> {
+) -> Result<Vec<Record>> {
     let party = &contact.party;
     let waiting = store.pending()?;
     let held = store
@@ -135,7 +129,7 @@ impl Node {
         contact: &Contact,
         wanted: &[Subject],
         max_bytes: usize,
-    ) -> Result<ExchangeMessage, NodeError> {
+    ) -> Result<ExchangeMessage> {
         let mut awaited = self.awaited_confirmations()?;
         awaited.retain(|_, one| one.party == contact.party);
         let awaited = awaited.into_keys().collect();
@@ -173,7 +167,7 @@ impl Node {
         &self,
         contact: &Contact,
         message: ExchangeMessage,
-    ) -> Result<(ExchangeMessage, ExchangeOutcome), NodeError> {
+    ) -> Result<(ExchangeMessage, ExchangeOutcome)> {
         let mut random = StdRng::from_seed(crate::random()?);
         let good = record::verify_batch(&message.records, &mut random);
         let (mut candidates, mut forged) = (Vec::new(), Vec::new());
@@ -231,7 +225,7 @@ impl Node {
 
     /// Verifies and caches received evidence and adds any newer cached evidence. The flag is true if some of it was
     /// invalid.
-    fn verify_evidence(&self, files: &[Vec<u8>]) -> Result<(Vec<Evidence>, bool), NodeError> {
+    fn verify_evidence(&self, files: &[Vec<u8>]) -> Result<(Vec<Evidence>, bool)> {
         let anchor = self.anchor();
         let (mut verified, mut has_invalid) = (Vec::new(), false);
         for bytes in files {
@@ -254,7 +248,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn peer_copies(&self) -> Result<Vec<PeerCopy>, NodeError> {
+    pub fn peer_copies(&self) -> Result<Vec<PeerCopy>> {
         let held = self.read(Store::peer_copies)?;
         Ok(held
             .into_iter()
@@ -263,7 +257,7 @@ impl Node {
     }
 
     /// Forgets a peer's acknowledgements after it was restored from a backup, since it may have lost those records.
-    pub(crate) fn forget_peer_copies(&self, node: PublicKey) -> Result<(), NodeError> {
+    pub(crate) fn forget_peer_copies(&self, node: PublicKey) -> Result<()> {
         self.with_driver(move |driver| driver.chain.store.delete_peer_copies(&node))
     }
 
@@ -271,7 +265,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn conflicting_records(&self) -> Result<Vec<ConflictingRecord>, NodeError> {
+    pub fn conflicting_records(&self) -> Result<Vec<ConflictingRecord>> {
         self.read(Store::conflicting_records)
     }
 
@@ -279,7 +273,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn rejected_records(&self) -> Result<Vec<RejectedRecord>, NodeError> {
+    pub fn rejected_records(&self) -> Result<Vec<RejectedRecord>> {
         self.read(Store::rejected_records)
     }
 
@@ -287,7 +281,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn dismiss_rejected(&self, id: Hash) -> Result<bool, NodeError> {
+    pub fn dismiss_rejected(&self, id: Hash) -> Result<bool> {
         self.with_driver(move |driver| driver.chain.store.delete_rejected(&id))
     }
 
@@ -297,12 +291,12 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn resolve_conflict(&self, conflicting: Hash, accept_peer: bool) -> Result<bool, NodeError> {
+    pub fn resolve_conflict(&self, conflicting: Hash, accept_peer: bool) -> Result<bool> {
         self.with_driver(move |driver| resolve_conflict(driver, &conflicting, accept_peer))
     }
 }
 
-fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) -> Result<bool, NodeError> {
+fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) -> Result<bool> {
     let now = driver.time();
     let store = &driver.chain.store;
     let Some(found) = store

@@ -4,7 +4,7 @@ use super::offers::is_public;
 use super::{AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, StagedRecords, member_party, read_state};
 use crate::chain::Chain;
 use crate::chain::execute::violation;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::{HashedSubject, RecordPosition, Store, SubjectRow};
 use crate::types::Outcome;
 use ledger::light::page::{Page, VerifiedSubject};
@@ -25,7 +25,7 @@ impl LightClient {
         peer: &PublicKey,
         page: &Page,
         taken: Vec<VerifiedSubject>,
-    ) -> Result<AppliedPage, NodeError> {
+    ) -> Result<AppliedPage> {
         let mut applied = AppliedPage::default();
         chain.store.begin()?;
         let step = self.step + 1;
@@ -98,7 +98,7 @@ impl LightClient {
         page: &Page,
         taken: VerifiedSubject,
         applied: &mut AppliedPage,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let (records, heads) = self.merge_staged(peer, page, &taken);
         if !taken.whole {
             let staged = StagedRecords {
@@ -170,7 +170,7 @@ impl LightClient {
         subject: &Subject,
         (links, subscribers): (&[Subject], &[Subject]),
         records: &[(Record, RecordPosition)],
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let authors: BTreeSet<&Party> = records.iter().map(|(record, _)| record.party()).collect();
         let mut authors = authors.into_iter().map(Subject::party);
         if store.is_offered(subject)? {
@@ -198,7 +198,7 @@ impl LightClient {
     }
 
     /// Bounds the staged records by dropping the largest subject, which is requested again after all others.
-    fn limit_staged(&mut self, store: &Store, now: Time) -> Result<(), NodeError> {
+    fn limit_staged(&mut self, store: &Store, now: Time) -> Result<()> {
         let bytes =
             |staged: &StagedRecords| -> usize { staged.records.iter().map(|(record, _)| record.bytes().len()).sum() };
         while self.staged.values().map(bytes).sum::<usize>() > MAX_STAGED_BYTES {
@@ -215,12 +215,7 @@ impl LightClient {
     }
 
     /// Whether to store a subject: it is followed already, or it was hinted at and concerns us.
-    fn should_store(
-        &mut self,
-        store: &Store,
-        subject: &Subject,
-        records: &[(Record, RecordPosition)],
-    ) -> Result<bool, NodeError> {
+    fn should_store(&mut self, store: &Store, subject: &Subject, records: &[(Record, RecordPosition)]) -> Result<bool> {
         self.wanted.remove(subject);
         if !self.hinted.remove(subject) || store.synced_height(subject)?.is_some() {
             return Ok(true);
@@ -234,7 +229,7 @@ impl LightClient {
     }
 
     /// Removes records that can no longer be confirmed from the outbox.
-    fn reject_unconfirmable(&self, chain: &mut Chain, now: Time) -> Result<Vec<(Hash, Outcome)>, NodeError> {
+    fn reject_unconfirmable(&self, chain: &mut Chain, now: Time) -> Result<Vec<(Hash, Outcome)>> {
         let lapsed = self.expired_records(&chain.store)?;
         let mut ids = chain.reject_pending(lapsed, self.party.as_ref(), now)?;
         let superseded = chain.superseded_records()?;
@@ -245,7 +240,7 @@ impl LightClient {
 
     /// Our expired records: the trusted header is past their deadline, and their first subject is synced up to it
     /// without them.
-    fn expired_records(&self, store: &Store) -> Result<Vec<(Record, Violation)>, NodeError> {
+    fn expired_records(&self, store: &Store) -> Result<Vec<(Record, Violation)>> {
         let mut lapsed = Vec::new();
         for record in store.pending()? {
             if record.until() >= self.trusted.time() {
@@ -270,7 +265,7 @@ impl LightClient {
 }
 
 /// Defers a followed subject until the program is updated.
-fn defer_until_update(store: &Store, subject: &Subject, now: Time) -> Result<(), NodeError> {
+fn defer_until_update(store: &Store, subject: &Subject, now: Time) -> Result<()> {
     if store.synced_height(subject)?.is_none() {
         store.follow(subject)?;
     }

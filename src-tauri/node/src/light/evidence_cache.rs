@@ -1,7 +1,7 @@
 //! Caches evidence about a firm's open business, so that it can be shown and traded on offline. Each subject has one
 //! self-verifying file in the `carried` folder; all can be deleted at any time.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::evidence::ShownSubject;
 use ledger::{Anchor, Evidence, Hash, Subject, Trust, Verdict};
 use parking_lot::{Mutex, MutexGuard};
@@ -59,7 +59,7 @@ impl EvidenceCache {
     }
 
     /// Deletes the whole cache; after a fork it may belong to the abandoned branch.
-    pub fn clear(&self) -> Result<(), NodeError> {
+    pub fn clear(&self) -> Result<()> {
         match std::fs::remove_dir_all(&self.folder) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
                 Err(NodeError::io("remove the folder carried")(error))
@@ -112,7 +112,7 @@ impl EvidenceCache {
 
     /// Stores verified evidence unless the cached file is from a later block. After a failure it is fetched again
     /// later.
-    pub fn store(&self, bytes: &[u8], anchor: &Anchor) -> Result<(), NodeError> {
+    pub fn store(&self, bytes: &[u8], anchor: &Anchor) -> Result<()> {
         let Ok(file) = Evidence::parse(bytes) else {
             return Ok(());
         };
@@ -142,7 +142,7 @@ impl EvidenceCache {
     }
 
     /// Evicts files that are no longer requested once the cache is full.
-    fn evict(&self) -> Result<(), NodeError> {
+    fn evict(&self) -> Result<()> {
         let failed = || NodeError::io("read the folder carried");
         let files: Vec<PathBuf> = std::fs::read_dir(&self.folder)
             .map_err(failed())?

@@ -1,7 +1,7 @@
 //! Rollback protection: the highest header ever trusted, stored in its own file so that an older copy of the ledger
 //! cannot go back behind it.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::write_atomic;
 use ledger::{Hash, Trusted};
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ impl HighWaterMark {
     ///
     /// # Errors
     /// If it cannot be read or parsed.
-    pub fn open(folder: &Path) -> Result<Self, NodeError> {
+    pub fn open(folder: &Path) -> Result<Self> {
         let path = folder.join(FILE);
         let mark = match std::fs::read(&path) {
             Ok(bytes) => Some(serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(FILE, error))?),
@@ -41,7 +41,7 @@ impl HighWaterMark {
     ///
     /// # Errors
     /// The file cannot be removed.
-    pub fn clear(folder: &Path) -> Result<(), NodeError> {
+    pub fn clear(folder: &Path) -> Result<()> {
         match std::fs::remove_file(folder.join(FILE)) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(NodeError::io("remove the floor")(error)),
             _ => Ok(()),
@@ -65,7 +65,7 @@ impl HighWaterMark {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn raise(&mut self, trusted: &Trusted) -> Result<(), NodeError> {
+    pub fn raise(&mut self, trusted: &Trusted) -> Result<()> {
         let Some(header) = trusted.header() else { return Ok(()) };
         let mark = Mark {
             block: header.id(),

@@ -11,7 +11,7 @@ pub use high_water_mark::HighWaterMark;
 pub use offers::store_offers;
 
 use crate::chain::Chain;
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, Result};
 use crate::membership::BadInvitation;
 use crate::store::{RecordPosition, Store};
 use crate::types::{Head, Outcome};
@@ -76,7 +76,7 @@ impl LightClient {
     ///
     /// # Errors
     /// If a ledger exists already or the write fails.
-    pub fn create(folder: &Path, trusted: &Trusted) -> Result<(), NodeError> {
+    pub fn create(folder: &Path, trusted: &Trusted) -> Result<()> {
         let store = Store::open(folder)?;
         if store.genesis()?.is_some() {
             return Err(NodeError::LedgerExists(folder.to_path_buf()));
@@ -96,7 +96,7 @@ impl LightClient {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn open(chain: &Chain, folder: &Path) -> Result<Option<Self>, NodeError> {
+    pub fn open(chain: &Chain, folder: &Path) -> Result<Option<Self>> {
         let Some(trusted) = chain.store.trusted()? else {
             return Ok(None);
         };
@@ -155,7 +155,7 @@ impl LightClient {
         chain: &mut Chain,
         now: Time,
         response: &HeadersResponse,
-    ) -> Result<Result<bool, LightError>, NodeError> {
+    ) -> Result<Result<bool, LightError>> {
         if let Some(fork) = &self.fork {
             return Ok(Err(LightError::Fork(Box::new(fork.clone()))));
         }
@@ -204,7 +204,7 @@ impl LightClient {
         newest.is_some_and(|newest| self.verify_steps(newest.time, response).1.is_none())
     }
 
-    fn trust(&mut self, chain: &mut Chain, steps: &[Trusted]) -> Result<(), NodeError> {
+    fn trust(&mut self, chain: &mut Chain, steps: &[Trusted]) -> Result<()> {
         let Some(newest) = steps.last() else { return Ok(()) };
         chain.store.begin()?;
         let saved = steps.iter().try_for_each(|step| chain.store.save_trusted(step));
@@ -228,7 +228,7 @@ impl LightClient {
     /// # Errors
     /// On storage errors, or if it is of another network or below the high-water mark. After a fork, see
     /// [`crate::reset_after_fork`].
-    pub fn trust_checkpoint(&mut self, chain: &mut Chain, trusted: Trusted) -> Result<(), NodeError> {
+    pub fn trust_checkpoint(&mut self, chain: &mut Chain, trusted: Trusted) -> Result<()> {
         if self.fork.is_some() {
             return Err(NodeError::Halted(Halt::Fork));
         }
@@ -247,7 +247,7 @@ impl LightClient {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn follow(&mut self, store: &Store, subjects: impl IntoIterator<Item = Subject>) -> Result<(), NodeError> {
+    pub fn follow(&mut self, store: &Store, subjects: impl IntoIterator<Item = Subject>) -> Result<()> {
         for subject in subjects {
             store.follow(&subject)?;
             self.wanted.insert(subject);
@@ -264,7 +264,7 @@ impl LightClient {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn subjects_to_request(&self, store: &Store, peer: &PublicKey, now: Time) -> Result<Vec<Follower>, NodeError> {
+    pub fn subjects_to_request(&self, store: &Store, peer: &PublicKey, now: Time) -> Result<Vec<Follower>> {
         let first = self.wanted.iter().chain(&self.hinted);
         let mut subjects: Vec<Subject> = first.take(SUBJECTS).cloned().collect();
         let remaining = u32::try_from(SUBJECTS - subjects.len()).unwrap_or(0);
@@ -281,7 +281,7 @@ impl LightClient {
         followers.map(|subject| self.follower(store, peer, subject)).collect()
     }
 
-    fn follower(&self, store: &Store, peer: &PublicKey, subject: Subject) -> Result<Follower, NodeError> {
+    fn follower(&self, store: &Store, peer: &PublicKey, subject: Subject) -> Result<Follower> {
         let staged = self.staged.get(&subject).filter(|staged| staged.from == *peer);
         let frontier = match staged {
             Some(staged) => staged.frontier.clone(),
@@ -295,7 +295,7 @@ impl LightClient {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn add_hints(&mut self, store: &Store, touched: &[Subject]) -> Result<bool, NodeError> {
+    pub fn add_hints(&mut self, store: &Store, touched: &[Subject]) -> Result<bool> {
         if self.hinted.len() > MAX_HINTED {
             return Ok(false);
         }
@@ -331,7 +331,7 @@ impl LightClient {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn watch_outbox(&mut self, store: &Store) -> Result<(), NodeError> {
+    pub fn watch_outbox(&mut self, store: &Store) -> Result<()> {
         // Follow every subject a record writes; once it is confirmed, any omitted one would be stale.
         let pending = store.pending()?;
         let subjects = pending.iter().flat_map(Record::subjects);
@@ -377,7 +377,7 @@ fn member_party(subject: &Subject) -> Option<Party> {
 }
 
 /// Stores a checkpoint's validator set as in force from the checkpoint's height.
-fn save_checkpoint_validators(store: &Store, genesis: &Genesis, trusted: &Trusted) -> Result<(), NodeError> {
+fn save_checkpoint_validators(store: &Store, genesis: &Genesis, trusted: &Trusted) -> Result<()> {
     let height = trusted.height();
     if height == 0 || store.validators_at(height)?.as_ref().unwrap_or(genesis.validators()) == trusted.validators() {
         return Ok(());
@@ -385,7 +385,7 @@ fn save_checkpoint_validators(store: &Store, genesis: &Genesis, trusted: &Truste
     store.save_validators(height, trusted.validators())
 }
 
-pub fn read_state(subject: &Subject, bytes: &[u8]) -> Result<State, NodeError> {
+pub fn read_state(subject: &Subject, bytes: &[u8]) -> Result<State> {
     State::parse(bytes).map_err(|_| {
         NodeError::Unknown(format!(
             "{subject}: its state is of a form that is newer than this program"

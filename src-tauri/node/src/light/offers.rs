@@ -2,7 +2,7 @@
 //! than the firm's own subjects.
 
 use super::{LightClient, MAX_FOLLOWED};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::Store;
 use ledger::light::page::{Follower, Offer, SUBJECTS};
 use ledger::{Party, PublicKey, Subject};
@@ -14,7 +14,7 @@ const MAX_LISTINGS_PER_SELLER: u64 = 10_000;
 
 /// Stores a peer's unverified offers: new listings are followed while there is capacity, and followed ones that may
 /// have changed are requested again.
-pub fn store_offers(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
+pub fn store_offers(store: &Store, offers: &[Offer]) -> Result<()> {
     store.begin()?;
     match insert_offers(store, offers) {
         Ok(()) => store.commit(),
@@ -25,7 +25,7 @@ pub fn store_offers(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
     }
 }
 
-fn insert_offers(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
+fn insert_offers(store: &Store, offers: &[Offer]) -> Result<()> {
     let mut capacity = MAX_FOLLOWED.saturating_sub(store.count_offered()?);
     let mut listings: BTreeMap<Party, u64> = BTreeMap::new();
     for Offer { changed, subject } in offers {
@@ -63,7 +63,7 @@ pub fn is_public(subject: &Subject) -> bool {
 
 impl LightClient {
     /// The offers to request next.
-    pub fn offers_to_request(&self, store: &Store, peer: &PublicKey) -> Result<Vec<Follower>, NodeError> {
+    pub fn offers_to_request(&self, store: &Store, peer: &PublicKey) -> Result<Vec<Follower>> {
         let due = store.offers_due(u32::try_from(SUBJECTS).unwrap_or(u32::MAX))?;
         due.into_iter()
             .map(|subject| self.follower(store, peer, subject))

@@ -1,6 +1,6 @@
 //! Writes and restores backups of the ledger.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED, RESTORING, finish_restore, rename};
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::store::blob_store::BlobStore;
@@ -19,7 +19,7 @@ const COMPANION_FILES: [&str; 4] = ["desk.db", "keys.sealed", VALIDATOR_FILE, IN
 const OLD_INVITATION: &str = "network.old";
 
 /// Writes a backup to a new folder and verifies the ledger in it by reading all of it back.
-pub fn write(folder: &Path, to: &Path) -> Result<(), NodeError> {
+pub fn write(folder: &Path, to: &Path) -> Result<()> {
     if to.exists() {
         return Err(NodeError::LedgerExists(to.to_path_buf()));
     }
@@ -56,7 +56,7 @@ fn temp_path(to: &Path) -> PathBuf {
 }
 
 /// Copies the complete documents, still sealed. Partial downloads are fetched again.
-fn copy_documents(from: &Path, to: &Path) -> Result<(), NodeError> {
+fn copy_documents(from: &Path, to: &Path) -> Result<()> {
     let (from, to) = (BlobStore::at(from), BlobStore::at(to));
     for hash in from.list()? {
         // A damaged document is reported by fsck and must not prevent the backup.
@@ -68,7 +68,7 @@ fn copy_documents(from: &Path, to: &Path) -> Result<(), NodeError> {
 }
 
 /// Uses SQLite's online backup, which is consistent even during writes.
-fn copy_database(from: &Path, to: &Path) -> Result<(), NodeError> {
+fn copy_database(from: &Path, to: &Path) -> Result<()> {
     let source = Connection::open_with_flags(from, rusqlite::OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     let mut target = Connection::open(to)?;
     flush_drive_cache(&target)?;
@@ -84,7 +84,7 @@ fn copy_database(from: &Path, to: &Path) -> Result<(), NodeError> {
 ///
 /// # Errors
 /// [`NodeError::LedgerExists`], [`NodeError::NoLedger`], or the backup is damaged.
-pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -> Result<(), NodeError> {
+pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -> Result<()> {
     if folder.join(LEDGER).exists() {
         return Err(NodeError::LedgerExists(folder.to_path_buf()));
     }
@@ -113,12 +113,7 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
 
 /// Copies the whole backup. The ledger and the invitation are staged until everything else is in place, because either
 /// is misleading without the other.
-fn stage_restore(
-    backup: &Path,
-    folder: &Path,
-    staged: &Path,
-    local_store: Option<&LocalStore>,
-) -> Result<(), NodeError> {
+fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Option<&LocalStore>) -> Result<()> {
     std::fs::create_dir_all(staged).map_err(NodeError::io_at("make", staged))?;
     for name in COMPANION_FILES {
         let to = if name == INVITATION_FILE { staged } else { folder };
@@ -147,7 +142,7 @@ fn stage_restore(
 
 /// The backup predates opening the network and has no membership, so anyone could write to it. It is restored as a
 /// private ledger, to be opened again. If other validators exist, they have the later blocks.
-fn retire_invitation(folder: &Path) -> Result<(), NodeError> {
+fn retire_invitation(folder: &Path) -> Result<()> {
     match Invitation::load(folder)? {
         Some(invitation) if invitation.is_sole_local_validator(folder) => {
             rename(&folder.join(INVITATION_FILE), &folder.join(OLD_INVITATION))

@@ -4,7 +4,7 @@ pub mod backup;
 pub mod fsck;
 pub mod repair;
 
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::runtime::Node;
 use std::path::Path;
 
@@ -13,7 +13,7 @@ impl Node {
     ///
     /// # Errors
     /// If it cannot be written or fails verification.
-    pub fn backup(&self, to: &Path) -> Result<(), NodeError> {
+    pub fn backup(&self, to: &Path) -> Result<()> {
         self.with_driver(|driver| driver.flush())?;
         backup::write(&self.folder, to)
     }
@@ -22,7 +22,7 @@ impl Node {
     ///
     /// # Errors
     /// The ledger cannot be opened at all.
-    pub fn fsck(&self) -> Result<fsck::FsckReport, NodeError> {
+    pub fn fsck(&self) -> Result<fsck::FsckReport> {
         self.with_driver(|driver| driver.flush())?;
         self.wait_for_views();
         fsck::fsck(&self.folder)

@@ -3,7 +3,7 @@
 use super::validators::ValidatorDirectory;
 use crate::bft::Recipient;
 use crate::bft::message::PeerMessage;
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::runtime::Node;
 use crate::runtime::workers::Broadcast;
 use bytes::Bytes;
@@ -40,7 +40,7 @@ impl ValidatorLinks {
         node: Weak<Node>,
         net: Arc<Transport>,
         validators: Arc<ValidatorDirectory>,
-    ) -> Result<(Self, JoinHandle<()>), NodeError> {
+    ) -> Result<(Self, JoinHandle<()>)> {
         let peers = validators.others().into_iter();
         let links = peers.map(|peer| (peer, net.link(peer, Path::Consensus))).collect();
         let (fetch, wanted) = sync_channel(MAX_QUEUED_FETCHES);

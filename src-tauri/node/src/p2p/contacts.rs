@@ -5,7 +5,7 @@ use super::handler::malformed_reply;
 use super::poll::WakeSignal;
 use super::send_window::SendWindows;
 use crate::clock::{Clock, SystemClock};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, ExchangeMessage, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
 use crate::private::attachments::{ATTACHMENT_PREFIX, AttachmentIndex};
 use crate::private::fields::PrivateFields;
@@ -105,7 +105,7 @@ impl Contacts {
     }
 
     /// Updates a contact's status with its verdicts on our pending records.
-    pub fn update_status(&self, node: &Node, from: PublicKey, message: &ExchangeMessage) -> Result<(), NodeError> {
+    pub fn update_status(&self, node: &Node, from: PublicKey, message: &ExchangeMessage) -> Result<()> {
         let known = self
             .statuses()
             .get(&from)
@@ -195,7 +195,7 @@ impl Contacts {
         node: &Node,
         contact: &Contact,
         disclosures: Disclosures,
-    ) -> Result<(Vec<OpeningVerdict>, bool), NodeError> {
+    ) -> Result<(Vec<OpeningVerdict>, bool)> {
         let Some((attachments, private)) = self.stores.get() else {
             return Ok((Vec::new(), false));
         };
@@ -231,7 +231,7 @@ impl Contacts {
     }
 
     /// The openings to send to a contact now.
-    pub fn openings_to_send(&self, node: &Node, contact: &Contact) -> Result<Vec<Opening>, NodeError> {
+    pub fn openings_to_send(&self, node: &Node, contact: &Contact) -> Result<Vec<Opening>> {
         let mut batch = OpeningBatch::default();
         if let Some((attachments, private)) = self.stores.get() {
             attachments.collect_due(node, contact, &mut batch)?;
@@ -241,7 +241,7 @@ impl Contacts {
     }
 
     /// Handles a contact's exchange request.
-    pub fn handle_exchange(&self, node: &Node, contact: &Contact, body: &[u8]) -> Result<Reply, NodeError> {
+    pub fn handle_exchange(&self, node: &Node, contact: &Contact, body: &[u8]) -> Result<Reply> {
         let Ok(mut message) = ExchangeMessage::parse(body) else {
             return Ok(malformed_reply("exchange"));
         };

@@ -3,7 +3,7 @@
 
 use super::contacts::{BAD_OPENING, Contacts, FORGERY_PENALTY, UNREADABLE_PENALTY, take_disclosures};
 use super::poll::WakeReason;
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, ExchangeMessage};
 use crate::runtime::Node;
 use bytes::Bytes;
@@ -64,7 +64,7 @@ pub fn start(
     net: Arc<Transport>,
     contacts: Arc<Contacts>,
     max_sessions: usize,
-) -> Result<JoinHandle<()>, NodeError> {
+) -> Result<JoinHandle<()>> {
     let mut scheduler = Scheduler {
         node,
         context: Arc::new(SessionContext {
@@ -205,7 +205,7 @@ impl SessionContext {
     /// Runs one session. Returns whether anything was new, or `None` if the contact is unreachable. While `fresh`, a
     /// sent opening counts as new, because a reader that its record does not name, such as the lender of a paid
     /// invoice, can verify it only once the block has arrived.
-    fn run_session(&self, node: &Node, contact: &Contact, fresh: bool) -> Result<Option<bool>, NodeError> {
+    fn run_session(&self, node: &Node, contact: &Contact, fresh: bool) -> Result<Option<bool>> {
         let mut answer = ExchangeMessage::default();
         let mut wanted: Vec<Subject> = Vec::new();
         let (mut any, mut has_verdicts) = (false, false);

@@ -3,7 +3,7 @@
 
 use super::contacts::Contacts;
 use super::handler::{malformed_reply, query_param};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::exchange::Contact;
 use crate::private::attachments::{Attachment, AttachmentIndex};
 use bytes::Bytes;
@@ -63,7 +63,7 @@ impl ChunkRequest {
 
 /// Serves a chunk of our document to an authorised reader; others cannot learn whether we have it. Product pictures are
 /// public.
-pub fn serve(attachments: &AttachmentIndex, contact: &Contact, query: &str) -> Result<Reply, NodeError> {
+pub fn serve(attachments: &AttachmentIndex, contact: &Contact, query: &str) -> Result<Reply> {
     let ChunkRequest { hash, offset, length } = match ChunkRequest::parse(query) {
         Ok(request) => request,
         Err(what) => return Ok(malformed_reply(what)),
@@ -113,7 +113,7 @@ struct Downloader {
 }
 
 /// Starts the download thread.
-pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<()>, NodeError> {
+pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<()>> {
     let mut downloader = Downloader {
         transport: net,
         contacts: Arc::clone(&contacts),

@@ -3,7 +3,7 @@
 use super::poll::Poller;
 use super::validators::ValidatorDirectory;
 use crate::chain::evidence::with_openings;
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::light::evidence_cache::{is_valid_evidence, is_valid_state_proof};
 use crate::runtime::Node;
 use crate::runtime::light::server::MAX_PAGE_BYTES;
@@ -100,7 +100,7 @@ impl ProofClient {
     }
 
     /// Returns the first valid file that a validator supplies.
-    fn fetch(&self, what: &str, subject: &Subject, verify: ProofVerifier) -> Result<Vec<u8>, NodeError> {
+    fn fetch(&self, what: &str, subject: &Subject, verify: ProofVerifier) -> Result<Vec<u8>> {
         let node = self.node.upgrade().ok_or(NodeError::Stopped)?;
         let first = self.rotation.fetch_add(1, Ordering::Relaxed);
         let validators = self.validators.others();
@@ -146,11 +146,11 @@ impl ProofClient {
 }
 
 impl ProofProvider for ProofClient {
-    fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+    fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
         with_openings(&self.fetch("subject", subject, is_valid_evidence)?, openings)
     }
 
-    fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
+    fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>> {
         self.fetch("standing", subject, is_valid_state_proof)
     }
 }

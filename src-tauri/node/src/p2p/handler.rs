@@ -4,7 +4,7 @@ use super::contacts::Contacts;
 use super::documents;
 use super::validators::ValidatorDirectory;
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, records};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::runtime::Node;
 use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
@@ -34,14 +34,14 @@ impl RequestHandler {
     }
 
     /// Handles a contact's direct exchange.
-    fn exchange(&self, node: &Node, from: &PublicKey, body: &Bytes) -> Result<Reply, NodeError> {
+    fn exchange(&self, node: &Node, from: &PublicKey, body: &Bytes) -> Result<Reply> {
         let Some(contact) = self.contacts.get(from) else {
             return Ok(Reply::refused(403, "exchange.stranger", "nobody introduced you here"));
         };
         self.contacts.handle_exchange(node, &contact, body)
     }
 
-    fn consensus(&self, node: &Node, from: PublicKey, body: &Bytes) -> Result<Reply, NodeError> {
+    fn consensus(&self, node: &Node, from: PublicKey, body: &Bytes) -> Result<Reply> {
         let Ok(frames) = decode_frames(body, MAX_MESSAGE_BYTES) else {
             return Ok(malformed_reply("frames"));
         };
@@ -62,7 +62,7 @@ impl RequestHandler {
     }
 
     /// Serves a document chunk to a contact.
-    fn document(&self, from: &PublicKey, query: &str) -> Result<Reply, NodeError> {
+    fn document(&self, from: &PublicKey, query: &str) -> Result<Reply> {
         match (self.contacts.get(from), self.contacts.attachments()) {
             (Some(contact), Some(attachments)) => documents::serve(&attachments, &contact, query),
             (None, _) => Ok(Reply::refused(403, "exchange.stranger", "nobody introduced you here")),
@@ -125,7 +125,7 @@ pub fn malformed_reply(what: &str) -> Reply {
     Reply::refused(400, "net.unreadable", what).with_penalty("net.unreadable", UNREADABLE_PENALTY)
 }
 
-fn submit_records(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
+fn submit_records(node: &Node, body: &Bytes) -> Result<Reply> {
     let Ok(records) = records(body) else {
         return Ok(malformed_reply("records"));
     };
@@ -134,7 +134,7 @@ fn submit_records(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
 }
 
 /// Returns each RecordId's height and block index, or null.
-fn record_status(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
+fn record_status(node: &Node, body: &Bytes) -> Result<Reply> {
     let (ids, over) = body.as_chunks::<32>();
     if !over.is_empty() {
         return Ok(malformed_reply("ids"));
@@ -147,7 +147,7 @@ fn record_status(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
     Ok(Reply::whole(body))
 }
 
-fn head(node: &Node) -> Result<Reply, NodeError> {
+fn head(node: &Node) -> Result<Reply> {
     let height = node.head().map_or(0, |head| head.height);
     let Some((header, certificate)) = node
         .block(height)?
@@ -170,7 +170,7 @@ pub fn query_param<'a>(query: &'a str, name: &str) -> Option<&'a str> {
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-fn blocks(node: &Node, query: &str) -> Result<Reply, NodeError> {
+fn blocks(node: &Node, query: &str) -> Result<Reply> {
     let Some(from) = query_param(query, "from").and_then(|text| text.parse().ok()) else {
         return Ok(malformed_reply("from"));
     };
@@ -182,7 +182,7 @@ fn blocks(node: &Node, query: &str) -> Result<Reply, NodeError> {
     Ok(Reply::whole(encode_frames(frames.iter())))
 }
 
-fn headers(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
+fn headers(node: &Node, body: &Bytes) -> Result<Reply> {
     let Ok(request) = serde_json::from_slice::<HeadersRequest>(body) else {
         return Ok(malformed_reply("question"));
     };
@@ -191,7 +191,7 @@ fn headers(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
     Ok(Reply::whole(body))
 }
 
-fn follow(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
+fn follow(node: &Node, body: &Bytes) -> Result<Reply> {
     let request = serde_json::from_slice::<PageRequest>(body).ok();
     let fits = |request: &PageRequest| {
         request.subjects.len() <= SUBJECTS && request.parties.len() <= PARTIES && request.keys.len() <= 8 * KEYS
@@ -206,7 +206,7 @@ fn follow(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
     Ok(Reply::whole(body))
 }
 
-fn evidence(node: &Node, query: &str) -> Result<Reply, NodeError> {
+fn evidence(node: &Node, query: &str) -> Result<Reply> {
     let subject_param = |name: &str| query_param(query, name).and_then(|text| text.parse::<Subject>().ok());
     let file = match (subject_param("subject"), subject_param("standing")) {
         (Some(subject), _) => node.evidence(&subject, Vec::new())?,

@@ -5,7 +5,7 @@ use super::send_window::SendWindows;
 use super::validators::ValidatorDirectory;
 use crate::bft::message::{PeerMessage, encode_records};
 use crate::clock::{Clock as _, SystemClock};
-use crate::error::{NodeError, warn_on_error};
+use crate::error::{NodeError, Result, warn_on_error};
 use crate::runtime::Node;
 use crate::runtime::light::sync::SyncRound;
 use bytes::Bytes;
@@ -152,7 +152,7 @@ pub fn start(
     validators: Arc<ValidatorDirectory>,
     party: Option<Party>,
     signal: Arc<WakeSignal>,
-) -> Result<JoinHandle<()>, NodeError> {
+) -> Result<JoinHandle<()>> {
     let mut poll = Poller {
         node,
         transport: net,

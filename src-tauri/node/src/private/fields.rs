@@ -4,7 +4,7 @@
 //! Their openings are in the local store, for every kind of ledger, and are read on demand, since a firm may have a
 //! hundred thousand orders.
 
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::exchange::{Contact, OpeningVerdict};
 use crate::private::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
 use crate::runtime::Node;
@@ -117,12 +117,12 @@ impl PrivateFields {
         self.write_lock.lock()
     }
 
-    fn load(&self, record: &Hash) -> Result<Option<StoredOpenings>, NodeError> {
+    fn load(&self, record: &Hash) -> Result<Option<StoredOpenings>> {
         let stored = self.local_store.get(OPENINGS_SPACE, &record.to_string())?;
         Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
     }
 
-    fn peers(&self) -> Result<Vec<(String, DisclosurePeer)>, NodeError> {
+    fn peers(&self) -> Result<Vec<(String, DisclosurePeer)>> {
         let desktops = self.local_store.list(PEERS_SPACE)?.into_iter();
         let read = |(node, desktop, _)| Some((node, serde_json::from_value(desktop).ok()?));
         Ok(desktops.filter_map(read).collect())
@@ -132,7 +132,7 @@ impl PrivateFields {
     ///
     /// # Errors
     /// If the local store cannot be read.
-    pub fn openings(&self, record: &Hash) -> Result<Vec<Opening>, NodeError> {
+    pub fn openings(&self, record: &Hash) -> Result<Vec<Opening>> {
         Ok(self.load(record)?.map_or_else(Vec::new, |stored| stored.openings))
     }
 
@@ -140,7 +140,7 @@ impl PrivateFields {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn save_own(&self, author: &Party, openings: Vec<Opening>) -> Result<(), NodeError> {
+    pub fn save_own(&self, author: &Party, openings: Vec<Opening>) -> Result<()> {
         if openings.is_empty() {
             return Ok(());
         }
@@ -154,13 +154,13 @@ impl PrivateFields {
         self.add(openings.into_iter().map(|opening| (*author, opening)))
     }
 
-    fn enqueue<'a>(&self, node: &str, openings: impl Iterator<Item = &'a Opening>) -> Result<(), NodeError> {
+    fn enqueue<'a>(&self, node: &str, openings: impl Iterator<Item = &'a Opening>) -> Result<()> {
         let keys = openings.map(|opening| (queue_key(&opening.record, &opening.name), Value::Null));
         self.local_store.put_all(&queue_space(node), keys)
     }
 
     /// Merges openings, each with its record's author, into those stored for the same record.
-    fn add(&self, openings: impl Iterator<Item = (Party, Opening)>) -> Result<(), NodeError> {
+    fn add(&self, openings: impl Iterator<Item = (Party, Opening)>) -> Result<()> {
         let mut records: BTreeMap<Hash, StoredOpenings> = BTreeMap::new();
         for (author, opening) in openings {
             let stored = match records.entry(opening.record) {
@@ -184,7 +184,7 @@ impl PrivateFields {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn withdraw(&self, record: &Hash) -> Result<(), NodeError> {
+    pub fn withdraw(&self, record: &Hash) -> Result<()> {
         let _guard = self.lock_writes();
         let openings = self.openings(record)?.into_iter();
         let keys: Vec<String> = openings.map(|opening| queue_key(record, &opening.name)).collect();
@@ -201,7 +201,7 @@ impl PrivateFields {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn remove_peer(&self, node: &str) -> Result<(), NodeError> {
+    pub fn remove_peer(&self, node: &str) -> Result<()> {
         let _guard = self.lock_writes();
         self.local_store.delete(PEERS_SPACE, node)?;
         self.local_store.clear(&queue_space(node))
@@ -209,7 +209,7 @@ impl PrivateFields {
 
     /// Queues, once, everything that a new or restored peer may read. This includes what its own firm disclosed to us,
     /// which it may have lost with its local store.
-    pub(crate) fn requeue_all(&self, contact: &Contact, restored: Option<Time>) -> Result<(), NodeError> {
+    pub(crate) fn requeue_all(&self, contact: &Contact, restored: Option<Time>) -> Result<()> {
         let _guard = self.lock_writes();
         let (node, party) = (contact.node.to_string(), contact.party);
         let desktop = json!(DisclosurePeer { party, restored });
@@ -235,12 +235,7 @@ impl PrivateFields {
 
     /// Adds the openings due to a contact, newest first: unacknowledged ones whose records are confirmed or pending
     /// here.
-    pub(crate) fn collect_due(
-        &self,
-        node: &Node,
-        contact: &Contact,
-        batch: &mut OpeningBatch,
-    ) -> Result<(), NodeError> {
+    pub(crate) fn collect_due(&self, node: &Node, contact: &Contact, batch: &mut OpeningBatch) -> Result<()> {
         let known = self.local_store.get(PEERS_SPACE, &contact.node.to_string())?;
         let known = known.and_then(|known| serde_json::from_value::<DisclosurePeer>(known).ok());
         if known.is_none_or(|known| known.party != contact.party) {
@@ -261,7 +256,7 @@ impl PrivateFields {
     }
 
     /// The record and name of each opening that a peer has not acknowledged, newest first.
-    fn queued_for(&self, node: &PublicKey) -> Result<Vec<(Hash, String)>, NodeError> {
+    fn queued_for(&self, node: &PublicKey) -> Result<Vec<(Hash, String)>> {
         let keys = self.local_store.newest(&queue_space(&node.to_string()), MAX_EXAMINED)?;
         let read = |key: String| {
             let (record, name) = key.split_once(' ')?;
@@ -271,7 +266,7 @@ impl PrivateFields {
     }
 
     /// Dequeues the openings on which a contact has returned a verdict.
-    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<(), NodeError> {
+    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<()> {
         let keys = verdicts
             .into_iter()
             .map(|opened| queue_key(&opened.record, &opened.name));
@@ -285,7 +280,7 @@ impl PrivateFields {
         node: &Node,
         contact: &Contact,
         openings: Vec<Opening>,
-    ) -> Result<Vec<OpeningVerdict>, NodeError> {
+    ) -> Result<Vec<OpeningVerdict>> {
         if openings.is_empty() {
             return Ok(Vec::new());
         }

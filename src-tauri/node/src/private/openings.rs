@@ -1,7 +1,7 @@
 //! Batches and verifies the openings of private fields that desktops disclose to each other, both attachments and plain
 //! values (`docs/protocol.md`, sections 17 and 19).
 
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::exchange::{MAX_OPENINGS, OpeningVerdict};
 use crate::runtime::Node;
 use ledger::{Hash, Opening, Party, Record};
@@ -35,12 +35,12 @@ impl OpeningBatch {
 }
 
 /// Whether a record is confirmed or pending here.
-pub fn is_known_record(node: &Node, id: &Hash) -> Result<bool, NodeError> {
+pub fn is_known_record(node: &Node, id: &Hash) -> Result<bool> {
     node.read(|store| store.has_record(id))
 }
 
 /// Finds a confirmed or pending record.
-fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>, NodeError> {
+fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>> {
     node.read(|store| match store.record_number(id)? {
         Some(number) => Ok(Some(store.stored_record(number)?.record)),
         None if store.is_pending(id)? => Ok(store.pending()?.into_iter().find(|record| record.id() == *id)),
@@ -54,8 +54,8 @@ pub fn verify_openings(
     node: &Node,
     authors: &[Party],
     openings: Vec<Opening>,
-    mut store: impl FnMut(&Party, Opening) -> Result<OpeningCheck, NodeError>,
-) -> Result<Vec<OpeningVerdict>, NodeError> {
+    mut store: impl FnMut(&Party, Opening) -> Result<OpeningCheck>,
+) -> Result<Vec<OpeningVerdict>> {
     let mut verdicts = Vec::new();
     for opening in openings {
         let Some(record) = find_record(node, &opening.record)? else {

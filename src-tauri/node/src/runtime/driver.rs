@@ -7,7 +7,7 @@ use crate::bft::{BftAction, BftEvent, BftNode, Now, PeerHeights};
 use crate::chain::execute::{Candidate, violation};
 use crate::chain::{Chain, begin_with_newest};
 use crate::clock::Clock;
-use crate::error::{Halt, NodeError, warn_on_error};
+use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::failpoint::Failpoint;
 use crate::light::LightClient;
 use crate::runtime::solo::SoloVoter;
@@ -77,7 +77,7 @@ impl Driver {
     ///
     /// # Errors
     /// If a ledger exists already or the write fails.
-    pub fn create(folder: &Path, genesis: &Genesis) -> Result<(), NodeError> {
+    pub fn create(folder: &Path, genesis: &Genesis) -> Result<()> {
         if Store::open(folder)?.genesis()?.is_some() {
             return Err(NodeError::LedgerExists(folder.to_path_buf()));
         }
@@ -90,7 +90,7 @@ impl Driver {
     ///
     /// # Errors
     /// If there is no ledger or the write fails.
-    pub fn create_vote_log(folder: &Path) -> Result<(), NodeError> {
+    pub fn create_vote_log(folder: &Path) -> Result<()> {
         let genesis = Store::open(folder)?.genesis()?;
         let genesis = genesis.ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?;
         drop(VoteStore::create(folder, &genesis.network(), 0)?);
@@ -102,7 +102,7 @@ impl Driver {
     ///
     /// # Errors
     /// If a ledger exists already or the write fails.
-    pub fn recreate(folder: &Path, genesis: &Genesis, refetched: bool) -> Result<(), NodeError> {
+    pub fn recreate(folder: &Path, genesis: &Genesis, refetched: bool) -> Result<()> {
         let store = Store::open(folder)?;
         if store.genesis()?.is_some() {
             return Err(NodeError::LedgerExists(folder.to_path_buf()));
@@ -121,7 +121,7 @@ impl Driver {
     ///
     /// # Errors
     /// If there is no ledger or it is damaged.
-    pub fn open(config: DriverConfig) -> Result<Self, NodeError> {
+    pub fn open(config: DriverConfig) -> Result<Self> {
         let chain = Chain::open(&config.folder, config.failpoint.clone())?;
         let light = LightClient::open(&chain, &config.folder)?;
         let mut driver = Self {
@@ -141,7 +141,7 @@ impl Driver {
 
     /// Whether a crash left a sole validator's newest block uncertified; the ledger may have been opened to others
     /// since.
-    fn lacks_own_certificate(&self) -> Result<bool, NodeError> {
+    fn lacks_own_certificate(&self) -> Result<bool> {
         let certified = self.chain.store.newest_block(true)?.map_or(0, |block| block.height);
         Ok(self.chain.validators().validators().len() == 1 && certified < self.chain.height())
     }
@@ -156,7 +156,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn block(&self, height: u64) -> Result<Option<StoredBlock>, NodeError> {
+    pub fn block(&self, height: u64) -> Result<Option<StoredBlock>> {
         self.chain.store.block(height)
     }
 
@@ -164,7 +164,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn records(&self, height: u64) -> Result<Vec<Record>, NodeError> {
+    pub fn records(&self, height: u64) -> Result<Vec<Record>> {
         match self.chain.store.block_row(height)? {
             Some(row) => self.chain.store.block_records(&row),
             None => Ok(Vec::new()),
@@ -231,7 +231,7 @@ impl Driver {
     }
 
     /// Switches between solo and BFT mode if the newest block changed the validator set.
-    pub fn update_mode(&mut self, now: Now) -> Result<(), NodeError> {
+    pub fn update_mode(&mut self, now: Now) -> Result<()> {
         match (&self.mode, self.is_solo()) {
             (Mode::Solo(_), false) => self.enter_bft_mode(now),
             (Mode::Bft(_), true) => self.enter_solo_mode(),
@@ -240,7 +240,7 @@ impl Driver {
     }
 
     /// Switches to BFT mode.
-    fn enter_bft_mode(&mut self, now: Now) -> Result<(), NodeError> {
+    fn enter_bft_mode(&mut self, now: Now) -> Result<()> {
         let exists = VoteStore::exists(&self.config.folder);
         // Close the vote log first; it may have only one owner.
         self.mode = Mode::Solo(None);
@@ -290,7 +290,7 @@ impl Driver {
     }
 
     /// Stores our records in the outbox before any other processing. Returns the outcomes of those already decided.
-    pub fn persist(&mut self, candidates: &[Arc<Candidate>]) -> Result<HashMap<Hash, Outcome>, NodeError> {
+    pub fn persist(&mut self, candidates: &[Arc<Candidate>]) -> Result<HashMap<Hash, Outcome>> {
         let outcomes = self.save_to_outbox(candidates)?;
         let ids = candidates.iter().map(|candidate| candidate.record.id());
         let confirmed = ids.zip(outcomes).filter(|(_, outcome)| *outcome != Outcome::Signed);
@@ -298,7 +298,7 @@ impl Driver {
     }
 
     /// Stores those of our records that are not yet in a block in the outbox.
-    pub(crate) fn save_to_outbox(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>, NodeError> {
+    pub(crate) fn save_to_outbox(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>> {
         if self.halt == Some(Halt::Damaged) {
             // A write after a hole in the WAL would not be recovered.
             return Err(NodeError::Halted(Halt::Damaged));
@@ -320,7 +320,7 @@ impl Driver {
     }
 
     /// Validates records as in the next block; nothing is stored.
-    pub fn check(&mut self, candidates: &[Candidate]) -> Result<Vec<Result<(), systems::Violation>>, NodeError> {
+    pub fn check(&mut self, candidates: &[Candidate]) -> Result<Vec<Result<(), systems::Violation>>> {
         self.chain.check(self.config.clock.now(), candidates)
     }
 
@@ -329,7 +329,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn reject_lapsed(&mut self) -> Result<(), NodeError> {
+    pub fn reject_lapsed(&mut self) -> Result<()> {
         let Some(head) = self.chain.head else { return Ok(()) };
         let pending = self.chain.store.pending()?;
         if pending.is_empty() {
@@ -345,7 +345,7 @@ impl Driver {
     }
 
     /// Removes finally refused records from the outbox and stores them as rejected for the user to review.
-    pub(crate) fn reject(&mut self, refused: &HashMap<Hash, Violation>) -> Result<(), NodeError> {
+    pub(crate) fn reject(&mut self, refused: &HashMap<Hash, Violation>) -> Result<()> {
         if refused.is_empty() {
             return Ok(());
         }
@@ -372,7 +372,7 @@ impl Driver {
     }
 
     /// Records in a validator's outbox that are not in the mempool, because it was full or they were refused too often.
-    pub(crate) fn outbox_not_in_mempool(&self) -> Result<Vec<Arc<Candidate>>, NodeError> {
+    pub(crate) fn outbox_not_in_mempool(&self) -> Result<Vec<Arc<Candidate>>> {
         let Mode::Bft(bft) = &self.mode else {
             return Ok(Vec::new());
         };
@@ -390,12 +390,12 @@ impl Driver {
     }
 
     /// A subject's state once the outbox is confirmed.
-    pub fn pending_entry(&mut self, subject: &ledger::Subject) -> Result<Option<systems::Entry>, NodeError> {
+    pub fn pending_entry(&mut self, subject: &ledger::Subject) -> Result<Option<systems::Entry>> {
         self.chain.pending_entry(self.config.clock.now(), subject)
     }
 
     /// Flushes cached writes; called when idle and before shutdown.
-    pub fn flush(&mut self) -> Result<(), NodeError> {
+    pub fn flush(&mut self) -> Result<()> {
         self.chain.flush()
     }
 }

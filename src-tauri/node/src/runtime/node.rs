@@ -2,7 +2,7 @@
 
 use crate::bft::message::PeerMessage;
 use crate::clock::Clock;
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, Result};
 use crate::failpoint::Failpoint;
 use crate::folder::DataFolder;
 use crate::light::evidence_cache::EvidenceCache;
@@ -86,12 +86,7 @@ impl Node {
     ///
     /// # Errors
     /// [`NodeError::LedgerExists`], or it cannot be written.
-    pub fn create(
-        folder: &DataFolder,
-        genesis: &Genesis,
-        vote: SecretKey,
-        clock: Arc<dyn Clock>,
-    ) -> Result<Self, NodeError> {
+    pub fn create(folder: &DataFolder, genesis: &Genesis, vote: SecretKey, clock: Arc<dyn Clock>) -> Result<Self> {
         Driver::create(folder.path(), genesis)?;
         Self::open(folder, Some(vote), clock)
     }
@@ -100,7 +95,7 @@ impl Node {
     ///
     /// # Errors
     /// [`NodeError::NoLedger`], [`NodeError::Damaged`], [`NodeError::TooNew`].
-    pub fn open(folder: &DataFolder, vote: Option<SecretKey>, clock: Arc<dyn Clock>) -> Result<Self, NodeError> {
+    pub fn open(folder: &DataFolder, vote: Option<SecretKey>, clock: Arc<dyn Clock>) -> Result<Self> {
         Self::open_with(folder, Options::new(vote, clock))
     }
 
@@ -108,7 +103,7 @@ impl Node {
     ///
     /// # Errors
     /// See [`Node::open`].
-    pub fn open_with(folder: &DataFolder, options: Options) -> Result<Self, NodeError> {
+    pub fn open_with(folder: &DataFolder, options: Options) -> Result<Self> {
         let path = folder.path().to_path_buf();
         let has_views = options.views;
         let mut driver = Driver::open(DriverConfig {
@@ -183,7 +178,7 @@ impl Node {
     ///
     /// # Errors
     /// If the node has stopped.
-    pub fn deciding(&self) -> Result<Option<(u64, u32)>, NodeError> {
+    pub fn deciding(&self) -> Result<Option<(u64, u32)>> {
         self.with_driver(|driver| Ok(driver.deciding()))
     }
 
@@ -191,7 +186,7 @@ impl Node {
     ///
     /// # Errors
     /// If the node has stopped.
-    pub fn peer_heights(&self) -> Result<Option<crate::PeerHeights>, NodeError> {
+    pub fn peer_heights(&self) -> Result<Option<crate::PeerHeights>> {
         self.with_driver(|driver| Ok(driver.peer_heights()))
     }
 
@@ -199,7 +194,7 @@ impl Node {
     ///
     /// # Errors
     /// If the outbox cannot be read or the node has stopped.
-    pub fn set_broadcast(&self, broadcast: Arc<dyn Broadcast>) -> Result<(), NodeError> {
+    pub fn set_broadcast(&self, broadcast: Arc<dyn Broadcast>) -> Result<()> {
         // A ledger has only one network, so the first sink stays.
         let _set_already = self.shared.broadcast.set(broadcast);
         self.enqueue(Submission {
@@ -228,7 +223,7 @@ impl Node {
     ///
     /// # Errors
     /// If the node has stopped.
-    pub fn receive_message(&self, from: PublicKey, message: PeerMessage) -> Result<(), NodeError> {
+    pub fn receive_message(&self, from: PublicKey, message: PeerMessage) -> Result<()> {
         match into_submission(from, message) {
             Ok(submission) => self.enqueue(submission),
             Err(message) => self
@@ -243,7 +238,7 @@ impl Node {
     ///
     /// # Errors
     /// [`NodeError::Busy`] if the verification backlog is full, or if the node has stopped.
-    pub fn submit_remote(&self, records: Vec<Record>) -> Result<(), NodeError> {
+    pub fn submit_remote(&self, records: Vec<Record>) -> Result<()> {
         if self.backlog.load(Ordering::Relaxed) + records.len() > MAX_BACKLOG {
             return Err(NodeError::Busy);
         }
@@ -253,7 +248,7 @@ impl Node {
         })
     }
 
-    fn enqueue(&self, submission: Submission) -> Result<(), NodeError> {
+    fn enqueue(&self, submission: Submission) -> Result<()> {
         let submissions = self.submissions.lock();
         let sender = submissions.as_ref().ok_or(NodeError::Stopped)?;
         self.backlog.fetch_add(submission.records.len(), Ordering::Relaxed);
@@ -272,7 +267,7 @@ impl Node {
     ///
     /// # Errors
     /// If the node has stopped.
-    pub fn submit_batch(&self, records: Vec<Record>) -> Result<BatchTicket, NodeError> {
+    pub fn submit_batch(&self, records: Vec<Record>) -> Result<BatchTicket> {
         Ok(BatchTicket(self.send(records)?))
     }
 
@@ -280,11 +275,11 @@ impl Node {
     ///
     /// # Errors
     /// If the node has stopped.
-    pub fn submit_later(&self, record: Record) -> Result<Ticket, NodeError> {
+    pub fn submit_later(&self, record: Record) -> Result<Ticket> {
         Ok(Ticket(self.send(vec![record])?))
     }
 
-    fn send(&self, records: Vec<Record>) -> Result<Receiver<SubmitResult>, NodeError> {
+    fn send(&self, records: Vec<Record>) -> Result<Receiver<SubmitResult>> {
         let (answer, receiver) = channel();
         self.enqueue(Submission {
             records,
@@ -297,8 +292,8 @@ impl Node {
     /// votes.
     pub(crate) fn with_driver<T: Send + 'static>(
         &self,
-        operation: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
-    ) -> Result<T, NodeError> {
+        operation: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static,
+    ) -> Result<T> {
         let (answer, receiver) = channel();
         let ask = Box::new(move |driver: &mut Driver| -> DeferredReply {
             let answered = operation(driver);
@@ -310,7 +305,7 @@ impl Node {
     }
 
     /// Runs a closure on a pooled read connection.
-    pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T, NodeError>) -> Result<T, NodeError> {
+    pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
         let store = self.readers.lock().pop();
         let store = store.map_or_else(|| Store::reader(&self.folder), Ok)?;
         let answer = operation(&store);
@@ -335,7 +330,7 @@ impl Node {
     ///
     /// # Errors
     /// If the votes are not missing or the write fails.
-    pub fn confirm_votes_lost(&self) -> Result<(), NodeError> {
+    pub fn confirm_votes_lost(&self) -> Result<()> {
         self.with_driver(|driver| {
             driver.confirm_votes_lost()?;
             driver.confirm_pending()
@@ -369,7 +364,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn rows(&self, query: &RowQuery) -> Result<RowPage, NodeError> {
+    pub fn rows(&self, query: &RowQuery) -> Result<RowPage> {
         self.views.rows(query)
     }
 
@@ -377,7 +372,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
+    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>> {
         self.views.search(text, limit)
     }
 
@@ -385,7 +380,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
+    pub fn row(&self, subject: &Subject) -> Result<Option<Row>> {
         self.views.row(subject)
     }
 
@@ -393,7 +388,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>, NodeError> {
+    pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>> {
         self.views.snapshot(subject, code)
     }
 
@@ -401,7 +396,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors, or if the views are being written; it does not wait for them.
-    pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<(), NodeError> {
+    pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<()> {
         self.views.save_snapshot(subject, code, body)
     }
 
@@ -452,7 +447,7 @@ impl Drop for Node {
     }
 }
 
-fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<JoinHandle<()>, NodeError> {
+fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<JoinHandle<()>> {
     std::thread::Builder::new()
         .name(name.to_owned())
         .spawn(run)

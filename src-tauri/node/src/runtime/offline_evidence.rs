@@ -1,7 +1,7 @@
 //! Keeps a light node's evidence cache current and adopts the states that it proves, so that the node works offline.
 
 use crate::chain::evidence::with_openings;
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::light::evidence_cache::{self, EvidenceCache};
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
@@ -26,7 +26,7 @@ impl Node {
     }
 
     /// Refreshes one outdated entry of the evidence cache. Returns false if none is outdated or the fetch fails.
-    pub(crate) fn refresh_evidence_cache(&self) -> Result<bool, NodeError> {
+    pub(crate) fn refresh_evidence_cache(&self) -> Result<bool> {
         let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
         let step = self.read(Store::step)?;
         let Some(subject) = self.evidence_cache().next_to_fetch(step, count) else {
@@ -46,11 +46,7 @@ impl Node {
     }
 
     /// The cached evidence about a subject, unless it omits records known here, such as a recall.
-    pub(crate) fn current_cached_evidence(
-        &self,
-        subject: &Subject,
-        openings: Vec<Opening>,
-    ) -> Result<Vec<u8>, NodeError> {
+    pub(crate) fn current_cached_evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
         let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
         let cached = self.evidence_cache().full_evidence(subject, &self.anchor());
         let cached = cached
@@ -61,7 +57,7 @@ impl Node {
 }
 
 /// Fetches a subject's evidence, or a state-only proof if its history is too long to cache.
-fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Vec<u8>, NodeError> {
+fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Vec<u8>> {
     match provider.evidence(subject, Vec::new()) {
         Ok(file) if file.len() > evidence_cache::MAX_FILE_BYTES => provider.state_proof(subject),
         Err(NodeError::Unknown(_)) => provider.state_proof(subject),
@@ -71,7 +67,7 @@ fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Ve
 
 /// Reloads proved states from the cache at start-up: other firms' pending records may depend on states known only from
 /// evidence, even for subjects stored here.
-pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Result<(), NodeError> {
+pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Result<()> {
     let anchor = ledger::Anchor::of(driver.chain.genesis.clone());
     let (mut named, mut proved) = (Vec::new(), BTreeSet::new());
     for record in driver.chain.store.pending()? {
@@ -95,7 +91,7 @@ pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Resul
 ///
 /// # Errors
 /// If a state's form is newer than this program.
-pub fn adopt_proved_states(driver: &mut Driver, evidence: &[ledger::Evidence]) -> Result<(), NodeError> {
+pub fn adopt_proved_states(driver: &mut Driver, evidence: &[ledger::Evidence]) -> Result<()> {
     if driver.light().is_none() {
         return Ok(());
     }

@@ -1,6 +1,6 @@
 //! Creates or converts ledgers without opening them.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::DataFolder;
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
@@ -14,7 +14,7 @@ impl Node {
     ///
     /// # Errors
     /// [`NodeError::LedgerExists`], or it cannot be written.
-    pub fn prepare(folder: &DataFolder, genesis: &Genesis) -> Result<(), NodeError> {
+    pub fn prepare(folder: &DataFolder, genesis: &Genesis) -> Result<()> {
         Driver::create(folder.path(), genesis)
     }
 
@@ -22,7 +22,7 @@ impl Node {
     ///
     /// # Errors
     /// [`NodeError::LedgerExists`], or it cannot be written.
-    pub fn prepare_light(folder: &DataFolder, trusted: &ledger::Trusted) -> Result<(), NodeError> {
+    pub fn prepare_light(folder: &DataFolder, trusted: &ledger::Trusted) -> Result<()> {
         crate::light::LightClient::create(folder.path(), trusted)
     }
 
@@ -31,7 +31,7 @@ impl Node {
     ///
     /// # Errors
     /// If it cannot be read or written.
-    pub fn convert_to_full_node(folder: &DataFolder, fresh: bool) -> Result<(), NodeError> {
+    pub fn convert_to_full_node(folder: &DataFolder, fresh: bool) -> Result<()> {
         if fresh {
             // First, so that a crash in between does not leave a fresh key that is taken for a used one.
             Driver::create_vote_log(folder.path())?;
@@ -41,7 +41,7 @@ impl Node {
 }
 
 /// Converts a light node's ledger into a full node's, containing only the genesis and the outbox.
-fn convert_to_full_node(folder: &Path) -> Result<(), NodeError> {
+fn convert_to_full_node(folder: &Path) -> Result<()> {
     if !folder.join(LEDGER).exists() {
         return Ok(());
     }

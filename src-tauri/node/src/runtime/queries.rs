@@ -2,7 +2,7 @@
 
 use crate::chain::AwaitedConfirmation;
 use crate::chain::execute::Candidate;
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::runtime::node::Node;
 use crate::store::{Store, StoredBlock, StoredRecord};
 use crate::views::Tables;
@@ -15,7 +15,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn check(&self, records: &[Record]) -> Result<Vec<Result<(), Violation>>, NodeError> {
+    pub fn check(&self, records: &[Record]) -> Result<Vec<Result<(), Violation>>> {
         let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::read).collect();
         self.with_driver(move |driver| driver.check(&candidates))
     }
@@ -24,7 +24,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+    pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         self.read(|store| Ok(store.subject(subject)?.map(|row| row.entry)))
     }
 
@@ -32,7 +32,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn needs_newer_version(&self, subject: &Subject) -> Result<bool, NodeError> {
+    pub fn needs_newer_version(&self, subject: &Subject) -> Result<bool> {
         self.read(|store| store.needs_newer_version(subject))
     }
 
@@ -40,7 +40,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn pending_entry(&self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+    pub fn pending_entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         if self.outbox()?.is_empty() {
             return self.entry(subject);
         }
@@ -53,7 +53,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn pending_entries(&self) -> Result<BTreeMap<Subject, Entry>, NodeError> {
+    pub fn pending_entries(&self) -> Result<BTreeMap<Subject, Entry>> {
         if self.outbox()?.is_empty() {
             return Ok(BTreeMap::new());
         }
@@ -67,7 +67,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn with_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T, NodeError>) -> Result<T, NodeError> {
+    pub fn with_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
         let outbox = self.outbox()?;
         let after = match self.pending_entries() {
             Ok(after) => after,
@@ -82,7 +82,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn awaited_confirmations(&self) -> Result<BTreeMap<Hash, AwaitedConfirmation>, NodeError> {
+    pub fn awaited_confirmations(&self) -> Result<BTreeMap<Hash, AwaitedConfirmation>> {
         if self.outbox()?.is_empty() {
             return Ok(BTreeMap::new());
         }
@@ -96,7 +96,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn record(&self, id: &Hash) -> Result<Option<StoredRecord>, NodeError> {
+    pub fn record(&self, id: &Hash) -> Result<Option<StoredRecord>> {
         self.read(|store| {
             store
                 .record_number(id)?
@@ -109,7 +109,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn record_position(&self, id: &Hash) -> Result<Option<(u64, u32)>, NodeError> {
+    pub fn record_position(&self, id: &Hash) -> Result<Option<(u64, u32)>> {
         self.read(|store| {
             let Some(number) = store.record_number(id)? else {
                 return Ok(None);
@@ -123,7 +123,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>, NodeError> {
+    pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>> {
         self.read(|store| {
             let Some(row) = store.subject(subject)? else {
                 return Ok(Vec::new());
@@ -136,7 +136,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn block(&self, height: u64) -> Result<Option<StoredBlock>, NodeError> {
+    pub fn block(&self, height: u64) -> Result<Option<StoredBlock>> {
         self.read(|store| store.block(height))
     }
 
@@ -144,7 +144,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>, NodeError> {
+    pub fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>> {
         self.read(|store| store.blocks(below, limit))
     }
 
@@ -159,7 +159,7 @@ impl Node {
         height: Option<u64>,
         offset: u64,
         limit: u32,
-    ) -> Result<(Vec<StoredRecord>, u64), NodeError> {
+    ) -> Result<(Vec<StoredRecord>, u64)> {
         self.read(|store| {
             if store.light {
                 let (numbers, total) = store.positioned_between(from, to, height, offset, limit)?;
@@ -179,7 +179,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn validators_of(&self, height: u64) -> Result<ValidatorSet, NodeError> {
+    pub fn validators_of(&self, height: u64) -> Result<ValidatorSet> {
         let found = self.read(|store| store.validators_at(height))?;
         Ok(found.unwrap_or_else(|| self.genesis().validators().clone()))
     }
@@ -188,7 +188,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn outbox(&self) -> Result<Vec<Record>, NodeError> {
+    pub fn outbox(&self) -> Result<Vec<Record>> {
         self.read(Store::pending)
     }
 
@@ -196,7 +196,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors, or if nothing has been confirmed yet.
-    pub fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+    pub fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
         if self.is_light()? {
             // Only full nodes have proofs against the newest header; offline, use cached evidence, which shows its own
             // age.
@@ -218,7 +218,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors, or if the subject has no records.
-    pub(crate) fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
+    pub(crate) fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>> {
         let subject = subject.clone();
         self.with_driver(move |driver| crate::chain::evidence::build_state_proof(&driver.chain, driver.halt, &subject))
     }
@@ -227,7 +227,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn inclusion(&self, id: &Hash) -> Result<Option<(InclusionProof, Header, CommitCertificate)>, NodeError> {
+    pub fn inclusion(&self, id: &Hash) -> Result<Option<(InclusionProof, Header, CommitCertificate)>> {
         self.read(|store| {
             let Some(number) = store.record_number(id)? else {
                 return Ok(None);

@@ -1,6 +1,6 @@
 //! The receipts for submitted records, and the handles for awaiting them.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::types::Outcome;
 use ledger::Hash;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
@@ -16,7 +16,7 @@ pub struct Receipt {
 }
 
 /// The receipts of a submitted batch, or the error.
-pub type SubmitResult = Result<Vec<Receipt>, NodeError>;
+pub type SubmitResult = Result<Vec<Receipt>>;
 
 /// A handle for awaiting one submitted record.
 #[derive(Debug)]
@@ -27,7 +27,7 @@ impl Ticket {
     ///
     /// # Errors
     /// On storage errors, or if the node has stopped.
-    pub fn wait(self) -> Result<Receipt, NodeError> {
+    pub fn wait(self) -> Result<Receipt> {
         self.0
             .recv()
             .map_err(|_| NodeError::Stopped)??
@@ -53,7 +53,7 @@ impl BatchTicket {
     ///
     /// # Errors
     /// On storage errors, or if the node has stopped.
-    pub fn wait_for(&self, timeout: Duration) -> Result<Option<Vec<Receipt>>, NodeError> {
+    pub fn wait_for(&self, timeout: Duration) -> Result<Option<Vec<Receipt>>> {
         match self.0.recv_timeout(timeout) {
             Ok(answer) => answer.map(Some),
             Err(RecvTimeoutError::Timeout) => Ok(None),

@@ -6,7 +6,7 @@
 
 use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS};
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, Result};
 use crate::failpoint::SavePoint;
 use crate::runtime::driver::{Driver, Mode};
 use crate::store::{Vote, VoteStore};
@@ -24,7 +24,7 @@ pub struct SoloVoter {
 
 impl SoloVoter {
     /// Votes for a stored block and stores its certificate.
-    fn certify(&self, chain: &Chain, header: &Header) -> Result<(), NodeError> {
+    fn certify(&self, chain: &Chain, header: &Header) -> Result<()> {
         let vote = self.vote(chain, header)?;
         chain.failpoint(SavePoint::AfterVote);
         let signatures = vec![CommitSignature {
@@ -47,7 +47,7 @@ impl SoloVoter {
     }
 
     /// Returns the vote for this height, signing it only if none is stored.
-    fn vote(&self, chain: &Chain, header: &Header) -> Result<Vote, NodeError> {
+    fn vote(&self, chain: &Chain, header: &Header) -> Result<Vote> {
         if let Some(vote) = self.votes.vote_at(header.height)? {
             return Ok(vote);
         }
@@ -84,14 +84,14 @@ fn block_sized_chunks(mut rest: &[Arc<Candidate>]) -> impl Iterator<Item = &[Arc
 
 impl Driver {
     /// Switches to solo mode if this node may vote, and certifies the newest block if a crash left it uncertified.
-    pub(crate) fn enter_solo_mode(&mut self) -> Result<(), NodeError> {
+    pub(crate) fn enter_solo_mode(&mut self) -> Result<()> {
         self.mode = Mode::Solo(None);
         self.halt = self.open_votes()?;
         info!("entered solo mode");
         Ok(())
     }
 
-    fn open_votes(&mut self) -> Result<Option<Halt>, NodeError> {
+    fn open_votes(&mut self) -> Result<Option<Halt>> {
         let Some(key) = self.config.vote_key.clone() else {
             return Ok(Some(Halt::NoVoteKey));
         };
@@ -115,7 +115,7 @@ impl Driver {
 
     /// Records the operator's confirmation that no later blocks were signed elsewhere; voting restarts above the newest
     /// block.
-    pub fn confirm_votes_lost(&mut self) -> Result<(), NodeError> {
+    pub fn confirm_votes_lost(&mut self) -> Result<()> {
         if let Mode::Bft(agreement) = &mut self.mode {
             agreement.confirm_nothing_signed_later()?;
             self.halt = self.halt.filter(|halt| *halt != Halt::VotesMissing);
@@ -139,7 +139,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors; only records already in blocks are then stored.
-    pub fn submit(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>, NodeError> {
+    pub fn submit(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>> {
         let mut outcomes = Vec::with_capacity(candidates.len());
         if self.halt == Some(Halt::DiskFull) {
             self.certify_newest()?;
@@ -155,7 +155,7 @@ impl Driver {
 
     /// In solo mode, confirms the outbox after start-up or after a halt ends. In BFT mode the outbox is resubmitted
     /// once the other validators are reachable.
-    pub fn confirm_pending(&mut self) -> Result<(), NodeError> {
+    pub fn confirm_pending(&mut self) -> Result<()> {
         if self.halt.is_some() || !matches!(self.mode, Mode::Solo(_)) {
             return Ok(());
         }
@@ -168,7 +168,7 @@ impl Driver {
     }
 
     /// Produces one block from all the candidates that the rules allow.
-    fn produce_block(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>, NodeError> {
+    fn produce_block(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>> {
         let time = self.chain.next_block_time(self.config.clock.now());
         // One transaction covers the reads too; otherwise each would lock and unlock the file.
         self.chain.store.begin()?;
@@ -200,7 +200,7 @@ impl Driver {
         &mut self,
         time: ledger::Time,
         candidates: &[Arc<Candidate>],
-    ) -> Result<(Vec<Outcome>, Option<Header>), NodeError> {
+    ) -> Result<(Vec<Outcome>, Option<Header>)> {
         let (outcomes, prepared) = self.chain.build(self.chain.next_rules(), time, candidates, false)?;
         // In solo mode a refusal is final.
         let settled = candidates.iter().map(|candidate| candidate.record.id());
@@ -214,7 +214,7 @@ impl Driver {
         Ok((outcomes, Some(header)))
     }
 
-    fn certify_or_halt(&mut self, header: &Header) -> Result<(), NodeError> {
+    fn certify_or_halt(&mut self, header: &Header) -> Result<()> {
         let outcome = match &self.mode {
             Mode::Solo(Some(voter)) => voter.certify(&self.chain, header),
             Mode::Solo(None) | Mode::Bft(_) | Mode::Light(_) => Err(NodeError::Halted(Halt::NoVoteKey)),
@@ -233,7 +233,7 @@ impl Driver {
     }
 
     /// Certifies the newest block if a full disk left it without a certificate.
-    fn certify_newest(&mut self) -> Result<(), NodeError> {
+    fn certify_newest(&mut self) -> Result<()> {
         let newest = self.chain.store.block(self.chain.height())?;
         let waiting = newest.filter(|block| block.certificate.is_none());
         waiting.map_or(Ok(()), |block| self.certify_or_halt(&block.header))

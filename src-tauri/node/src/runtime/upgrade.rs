@@ -1,7 +1,7 @@
 //! Rule set upgrades: reports the current rule set to the node's operator and records approval of a new one.
 
 use crate::chain::RuleStatus;
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, Result};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
 use systems::RuleSet;
@@ -20,7 +20,7 @@ impl Driver {
     ///
     /// # Errors
     /// Storage.
-    pub fn approve_rules(&mut self, set: RuleSet) -> Result<(), NodeError> {
+    pub fn approve_rules(&mut self, set: RuleSet) -> Result<()> {
         match (&self.mode, self.halt) {
             (Mode::Light(_), _) => Err(NodeError::Halted(Halt::NoVoteKey)),
             (_, Some(Halt::Damaged)) => Err(NodeError::Halted(Halt::Damaged)),
@@ -40,7 +40,7 @@ impl Node {
     ///
     /// # Errors
     /// Storage failed, or this is a light node, which cannot vote.
-    pub fn approve_rules(&self, set: RuleSet) -> Result<(), NodeError> {
+    pub fn approve_rules(&self, set: RuleSet) -> Result<()> {
         self.with_driver(move |driver| driver.approve_rules(set))
     }
 
@@ -48,7 +48,7 @@ impl Node {
     ///
     /// # Errors
     /// The node was stopped.
-    pub fn approving_weight(&self, set: RuleSet) -> Result<Option<u64>, NodeError> {
+    pub fn approving_weight(&self, set: RuleSet) -> Result<Option<u64>> {
         self.with_driver(move |driver| {
             let agreement = driver.bft();
             Ok(agreement.map(|agreement| agreement.approvals.weight(&driver.chain, set)))
@@ -59,7 +59,7 @@ impl Node {
     ///
     /// # Errors
     /// Storage.
-    pub fn rule_set_at(&self, height: u64) -> Result<RuleSet, NodeError> {
+    pub fn rule_set_at(&self, height: u64) -> Result<RuleSet> {
         let stored = self.read(|store| store.rule_set_at(height))?;
         Ok(stored.unwrap_or_else(|| self.rule_status().current))
     }

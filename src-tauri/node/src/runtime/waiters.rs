@@ -1,7 +1,7 @@
 //! Tracks callers that wait for the receipts of records submitted to BFT consensus.
 
 use crate::chain::execute::Candidate;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::runtime::receipt::{Receipt, SubmitResult};
 use crate::types::Outcome;
 use ledger::Hash;
@@ -29,7 +29,7 @@ pub struct ReceiptWaiters {
 }
 
 /// The receipt of a record whose outcome is already known.
-pub fn known_receipt(outcomes: &Result<HashMap<Hash, Outcome>, NodeError>, candidate: &Candidate) -> Option<Receipt> {
+pub fn known_receipt(outcomes: &Result<HashMap<Hash, Outcome>>, candidate: &Candidate) -> Option<Receipt> {
     let id = candidate.record.id();
     let outcome = outcomes.as_ref().ok()?.get(&id)?.clone();
     Some(Receipt { id, outcome })

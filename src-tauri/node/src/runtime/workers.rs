@@ -4,7 +4,7 @@ use crate::bft::message::{DecidedBlock, PeerMessage};
 use crate::bft::{BftAction, BftEvent, BftNode, Now, Recipient};
 use crate::chain::MAX_BLOCK_RECORDS;
 use crate::chain::execute::{Candidate, violation};
-use crate::error::{Halt, NodeError, warn_on_error};
+use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::receipt::{Receipt, SubmitResult};
 use crate::runtime::retry::RetryQueue;
@@ -89,13 +89,13 @@ pub trait ProofProvider: Send + Sync {
     ///
     /// # Errors
     /// [`NodeError::Unknown`] if the peer does not supply it; [`NodeError::Unreachable`] if no peer responds in time.
-    fn evidence(&self, subject: &ledger::Subject, openings: Vec<ledger::Opening>) -> Result<Vec<u8>, NodeError>;
+    fn evidence(&self, subject: &ledger::Subject, openings: Vec<ledger::Opening>) -> Result<Vec<u8>>;
 
     /// A proof of a subject's state, without its records.
     ///
     /// # Errors
     /// As [`Self::evidence`].
-    fn state_proof(&self, subject: &ledger::Subject) -> Result<Vec<u8>, NodeError>;
+    fn state_proof(&self, subject: &ledger::Subject) -> Result<Vec<u8>>;
 }
 
 /// The driver state that is shared with other threads.

@@ -1,7 +1,7 @@
 //! Content-addressed store for the files that records reference by SHA-256, complete or partially downloaded. All are
 //! sealed except product pictures, which are public to anyone who sees their listing.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, rename};
 use ledger::Hash;
 use ledger::sealing::{self, SealError};
@@ -23,7 +23,7 @@ const READ_BUFFER_BYTES: usize = 1 << 18;
 ///
 /// # Errors
 /// Outer error: the operating system has no randomness. Inner error: no reader, a duplicate reader or an unusable key.
-pub fn seal(content: &[u8], readers: &[[u8; 32]]) -> Result<Result<Vec<u8>, SealError>, NodeError> {
+pub fn seal(content: &[u8], readers: &[[u8; 32]]) -> Result<Result<Vec<u8>, SealError>> {
     let key = Zeroizing::new(crate::random::<32>()?);
     let mut random = StdRng::from_seed(crate::random()?);
     Ok(sealing::seal(content, &key, readers, &mut random))
@@ -67,7 +67,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn put(&self, bytes: &[u8]) -> Result<Hash, NodeError> {
+    pub fn put(&self, bytes: &[u8]) -> Result<Hash> {
         let hash = Hash::of(bytes);
         let path = self.path(&hash);
         if path.exists() {
@@ -86,7 +86,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If the read fails or the content does not match the hash.
-    pub fn get(&self, hash: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
+    pub fn get(&self, hash: &Hash) -> Result<Option<Vec<u8>>> {
         let bytes = match std::fs::read(self.path(hash)) {
             Ok(bytes) => bytes,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
@@ -105,7 +105,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn picture(&self, hash: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
+    pub fn picture(&self, hash: &Hash) -> Result<Option<Vec<u8>>> {
         let bytes = self.read_chunk(hash, 0, MAX_CHUNK_BYTES + 1)?;
         let is_picture = |bytes: &Vec<u8>| picture_type(bytes).is_some() && Hash::of(bytes) == *hash;
         Ok(bytes.filter(is_picture))
@@ -121,7 +121,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn read_chunk(&self, hash: &Hash, offset: u64, length: u64) -> Result<Option<Vec<u8>>, NodeError> {
+    pub fn read_chunk(&self, hash: &Hash, offset: u64, length: u64) -> Result<Option<Vec<u8>>> {
         let failed = || NodeError::io(format!("read document {hash}"));
         let mut file = match File::open(self.path(hash)) {
             Ok(file) => file,
@@ -138,7 +138,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// It cannot be deleted.
-    pub fn delete(&self, hash: &Hash) -> Result<(), NodeError> {
+    pub fn delete(&self, hash: &Hash) -> Result<()> {
         remove(&self.path(hash), hash)?;
         self.delete_partial(hash)
     }
@@ -147,7 +147,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If the file cannot be deleted.
-    pub fn delete_partial(&self, hash: &Hash) -> Result<(), NodeError> {
+    pub fn delete_partial(&self, hash: &Hash) -> Result<()> {
         remove(&self.partial_path(hash), hash)
     }
 
@@ -165,7 +165,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn append_chunk(&self, hash: &Hash, chunk: &[u8]) -> Result<(), NodeError> {
+    pub fn append_chunk(&self, hash: &Hash, chunk: &[u8]) -> Result<()> {
         let path = self.partial_path(hash);
         let failed = || NodeError::io(format!("write document {hash}"));
         std::fs::create_dir_all(path.parent().unwrap_or(&self.0)).map_err(failed())?;
@@ -184,7 +184,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If it cannot be read or renamed.
-    pub fn finish_download(&self, hash: &Hash) -> Result<bool, NodeError> {
+    pub fn finish_download(&self, hash: &Hash) -> Result<bool> {
         let partial = self.partial_path(hash);
         if hash_file(&partial)? != *hash {
             self.delete_partial(hash)?;
@@ -201,7 +201,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn is_intact(&self, hash: &Hash) -> Result<bool, NodeError> {
+    pub fn is_intact(&self, hash: &Hash) -> Result<bool> {
         Ok(hash_file(&self.path(hash))? == *hash)
     }
 
@@ -209,7 +209,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// The folder cannot be read.
-    pub fn list(&self) -> Result<Vec<Hash>, NodeError> {
+    pub fn list(&self) -> Result<Vec<Hash>> {
         let mut found = Vec::new();
         let Ok(folders) = std::fs::read_dir(&self.0) else {
             return Ok(found);
@@ -229,7 +229,7 @@ impl BlobStore {
     }
 }
 
-fn remove(path: &Path, hash: &Hash) -> Result<(), NodeError> {
+fn remove(path: &Path, hash: &Hash) -> Result<()> {
     match std::fs::remove_file(path) {
         Err(error) if error.kind() != ErrorKind::NotFound => {
             Err(NodeError::io(format!("delete document {hash}"))(error))
@@ -239,7 +239,7 @@ fn remove(path: &Path, hash: &Hash) -> Result<(), NodeError> {
 }
 
 /// SHA-256 of a file, read in chunks.
-fn hash_file(path: &Path) -> Result<Hash, NodeError> {
+fn hash_file(path: &Path) -> Result<Hash> {
     let failed = || NodeError::io_at("read", path);
     let mut file = File::open(path).map_err(failed())?;
     let mut hasher = Sha256::new();

@@ -1,7 +1,7 @@
 //! Stores and reads blocks, their records and their certificates.
 
 use super::{LEDGER, Sql, Store, hash_column, signed, unsigned};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::{CommitCertificate, Hash, Header, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
 use std::collections::HashMap;
@@ -66,13 +66,13 @@ const BLOCK_COLUMNS: &str = "height, id, time, first, count";
 
 impl Store {
     /// The newest block that has a certificate; `certified: false` also takes one that has none yet.
-    pub(crate) fn newest_block(&self, certified: bool) -> Result<Option<BlockRow>, NodeError> {
+    pub(crate) fn newest_block(&self, certified: bool) -> Result<Option<BlockRow>> {
         let condition = if certified { "WHERE certificate IS NOT NULL" } else { "" };
         let sql = format!("SELECT {BLOCK_COLUMNS} FROM blocks {condition} ORDER BY height DESC LIMIT 1");
         Ok(self.connection.query_first(&sql, [], block_row).optional()?)
     }
 
-    pub(crate) fn block_row(&self, height: u64) -> Result<Option<BlockRow>, NodeError> {
+    pub(crate) fn block_row(&self, height: u64) -> Result<Option<BlockRow>> {
         let sql = format!("SELECT {BLOCK_COLUMNS} FROM blocks WHERE height = ?1");
         Ok(self
             .connection
@@ -81,7 +81,7 @@ impl Store {
     }
 
     /// The block that holds the record with this number.
-    fn block_of(&self, number: u64) -> Result<Option<BlockRow>, NodeError> {
+    fn block_of(&self, number: u64) -> Result<Option<BlockRow>> {
         let sql =
             format!("SELECT {BLOCK_COLUMNS} FROM blocks WHERE first <= ?1 AND count > 0 ORDER BY first DESC LIMIT 1");
         Ok(self
@@ -90,7 +90,7 @@ impl Store {
             .optional()?)
     }
 
-    pub(crate) fn block(&self, height: u64) -> Result<Option<StoredBlock>, NodeError> {
+    pub(crate) fn block(&self, height: u64) -> Result<Option<StoredBlock>> {
         let found: Option<(Vec<u8>, Option<Vec<u8>>)> = self
             .connection
             .query_first(
@@ -104,7 +104,7 @@ impl Store {
             .transpose()
     }
 
-    pub(crate) fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>, NodeError> {
+    pub(crate) fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>> {
         let sql = "SELECT height, header, certificate FROM blocks WHERE height < ?1 AND certificate IS NOT NULL ORDER BY height DESC LIMIT ?2";
         self.connection
             .query_all(sql, params![below.map_or(i64::MAX, signed), limit], |row| {
@@ -120,7 +120,7 @@ impl Store {
         header: &Header,
         first: u64,
         certificate: Option<&CommitCertificate>,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let sql = "INSERT INTO blocks(height, id, time, first, count, header, certificate) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)";
         self.connection.execute_cached(
             sql,
@@ -138,12 +138,12 @@ impl Store {
     }
 
     /// Saves a block's records, numbered from `first`.
-    pub(crate) fn insert_records(&self, first: u64, records: &[Record]) -> Result<(), NodeError> {
+    pub(crate) fn insert_records(&self, first: u64, records: &[Record]) -> Result<()> {
         self.insert_ids(first, records)?;
         self.insert_bodies(first, records)
     }
 
-    fn insert_bodies(&self, first: u64, records: &[Record]) -> Result<(), NodeError> {
+    fn insert_bodies(&self, first: u64, records: &[Record]) -> Result<()> {
         let mut insert_body = self.connection.prepare_cached("INSERT INTO bodies VALUES(?1, ?2)")?;
         let mut chunk: Vec<u8> = Vec::with_capacity(CHUNK_BYTES + ledger::limits::RECORD_BYTES);
         let mut chunk_first = first;
@@ -165,19 +165,19 @@ impl Store {
     }
 
     /// Stages the records of a block being voted for at their final position, within the caller's transaction.
-    pub(crate) fn insert_staged(&self, block: &Hash, first: u64, records: &[Record]) -> Result<(), NodeError> {
+    pub(crate) fn insert_staged(&self, block: &Hash, first: u64, records: &[Record]) -> Result<()> {
         self.insert_bodies(first, records)?;
         self.set_meta(STAGED_BLOCK_KEY, block.as_bytes())
     }
 
     /// The block whose records are staged, if any.
-    pub(crate) fn staged_block(&self) -> Result<Option<Hash>, NodeError> {
+    pub(crate) fn staged_block(&self) -> Result<Option<Hash>> {
         let found = self.meta(STAGED_BLOCK_KEY)?;
         Ok(found.and_then(|bytes| bytes.try_into().ok()).map(Hash))
     }
 
     /// Saves a decided block's records, reusing them if they are staged and replacing those of another block.
-    pub(crate) fn insert_decided(&self, block: &Hash, first: u64, records: &[Record]) -> Result<(), NodeError> {
+    pub(crate) fn insert_decided(&self, block: &Hash, first: u64, records: &[Record]) -> Result<()> {
         let Some(staged) = self.staged_block()? else {
             return self.insert_records(first, records);
         };
@@ -190,14 +190,14 @@ impl Store {
         self.insert_records(first, records)
     }
 
-    fn insert_ids(&self, first: u64, records: &[Record]) -> Result<(), NodeError> {
+    fn insert_ids(&self, first: u64, records: &[Record]) -> Result<()> {
         let ids: Vec<(Hash, u64)> = records.iter().map(Record::id).zip(first..).collect();
         Ok(self.ids.add(&self.connection, &ids)?)
     }
 
     /// Saves a certificate without syncing: the block and the vote are durable, and it is rebuilt from them after a
     /// power loss.
-    pub(crate) fn set_certificate(&self, certificate: &CommitCertificate) -> Result<(), NodeError> {
+    pub(crate) fn set_certificate(&self, certificate: &CommitCertificate) -> Result<()> {
         self.connection.execute_batch("PRAGMA synchronous=NORMAL")?;
         let saved = self
             .connection
@@ -209,12 +209,12 @@ impl Store {
     }
 
     /// The number of the confirmed record with this id.
-    pub(crate) fn record_number(&self, id: &Hash) -> Result<Option<u64>, NodeError> {
+    pub(crate) fn record_number(&self, id: &Hash) -> Result<Option<u64>> {
         self.ids.refresh(&self.connection)?;
         self.look_up(id)
     }
 
-    fn look_up(&self, id: &Hash) -> Result<Option<u64>, NodeError> {
+    fn look_up(&self, id: &Hash) -> Result<Option<u64>> {
         for number in self.ids.numbers(&self.connection, id)? {
             if self.records_from(number, 1)?.first().map(Record::id) == Some(*id) {
                 return Ok(Some(number));
@@ -224,21 +224,18 @@ impl Store {
     }
 
     /// Whether the id index maps `id` to `number`.
-    pub(crate) fn is_indexed(&self, id: &Hash, number: u64) -> Result<bool, NodeError> {
+    pub(crate) fn is_indexed(&self, id: &Hash, number: u64) -> Result<bool> {
         self.ids.refresh(&self.connection)?;
         Ok(self.ids.numbers(&self.connection, id)?.contains(&number))
     }
 
     /// The eight-byte id prefix under which the record with this number is indexed.
-    pub(crate) fn indexed_id_prefix(&self, number: u64) -> Result<Option<i64>, NodeError> {
+    pub(crate) fn indexed_id_prefix(&self, number: u64) -> Result<Option<i64>> {
         Ok(self.ids.prefix_of(&self.connection, number)?)
     }
 
     /// The numbers of those of the records that are confirmed.
-    pub(crate) fn record_numbers_by_id(
-        &self,
-        ids: impl Iterator<Item = Hash>,
-    ) -> Result<HashMap<Hash, u64>, NodeError> {
+    pub(crate) fn record_numbers_by_id(&self, ids: impl Iterator<Item = Hash>) -> Result<HashMap<Hash, u64>> {
         let mut ids: Vec<Hash> = ids.collect();
         ids.sort_unstable(); // neighbours share pages
         let mut found = HashMap::new();
@@ -252,7 +249,7 @@ impl Store {
     }
 
     /// The block and index of the record with this number.
-    pub(crate) fn position_of(&self, number: u64) -> Result<(BlockRow, u32), NodeError> {
+    pub(crate) fn position_of(&self, number: u64) -> Result<(BlockRow, u32)> {
         let damaged = || NodeError::damaged(LEDGER, format!("record number {number} is in no block"));
         if self.light {
             let place = self.position(number)?.ok_or_else(damaged)?;
@@ -266,14 +263,14 @@ impl Store {
         Ok((block, u32::try_from(number - block.first).unwrap_or(u32::MAX)))
     }
 
-    pub(crate) fn stored_record(&self, number: u64) -> Result<StoredRecord, NodeError> {
+    pub(crate) fn stored_record(&self, number: u64) -> Result<StoredRecord> {
         let found = self.stored_records(&[number])?.pop();
         found.ok_or_else(|| missing_record(number))
     }
 
     /// Reads records by number, in the given order. Nearby ones are read together, since reading a record reads its
     /// whole chunk.
-    pub(crate) fn stored_records(&self, numbers: &[u64]) -> Result<Vec<StoredRecord>, NodeError> {
+    pub(crate) fn stored_records(&self, numbers: &[u64]) -> Result<Vec<StoredRecord>> {
         let mut found = Vec::with_capacity(numbers.len());
         let mut block: Option<BlockRow> = None;
         for near in numbers.chunk_by(|one, next| one < next && next - one < NEARBY_RECORDS) {
@@ -306,19 +303,14 @@ impl Store {
     }
 
     /// Reads `count` records starting at number `first`; fewer only at the end of the ledger.
-    pub(crate) fn records_from(&self, first: u64, count: u64) -> Result<Vec<Record>, NodeError> {
+    pub(crate) fn records_from(&self, first: u64, count: u64) -> Result<Vec<Record>> {
         let mut records = Vec::new();
         self.for_each_line(first, count, |number, line| records.push(parse_record(number, line)))?;
         records.into_iter().collect()
     }
 
     /// Calls `each` with the number and bytes of `count` records starting at `first`.
-    pub(crate) fn for_each_line(
-        &self,
-        first: u64,
-        count: u64,
-        mut each: impl FnMut(u64, &[u8]),
-    ) -> Result<(), NodeError> {
+    pub(crate) fn for_each_line(&self, first: u64, count: u64, mut each: impl FnMut(u64, &[u8])) -> Result<()> {
         let mut statement = self.connection.prepare_cached(
             "SELECT first, body FROM bodies WHERE first >= (SELECT max(first) FROM bodies WHERE first <= ?1) AND first < ?2 ORDER BY first",
         )?;
@@ -339,7 +331,7 @@ impl Store {
     }
 
     /// The records of a block, in order.
-    pub(crate) fn block_records(&self, block: &BlockRow) -> Result<Vec<Record>, NodeError> {
+    pub(crate) fn block_records(&self, block: &BlockRow) -> Result<Vec<Record>> {
         if block.count == 0 {
             Ok(Vec::new())
         } else {
@@ -353,7 +345,7 @@ impl Store {
         from: Option<Time>,
         to: Option<Time>,
         height: Option<u64>,
-    ) -> Result<(u64, u64), NodeError> {
+    ) -> Result<(u64, u64)> {
         let bounds = |row: &Row<'_>| -> rusqlite::Result<(Option<i64>, Option<i64>)> { Ok((row.get(0)?, row.get(1)?)) };
         let (first, end) = match height {
             Some(height) => {
@@ -383,7 +375,7 @@ pub fn lines(joined: &[u8]) -> impl Iterator<Item = &[u8]> {
     ends.scan(0, |start, end| joined.get(std::mem::replace(start, end + 1)..end))
 }
 
-fn parse_record(number: u64, line: &[u8]) -> Result<Record, NodeError> {
+fn parse_record(number: u64, line: &[u8]) -> Result<Record> {
     Record::parse(line).map_err(|error| NodeError::damaged(LEDGER, format!("record number {number}: {error}")))
 }
 
@@ -391,7 +383,7 @@ fn missing_record(number: u64) -> NodeError {
     NodeError::damaged(LEDGER, format!("record number {number} is missing"))
 }
 
-fn parse_block(height: u64, header: &[u8], certificate: Option<&[u8]>) -> Result<StoredBlock, NodeError> {
+fn parse_block(height: u64, header: &[u8], certificate: Option<&[u8]>) -> Result<StoredBlock> {
     let damaged = |what: &str, error: &dyn std::fmt::Display| {
         NodeError::damaged(LEDGER, format!("{what} of block {height}: {error}"))
     };

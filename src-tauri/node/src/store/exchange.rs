@@ -1,7 +1,7 @@
 //! Stores the state of direct exchange: peers' copies of pending records, conflicting records and rejected records.
 
 use super::{LEDGER, Sql, Store, hash_column};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::{Hash, PublicKey, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
 
@@ -31,11 +31,11 @@ pub struct RejectedRecord {
     pub at: Time,
 }
 
-fn parse_record(bytes: &[u8], what: &str) -> Result<Record, NodeError> {
+fn parse_record(bytes: &[u8], what: &str) -> Result<Record> {
     Record::parse(bytes).map_err(|error| NodeError::damaged(LEDGER, format!("{what}: {error}")))
 }
 
-fn parse_node_key(bytes: [u8; 32]) -> Result<PublicKey, NodeError> {
+fn parse_node_key(bytes: [u8; 32]) -> Result<PublicKey> {
     PublicKey::from_bytes(bytes).map_err(|error| NodeError::damaged(LEDGER, format!("key of a node: {error}")))
 }
 
@@ -45,7 +45,7 @@ fn time_column(row: &Row<'_>, column: usize) -> rusqlite::Result<Time> {
 
 impl Store {
     /// Records that a peer has stored this record.
-    pub(crate) fn save_peer_copy(&self, id: &Hash, node: &PublicKey, at: Time) -> Result<(), NodeError> {
+    pub(crate) fn save_peer_copy(&self, id: &Hash, node: &PublicKey, at: Time) -> Result<()> {
         self.connection.execute_cached(
             "INSERT OR IGNORE INTO held VALUES(?1, ?2, ?3)",
             params![id.as_bytes(), node.as_bytes(), at.millis()],
@@ -54,7 +54,7 @@ impl Store {
     }
 
     /// Which peers have stored which outbox records, and since when.
-    pub(crate) fn peer_copies(&self) -> Result<Vec<(Hash, PublicKey, Time)>, NodeError> {
+    pub(crate) fn peer_copies(&self) -> Result<Vec<(Hash, PublicKey, Time)>> {
         self.connection
             .query_all("SELECT id, node, at FROM held ORDER BY id, node", [], |row| {
                 let id = hash_column(row, 0)?;
@@ -65,14 +65,14 @@ impl Store {
     }
 
     /// Forgets which outbox records a peer has stored.
-    pub(crate) fn delete_peer_copies(&self, node: &PublicKey) -> Result<(), NodeError> {
+    pub(crate) fn delete_peer_copies(&self, node: &PublicKey) -> Result<()> {
         self.connection
             .execute_cached("DELETE FROM held WHERE node = ?1", [node.as_bytes()])?;
         Ok(())
     }
 
     /// Deletes the peer copies and conflicts of records that are no longer pending.
-    pub(crate) fn prune_exchange_state(&self) -> Result<(), NodeError> {
+    pub(crate) fn prune_exchange_state(&self) -> Result<()> {
         for statement in [
             "DELETE FROM held WHERE id NOT IN (SELECT id FROM pending)",
             "DELETE FROM rivals WHERE against NOT IN (SELECT id FROM pending)",
@@ -82,13 +82,7 @@ impl Store {
         Ok(())
     }
 
-    pub(crate) fn save_conflict(
-        &self,
-        record: &Record,
-        node: &PublicKey,
-        against: &Hash,
-        at: Time,
-    ) -> Result<(), NodeError> {
+    pub(crate) fn save_conflict(&self, record: &Record, node: &PublicKey, against: &Hash, at: Time) -> Result<()> {
         self.connection.execute_cached(
             "INSERT OR IGNORE INTO rivals VALUES(?1, ?2, ?3, ?4, 0, ?5)",
             params![
@@ -103,7 +97,7 @@ impl Store {
     }
 
     /// The records that conflict with the outbox, oldest first.
-    pub(crate) fn conflicting_records(&self) -> Result<Vec<ConflictingRecord>, NodeError> {
+    pub(crate) fn conflicting_records(&self) -> Result<Vec<ConflictingRecord>> {
         self.connection.query_all(
             "SELECT record, node, against, kept, at FROM rivals ORDER BY at, id",
             [],
@@ -125,20 +119,20 @@ impl Store {
     }
 
     /// Records that the user has chosen our record over this one.
-    pub(crate) fn dismiss_conflict(&self, conflict_id: &Hash) -> Result<(), NodeError> {
+    pub(crate) fn dismiss_conflict(&self, conflict_id: &Hash) -> Result<()> {
         self.connection
             .execute_cached("UPDATE rivals SET kept = 1 WHERE id = ?1", [conflict_id.as_bytes()])?;
         Ok(())
     }
 
-    pub(crate) fn delete_conflict(&self, conflict_id: &Hash) -> Result<(), NodeError> {
+    pub(crate) fn delete_conflict(&self, conflict_id: &Hash) -> Result<()> {
         self.connection
             .execute_cached("DELETE FROM rivals WHERE id = ?1", [conflict_id.as_bytes()])?;
         Ok(())
     }
 
     /// Moves a record from the outbox to the rejected records, within the caller's transaction.
-    pub(crate) fn save_rejected(&self, record: &Record, why: &[u8], at: Time) -> Result<(), NodeError> {
+    pub(crate) fn save_rejected(&self, record: &Record, why: &[u8], at: Time) -> Result<()> {
         self.connection.execute_cached(
             "INSERT OR IGNORE INTO aside VALUES(?1, ?2, ?3, ?4)",
             params![record.id().as_bytes(), record.bytes(), why, at.millis()],
@@ -147,7 +141,7 @@ impl Store {
     }
 
     /// The rejected records, oldest first.
-    pub(crate) fn rejected_records(&self) -> Result<Vec<RejectedRecord>, NodeError> {
+    pub(crate) fn rejected_records(&self) -> Result<Vec<RejectedRecord>> {
         self.connection
             .query_all("SELECT record, why, at FROM aside ORDER BY at, id", [], |row| {
                 let record: Vec<u8> = row.get(0)?;
@@ -162,7 +156,7 @@ impl Store {
     }
 
     /// Deletes a rejected record after the user's review. Returns false if there is none.
-    pub(crate) fn delete_rejected(&self, id: &Hash) -> Result<bool, NodeError> {
+    pub(crate) fn delete_rejected(&self, id: &Hash) -> Result<bool> {
         let deleted = self
             .connection
             .query_first("DELETE FROM aside WHERE id = ?1 RETURNING 1", [id.as_bytes()], |_| {

@@ -1,7 +1,7 @@
 //! Stores the Merkle history tree over the block ids.
 
 use super::{LEDGER, Store, signed};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::Hash;
 use ledger::history::{self, HashReader, StoreError, StoredHash, stored_hash_index};
 use rusqlite::params;
@@ -30,7 +30,7 @@ impl HashReader for Reader<'_> {
 
 impl Store {
     /// Appends the BlockId of a height (1, 2, …), within the caller's transaction.
-    pub(crate) fn append_history(&self, height: u64, block: &Hash) -> Result<(), NodeError> {
+    pub(crate) fn append_history(&self, height: u64, block: &Hash) -> Result<()> {
         let index = height.saturating_sub(1);
         let hashes =
             history::stored_hashes(index, block, &Reader(self)).map_err(|error| NodeError::damaged(LEDGER, error))?;
@@ -42,12 +42,12 @@ impl Store {
     }
 
     /// The root over the first `count` blocks.
-    pub(crate) fn history_root(&self, count: u64) -> Result<Hash, NodeError> {
+    pub(crate) fn history_root(&self, count: u64) -> Result<Hash> {
         history::stored_root(count, &Reader(self)).map_err(|error| NodeError::damaged(LEDGER, error))
     }
 
     /// The path of the block at `height` under the root over the first `count` blocks.
-    pub(crate) fn history_path(&self, count: u64, height: u64) -> Result<Vec<Hash>, NodeError> {
+    pub(crate) fn history_path(&self, count: u64, height: u64) -> Result<Vec<Hash>> {
         history::prove(count, height.saturating_sub(1), &Reader(self))
             .map_err(|error| NodeError::damaged(LEDGER, error))
     }

@@ -1,7 +1,7 @@
 //! Storage specific to light nodes: the trusted state, the followed subjects and the positions of single records.
 
 use super::{LEDGER, Sql, Store, signed, unsigned};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::light::{Certified, Fork};
 use ledger::{CommitCertificate, Hash, Header, Subject, Time, Trusted, merkle};
 use rusqlite::{OptionalExtension, params};
@@ -26,14 +26,14 @@ pub struct RecordPosition {
 
 impl Store {
     /// A light node's trusted state; `None` on a full node.
-    pub(crate) fn trusted(&self) -> Result<Option<Trusted>, NodeError> {
+    pub(crate) fn trusted(&self) -> Result<Option<Trusted>> {
         self.meta(TRUSTED)?
             .map(|bytes| Trusted::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
             .transpose()
     }
 
     /// Saves the trusted state and prunes older headers that no stored record or validator set needs.
-    pub(crate) fn save_trusted(&self, trusted: &Trusted) -> Result<(), NodeError> {
+    pub(crate) fn save_trusted(&self, trusted: &Trusted) -> Result<()> {
         self.set_meta(TRUSTED, &trusted.to_bytes())?;
         let (Some(header), Some(commit)) = (trusted.header(), trusted.commit()) else {
             return Ok(());
@@ -52,7 +52,7 @@ impl Store {
     }
 
     /// Saves a header, retaining any certificate already stored.
-    pub(crate) fn save_header(&self, header: &Header, commit: Option<&CommitCertificate>) -> Result<(), NodeError> {
+    pub(crate) fn save_header(&self, header: &Header, commit: Option<&CommitCertificate>) -> Result<()> {
         self.connection.execute_cached(
             "INSERT INTO blocks(height, id, time, first, count, header, certificate) VALUES(?1, ?2, ?3, 0, 0, ?4, ?5)
                  ON CONFLICT(height) DO UPDATE SET certificate = coalesce(certificate, ?5)",
@@ -68,49 +68,49 @@ impl Store {
     }
 
     /// A height stored in `meta`.
-    fn meta_height(&self, key: &str) -> Result<Option<u64>, NodeError> {
+    fn meta_height(&self, key: &str) -> Result<Option<u64>> {
         let bytes = self.meta(key)?.and_then(|bytes| <[u8; 8]>::try_from(bytes).ok());
         Ok(bytes.map(u64::from_be_bytes))
     }
 
     /// The height up to which blocks were scanned for subjects that concern us.
-    pub(crate) fn scanned(&self) -> Result<u64, NodeError> {
+    pub(crate) fn scanned(&self) -> Result<u64> {
         Ok(self.meta_height(SCANNED)?.unwrap_or(0))
     }
 
     /// The height up to which all changed offers were listed.
-    pub(crate) fn offers_listed(&self) -> Result<u64, NodeError> {
+    pub(crate) fn offers_listed(&self) -> Result<u64> {
         Ok(self.meta_height(OFFERED)?.unwrap_or(0))
     }
 
     /// Whether both heights are stored and not above the trusted height; a higher one would suppress scanning for a
     /// long time.
-    pub(crate) fn scan_heights_are_valid(&self, trusted: u64) -> Result<bool, NodeError> {
+    pub(crate) fn scan_heights_are_valid(&self, trusted: u64) -> Result<bool> {
         let marks = [self.meta_height(SCANNED)?, self.meta_height(OFFERED)?];
         Ok(marks.iter().all(|mark| mark.is_some_and(|mark| mark <= trusted)))
     }
 
-    pub(crate) fn save_scanned(&self, height: u64) -> Result<(), NodeError> {
+    pub(crate) fn save_scanned(&self, height: u64) -> Result<()> {
         self.set_meta(SCANNED, &height.to_be_bytes())
     }
 
-    pub(crate) fn save_offers_listed(&self, height: u64) -> Result<(), NodeError> {
+    pub(crate) fn save_offers_listed(&self, height: u64) -> Result<()> {
         self.set_meta(OFFERED, &height.to_be_bytes())
     }
 
     /// The fork that halted this node.
-    pub(crate) fn fork(&self) -> Result<Option<Fork>, NodeError> {
+    pub(crate) fn fork(&self) -> Result<Option<Fork>> {
         self.meta(FORK)?
             .map(|bytes| Fork::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
             .transpose()
     }
 
-    pub(crate) fn save_fork(&self, fork: &Fork) -> Result<(), NodeError> {
+    pub(crate) fn save_fork(&self, fork: &Fork) -> Result<()> {
         self.set_meta(FORK, &fork.to_bytes())
     }
 
     /// Follows a subject as one that concerns us, even if it was followed only as an offer.
-    pub(crate) fn follow(&self, subject: &Subject) -> Result<(), NodeError> {
+    pub(crate) fn follow(&self, subject: &Subject) -> Result<()> {
         self.connection.execute_cached(
             "INSERT INTO followed(subject, seen, at, step) VALUES(?1, 0, 0, 0)
                  ON CONFLICT DO UPDATE SET offered = 0 WHERE offered = 1",
@@ -127,7 +127,7 @@ impl Store {
         height: u64,
         now: Time,
         fresh: Option<(u64, Hash)>,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         self.connection.execute_cached(
             "INSERT INTO followed(subject, seen, at, step, value) VALUES(?1, ?2, ?3, coalesce(?4, 0), ?5)
                  ON CONFLICT DO UPDATE SET seen = ?2, at = ?3, step = coalesce(?4, step), value = coalesce(?5, value)",
@@ -143,7 +143,7 @@ impl Store {
     }
 
     /// Defers the next request for a followed subject that could not be completed.
-    pub(crate) fn defer_request(&self, subject: &Subject, now: Time) -> Result<(), NodeError> {
+    pub(crate) fn defer_request(&self, subject: &Subject, now: Time) -> Result<()> {
         self.connection.execute_cached(
             "UPDATE followed SET at = ?2 WHERE subject = ?1",
             params![subject.as_str(), now.millis()],
@@ -152,11 +152,11 @@ impl Store {
     }
 
     /// Whether a subject has a newer state that this program cannot read.
-    pub(crate) fn needs_newer_version(&self, subject: &Subject) -> Result<bool, NodeError> {
+    pub(crate) fn needs_newer_version(&self, subject: &Subject) -> Result<bool> {
         Ok(self.meta(&format!("{TOO_NEW_PREFIX}{subject}"))?.is_some())
     }
 
-    pub(crate) fn set_needs_newer_version(&self, subject: &Subject, newer: bool) -> Result<(), NodeError> {
+    pub(crate) fn set_needs_newer_version(&self, subject: &Subject, newer: bool) -> Result<()> {
         let key = format!("{TOO_NEW_PREFIX}{subject}");
         match newer {
             true => self.set_meta(&key, &[]),
@@ -165,7 +165,7 @@ impl Store {
     }
 
     /// Makes such subjects due at once, since the program may have been updated.
-    pub(crate) fn retry_too_new(&self) -> Result<(), NodeError> {
+    pub(crate) fn retry_too_new(&self) -> Result<()> {
         self.connection.execute(
             "UPDATE followed SET at = 0
              WHERE subject IN (SELECT substr(key, length(?1) + 1) FROM meta WHERE substr(key, 1, length(?1)) = ?1)",
@@ -175,7 +175,7 @@ impl Store {
     }
 
     /// The hash of a followed subject's certified index value.
-    pub(crate) fn followed_value(&self, subject: &Subject) -> Result<Option<Hash>, NodeError> {
+    pub(crate) fn followed_value(&self, subject: &Subject) -> Result<Option<Hash>> {
         let value: Option<Option<[u8; 32]>> = self
             .connection
             .query_optional("SELECT value FROM followed WHERE subject = ?1", [subject.as_str()])?;
@@ -183,13 +183,13 @@ impl Store {
     }
 
     /// The sequence number of the latest response that contained records.
-    pub(crate) fn step(&self) -> Result<u64, NodeError> {
+    pub(crate) fn step(&self) -> Result<u64> {
         self.connection
             .query_u64("SELECT coalesce(max(step), 0) FROM followed", [])
     }
 
     /// The subjects updated after sync step `step`, each with its step, in step order.
-    pub(crate) fn updated_after(&self, step: u64, limit: u32) -> Result<Vec<(Subject, u64)>, NodeError> {
+    pub(crate) fn updated_after(&self, step: u64, limit: u32) -> Result<Vec<(Subject, u64)>> {
         self.connection.query_all(
             "SELECT subject, step FROM followed WHERE step > ?1 ORDER BY step LIMIT ?2",
             params![signed(step), limit],
@@ -202,7 +202,7 @@ impl Store {
     }
 
     /// The height up to which a subject is synced; `None` if it is not followed, 0 before the first response.
-    pub(crate) fn synced_height(&self, subject: &Subject) -> Result<Option<u64>, NodeError> {
+    pub(crate) fn synced_height(&self, subject: &Subject) -> Result<Option<u64>> {
         let seen: Option<i64> = self
             .connection
             .query_optional("SELECT seen FROM followed WHERE subject = ?1", [subject.as_str()])?;
@@ -210,7 +210,7 @@ impl Store {
     }
 
     /// Subjects that concern us and were last refreshed before `since`, oldest first.
-    pub(crate) fn followed_before(&self, since: Time, limit: u32) -> Result<Vec<Subject>, NodeError> {
+    pub(crate) fn followed_before(&self, since: Time, limit: u32) -> Result<Vec<Subject>> {
         self.query_subjects(
             "SELECT subject FROM followed WHERE offered = 0 AND at < ?1 ORDER BY at LIMIT ?2",
             params![since.millis(), limit],
@@ -218,7 +218,7 @@ impl Store {
     }
 
     /// The number of subjects followed because they concern us, and how many of them were never fetched.
-    pub(crate) fn count_followed(&self) -> Result<(u64, u64), NodeError> {
+    pub(crate) fn count_followed(&self) -> Result<(u64, u64)> {
         let counts: (i64, i64) = self.connection.query_first(
             "SELECT count(*), coalesce(sum(seen = 0), 0) FROM followed WHERE offered = 0",
             [],
@@ -228,12 +228,12 @@ impl Store {
     }
 
     /// All followed subjects, including offers.
-    pub(crate) fn followed(&self) -> Result<Vec<Subject>, NodeError> {
+    pub(crate) fn followed(&self) -> Result<Vec<Subject>> {
         self.query_subjects("SELECT subject FROM followed", [])
     }
 
     /// The governance subjects; validators first, since the members may exceed the limit.
-    pub(crate) fn governance_subjects(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
+    pub(crate) fn governance_subjects(&self, limit: u32) -> Result<Vec<Subject>> {
         self.query_subjects(
             "SELECT name FROM subjects WHERE name >= 'alliance:' AND name < 'alliance;' ORDER BY name DESC LIMIT ?1",
             [limit],
@@ -241,7 +241,7 @@ impl Store {
     }
 
     /// Saves the position of the record with this number.
-    pub(crate) fn save_position(&self, number: u64, place: &RecordPosition) -> Result<(), NodeError> {
+    pub(crate) fn save_position(&self, number: u64, place: &RecordPosition) -> Result<()> {
         let path: Vec<u8> = place.path.iter().flat_map(|hash| hash.0).collect();
         self.connection.execute_cached(
             "INSERT INTO places VALUES(?1, ?2, ?3, ?4)",
@@ -251,7 +251,7 @@ impl Store {
     }
 
     /// The position of the record with this number.
-    pub(crate) fn position(&self, number: u64) -> Result<Option<RecordPosition>, NodeError> {
+    pub(crate) fn position(&self, number: u64) -> Result<Option<RecordPosition>> {
         let row: Option<(i64, i64, Vec<u8>)> = self
             .connection
             .query_first(
@@ -278,7 +278,7 @@ impl Store {
     }
 
     /// The heights of all stored headers.
-    pub(crate) fn heights(&self) -> Result<Vec<u64>, NodeError> {
+    pub(crate) fn heights(&self) -> Result<Vec<u64>> {
         self.connection
             .query_all("SELECT height FROM blocks ORDER BY height", [], |row| {
                 Ok(unsigned(row.get(0)?))
@@ -286,7 +286,7 @@ impl Store {
     }
 
     /// The numbers of all stored records.
-    pub(crate) fn positioned_numbers(&self) -> Result<Vec<u64>, NodeError> {
+    pub(crate) fn positioned_numbers(&self) -> Result<Vec<u64>> {
         self.connection
             .query_all("SELECT number FROM places ORDER BY number", [], |row| {
                 Ok(unsigned(row.get(0)?))
@@ -294,7 +294,7 @@ impl Store {
     }
 
     /// The next unused record number.
-    pub(crate) fn next_record_number(&self) -> Result<u64, NodeError> {
+    pub(crate) fn next_record_number(&self) -> Result<u64> {
         self.connection
             .query_u64("SELECT coalesce(max(number) + 1, 0) FROM places", [])
     }
@@ -307,7 +307,7 @@ impl Store {
         height: Option<u64>,
         offset: u64,
         limit: u32,
-    ) -> Result<(Vec<u64>, u64), NodeError> {
+    ) -> Result<(Vec<u64>, u64)> {
         const FROM_WHERE_SQL: &str =
             "FROM places JOIN blocks USING(height) WHERE time >= ?1 AND time < ?2 AND height BETWEEN ?3 AND ?4";
         let (bottom, top) = (height.map_or(0, signed), height.map_or(i64::MAX, signed));
@@ -324,7 +324,7 @@ impl Store {
     }
 
     /// The newest header with its certificate.
-    pub(crate) fn newest(&self) -> Result<Option<Certified>, NodeError> {
+    pub(crate) fn newest(&self) -> Result<Option<Certified>> {
         let Some(row) = self.newest_block(true)? else {
             return Ok(None);
         };
@@ -332,7 +332,7 @@ impl Store {
     }
 
     /// The header of a height with its certificate.
-    pub(crate) fn certified(&self, height: u64) -> Result<Option<Certified>, NodeError> {
+    pub(crate) fn certified(&self, height: u64) -> Result<Option<Certified>> {
         let block = self.block(height)?;
         Ok(block.and_then(|block| {
             Some(Certified {
@@ -343,14 +343,14 @@ impl Store {
     }
 
     /// The Merkle leaves of a block's records, in order, without parsing them.
-    pub(crate) fn leaves(&self, first: u64, count: u64) -> Result<Vec<Hash>, NodeError> {
+    pub(crate) fn leaves(&self, first: u64, count: u64) -> Result<Vec<Hash>> {
         let mut leaves = Vec::new();
         self.for_each_line(first, count, |_, line| leaves.push(merkle::leaf(line)))?;
         Ok(leaves)
     }
 }
 
-pub(super) fn parse_subject(text: &str) -> Result<Subject, NodeError> {
+pub(super) fn parse_subject(text: &str) -> Result<Subject> {
     text.parse()
         .map_err(|error| NodeError::damaged(LEDGER, format!("followed subject {text}: {error}")))
 }

@@ -1,7 +1,7 @@
 //! Key-value store for local data that is not on the ledger: drafts, settings, column mappings and import history.
 
 use crate::clock::{Clock as _, SystemClock};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::DataFolder;
 use crate::store::{Sql, open_database};
 use ledger::Time;
@@ -21,7 +21,7 @@ pub const FRESH_VOTE: &str = "fresh-vote";
 ///
 /// # Errors
 /// If the write fails.
-pub fn note_restored(folder: &Path) -> Result<(), NodeError> {
+pub fn note_restored(folder: &Path) -> Result<()> {
     let file = folder.join("desk.db");
     if !file.exists() {
         return Ok(());
@@ -45,7 +45,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the file cannot be created or is damaged.
-    pub fn open(folder: &DataFolder) -> Result<Self, NodeError> {
+    pub fn open(folder: &DataFolder) -> Result<Self> {
         let connection = open_database(&folder.path().join("desk.db"), "desk.db", 1, &[
             "CREATE TABLE desk(space TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL, changed INTEGER NOT NULL,
              PRIMARY KEY(space, key)) WITHOUT ROWID",
@@ -61,7 +61,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn put(&self, space: &str, key: &str, value: &Value) -> Result<(), NodeError> {
+    pub fn put(&self, space: &str, key: &str, value: &Value) -> Result<()> {
         let now = chrono::Utc::now().timestamp_millis();
         self.connection().execute(
             "INSERT INTO desk VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET value = ?3, changed = ?4",
@@ -74,7 +74,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn put_all(&self, space: &str, entries: impl Iterator<Item = (String, Value)>) -> Result<(), NodeError> {
+    pub fn put_all(&self, space: &str, entries: impl Iterator<Item = (String, Value)>) -> Result<()> {
         let now = chrono::Utc::now().timestamp_millis();
         let mut connection = self.connection();
         let transaction = connection.transaction()?;
@@ -91,7 +91,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn get(&self, space: &str, key: &str) -> Result<Option<Value>, NodeError> {
+    pub fn get(&self, space: &str, key: &str) -> Result<Option<Value>> {
         let text: Option<String> = self
             .connection()
             .query_optional("SELECT value FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
@@ -102,7 +102,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the backup's store is damaged or the write fails.
-    pub fn restore_from(&self, backup: &Path) -> Result<(), NodeError> {
+    pub fn restore_from(&self, backup: &Path) -> Result<()> {
         let file = backup.join("desk.db");
         if !file.exists() {
             return Ok(());
@@ -127,7 +127,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn note_ledger_lost(&self) -> Result<(), NodeError> {
+    pub fn note_ledger_lost(&self) -> Result<()> {
         self.put(RESTORED.0, RESTORED.1, &serde_json::json!(SystemClock.now()))
     }
 
@@ -135,7 +135,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn restored_at(&self) -> Result<Option<Time>, NodeError> {
+    pub fn restored_at(&self) -> Result<Option<Time>> {
         let at = self.get(RESTORED.0, RESTORED.1)?;
         Ok(at.and_then(|at| serde_json::from_value(at).ok()))
     }
@@ -144,7 +144,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn delete(&self, space: &str, key: &str) -> Result<(), NodeError> {
+    pub fn delete(&self, space: &str, key: &str) -> Result<()> {
         self.connection()
             .execute("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
         Ok(())
@@ -154,7 +154,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn delete_all(&self, space: &str, keys: impl Iterator<Item = String>) -> Result<(), NodeError> {
+    pub fn delete_all(&self, space: &str, keys: impl Iterator<Item = String>) -> Result<()> {
         let mut connection = self.connection();
         let transaction = connection.transaction()?;
         for key in keys {
@@ -167,7 +167,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn clear(&self, space: &str) -> Result<(), NodeError> {
+    pub fn clear(&self, space: &str) -> Result<()> {
         self.connection()
             .execute("DELETE FROM desk WHERE space = ?1", [space])?;
         Ok(())
@@ -177,7 +177,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn page(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, Value)>, NodeError> {
+    pub fn page(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, Value)>> {
         self.connection().query_all(
             "SELECT key, value FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3",
             params![space, after, limit],
@@ -193,7 +193,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn newest(&self, space: &str, limit: u32) -> Result<Vec<String>, NodeError> {
+    pub fn newest(&self, space: &str, limit: u32) -> Result<Vec<String>> {
         let sql = "SELECT key FROM desk WHERE space = ?1 ORDER BY changed DESC, key LIMIT ?2";
         self.connection().query_column(sql, params![space, limit])
     }
@@ -202,7 +202,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn list(&self, space: &str) -> Result<Vec<(String, Value, Time)>, NodeError> {
+    pub fn list(&self, space: &str) -> Result<Vec<(String, Value, Time)>> {
         let sql = "SELECT key, value, changed FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
         self.connection().query_all(sql, [space], |row| {
             let (key, text): (String, String) = (row.get(0)?, row.get(1)?);
@@ -212,6 +212,6 @@ impl LocalStore {
     }
 }
 
-fn parse(text: &str) -> Result<Value, NodeError> {
+fn parse(text: &str) -> Result<Value> {
     serde_json::from_str(text).map_err(|error| NodeError::damaged("desk.db", error))
 }

@@ -25,7 +25,7 @@ pub use subjects::{HashedSubject, SubjectRow};
 pub use tree::TreeCache;
 pub use votes::{Vote, VoteStore};
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use hash_index::HashIndex;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
@@ -65,7 +65,7 @@ const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 ///
 /// # Errors
 /// If it is damaged or was written by a newer build.
-pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&str]) -> Result<Connection, NodeError> {
+pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&str]) -> Result<Connection> {
     let mut connection = Connection::open(path)?;
     check_schema_version(&connection, file, form)?;
     connection
@@ -103,7 +103,7 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
 ///
 /// # Errors
 /// If it is missing, damaged, or was written by a newer build.
-pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connection, NodeError> {
+pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connection> {
     let connection = Connection::open_with_flags(
         path,
         OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX,
@@ -128,7 +128,7 @@ pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connect
 ///
 /// # Errors
 /// If it cannot be opened.
-pub fn open_writer(path: &Path) -> Result<Connection, NodeError> {
+pub fn open_writer(path: &Path) -> Result<Connection> {
     let connection = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     connection.busy_timeout(Duration::ZERO)?;
     flush_drive_cache(&connection)?;
@@ -145,7 +145,7 @@ pub fn flush_drive_cache(connection: &Connection) -> Result<(), rusqlite::Error>
 }
 
 /// Fixes each statement's query plan regardless of its parameters; replanning cost more than the query.
-fn enable_stable_plans(connection: &Connection) -> Result<(), NodeError> {
+fn enable_stable_plans(connection: &Connection) -> Result<()> {
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)?;
     Ok(())
 }
@@ -154,14 +154,14 @@ fn enable_stable_plans(connection: &Connection) -> Result<(), NodeError> {
 ///
 /// # Errors
 /// If it cannot be opened or written.
-pub fn checkpoint(path: &Path) -> Result<(), NodeError> {
+pub fn checkpoint(path: &Path) -> Result<()> {
     let connection = Connection::open(path)?;
     flush_drive_cache(&connection)?;
     Ok(connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
 }
 
 /// Rewrites and syncs a WAL file, because after a failed sync the OS treats unwritten pages as written.
-pub fn resync_wal(log: &Path) -> Result<(), NodeError> {
+pub fn resync_wal(log: &Path) -> Result<()> {
     use std::io::Write;
     let failed = || NodeError::io_at("save", log);
     let Ok(bytes) = std::fs::read(log) else { return Ok(()) };
@@ -174,7 +174,7 @@ fn schema_version(connection: &Connection) -> Result<i64, rusqlite::Error> {
     connection.pragma_query_value(None, "user_version", |row| row.get(0))
 }
 
-fn check_schema_version(connection: &Connection, file: &'static str, known: i64) -> Result<(), NodeError> {
+fn check_schema_version(connection: &Connection, file: &'static str, known: i64) -> Result<()> {
     let found = schema_version(connection).map_err(|error| as_damage(file, error))?;
     let known = match file {
         LEDGER => rule_sets::format_for_rule_set(systems::RuleSet::NEWEST),
@@ -215,7 +215,7 @@ impl Store {
     ///
     /// # Errors
     /// See [`open_database`].
-    pub fn open(folder: &Path) -> Result<Self, NodeError> {
+    pub fn open(folder: &Path) -> Result<Self> {
         resync_wal(&folder.join("ledger.db-wal"))?;
         let path = folder.join(LEDGER);
         Self::from_connection(
@@ -224,7 +224,7 @@ impl Store {
         )
     }
 
-    fn from_connection(connection: Connection, writes: bool) -> Result<Self, NodeError> {
+    fn from_connection(connection: Connection, writes: bool) -> Result<Self> {
         let mut store = Self {
             connection,
             light: false,
@@ -239,7 +239,7 @@ impl Store {
     ///
     /// # Errors
     /// [`NodeError::NoLedger`] when there is none.
-    pub fn reader(folder: &Path) -> Result<Self, NodeError> {
+    pub fn reader(folder: &Path) -> Result<Self> {
         let path = folder.join(LEDGER);
         if !path.exists() {
             return Err(NodeError::NoLedger(folder.to_path_buf()));
@@ -249,7 +249,7 @@ impl Store {
 
     /// Disables checkpoints on this connection: the WAL may have a hole on disk, and pages checkpointed from after the
     /// hole would be overwritten with those before it.
-    pub(crate) fn disable_checkpoints(&self) -> Result<(), NodeError> {
+    pub(crate) fn disable_checkpoints(&self) -> Result<()> {
         self.connection
             .set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
         self.connection.pragma_update(None, "wal_autocheckpoint", 0)?;
@@ -257,14 +257,14 @@ impl Store {
     }
 
     /// Checkpoints the WAL, so that the main file holds the whole ledger.
-    pub(crate) fn checkpoint_wal(&self) -> Result<(), NodeError> {
+    pub(crate) fn checkpoint_wal(&self) -> Result<()> {
         Ok(self
             .connection
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
     }
 
     /// Begins a transaction; [`Store::commit`] or [`Store::roll_back`] ends it.
-    pub(crate) fn begin(&self) -> Result<(), NodeError> {
+    pub(crate) fn begin(&self) -> Result<()> {
         Ok(self.connection.execute_batch("BEGIN")?)
     }
 
@@ -274,7 +274,7 @@ impl Store {
     }
 
     /// Commits the transaction durably, or rolls it back on failure.
-    pub(crate) fn commit(&self) -> Result<(), NodeError> {
+    pub(crate) fn commit(&self) -> Result<()> {
         if let Err(error) = self.connection.execute_batch("COMMIT") {
             self.roll_back()?;
             return Err(error.into());
@@ -285,7 +285,7 @@ impl Store {
     }
 
     /// Rolls back the open transaction, if any; some failures have ended it already.
-    pub(crate) fn roll_back(&self) -> Result<(), NodeError> {
+    pub(crate) fn roll_back(&self) -> Result<()> {
         self.ids.rolled_back();
         self.keys.rolled_back();
         if self.connection.is_autocommit() {
@@ -295,7 +295,7 @@ impl Store {
     }
 
     /// A value of `meta`.
-    pub(crate) fn meta(&self, key: &str) -> Result<Option<Vec<u8>>, NodeError> {
+    pub(crate) fn meta(&self, key: &str) -> Result<Option<Vec<u8>>> {
         // This is the first query after opening, so a damaged file is reported here.
         let named = |error| as_damage(LEDGER, error);
         let mut statement = self
@@ -305,7 +305,7 @@ impl Store {
         statement.query_row([key], |row| row.get(0)).optional().map_err(named)
     }
 
-    pub(crate) fn set_meta(&self, key: &str, value: &[u8]) -> Result<(), NodeError> {
+    pub(crate) fn set_meta(&self, key: &str, value: &[u8]) -> Result<()> {
         self.connection.execute_cached(
             "INSERT INTO meta VALUES(?1, ?2) ON CONFLICT DO UPDATE SET value = ?2",
             params![key, value],
@@ -313,18 +313,18 @@ impl Store {
         Ok(())
     }
 
-    pub(crate) fn delete_meta(&self, key: &str) -> Result<(), NodeError> {
+    pub(crate) fn delete_meta(&self, key: &str) -> Result<()> {
         self.connection
             .execute_cached("DELETE FROM meta WHERE key = ?1", [key])?;
         Ok(())
     }
 
     /// Whether the ledger was lost and is still refetching its blocks to catch up with the peers.
-    pub(crate) fn is_refetching(&self) -> Result<bool, NodeError> {
+    pub(crate) fn is_refetching(&self) -> Result<bool> {
         Ok(self.meta(REFETCHED)?.is_some())
     }
 
-    pub(crate) fn end_refetching(&self) -> Result<(), NodeError> {
+    pub(crate) fn end_refetching(&self) -> Result<()> {
         self.delete_meta(REFETCHED)
     }
 
@@ -332,7 +332,7 @@ impl Store {
     ///
     /// # Errors
     /// If the stored document is invalid.
-    pub fn genesis(&self) -> Result<Option<Genesis>, NodeError> {
+    pub fn genesis(&self) -> Result<Option<Genesis>> {
         self.meta("genesis")?
             .map(|bytes| Genesis::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
             .transpose()

@@ -3,14 +3,14 @@
 
 use super::light::parse_subject;
 use super::{Sql, Store, signed, unsigned};
-use crate::error::NodeError;
+use crate::error::Result;
 use ledger::light::page::{OFFERS, Offer, OffersRequest};
 use ledger::{Party, Subject};
 use rusqlite::{Params, params};
 
 impl Store {
     /// Listings, products and certificates of any owner that changed in the requested range, newest first.
-    pub(crate) fn offers(&self, request: &OffersRequest) -> Result<Vec<Offer>, NodeError> {
+    pub(crate) fn offers(&self, request: &OffersRequest) -> Result<Vec<Offer>> {
         // The type ranges must be written as in the partial index, or SQLite does not use it.
         let sql = "SELECT changed, name FROM subjects
              WHERE (name >= 'certificate:' AND name < 'certificate;' OR name >= 'listing:' AND name < 'listing;'
@@ -29,7 +29,7 @@ impl Store {
     }
 
     /// Starts following an offered subject, unless it is already followed.
-    pub(crate) fn follow_offer(&self, subject: &Subject) -> Result<(), NodeError> {
+    pub(crate) fn follow_offer(&self, subject: &Subject) -> Result<()> {
         self.connection.execute_cached(
             "INSERT OR IGNORE INTO followed(subject, seen, at, step, offered) VALUES(?1, 0, 0, 0, 1)",
             [subject.as_str()],
@@ -38,14 +38,14 @@ impl Store {
     }
 
     /// Marks a followed subject as changed, so that it is requested again.
-    pub(crate) fn mark_for_refetch(&self, subject: &Subject) -> Result<(), NodeError> {
+    pub(crate) fn mark_for_refetch(&self, subject: &Subject) -> Result<()> {
         self.connection
             .execute_cached("UPDATE followed SET at = 0 WHERE subject = ?1", [subject.as_str()])?;
         Ok(())
     }
 
     /// Whether a subject is followed only as an offer or as a dependency of one.
-    pub(crate) fn is_offered(&self, subject: &Subject) -> Result<bool, NodeError> {
+    pub(crate) fn is_offered(&self, subject: &Subject) -> Result<bool> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT 1 FROM followed WHERE subject = ?1 AND offered = 1")?;
@@ -54,7 +54,7 @@ impl Store {
 
     /// Stops following a subject that was followed only as an offer. Returns false if it is followed for another
     /// reason.
-    pub(crate) fn unfollow_offer(&self, subject: &Subject) -> Result<bool, NodeError> {
+    pub(crate) fn unfollow_offer(&self, subject: &Subject) -> Result<bool> {
         let deleted = self.connection.execute_cached(
             "DELETE FROM followed WHERE subject = ?1 AND offered = 1",
             [subject.as_str()],
@@ -63,20 +63,20 @@ impl Store {
     }
 
     /// Counts the subjects followed as offers or as their dependencies.
-    pub(crate) fn count_offered(&self) -> Result<u64, NodeError> {
+    pub(crate) fn count_offered(&self) -> Result<u64> {
         self.connection
             .query_u64("SELECT count(*) FROM followed WHERE offered = 1", [])
     }
 
     /// Counts the followed listings of a seller.
-    pub(crate) fn count_listings(&self, seller: &Party) -> Result<u64, NodeError> {
+    pub(crate) fn count_listings(&self, seller: &Party) -> Result<u64> {
         let sql = "SELECT count(*) FROM followed WHERE subject >= ?1 AND subject < ?2";
         let (first, end) = (format!("listing:{seller}:"), format!("listing:{seller};"));
         self.connection.query_u64(sql, [first, end])
     }
 
     /// Offers that need fetching. A partly fetched one comes first, because it ended the previous response.
-    pub(crate) fn offers_due(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
+    pub(crate) fn offers_due(&self, limit: u32) -> Result<Vec<Subject>> {
         self.query_subjects(
             "SELECT subject FROM followed WHERE offered = 1 AND at = 0 ORDER BY seen, subject LIMIT ?1",
             [limit],
@@ -84,7 +84,7 @@ impl Store {
     }
 
     /// Up to `limit` followed subjects that are not offers, least recently requested first.
-    pub(crate) fn watched_subjects(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
+    pub(crate) fn watched_subjects(&self, limit: u32) -> Result<Vec<Subject>> {
         self.query_subjects(
             "SELECT subject FROM followed WHERE offered = 0 ORDER BY at LIMIT ?1",
             [limit],
@@ -92,14 +92,14 @@ impl Store {
     }
 
     /// Followed subjects of one type that are not offers, most recently changed first.
-    pub(crate) fn watched_subjects_of_type(&self, subject_type: &str, limit: u32) -> Result<Vec<Subject>, NodeError> {
+    pub(crate) fn watched_subjects_of_type(&self, subject_type: &str, limit: u32) -> Result<Vec<Subject>> {
         self.query_subjects(
             "SELECT subject FROM followed WHERE offered = 0 AND subject >= ?1 AND subject < ?2 ORDER BY step DESC LIMIT ?3",
             params![format!("{subject_type}:"), format!("{subject_type};"), limit],
         )
     }
 
-    pub(super) fn query_subjects(&self, sql: &str, values: impl Params) -> Result<Vec<Subject>, NodeError> {
+    pub(super) fn query_subjects(&self, sql: &str, values: impl Params) -> Result<Vec<Subject>> {
         self.connection
             .query_all(sql, values, |row| parse_subject(&row.get::<_, String>(0)?))
     }

@@ -1,12 +1,12 @@
 //! Persists the outbox: records signed on this node that are not confirmed yet.
 
 use super::{LEDGER, Sql, Store};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::{Hash, Record};
 use rusqlite::params;
 
 impl Store {
-    pub(crate) fn save_pending(&self, record: &Record) -> Result<(), NodeError> {
+    pub(crate) fn save_pending(&self, record: &Record) -> Result<()> {
         self.connection.execute_cached(
             "INSERT OR IGNORE INTO pending(id, record) VALUES(?1, ?2)",
             params![record.id().as_bytes(), record.bytes()],
@@ -15,7 +15,7 @@ impl Store {
     }
 
     /// The outbox records in signing order.
-    pub(crate) fn pending(&self) -> Result<Vec<Record>, NodeError> {
+    pub(crate) fn pending(&self) -> Result<Vec<Record>> {
         self.connection
             .query_all("SELECT record FROM pending ORDER BY place", [], |row| {
                 Record::parse(&row.get::<_, Vec<u8>>(0)?)
@@ -24,12 +24,12 @@ impl Store {
     }
 
     /// The number of outbox records.
-    pub(crate) fn pending_count(&self) -> Result<u64, NodeError> {
+    pub(crate) fn pending_count(&self) -> Result<u64> {
         self.connection.query_u64("SELECT count(*) FROM pending", [])
     }
 
     /// Looks a record up in the given outbox records, then among the confirmed ones.
-    pub(crate) fn find_record(&self, waiting: &[Record], id: &Hash) -> Result<Option<Record>, NodeError> {
+    pub(crate) fn find_record(&self, waiting: &[Record], id: &Hash) -> Result<Option<Record>> {
         if let Some(record) = waiting.iter().find(|record| record.id() == *id) {
             return Ok(Some(record.clone()));
         }
@@ -38,19 +38,19 @@ impl Store {
     }
 
     /// Whether a record waits in the outbox.
-    pub(crate) fn is_pending(&self, id: &Hash) -> Result<bool, NodeError> {
+    pub(crate) fn is_pending(&self, id: &Hash) -> Result<bool> {
         Ok(self
             .connection
             .query_value("SELECT EXISTS(SELECT 1 FROM pending WHERE id = ?1)", [id.as_bytes()])?)
     }
 
     /// Whether a record is confirmed or waits in the outbox.
-    pub(crate) fn has_record(&self, id: &Hash) -> Result<bool, NodeError> {
+    pub(crate) fn has_record(&self, id: &Hash) -> Result<bool> {
         Ok(self.record_number(id)?.is_some() || self.is_pending(id)?)
     }
 
     /// The outbox ids, each with its record if that can be parsed.
-    pub(crate) fn pending_ids(&self) -> Result<Vec<(Hash, Option<Record>)>, NodeError> {
+    pub(crate) fn pending_ids(&self) -> Result<Vec<(Hash, Option<Record>)>> {
         self.connection
             .query_all("SELECT id, record FROM pending ORDER BY place", [], |row| {
                 let id = super::hash_column(row, 0)?;
@@ -60,20 +60,20 @@ impl Store {
     }
 
     /// Removes records from the outbox; unknown ids are ignored.
-    pub(crate) fn remove_pending(&self, ids: impl Iterator<Item = Hash>) -> Result<(), NodeError> {
+    pub(crate) fn remove_pending(&self, ids: impl Iterator<Item = Hash>) -> Result<()> {
         let any = "SELECT EXISTS(SELECT 1 FROM pending)";
         self.delete_by_ids(any, "DELETE FROM pending WHERE id = ?1", ids)
     }
 
     /// Removes committed records from the outbox and from the rejected list: a record rejected locally may still be
     /// committed by others, and then needs no attention.
-    pub(crate) fn clear_committed(&self, ids: impl Iterator<Item = Hash> + Clone) -> Result<(), NodeError> {
+    pub(crate) fn clear_committed(&self, ids: impl Iterator<Item = Hash> + Clone) -> Result<()> {
         self.remove_pending(ids.clone())?;
         let any = "SELECT EXISTS(SELECT 1 FROM aside)";
         self.delete_by_ids(any, "DELETE FROM aside WHERE id = ?1", ids)
     }
 
-    fn delete_by_ids(&self, any: &str, delete: &str, ids: impl Iterator<Item = Hash>) -> Result<(), NodeError> {
+    fn delete_by_ids(&self, any: &str, delete: &str, ids: impl Iterator<Item = Hash>) -> Result<()> {
         let any: bool = self.connection.query_value(any, [])?;
         if any {
             let mut delete = self.connection.prepare_cached(delete)?;

@@ -2,7 +2,7 @@
 //! ledger they cannot validate.
 
 use super::{LEDGER, LEDGER_SCHEMA_VERSION, Sql, Store, schema_version, signed};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::Hash;
 use serde::Deserialize;
 use systems::RuleSet;
@@ -25,7 +25,7 @@ impl Store {
     /// The rule set of the block at a height, or `None` if there is no such block. Pre-release headers name sets that
     /// no program has and count as set 1. A light node that meets a newer set halts, and validates its outbox under the
     /// newest set it has.
-    pub(crate) fn rule_set_at(&self, height: u64) -> Result<Option<RuleSet>, NodeError> {
+    pub(crate) fn rule_set_at(&self, height: u64) -> Result<Option<RuleSet>> {
         let sql = "SELECT header FROM blocks WHERE height = ?1";
         let header: Option<Vec<u8>> = self.connection.query_optional(sql, [signed(height)])?;
         let Some(header) = header else { return Ok(None) };
@@ -36,14 +36,14 @@ impl Store {
     }
 
     /// Raises the format with the first block of a set, within that block's transaction.
-    pub(crate) fn require_rule_set(&self, set: RuleSet) -> Result<(), NodeError> {
+    pub(crate) fn require_rule_set(&self, set: RuleSet) -> Result<()> {
         Ok(self
             .connection
             .pragma_update(None, "user_version", format_for_rule_set(set))?)
     }
 
     /// Whether the format is the one that the newest block demands.
-    pub(crate) fn format_fits_rules(&self) -> Result<bool, NodeError> {
+    pub(crate) fn format_fits_rules(&self) -> Result<bool> {
         let newest = self.newest_block(false)?.filter(|_| !self.light);
         let set = self.rule_set_at(newest.map_or(0, |block| block.height))?;
         Ok(schema_version(&self.connection)? == format_for_rule_set(set.unwrap_or(RuleSet::One)))

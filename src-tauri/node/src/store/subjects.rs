@@ -1,7 +1,7 @@
 //! Persists subjects: the state of each, and the list of records that wrote it.
 
 use super::{LEDGER, Sql, Store, signed, unsigned};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
 use rusqlite::types::FromSql;
@@ -54,7 +54,7 @@ impl SubjectRow {
 
 impl Store {
     /// The sequence number of the subject with this index key.
-    fn subject_number(&self, key: &Hash) -> Result<Option<u64>, NodeError> {
+    fn subject_number(&self, key: &Hash) -> Result<Option<u64>> {
         self.keys.refresh(&self.connection)?;
         let mut key_of = self
             .connection
@@ -68,7 +68,7 @@ impl Store {
         Ok(None)
     }
 
-    pub(crate) fn subject(&self, subject: &Subject) -> Result<Option<SubjectRow>, NodeError> {
+    pub(crate) fn subject(&self, subject: &Subject) -> Result<Option<SubjectRow>> {
         let Some(number) = self.subject_number(&subject.index_key())? else {
             return Ok(None);
         };
@@ -93,7 +93,7 @@ impl Store {
     }
 
     /// A column of the row of the subject with an index key.
-    fn subject_column<T: FromSql>(&self, column: &'static str, key: &Hash) -> Result<Option<T>, NodeError> {
+    fn subject_column<T: FromSql>(&self, column: &'static str, key: &Hash) -> Result<Option<T>> {
         let Some(number) = self.subject_number(key)? else {
             return Ok(None);
         };
@@ -102,11 +102,11 @@ impl Store {
     }
 
     /// The height at which the subject with an index key last changed.
-    pub(crate) fn changed_at(&self, key: &Hash) -> Result<Option<u64>, NodeError> {
+    pub(crate) fn changed_at(&self, key: &Hash) -> Result<Option<u64>> {
         Ok(self.subject_column::<i64>("changed", key)?.map(unsigned))
     }
 
-    pub(crate) fn newest_subject_number(&self) -> Result<u64, NodeError> {
+    pub(crate) fn newest_subject_number(&self) -> Result<u64> {
         self.connection
             .query_u64("SELECT coalesce(max(number), 0) FROM subjects", [])
     }
@@ -116,7 +116,7 @@ impl Store {
         &self,
         newest: u64,
         subjects: impl Iterator<Item = (&'a Subject, &'a SubjectRow, &'a HashedSubject)>,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let mut update = self.connection.prepare_cached(
             "UPDATE subjects SET count = ?2, turn = ?3, changed = ?4, frontier = ?5, state = ?6 WHERE number = ?1",
         )?;
@@ -144,7 +144,7 @@ impl Store {
 
     /// Saves, for each record from sequence number `first` on, the subjects it wrote: the subject's number and the
     /// record's position (from 0) in its history.
-    pub(crate) fn save_touches(&self, first: u64, touches: &[Vec<(u64, u64)>]) -> Result<(), NodeError> {
+    pub(crate) fn save_touches(&self, first: u64, touches: &[Vec<(u64, u64)>]) -> Result<()> {
         let mut sorted: Vec<[i64; 3]> = (first..)
             .zip(touches)
             .flat_map(|(record, touched)| {
@@ -170,7 +170,7 @@ impl Store {
     }
 
     /// Sequence numbers of a subject's records, oldest first.
-    pub(crate) fn record_numbers(&self, subject: u64, from: u64, limit: u32) -> Result<Vec<u64>, NodeError> {
+    pub(crate) fn record_numbers(&self, subject: u64, from: u64, limit: u32) -> Result<Vec<u64>> {
         self.connection.query_all(
             "SELECT record FROM touches WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3",
             params![signed(subject), signed(from), limit],
@@ -179,7 +179,7 @@ impl Store {
     }
 
     /// All sequence numbers of a subject's records in position order; empty unless the positions are exactly 0, 1, 2 …
-    pub(crate) fn contiguous_record_numbers(&self, subject: u64) -> Result<Vec<u64>, NodeError> {
+    pub(crate) fn contiguous_record_numbers(&self, subject: u64) -> Result<Vec<u64>> {
         let sql = "SELECT place, record FROM touches WHERE subject = ?1 ORDER BY place";
         let rows: Vec<(i64, i64)> = self
             .connection
@@ -193,12 +193,12 @@ impl Store {
     }
 
     /// The name stored with a subject's key.
-    pub(crate) fn subject_name(&self, subject: &Subject) -> Result<Option<String>, NodeError> {
+    pub(crate) fn subject_name(&self, subject: &Subject) -> Result<Option<String>> {
         self.subject_column("name", &subject.index_key())
     }
 
     /// Canonical bytes of a subject's state, as stored.
-    pub(crate) fn state_bytes(&self, subject: &Subject) -> Result<Option<Vec<u8>>, NodeError> {
+    pub(crate) fn state_bytes(&self, subject: &Subject) -> Result<Option<Vec<u8>>> {
         self.subject_column("state", &subject.index_key())
     }
 }

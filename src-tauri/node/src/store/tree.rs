@@ -5,7 +5,7 @@
 //! and the root must match the head's header.
 
 use super::{LEDGER, Sql, Store, signed, unsigned};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::Hash;
 use ledger::index::{IndexStore, NibblePath, Node, UpdateBatch};
 use lru::LruCache;
@@ -43,7 +43,7 @@ struct CachedTree<'a> {
 impl IndexStore for CachedTree<'_> {
     type Error = NodeError;
 
-    fn get(&self, path: &NibblePath) -> Result<Option<Node>, NodeError> {
+    fn get(&self, path: &NibblePath) -> Result<Option<Node>> {
         if let Some(node) = self.cache.dirty.get(path) {
             return Ok(Some(Node::clone(node)));
         }
@@ -75,7 +75,7 @@ impl TreeCache {
     ///
     /// # Errors
     /// A stored node cannot be read.
-    pub fn update(&self, store: &Store, changes: &[(Hash, Hash)]) -> Result<UpdateBatch, NodeError> {
+    pub fn update(&self, store: &Store, changes: &[(Hash, Hash)]) -> Result<UpdateBatch> {
         ledger::index::update(&CachedTree { cache: self, store }, changes)
     }
 
@@ -98,7 +98,7 @@ impl TreeCache {
     ///
     /// # Errors
     /// A stored node cannot be read.
-    pub fn root(&self, store: &Store) -> Result<Hash, NodeError> {
+    pub fn root(&self, store: &Store) -> Result<Hash> {
         ledger::index::root(&CachedTree { cache: self, store })
     }
 
@@ -106,7 +106,7 @@ impl TreeCache {
     ///
     /// # Errors
     /// A stored node cannot be read.
-    pub fn prove(&self, store: &Store, key: &Hash) -> Result<ledger::index::Lookup, NodeError> {
+    pub fn prove(&self, store: &Store, key: &Hash) -> Result<ledger::index::Lookup> {
         ledger::index::prove(&CachedTree { cache: self, store }, key)
     }
 
@@ -126,7 +126,7 @@ impl TreeCache {
     ///
     /// # Errors
     /// They cannot be written.
-    pub fn flush(&self, store: &Store, height: u64) -> Result<(), NodeError> {
+    pub fn flush(&self, store: &Store, height: u64) -> Result<()> {
         let mut insert = store
             .connection
             .prepare_cached("INSERT OR REPLACE INTO tree VALUES(?1, ?2)")?;
@@ -149,14 +149,14 @@ impl TreeCache {
 }
 
 impl Store {
-    pub(crate) fn tree_bytes(&self, key: &[u8]) -> Result<Option<Box<[u8]>>, NodeError> {
+    pub(crate) fn tree_bytes(&self, key: &[u8]) -> Result<Option<Box<[u8]>>> {
         Ok(self
             .connection
             .query_optional("SELECT node FROM tree WHERE path = ?1", [key])?)
     }
 
     /// Whether the stored tree height is well-formed, or no node has been flushed yet.
-    pub(crate) fn is_tree_height_valid(&self) -> Result<bool, NodeError> {
+    pub(crate) fn is_tree_height_valid(&self) -> Result<bool> {
         match self.meta("tree")? {
             Some(bytes) => Ok(bytes.len() == 8),
             None => Ok(self
@@ -166,7 +166,7 @@ impl Store {
     }
 
     /// The height up to which the tree is flushed.
-    pub(crate) fn tree_height(&self) -> Result<u64, NodeError> {
+    pub(crate) fn tree_height(&self) -> Result<u64> {
         let bytes = self.meta("tree")?.and_then(|bytes| <[u8; 8]>::try_from(bytes).ok());
         Ok(bytes.map_or(0, |bytes| unsigned(i64::from_be_bytes(bytes))))
     }

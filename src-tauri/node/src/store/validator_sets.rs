@@ -1,17 +1,17 @@
 //! Persists the validator sets decided after genesis.
 
 use super::{LEDGER, Sql, Store, signed, unsigned};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::{SetChange, ValidatorSet};
 use rusqlite::params;
 
-fn parse(bytes: &[u8]) -> Result<ValidatorSet, NodeError> {
+fn parse(bytes: &[u8]) -> Result<ValidatorSet> {
     serde_json::from_slice(bytes).map_err(|error| NodeError::damaged(LEDGER, format!("a validator set: {error}")))
 }
 
 impl Store {
     /// The validator set that certifies a height, or `None` if it is the genesis set.
-    pub(crate) fn validators_at(&self, height: u64) -> Result<Option<ValidatorSet>, NodeError> {
+    pub(crate) fn validators_at(&self, height: u64) -> Result<Option<ValidatorSet>> {
         let bytes: Option<Vec<u8>> = self.connection.query_optional(
             "SELECT validators FROM sets WHERE height <= ?1 ORDER BY height DESC LIMIT 1",
             [signed(height)],
@@ -20,12 +20,12 @@ impl Store {
     }
 
     /// Counts the validator sets decided after genesis.
-    pub(crate) fn count_validator_sets(&self) -> Result<u64, NodeError> {
+    pub(crate) fn count_validator_sets(&self) -> Result<u64> {
         self.connection.query_u64("SELECT count(*) FROM sets", [])
     }
 
     /// Stores the validator set that takes effect at `height`.
-    pub(crate) fn save_validators(&self, height: u64, set: &ValidatorSet) -> Result<(), NodeError> {
+    pub(crate) fn save_validators(&self, height: u64, set: &ValidatorSet) -> Result<()> {
         self.connection.execute_cached(
             "INSERT INTO sets VALUES(?1, ?2)",
             params![signed(height), set.to_bytes()],
@@ -34,7 +34,7 @@ impl Store {
     }
 
     /// Up to `limit` validator set changes in blocks above `from` and below `to`, oldest first.
-    pub(crate) fn set_changes(&self, from: u64, to: u64, limit: u32) -> Result<Vec<SetChange>, NodeError> {
+    pub(crate) fn set_changes(&self, from: u64, to: u64, limit: u32) -> Result<Vec<SetChange>> {
         self.connection.query_all(
             "SELECT height, validators FROM sets WHERE height > ?1 AND height <= ?2 ORDER BY height LIMIT ?3",
             params![signed(from + 1), signed(to), limit],

@@ -2,7 +2,7 @@
 //! certificate is made, and never backed up or restored.
 
 use super::{Sql, VOTES, hash_column, open_database, open_reader, resync_wal, signed, unsigned};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use consensus::WalEntry;
 use ledger::{Hash, Record};
 use rusqlite::blob::ZeroBlob;
@@ -41,7 +41,7 @@ pub struct Vote {
 #[derive(Debug)]
 pub struct VoteStore(Connection);
 
-fn open(folder: &Path) -> Result<Connection, NodeError> {
+fn open(folder: &Path) -> Result<Connection> {
     resync_wal(&folder.join("votes.db-wal"))?;
     open_database(&folder.join(VOTES), VOTES, FORMAT_VERSION, MIGRATIONS)
 }
@@ -79,7 +79,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be written.
-    pub fn create(folder: &Path, network: &Hash, floor: u64) -> Result<Self, NodeError> {
+    pub fn create(folder: &Path, network: &Hash, floor: u64) -> Result<Self> {
         let mut connection = open(folder)?;
         let transaction = connection.transaction()?;
         if nothing_signed(&transaction)? {
@@ -98,7 +98,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It is damaged, or belongs to another network.
-    pub fn open(folder: &Path, network: &Hash) -> Result<Self, NodeError> {
+    pub fn open(folder: &Path, network: &Hash) -> Result<Self> {
         Self::from_connection(open(folder)?, network)
     }
 
@@ -106,11 +106,11 @@ impl VoteStore {
     ///
     /// # Errors
     /// It is missing, damaged, or belongs to another network.
-    pub fn reader(folder: &Path, network: &Hash) -> Result<Self, NodeError> {
+    pub fn reader(folder: &Path, network: &Hash) -> Result<Self> {
         Self::from_connection(open_reader(&folder.join(VOTES), VOTES, FORMAT_VERSION)?, network)
     }
 
-    fn from_connection(connection: Connection, network: &Hash) -> Result<Self, NodeError> {
+    fn from_connection(connection: Connection, network: &Hash) -> Result<Self> {
         let found = connection
             .query_row("SELECT network FROM floor", [], |row| hash_column(row, 0))
             .optional()?
@@ -125,7 +125,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn highest_height(&self) -> Result<u64, NodeError> {
+    pub fn highest_height(&self) -> Result<u64> {
         self.0.query_u64(
             "SELECT max(coalesce((SELECT max(height) FROM votes), 0), (SELECT max(height) FROM floor),
                             coalesce((SELECT max(height) FROM log), 0), coalesce((SELECT max(height) FROM seen), 0))",
@@ -137,7 +137,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn required_heights(&self, newest: u64) -> Result<std::ops::RangeInclusive<u64>, NodeError> {
+    pub fn required_heights(&self, newest: u64) -> Result<std::ops::RangeInclusive<u64>> {
         let floor: i64 = self.0.query_value("SELECT coalesce(max(height), 0) FROM floor", [])?;
         let oldest_retained = self.highest_height()?.max(newest).saturating_sub(RETAINED_HEIGHTS - 1);
         Ok((unsigned(floor) + 1).max(oldest_retained)..=newest)
@@ -147,7 +147,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn integrity_check(&self) -> Result<String, NodeError> {
+    pub fn integrity_check(&self) -> Result<String> {
         Ok(self.0.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?)
     }
 
@@ -155,7 +155,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn vote_at(&self, height: u64) -> Result<Option<Vote>, NodeError> {
+    pub fn vote_at(&self, height: u64) -> Result<Option<Vote>> {
         let vote = self.0.query_first(
             "SELECT round, block, signature FROM votes WHERE height = ?1",
             [signed(height)],
@@ -175,7 +175,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be saved, or a vote for that height already exists.
-    pub fn save(&self, vote: &Vote) -> Result<(), NodeError> {
+    pub fn save(&self, vote: &Vote) -> Result<()> {
         self.0.execute_cached(
             "INSERT INTO votes VALUES(?1, ?2, ?3, ?4)",
             params![signed(vote.height), vote.round, vote.block.as_bytes(), vote.signature],
@@ -193,7 +193,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn floor(&self) -> Result<u64, NodeError> {
+    pub fn floor(&self) -> Result<u64> {
         self.0.query_u64("SELECT coalesce(max(height), 0) FROM floor", [])
     }
 
@@ -207,7 +207,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be saved.
-    pub fn set_floor(&self, height: u64) -> Result<(), NodeError> {
+    pub fn set_floor(&self, height: u64) -> Result<()> {
         self.0.execute("UPDATE floor SET height = ?1", [signed(height)])?;
         Ok(())
     }
@@ -217,12 +217,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be saved.
-    pub fn save_log(
-        &mut self,
-        height: u64,
-        entries: &[WalEntry],
-        bodies: &[(Hash, Arc<Vec<Record>>)],
-    ) -> Result<(), NodeError> {
+    pub fn save_log(&mut self, height: u64, entries: &[WalEntry], bodies: &[(Hash, Arc<Vec<Record>>)]) -> Result<()> {
         let transaction = self.0.transaction()?;
         {
             let settled = [signed(height)];
@@ -244,7 +239,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read or is corrupt; nothing may then be signed at this height.
-    pub fn log(&self, height: u64) -> Result<Vec<WalEntry>, NodeError> {
+    pub fn log(&self, height: u64) -> Result<Vec<WalEntry>> {
         self.0.query_all(
             "SELECT entry FROM log WHERE height = ?1 ORDER BY place",
             [signed(height)],
@@ -256,7 +251,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn body(&self, block: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
+    pub fn body(&self, block: &Hash) -> Result<Option<Vec<u8>>> {
         Ok(self
             .0
             .query_optional("SELECT body FROM bodies WHERE block = ?1", [block.as_bytes()])?)
@@ -267,7 +262,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be saved.
-    pub fn note_seen(&mut self, height: u64) -> Result<(), NodeError> {
+    pub fn note_seen(&mut self, height: u64) -> Result<()> {
         let transaction = self.0.transaction()?;
         transaction.execute("DELETE FROM seen", [])?;
         transaction.execute("INSERT INTO seen VALUES(?1)", [signed(height)])?;
@@ -280,7 +275,7 @@ const CHUNK_BYTES: usize = 64 * 1024;
 
 /// Saves the records of a block, one per line, unless already stored. The blob is allocated first and filled in chunks:
 /// megabytes passed at once would be copied twice, each time into freshly zeroed memory.
-fn save_body(transaction: &Connection, height: u64, block: &Hash, records: &[Record]) -> Result<(), NodeError> {
+fn save_body(transaction: &Connection, height: u64, block: &Hash, records: &[Record]) -> Result<()> {
     let lines: usize = records.iter().map(|record| record.bytes().len() + 1).sum();
     let length = lines.saturating_sub(1);
     let blank = ZeroBlob(length as u64);

@@ -14,7 +14,7 @@ pub use outbox::Tables;
 pub use query::{RowPage, RowQuery};
 
 use crate::chain::execute::BlockChanges;
-use crate::error::{NodeError, warn_on_error};
+use crate::error::{NodeError, Result, warn_on_error};
 use crate::store::{Store, open_database, open_reader, signed, unsigned};
 use crate::types::CommitEvent;
 use ledger::{Hash, Record, Subject, Time};
@@ -93,7 +93,7 @@ pub fn code_hash() -> String {
 
 impl Views {
     /// Opens the views, rebuilding them if they are missing, damaged, or from another ledger or code version.
-    pub fn open(folder: &Path) -> Result<Self, NodeError> {
+    pub fn open(folder: &Path) -> Result<Self> {
         let ledger = Store::reader(folder)?;
         let network = ledger
             .genesis()?
@@ -223,7 +223,7 @@ impl Views {
     }
 
     /// Indexes a batch of blocks, rewriting the row of each subject they wrote.
-    fn index_batch(&self, connections: &mut Option<Connections>, batch: Batch) -> Result<CommitEvent, NodeError> {
+    fn index_batch(&self, connections: &mut Option<Connections>, batch: Batch) -> Result<CommitEvent> {
         let connections = match connections {
             Some(connections) => connections,
             None => connections.insert(Connections::open(&self.folder)?),
@@ -265,7 +265,7 @@ impl Views {
         );
     }
 
-    fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T, NodeError>) -> Result<T, NodeError> {
+    fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
         let lock = || self.readers.lock();
         let reader = lock().pop();
         let reader = reader.map_or_else(|| open_reader(&self.folder.join(FILE), FILE, 1), Ok)?;
@@ -278,15 +278,15 @@ impl Views {
     }
 
     /// The row of a subject.
-    pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
+    pub fn row(&self, subject: &Subject) -> Result<Option<Row>> {
         self.read(|views| query::row_by_subject(views, subject.as_str()))
     }
 
-    pub fn rows(&self, query: &RowQuery) -> Result<RowPage, NodeError> {
+    pub fn rows(&self, query: &RowQuery) -> Result<RowPage> {
         self.read(|views| query::page(views, query))
     }
 
-    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
+    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>> {
         self.read(|views| query::search(views, text, limit))
     }
 }
@@ -306,7 +306,7 @@ struct Connections {
 }
 
 impl Connections {
-    fn open(folder: &Path) -> Result<Self, NodeError> {
+    fn open(folder: &Path) -> Result<Self> {
         let views = open_database(&folder.join(FILE), FILE, 1, &[SCHEMA])?;
         views.pragma_update(None, "synchronous", "NORMAL")?; // derived data: lost commits are only redone
         views.pragma_update(None, "cache_size", -16384)?;
@@ -348,7 +348,7 @@ fn merge_changes(fresh: Vec<BlockChanges>, indexed_height: u64) -> ChangeSet {
 }
 
 /// Reads the changes of some blocks above `indexed_height` from the ledger.
-fn read_blocks(ledger: &Store, indexed_height: u64, target_height: u64) -> Result<ChangeSet, NodeError> {
+fn read_blocks(ledger: &Store, indexed_height: u64, target_height: u64) -> Result<ChangeSet> {
     let mut changes = merge_changes(Vec::new(), indexed_height);
     let mut records = 0;
     while changes.height < target_height && records < RECORDS_PER_BATCH {
@@ -372,7 +372,7 @@ fn read_blocks(ledger: &Store, indexed_height: u64, target_height: u64) -> Resul
 }
 
 /// Reads the changes of a light node's sync responses after `indexed_height` from the ledger.
-fn read_synced(ledger: &Store, indexed_height: u64) -> Result<ChangeSet, NodeError> {
+fn read_synced(ledger: &Store, indexed_height: u64) -> Result<ChangeSet> {
     let mut changes = merge_changes(Vec::new(), indexed_height);
     let synced = ledger.updated_after(indexed_height, LIGHT_SUBJECTS_PER_BATCH)?;
     // Unless this is the last page, its last response may continue on the next.
@@ -413,7 +413,7 @@ fn stored_height(folder: &Path, network: &Hash) -> Option<u64> {
         .then(|| unsigned(height))
 }
 
-fn recreate(folder: &Path, network: &Hash) -> Result<(), NodeError> {
+fn recreate(folder: &Path, network: &Hash) -> Result<()> {
     for name in [
         FILE.to_owned(),
         format!("{FILE}-wal"),

@@ -1,6 +1,6 @@
 //! Indexes listings by the marketplace filters: origin, HS chapter, seller, rating and claims backed by evidence.
 
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::Sql;
 use ledger::Subject;
 use rusqlite::{Connection, params};
@@ -34,7 +34,7 @@ pub fn write(
     subject: &Subject,
     listing: &ListingState,
     lookup: &Lookup<'_>,
-) -> Result<(), NodeError> {
+) -> Result<()> {
     let hs = hs_code(listing, lookup).unwrap_or_default();
     let seller = subject.owner().map(|party| Subject::party(&party).to_string());
     let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, seller, rating) VALUES(?1, ?2, ?3, ?4, ?5)";
@@ -57,7 +57,7 @@ fn write_backings(
     subject: &Subject,
     listing: &ListingState,
     lookup: &Lookup<'_>,
-) -> Result<(), NodeError> {
+) -> Result<()> {
     views.execute_cached("DELETE FROM backed WHERE offer = ?1", [id])?;
     let sql = "INSERT INTO backed(offer, evidence, about, since, until) VALUES(?1, ?2, ?3, ?4, ?5)";
     let mut insert = views.prepare_cached(sql)?;
@@ -81,7 +81,7 @@ fn write_backings(
 
 /// Recomputes the claims that changed evidence backs. Listings are notified of a revoked certificate, but not of an
 /// inspection.
-pub fn refresh_backings(views: &Connection, evidence: &Subject, lookup: &Lookup<'_>) -> Result<(), NodeError> {
+pub fn refresh_backings(views: &Connection, evidence: &Subject, lookup: &Lookup<'_>) -> Result<()> {
     let sql = "SELECT DISTINCT id, subject FROM backed JOIN rows ON id = offer WHERE evidence = ?1";
     let found: Vec<(i64, String)> = views.query_all(sql, [evidence.as_str()], |row| Ok((row.get(0)?, row.get(1)?)))?;
     for (id, subject) in found {

@@ -3,7 +3,7 @@
 
 use super::rows::{RowWriter, TouchedSubjects};
 use super::{FILE, RowPage, RowQuery, Views, query, recalls};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::{Store, open_writer};
 use ledger::{Record, Subject};
 use rusqlite::{Connection, TransactionBehavior};
@@ -26,7 +26,7 @@ impl Tables<'_> {
     ///
     /// # Errors
     /// Storage.
-    pub fn rows(&self, query: &RowQuery) -> Result<RowPage, NodeError> {
+    pub fn rows(&self, query: &RowQuery) -> Result<RowPage> {
         query::page(self.0, query)
     }
 
@@ -34,7 +34,7 @@ impl Tables<'_> {
     ///
     /// # Errors
     /// Storage.
-    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
+    pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>> {
         query::search(self.0, text, limit)
     }
 
@@ -42,7 +42,7 @@ impl Tables<'_> {
     ///
     /// # Errors
     /// Storage.
-    pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
+    pub fn row(&self, subject: &Subject) -> Result<Option<Row>> {
         query::row_by_subject(self.0, subject.as_str())
     }
 
@@ -50,17 +50,13 @@ impl Tables<'_> {
     ///
     /// # Errors
     /// Storage.
-    pub fn recalled_goods(&self, product: &Subject) -> Result<Vec<Subject>, NodeError> {
+    pub fn recalled_goods(&self, product: &Subject) -> Result<Vec<Subject>> {
         recalls::recalled_goods(self.0, product)
     }
 }
 
 /// The subjects that the outbox changes and whose full history is stored locally.
-fn touched_subjects(
-    ledger: &Store,
-    outbox: &[Record],
-    after: &BTreeMap<Subject, Entry>,
-) -> Result<TouchedSubjects, NodeError> {
+fn touched_subjects(ledger: &Store, outbox: &[Record], after: &BTreeMap<Subject, Entry>) -> Result<TouchedSubjects> {
     let mut waiting: BTreeMap<&Subject, u64> = BTreeMap::new();
     for subject in outbox.iter().flat_map(Record::subjects) {
         *waiting.entry(subject).or_default() += 1;
@@ -88,8 +84,8 @@ impl Views {
         ledger: &Store,
         outbox: &[Record],
         after: &BTreeMap<Subject, Entry>,
-        run_query: impl FnOnce(&Tables<'_>) -> Result<T, NodeError>,
-    ) -> Result<T, NodeError> {
+        run_query: impl FnOnce(&Tables<'_>) -> Result<T>,
+    ) -> Result<T> {
         let touched = touched_subjects(ledger, outbox, after)?;
         if touched.is_empty() {
             return self.read(|views| run_query(&Tables(views)));

@@ -1,7 +1,7 @@
 //! Builds and runs the SQL for table pages, filters and full-text search on the views.
 
 use super::{offers, short};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::store::Sql;
 use ledger::{Party, Time};
 use rusqlite::types::Value;
@@ -107,7 +107,7 @@ impl Condition {
     }
 }
 
-pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage, NodeError> {
+pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage> {
     let base = with_text_filter(views, with_open_filter(type_filter(query), query), &query.text)?;
     let base = match offer_filter(&query.offers, &query.now) {
         offered if offered.sql.is_empty() => base,
@@ -162,7 +162,7 @@ fn fts_query(text: &str) -> Option<Value> {
 
 /// Adds the condition that rows contain all the words. The search runs once for both counts and page, into a mask of
 /// one byte per row: for a common word SQLite would otherwise sort 100,000 ids into a table each time.
-fn with_text_filter(views: &Connection, condition: Condition, text: &str) -> Result<Condition, NodeError> {
+fn with_text_filter(views: &Connection, condition: Condition, text: &str) -> Result<Condition> {
     let Some(pattern) = fts_query(text) else {
         return Ok(condition);
     };
@@ -250,7 +250,7 @@ fn now_params(sql: &str, now: &str) -> Vec<Value> {
 }
 
 /// Counts rows per status and per chip in one pass.
-fn count_chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<String, u32>, NodeError> {
+fn count_chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<String, u32>> {
     // FILTER short-circuits; a sum would evaluate every term for each row.
     let counts = CHIPS
         .map(|(_, sql)| format!("count(*) FILTER (WHERE {sql})"))
@@ -274,7 +274,7 @@ fn count_chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeM
     Ok(chips)
 }
 
-fn fetch_rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Value>) -> Result<Vec<Row>, NodeError> {
+fn fetch_rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Value>) -> Result<Vec<Row>> {
     let mut rows = views.query_all(sql, params_from_iter(values), |row| {
         parse_row(&row.get::<_, String>(0)?)
     })?;
@@ -283,7 +283,7 @@ fn fetch_rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Va
 }
 
 /// The row of a subject.
-pub fn row_by_subject(views: &Connection, subject: &str) -> Result<Option<Row>, NodeError> {
+pub fn row_by_subject(views: &Connection, subject: &str) -> Result<Option<Row>> {
     let found = fetch_rows(
         views,
         "SELECT row FROM rows WHERE subject = ?",
@@ -293,7 +293,7 @@ pub fn row_by_subject(views: &Connection, subject: &str) -> Result<Option<Row>, 
 }
 
 /// Sets the place of shipped goods from the row of their shipment.
-fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<(), NodeError> {
+fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<()> {
     let mut carrying = views.prepare_cached("SELECT row FROM rows WHERE subject = ?1")?;
     let mut places = BTreeMap::new();
     for row in rows {
@@ -311,7 +311,7 @@ fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<(), Node
 }
 
 /// Exact codes and numbers first, then words, newest first.
-pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
+pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>> {
     let exact = text.trim().to_owned();
     if exact.is_empty() {
         return Ok(Vec::new());
@@ -336,6 +336,6 @@ pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>, No
     Ok(found)
 }
 
-fn parse_row(text: &str) -> Result<Row, NodeError> {
+fn parse_row(text: &str) -> Result<Row> {
     serde_json::from_str(text).map_err(|error| NodeError::damaged("views.db", error))
 }

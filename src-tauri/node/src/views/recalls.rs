@@ -3,7 +3,7 @@
 //!
 //! A row is recalled if one of its sources' rows is. When that changes for a row, its dependants are written again.
 
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::Sql;
 use ledger::Subject;
 use rusqlite::Connection;
@@ -14,13 +14,13 @@ fn of_type<'a>(links: &'a [Subject], prefix: &'a str) -> impl Iterator<Item = &'
     links.iter().filter(move |link| link.as_str().starts_with(prefix))
 }
 
-fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Subject>, NodeError> {
+fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Subject>> {
     let found: Vec<String> = views.query_column(sql, [of.as_str()])?;
     Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
 }
 
 /// Notes that `derived` is made of, or holds, `source`.
-pub fn link(views: &Connection, derived: &Subject, source: &Subject) -> Result<(), NodeError> {
+pub fn link(views: &Connection, derived: &Subject, source: &Subject) -> Result<()> {
     let sql = "INSERT OR IGNORE INTO sources(derived, source) VALUES(?1, ?2)";
     let pair = [derived.as_str(), source.as_str()];
     views.execute_cached(sql, pair)?;
@@ -28,7 +28,7 @@ pub fn link(views: &Connection, derived: &Subject, source: &Subject) -> Result<(
 }
 
 /// Notes the sources of a new lot or item. An item reaches its product through its lot.
-pub fn link_sources(views: &Connection, subject: &Subject, state: &State) -> Result<(), NodeError> {
+pub fn link_sources(views: &Connection, subject: &Subject, state: &State) -> Result<()> {
     let sources: Vec<&Subject> = match state {
         State::Lot(lot) => of_type(&lot.links, "lot:")
             .chain(of_type(&lot.links, "product:"))
@@ -40,7 +40,7 @@ pub fn link_sources(views: &Connection, subject: &Subject, state: &State) -> Res
 }
 
 /// Adds recalls inherited from other rows to a row; returns its value for the `recall` column.
-pub fn inherit(views: &Connection, subject: &Subject, state: &State, row: &mut Row) -> Result<&'static str, NodeError> {
+pub fn inherit(views: &Connection, subject: &Subject, state: &State, row: &mut Row) -> Result<&'static str> {
     let (own, product) = match state {
         State::Lot(lot) => (!lot.standing.recalls.is_empty(), None),
         State::Serial(item) => (!item.standing.recalls.is_empty(), None),
@@ -67,12 +67,7 @@ pub fn inherit(views: &Connection, subject: &Subject, state: &State, row: &mut R
 }
 
 /// The subjects whose rows must be written again, now that the column `recall` of this one has changed.
-pub fn dependants(
-    views: &Connection,
-    subject: &Subject,
-    state: &State,
-    recall: &str,
-) -> Result<Vec<Subject>, NodeError> {
+pub fn dependants(views: &Connection, subject: &Subject, state: &State, recall: &str) -> Result<Vec<Subject>> {
     let mut found = query_subjects(views, "SELECT derived FROM sources WHERE source = ?1", subject)?;
     let (links, lot, counts) = match state {
         State::Lot(lot) => (&lot.links, Some(subject), !recall.is_empty()),
@@ -96,7 +91,7 @@ pub fn dependants(
 }
 
 /// The first hundred of a product's recalled lots and individually recalled items.
-pub fn recalled_goods(views: &Connection, product: &Subject) -> Result<Vec<Subject>, NodeError> {
+pub fn recalled_goods(views: &Connection, product: &Subject) -> Result<Vec<Subject>> {
     query_subjects(
         views,
         "SELECT goods FROM recalled WHERE product = ?1 LIMIT 100",

@@ -2,7 +2,7 @@
 
 use super::terms::{join_languages, search_text};
 use super::{FILE, offers, recalls};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
 use rusqlite::{Connection, OptionalExtension, params};
@@ -78,7 +78,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Rewrites the row of each subject, then the rows that depend on them.
-    pub fn write(&self, touched: &TouchedSubjects) -> Result<(), NodeError> {
+    pub fn write(&self, touched: &TouchedSubjects) -> Result<()> {
         let mut changes = Vec::with_capacity(touched.len());
         for subject in touched.keys().chain(&self.referring_subjects(touched)?) {
             changes.extend(self.refresh(subject, touched)?);
@@ -113,7 +113,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Indexes package marks, package counts and the contents of shipments.
-    pub fn index_packing<'r>(&self, records: impl IntoIterator<Item = &'r Record>) -> Result<(), NodeError> {
+    pub fn index_packing<'r>(&self, records: impl IntoIterator<Item = &'r Record>) -> Result<()> {
         let mut mark = self
             .views
             .prepare_cached("INSERT OR IGNORE INTO marks(mark, subject) VALUES(?1, ?2)")?;
@@ -139,7 +139,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// The shipment that a lot was packed into, if there is exactly one.
-    fn packed_into(&self, lot: &Subject) -> Result<Option<String>, NodeError> {
+    fn packed_into(&self, lot: &Subject) -> Result<Option<String>> {
         let sql =
             "SELECT derived FROM sources WHERE source = ?1 AND derived BETWEEN 'shipment:' AND 'shipment;' LIMIT 2";
         let found: Vec<String> = self.views.query_column(sql, [lot.as_str()])?;
@@ -164,7 +164,7 @@ impl<'a> RowWriter<'a> {
 
     /// Subjects whose rows refer to a touched subject that was amended, or was missing when they were written. A light
     /// node receives listings before their product and seller; a full node never sees a reference before its target.
-    fn referring_subjects(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>, NodeError> {
+    fn referring_subjects(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>> {
         let mut referring = self.renamed_in(touched)?;
         for subject in touched.keys().filter(|_| self.ledger.light) {
             let sql = "DELETE FROM awaited WHERE missing = ?1 RETURNING subject";
@@ -176,7 +176,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Writes the row of a subject from `touched`, or else from the ledger.
-    fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<SearchTextChange>, NodeError> {
+    fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<SearchTextChange>> {
         let known = touched.get(subject);
         if let Some((Some(entry), last)) = known {
             return self.write_row(subject, entry, last);
@@ -192,13 +192,13 @@ impl<'a> RowWriter<'a> {
     }
 
     /// The record at a position in the history of the subject with this number.
-    fn record_at(&self, subject: u64, place: u64) -> Result<Option<Record>, NodeError> {
+    fn record_at(&self, subject: u64, place: u64) -> Result<Option<Record>> {
         let found = self.ledger.record_numbers(subject, place, 1)?;
         Ok(self.ledger.stored_records(&found)?.pop().map(|stored| stored.record))
     }
 
     /// The body of the record that created a subject.
-    fn creating_payload(&self, subject: &Subject) -> Result<Option<Payload>, NodeError> {
+    fn creating_payload(&self, subject: &Subject) -> Result<Option<Payload>> {
         Ok(match self.ledger.subject(subject)? {
             Some(row) => self.record_at(row.number, 0)?.as_ref().and_then(parse_body),
             None => self.first_outbox_record.get(subject).copied().and_then(parse_body),
@@ -206,7 +206,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// The body of a record in the outbox or the ledger.
-    fn body_of(&self, id: &Hash) -> Result<Option<Payload>, NodeError> {
+    fn body_of(&self, id: &Hash) -> Result<Option<Payload>> {
         if let Some(record) = self.outbox.get(id) {
             return Ok(parse_body(record));
         }
@@ -217,12 +217,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Writes one row; returns its search text if that changed.
-    fn write_row(
-        &self,
-        subject: &Subject,
-        entry: &Entry,
-        last: &Record,
-    ) -> Result<Option<SearchTextChange>, NodeError> {
+    fn write_row(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<SearchTextChange>> {
         self.missing.borrow_mut().clear();
         let existing: Option<(i64, String, String)> = self
             .views
@@ -282,7 +277,7 @@ impl<'a> RowWriter<'a> {
 
     /// Adds the details that only its records hold to a shipment's row. Returns extra search terms: its parties' names
     /// and the numbers of its current plan.
-    fn complete_shipment(&self, row: &mut Row, shipment: &ShipmentState) -> Result<Vec<String>, NodeError> {
+    fn complete_shipment(&self, row: &mut Row, shipment: &ShipmentState) -> Result<Vec<String>> {
         let mut bodies = Vec::new();
         for id in summary::records(shipment) {
             bodies.extend(self.body_of(&id)?);
@@ -306,7 +301,7 @@ impl<'a> RowWriter<'a> {
 
     /// Subjects whose rows show the name of one that was just amended. Amendments are rare, so there is no reverse
     /// index.
-    fn renamed_in(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>, NodeError> {
+    fn renamed_in(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>> {
         let renames = |record: &Record| RENAMING_KINDS.contains(&record.kind().as_str());
         let amended = touched
             .iter()
@@ -324,7 +319,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Stores the parties to a row, unless it is closed.
-    fn save_participants(&self, id: i64, parts: &BTreeSet<Party>) -> Result<(), NodeError> {
+    fn save_participants(&self, id: i64, parts: &BTreeSet<Party>) -> Result<()> {
         if parts.is_empty() {
             return Ok(());
         }
@@ -338,7 +333,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Inserts a row, or replaces the one with `id`; returns the id.
-    fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str, words: &str) -> Result<i64, NodeError> {
+    fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str, words: &str) -> Result<i64> {
         let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(FILE, error))?;
         let sql = if id.is_some() {
             "UPDATE rows SET type = ?3, number = ?4, name = ?5, status = ?6, place = ?7, at = ?8, due = ?9, owner = ?10, quantity = ?11,

@@ -1,14 +1,14 @@
 //! Stores opaque snapshots of the app's folds over a subject's records, so that it can resume them after a restart.
 
 use super::{FILE, Views};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::{Sql, open_writer};
 use ledger::Subject;
 use rusqlite::params;
 
 impl Views {
     /// The snapshot of a subject, if it was saved by the same `code` version.
-    pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>, NodeError> {
+    pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>> {
         self.read(|views| {
             Ok(views.query_optional(
                 "SELECT body FROM folded WHERE subject = ?1 AND code = ?2",
@@ -18,7 +18,7 @@ impl Views {
     }
 
     /// Saves a snapshot, replacing the previous one.
-    pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<(), NodeError> {
+    pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<()> {
         open_writer(&self.folder.join(FILE))?.execute(
             "INSERT OR REPLACE INTO folded VALUES(?1, ?2, ?3)",
             params![subject.as_str(), code, body],

@@ -1,7 +1,7 @@
 //! Record bodies of alliance governance: membership votes, validator set proposals and double-vote evidence.
 
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Violation};
+use crate::shared::context::{AccessSet, Result};
 use crate::shared::record_body::RecordBody;
 use ledger::{DoubleVote, Hash, Party, PublicKey, Subject};
 use serde::{Deserialize, Serialize};
@@ -38,11 +38,11 @@ pub struct MemberVoted {
 }
 
 impl RecordBody for MemberVoted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.reason, 1, 200, "reason")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&Subject::member(&self.party));
         Ok(())
     }
@@ -93,7 +93,7 @@ pub struct ValidatorsProposed {
 }
 
 impl RecordBody for ValidatorsProposed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.reason, 1, 200, "reason")?;
         check::list(&self.changes, 1, MAX_CHANGES, "changes")?;
         let keys: Vec<_> = self.changes.iter().map(|change| change.key).collect();
@@ -114,7 +114,7 @@ impl RecordBody for ValidatorsProposed {
         Ok(())
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&Subject::validators());
         Ok(())
     }
@@ -132,11 +132,11 @@ pub struct ValidatorsVoted {
 }
 
 impl RecordBody for ValidatorsVoted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         Ok(())
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&Subject::validators());
         access.refers.push(self.proposal);
         Ok(())
@@ -153,11 +153,11 @@ pub struct DoubleVoted {
 }
 
 impl RecordBody for DoubleVoted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         Ok(())
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&Subject::validator(self.proof.key()));
         Ok(())
     }

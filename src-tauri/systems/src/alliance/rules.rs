@@ -2,7 +2,7 @@
 
 use super::records::{DoubleVoted, MemberVoted, ValidatorChange, ValidatorsProposed, ValidatorsVoted};
 use super::state::{self, MAX_OFFENCES, MemberState, MemberStatus, ValidatorState, ValidatorsState, is_operator};
-use crate::shared::context::{BlockContext, Context, RecordMeta, Rule, Violation, require};
+use crate::shared::context::{BlockContext, Context, RecordMeta, Result, Rule, Violation, require};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
 use ledger::{Profile, Subject, ValidatorSet};
@@ -37,7 +37,7 @@ pub(crate) fn require_membership(
     membership: &Subject,
     set: &Subject,
     ctx: &Context<'_>,
-) -> Result<(), Violation> {
+) -> Result<()> {
     let governed = ctx.alliance.profile == Profile::Alliance || ctx.state(set).is_some();
     if !governed || is_operator(meta.party, &ctx.alliance.validators) {
         return Ok(());
@@ -50,7 +50,7 @@ pub(crate) fn require_membership(
 }
 
 /// Validates a governance record against the current state.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::MemberVoted(record) => check_member_vote(meta, record, ctx),
         Payload::ValidatorsProposed(record) => check_proposal(meta, record, payload, ctx),
@@ -60,7 +60,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     }
 }
 
-fn require_operator(meta: &RecordMeta<'_>, ctx: &Context<'_>) -> Result<(), Violation> {
+fn require_operator(meta: &RecordMeta<'_>, ctx: &Context<'_>) -> Result<()> {
     require(
         is_operator(meta.party, &ctx.alliance.validators),
         "alliance.operator-only",
@@ -68,7 +68,7 @@ fn require_operator(meta: &RecordMeta<'_>, ctx: &Context<'_>) -> Result<(), Viol
     )
 }
 
-fn check_member_vote(meta: &RecordMeta<'_>, record: &MemberVoted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_member_vote(meta: &RecordMeta<'_>, record: &MemberVoted, ctx: &Context<'_>) -> Result<()> {
     require_operator(meta, ctx)?;
     let member = member_state(&Subject::member(&record.party), ctx);
     let before = member.and_then(|member| member.vote(meta.party));
@@ -87,7 +87,7 @@ fn check_proposal(
     record: &ValidatorsProposed,
     payload: &Payload,
     ctx: &Context<'_>,
-) -> Result<(), Violation> {
+) -> Result<()> {
     require_operator(meta, ctx)?;
     let in_force = &ctx.alliance.validators;
     let known = validators_state(ctx);
@@ -112,7 +112,7 @@ fn check_proposal(
 
 /// Checks that the change has an effect and does not move a key to another party. The `first` proposal on a ledger may
 /// only add an endpoint; membership is enforced from then on.
-fn check_change(set: &ValidatorSet, change: &ValidatorChange, first: bool) -> Result<(), Violation> {
+fn check_change(set: &ValidatorSet, change: &ValidatorChange, first: bool) -> Result<()> {
     match set.get(&change.key) {
         None => require(change.weight > 0, "alliance.validator-unknown", "key"),
         Some(current) => {
@@ -145,7 +145,7 @@ fn worst_case_bytes(state: ValidatorsState, set: &ValidatorSet) -> usize {
     State::Validators(state).to_canonical().len() + missing * VOTE_BYTES
 }
 
-fn check_proposal_vote(meta: &RecordMeta<'_>, record: &ValidatorsVoted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_proposal_vote(meta: &RecordMeta<'_>, record: &ValidatorsVoted, ctx: &Context<'_>) -> Result<()> {
     require_operator(meta, ctx)?;
     let proposal = validators_state(ctx)
         .and_then(|validators| validators.open_proposal(&record.proposal, ctx.time))
@@ -154,7 +154,7 @@ fn check_proposal_vote(meta: &RecordMeta<'_>, record: &ValidatorsVoted, ctx: &Co
     require(is_change, "alliance.vote-unchanged", "approve")
 }
 
-fn check_double_vote(meta: &RecordMeta<'_>, record: &DoubleVoted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_double_vote(meta: &RecordMeta<'_>, record: &DoubleVoted, ctx: &Context<'_>) -> Result<()> {
     let proof = &record.proof;
     require(proof.verify(&meta.network).is_ok(), "alliance.proof", "proof")?;
     let listed = match ctx.state(&Subject::validator(proof.key())) {

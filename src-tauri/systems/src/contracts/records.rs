@@ -5,7 +5,7 @@
 //! contract's value in basis points, so validators can check them without knowing a price.
 
 use crate::State;
-use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::goods::{PartyRef, Place};
 use crate::shared::money::Bps;
 use crate::shared::order_terms::{Incoterm, Line};
@@ -161,7 +161,7 @@ pub struct ContractOffered {
 }
 
 impl RecordBody for ContractOffered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check::subject(&self.order, &["order"], "order")?;
         check::list(&self.lines, 1, MAX_LINES, "lines")?;
@@ -176,7 +176,7 @@ impl RecordBody for ContractOffered {
         check::text(&self.forum, 1, 200, "forum")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         let sides = [&self.buyer, &self.seller];
         require(sides.contains(&author), "contracts.stranger", "order")?;
         access.creates(own_subject("contract", author, &self.number)?);
@@ -189,7 +189,7 @@ impl RecordBody for ContractOffered {
     }
 }
 
-fn check_clause(clause: &Clause) -> Result<(), Violation> {
+fn check_clause(clause: &Clause) -> Result<()> {
     use Condition::{Due, Failed, Late, Rejected, Short, Uncertified, Unpaid};
     match &clause.when {
         Late { grace, .. } | Unpaid { grace } => check::range(i64::from(*grace), 0, 60, "when")?,
@@ -218,12 +218,12 @@ pub struct ContractAccepted {
 }
 
 impl RecordBody for ContractAccepted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)?;
         check::subject(&self.order, &["order"], "order")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         access.commuting(&self.order);
         Ok(())
@@ -240,11 +240,11 @@ pub struct ContractDeclined {
 }
 
 impl RecordBody for ContractDeclined {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         Ok(())
     }
@@ -265,7 +265,7 @@ pub struct CertificateShown {
 }
 
 impl RecordBody for CertificateShown {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)?;
         check::list(&self.certificates, 1, 8, "certificates")?;
         check::sorted(&self.certificates, "certificates")?;
@@ -273,7 +273,7 @@ impl RecordBody for CertificateShown {
         numbered.try_for_each(|(i, shown)| check::subject(shown, &["certificate"], &format!("certificates.{i}")))
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         self.certificates.iter().for_each(|shown| access.reads(shown));
         Ok(())
@@ -299,12 +299,12 @@ pub struct ContractClaimed {
 }
 
 impl RecordBody for ContractClaimed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)?;
         money::check_share(self.share, 1, 10_000, "share")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         Ok(())
     }
@@ -343,11 +343,11 @@ pub struct ClaimDisputed {
 }
 
 impl RecordBody for ClaimDisputed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         access.refers.push(self.claim);
         Ok(())
@@ -379,12 +379,12 @@ pub struct SettlementOffered {
 }
 
 impl RecordBody for SettlementOffered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)?;
         money::check_share(self.share, 0, 10_000, "share")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         access.refers.push(self.claim);
         Ok(())
@@ -404,11 +404,11 @@ pub struct SettlementAccepted {
 }
 
 impl RecordBody for SettlementAccepted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         access.refers.push(self.offer);
         Ok(())
@@ -432,11 +432,11 @@ pub struct ObligationMet {
 }
 
 impl RecordBody for ObligationMet {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_contract_subject(&self.contract)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.contract);
         Ok(())
     }
@@ -446,7 +446,7 @@ impl RecordBody for ObligationMet {
     }
 }
 
-fn check_contract_subject(subject: &Subject) -> Result<(), Violation> {
+fn check_contract_subject(subject: &Subject) -> Result<()> {
     check::subject(subject, &["contract"], "contract")
 }
 
@@ -456,7 +456,7 @@ fn other_side(author: &Party, sides: [Party; 2]) -> Vec<PartyRef> {
     other.map(PartyRef::Party).collect()
 }
 
-fn check_amount(owes: &ClauseAmount) -> Result<(), Violation> {
+fn check_amount(owes: &ClauseAmount) -> Result<()> {
     match owes {
         ClauseAmount::Once { share } => money::check_share(*share, 1, 10_000, "share"),
         ClauseAmount::PerDay { share, cap } => {

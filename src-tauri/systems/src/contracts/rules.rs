@@ -9,7 +9,7 @@ use super::records::{
 };
 use super::state::{Claim, ContractState, Stage, Term};
 use crate::marketplace::records::{Change, ChangeAnswered, Invoiced};
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::facts::{CertificateFacts, OrderFacts};
 use crate::shared::goods::{Outcome, PartyRef};
 use crate::shared::money::Bps;
@@ -31,7 +31,7 @@ const INSPECTION_OVERHEAD_BYTES: usize = 440;
 const LINE_BYTES: usize = 92;
 
 /// Validates a record against the rules of the contracts system.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::ContractOffered(record) => check_offer(record, ctx),
         Payload::ContractAccepted(record) => check_acceptance(meta, record, ctx),
@@ -53,7 +53,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 }
 
 /// The contract a record is about, at this stage.
-fn contract_at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> Result<&'a ContractState, Violation> {
+fn contract_at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> Result<&'a ContractState> {
     match ctx.existing(subject, "contract")? {
         State::Contract(contract) => {
             require(contract.stage == stage, "contracts.stage", "contract")?;
@@ -63,24 +63,24 @@ fn contract_at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> 
     }
 }
 
-fn author_side(meta: &RecordMeta<'_>, contract: &ContractState) -> Result<Side, Violation> {
+fn author_side(meta: &RecordMeta<'_>, contract: &ContractState) -> Result<Side> {
     let side = contract.side(meta.party);
     side.ok_or_else(|| Violation::new("contracts.stranger", "contract"))
 }
 
-fn term_at(contract: &ContractState, clause: u8) -> Result<&Term, Violation> {
+fn term_at(contract: &ContractState, clause: u8) -> Result<&Term> {
     let term = contract.terms.get(usize::from(clause));
     term.ok_or_else(|| Violation::new("contracts.no-such-clause", "clause"))
 }
 
 /// Checks that the author is the clause's creditor.
-fn require_creditor(meta: &RecordMeta<'_>, contract: &ContractState, term: &Term) -> Result<(), Violation> {
+fn require_creditor(meta: &RecordMeta<'_>, contract: &ContractState, term: &Term) -> Result<()> {
     let creditor = author_side(meta, contract)? != term.clause.debtor();
     require(creditor, "contracts.not-creditor", "clause")
 }
 
 /// Checks that the clauses and lines fit in the state.
-pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize) -> Result<(), Violation> {
+pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize) -> Result<()> {
     let bytes = |clause: &Clause| {
         let more = match clause.when {
             Condition::Uncertified { .. } => CERTIFICATE_OVERHEAD_BYTES,
@@ -94,7 +94,7 @@ pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: u
 }
 
 /// An order that has no contract yet.
-fn order_without_contract<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<OrderFacts<'a>, Violation> {
+fn order_without_contract<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<OrderFacts<'a>> {
     let order = ctx.existing(subject, "order")?.order();
     let order = order.ok_or_else(|| Violation::subject_type("order"))?;
     require(order.contract.is_none(), "contracts.one", "order")?;
@@ -102,7 +102,7 @@ fn order_without_contract<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<Or
 }
 
 /// Checks that the contract's terms match its order. A side without a key cannot be bound.
-fn check_matches_order(contract: &ContractState, order: &OrderFacts<'_>) -> Result<(), Violation> {
+fn check_matches_order(contract: &ContractState, order: &OrderFacts<'_>) -> Result<()> {
     let sides = (order.buyer, order.seller) == (&PartyRef::Party(contract.buyer), &PartyRef::Party(contract.seller));
     let delivery = (&contract.place, contract.by, contract.incoterm);
     let same = sides && (order.place, order.deadline, order.incoterm) == delivery;
@@ -114,7 +114,7 @@ fn check_matches_order(contract: &ContractState, order: &OrderFacts<'_>) -> Resu
     require(same && goods == contract.goods, "contracts.as-ordered", "order")
 }
 
-fn check_offer(record: &ContractOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_offer(record: &ContractOffered, ctx: &Context<'_>) -> Result<()> {
     check_matches_order(
         &ContractState::from_offer(record),
         &order_without_contract(&record.order, ctx)?,
@@ -122,7 +122,7 @@ fn check_offer(record: &ContractOffered, ctx: &Context<'_>) -> Result<(), Violat
     check_size(record.clauses.iter(), record.lines.len())
 }
 
-fn check_acceptance(meta: &RecordMeta<'_>, record: &ContractAccepted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_acceptance(meta: &RecordMeta<'_>, record: &ContractAccepted, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Offered, ctx)?;
     author_side(meta, contract)?;
     require(
@@ -137,7 +137,7 @@ fn check_acceptance(meta: &RecordMeta<'_>, record: &ContractAccepted, ctx: &Cont
     check_matches_order(contract, &order)
 }
 
-fn check_certificates(meta: &RecordMeta<'_>, record: &CertificateShown, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_certificates(meta: &RecordMeta<'_>, record: &CertificateShown, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     require(
         author_side(meta, contract)? == Side::Seller,
@@ -166,7 +166,7 @@ fn check_certificates(meta: &RecordMeta<'_>, record: &CertificateShown, ctx: &Co
     require(covered, "contracts.uncovered", "certificates")
 }
 
-fn check_claim(meta: &RecordMeta<'_>, record: &ContractClaimed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_claim(meta: &RecordMeta<'_>, record: &ContractClaimed, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     let term = term_at(contract, record.clause)?;
     require_creditor(meta, contract, term)?;
@@ -194,12 +194,12 @@ fn open_claim(contract: &ContractState, found: impl Fn(&Claim) -> bool) -> Optio
     open.find(|(_, claim)| found(claim))
 }
 
-fn open_claim_by_record<'a>(contract: &'a ContractState, record: &Hash) -> Result<(&'a Term, &'a Claim), Violation> {
+fn open_claim_by_record<'a>(contract: &'a ContractState, record: &Hash) -> Result<(&'a Term, &'a Claim)> {
     let open = open_claim(contract, |claim| claim.record == *record);
     open.ok_or_else(|| Violation::new("contracts.claim-gone", "claim"))
 }
 
-fn check_dispute(meta: &RecordMeta<'_>, record: &ClaimDisputed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_dispute(meta: &RecordMeta<'_>, record: &ClaimDisputed, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     let (term, claim) = open_claim_by_record(contract, &record.claim)?;
     let debtor = author_side(meta, contract)? == term.clause.debtor();
@@ -209,11 +209,7 @@ fn check_dispute(meta: &RecordMeta<'_>, record: &ClaimDisputed, ctx: &Context<'_
     require(in_time, "contracts.dispute-late", "claim")
 }
 
-fn check_settlement_offer(
-    meta: &RecordMeta<'_>,
-    record: &SettlementOffered,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_settlement_offer(meta: &RecordMeta<'_>, record: &SettlementOffered, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     author_side(meta, contract)?;
     let (term, _) = open_claim_by_record(contract, &record.claim)?;
@@ -221,12 +217,7 @@ fn check_settlement_offer(
 }
 
 /// A settlement may not exceed the accrued or claimed amount, because a guarantor may have to pay it.
-fn check_settlement_amount(
-    contract: &ContractState,
-    term: &Term,
-    share: Bps,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_settlement_amount(contract: &ContractState, term: &Term, share: Bps, ctx: &Context<'_>) -> Result<()> {
     let claimed = contract.claim_value(term).map_or(Bps(0), |worth| worth.share);
     let max_share = evaluate_clause(term, contract, ctx.time, TrustLevel::Independent)
         .share
@@ -234,11 +225,7 @@ fn check_settlement_amount(
     require(share <= max_share, "contracts.settle-most", "share").map_err(|wrong| wrong.with("most", max_share.0))
 }
 
-fn check_settlement_acceptance(
-    meta: &RecordMeta<'_>,
-    record: &SettlementAccepted,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_settlement_acceptance(meta: &RecordMeta<'_>, record: &SettlementAccepted, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     let own_side = author_side(meta, contract)?;
     let on_offer = |claim: &Claim| claim.offer.as_ref().is_some_and(|offer| offer.record == record.offer);
@@ -248,7 +235,7 @@ fn check_settlement_acceptance(
     check_settlement_amount(contract, term, offer.share, ctx)
 }
 
-fn check_obligation_met(meta: &RecordMeta<'_>, record: &ObligationMet, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_obligation_met(meta: &RecordMeta<'_>, record: &ObligationMet, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     let term = term_at(contract, record.clause)?;
     require_creditor(meta, contract, term)?;
@@ -261,7 +248,7 @@ fn check_obligation_met(meta: &RecordMeta<'_>, record: &ObligationMet, ctx: &Con
 }
 
 /// Restricts inspections that name a contract, because they are written to its state.
-fn check_inspection(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_inspection(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<()> {
     let contract = record.contract.as_ref().and_then(|contract| ctx.state(contract));
     let Some(State::Contract(contract)) = contract else {
         return Ok(());
@@ -283,7 +270,7 @@ fn contract_of<'a>(order: &Subject, ctx: &Context<'a>) -> Option<&'a ContractSta
 }
 
 /// Rejects an invoice that a clause on late payment could not track.
-fn check_invoice(record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_invoice(record: &Invoiced, ctx: &Context<'_>) -> Result<()> {
     let full = |contract: &ContractState| {
         contract.payment_terms().next().is_some() && contract.open_invoices() >= MAX_OPEN_INVOICES
     };
@@ -292,7 +279,7 @@ fn check_invoice(record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> 
 }
 
 /// Checks that changed order lines still fit in the contract.
-fn check_order_change(record: &ChangeAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_order_change(record: &ChangeAnswered, ctx: &Context<'_>) -> Result<()> {
     match (&record.agreed, contract_of(&record.order, ctx)) {
         (Some(Change::Lines(lines)), Some(contract)) => {
             check_size(contract.terms.iter().map(|term| &term.clause), lines.len())

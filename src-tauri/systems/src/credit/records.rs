@@ -1,6 +1,6 @@
 //! Record bodies of the credit system: inquiries, guarantees and invoice financing.
 
-use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::goods::{EventTime, PartyRef};
 use crate::shared::money::Bps;
 use crate::shared::record_body::{RecordBody, own_subject};
@@ -43,11 +43,11 @@ pub struct CreditInquired {
 }
 
 impl RecordBody for CreditInquired {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require(self.about != *author, "credit.own-report", "about")?;
         access.creates(own_subject("inquiry", author, &self.number)?);
         access.upserts(own_subject("credit", &self.about, "self")?);
@@ -73,11 +73,11 @@ pub struct CreditAnswered {
 }
 
 impl RecordBody for CreditAnswered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         inquiry(&self.inquiry)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.inquiry);
         Ok(())
     }
@@ -91,7 +91,7 @@ impl RecordBody for CreditAnswered {
     }
 }
 
-fn inquiry(subject: &Subject) -> Result<(), Violation> {
+fn inquiry(subject: &Subject) -> Result<()> {
     check::subject(subject, &["inquiry"], "inquiry")
 }
 
@@ -128,13 +128,13 @@ pub struct GuaranteeOffered {
 }
 
 impl RecordBody for GuaranteeOffered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         contract(&self.contract)?;
         money::check_share(self.cap, 1, 10_000, "cap")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("guarantee", author, &self.number)?);
         access.reads(&self.contract);
         access.reads(&Subject::party(&self.debtor));
@@ -156,12 +156,12 @@ pub struct GuaranteeAccepted {
 }
 
 impl RecordBody for GuaranteeAccepted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         guarantee(&self.guarantee)?;
         contract(&self.contract)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.guarantee);
         access.commuting(&self.contract);
         Ok(())
@@ -188,13 +188,13 @@ pub struct GuaranteeCalled {
 }
 
 impl RecordBody for GuaranteeCalled {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         guarantee(&self.guarantee)?;
         money::check_share(self.met, 0, 10_000, "met")?;
         money::check_share(self.share, 1, 10_000, "share")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.guarantee);
         Ok(())
     }
@@ -231,14 +231,14 @@ pub struct FinanceRequested {
 }
 
 impl RecordBody for FinanceRequested {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         invoice(&self.invoice)?;
         check::list(&self.lenders, 1, MAX_LENDERS, "lenders")?;
         check::sorted(&self.lenders, "lenders")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require(!self.lenders.contains(author), "credit.lender", "lenders")?;
         access.creates(own_subject("finance", author, &self.number)?);
         access.reads(&self.invoice);
@@ -269,14 +269,14 @@ pub struct FinanceOffered {
 }
 
 impl RecordBody for FinanceOffered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         finance(&self.finance)?;
         money::check_share(self.advance, 1, 10_000, "advance")?;
         // The buyer's payment must cover both advance and fee.
         money::check_share(self.fee, 0, 10_000 - self.advance.0, "fee")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting, so that an offer blocks neither other lenders nor the seller's acceptance of another offer.
         access.commuting(&self.finance);
         Ok(())
@@ -302,12 +302,12 @@ pub struct FinanceAccepted {
 }
 
 impl RecordBody for FinanceAccepted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         finance(&self.finance)?;
         invoice(&self.invoice)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.finance);
         // Exclusive, so that only the first of two pledges of an invoice is committed, wherever they were signed.
         access.exclusive(&self.invoice);
@@ -354,19 +354,19 @@ pub struct FinanceEnded {
     pub finance: Subject,
 }
 
-fn guarantee(subject: &Subject) -> Result<(), Violation> {
+fn guarantee(subject: &Subject) -> Result<()> {
     check::subject(subject, &["guarantee"], "guarantee")
 }
 
-fn finance(subject: &Subject) -> Result<(), Violation> {
+fn finance(subject: &Subject) -> Result<()> {
     check::subject(subject, &["finance"], "finance")
 }
 
-fn contract(subject: &Subject) -> Result<(), Violation> {
+fn contract(subject: &Subject) -> Result<()> {
     check::subject(subject, &["contract"], "contract")
 }
 
-fn invoice(subject: &Subject) -> Result<(), Violation> {
+fn invoice(subject: &Subject) -> Result<()> {
     check::subject(subject, &["invoice"], "invoice")
 }
 
@@ -375,12 +375,12 @@ fn invoice(subject: &Subject) -> Result<(), Violation> {
 macro_rules! exclusive_bodies {
     ($($kind:ident($subject:ident $(, $at:ident)?)),+ $(,)?) => {
         $(impl RecordBody for $kind {
-            fn validate(&self) -> Result<(), Violation> {
+            fn validate(&self) -> Result<()> {
                 $(check::event_time(&self.$at, "at")?;)?
                 $subject(&self.$subject)
             }
 
-            fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+            fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
                 access.exclusive(&self.$subject);
                 Ok(())
             }

@@ -5,7 +5,7 @@ use super::records::{
     GuaranteeCalled, GuaranteeOffered,
 };
 use super::state::{FinanceStage, FinanceState, GuaranteeStage, GuaranteeState, InquiryStage, InquiryState};
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::facts::{ContractFacts, Due, InvoiceFacts};
 use crate::shared::record_body::own_subject;
 use crate::shared::rules::rule;
@@ -14,7 +14,7 @@ use crate::{Payload, State};
 use ledger::{Subject, Time};
 
 /// Validates a record against the rules of the credit system.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     use FinanceStage::{Asked, Drawn, Pledged, Sent};
     match payload {
         Payload::CreditInquired(record) => check_inquiry(meta, record, ctx),
@@ -36,16 +36,16 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     }
 }
 
-fn require_stage<S: PartialEq>(stage: S, stages: &[S], field: &str) -> Result<(), Violation> {
+fn require_stage<S: PartialEq>(stage: S, stages: &[S], field: &str) -> Result<()> {
     require(stages.contains(&stage), "credit.stage", field)
 }
 
 /// Checks that a deadline is in the future.
-fn require_future(until: Time, ctx: &Context<'_>) -> Result<(), Violation> {
+fn require_future(until: Time, ctx: &Context<'_>) -> Result<()> {
     require(until > ctx.time, "credit.over", "until")
 }
 
-fn check_inquiry(meta: &RecordMeta<'_>, record: &CreditInquired, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_inquiry(meta: &RecordMeta<'_>, record: &CreditInquired, ctx: &Context<'_>) -> Result<()> {
     require_future(record.until, ctx)?;
     let waits = match ctx.state(&own_subject("credit", &record.about, "self")?) {
         Some(State::Credit(file)) => file.has_open_inquiry(meta.party, ctx.time),
@@ -54,14 +54,14 @@ fn check_inquiry(meta: &RecordMeta<'_>, record: &CreditInquired, ctx: &Context<'
     require(!waits, "credit.asked", "about")
 }
 
-fn inquiry_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InquiryState, Violation> {
+fn inquiry_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InquiryState> {
     match ctx.existing(subject, "inquiry")? {
         State::Inquiry(inquiry) => Ok(inquiry),
         _ => Err(Violation::subject_type("inquiry")),
     }
 }
 
-fn check_answer(meta: &RecordMeta<'_>, record: &CreditAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_answer(meta: &RecordMeta<'_>, record: &CreditAnswered, ctx: &Context<'_>) -> Result<()> {
     let inquiry = inquiry_state(&record.inquiry, ctx)?;
     require(inquiry.is_addressed_to(meta.party), "credit.not-asked", "inquiry")?;
     require_stage(inquiry.stage, &[InquiryStage::Asked], "inquiry")?;
@@ -72,7 +72,7 @@ fn check_answer(meta: &RecordMeta<'_>, record: &CreditAnswered, ctx: &Context<'_
     require(known && record.as_of.is_some() == report, "credit.report", "as_of")
 }
 
-fn check_receipt(meta: &RecordMeta<'_>, record: &CreditRead, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_receipt(meta: &RecordMeta<'_>, record: &CreditRead, ctx: &Context<'_>) -> Result<()> {
     require(owned_by(&record.inquiry, meta.party), "shared.not-yours", "inquiry")?;
     require_stage(
         inquiry_state(&record.inquiry, ctx)?.stage,
@@ -81,19 +81,19 @@ fn check_receipt(meta: &RecordMeta<'_>, record: &CreditRead, ctx: &Context<'_>) 
     )
 }
 
-fn guarantee_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a GuaranteeState, Violation> {
+fn guarantee_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a GuaranteeState> {
     match ctx.existing(subject, "guarantee")? {
         State::Guarantee(guarantee) => Ok(guarantee),
         _ => Err(Violation::subject_type("guarantee")),
     }
 }
 
-fn contract_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<ContractFacts<'a>, Violation> {
+fn contract_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<ContractFacts<'a>> {
     let contract = ctx.existing(subject, "contract")?.contract();
     contract.ok_or_else(|| Violation::subject_type("contract"))
 }
 
-fn check_guarantee_offer(meta: &RecordMeta<'_>, record: &GuaranteeOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_guarantee_offer(meta: &RecordMeta<'_>, record: &GuaranteeOffered, ctx: &Context<'_>) -> Result<()> {
     require_future(record.until, ctx)?;
     let contract = contract_facts(&record.contract, ctx)?;
     let sides = [contract.buyer, contract.seller];
@@ -107,24 +107,20 @@ fn beneficiary_guarantee<'a>(
     meta: &RecordMeta<'_>,
     subject: &Subject,
     ctx: &Context<'a>,
-) -> Result<&'a GuaranteeState, Violation> {
+) -> Result<&'a GuaranteeState> {
     let guarantee = guarantee_state(subject, ctx)?;
     require(guarantee.creditor == *meta.party, "credit.not-guaranteed", "guarantee")?;
     require(ctx.time <= guarantee.until, "credit.over", "guarantee")?;
     Ok(guarantee)
 }
 
-fn check_guarantee_acceptance(
-    meta: &RecordMeta<'_>,
-    record: &GuaranteeAccepted,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_guarantee_acceptance(meta: &RecordMeta<'_>, record: &GuaranteeAccepted, ctx: &Context<'_>) -> Result<()> {
     let guarantee = beneficiary_guarantee(meta, &record.guarantee, ctx)?;
     require_stage(guarantee.stage, &[GuaranteeStage::Offered], "guarantee")?;
     require(record.contract == guarantee.contract, "credit.not-about", "contract")
 }
 
-fn check_guarantee_call(meta: &RecordMeta<'_>, record: &GuaranteeCalled, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_guarantee_call(meta: &RecordMeta<'_>, record: &GuaranteeCalled, ctx: &Context<'_>) -> Result<()> {
     let guarantee = beneficiary_guarantee(meta, &record.guarantee, ctx)?;
     require_stage(guarantee.stage, &[GuaranteeStage::Standing], "guarantee")?;
     let contract = contract_facts(&guarantee.contract, ctx)?;
@@ -132,11 +128,7 @@ fn check_guarantee_call(meta: &RecordMeta<'_>, record: &GuaranteeCalled, ctx: &C
 }
 
 /// Checks a call against the amount due and the remaining cap.
-pub(super) fn check_callable(
-    guarantee: &GuaranteeState,
-    record: &GuaranteeCalled,
-    due: Option<Due>,
-) -> Result<(), Violation> {
+pub(super) fn check_callable(guarantee: &GuaranteeState, record: &GuaranteeCalled, due: Option<Due>) -> Result<()> {
     let due = due.filter(|due| due.debtor == guarantee.debtor);
     let due = due.ok_or_else(|| Violation::new("credit.not-due", "clause"))?;
     require(record.met == due.met, "credit.call-met", "met")?;
@@ -150,7 +142,7 @@ pub(super) fn check_callable(
         .map_err(|violation| violation.with("most", max_share))
 }
 
-fn check_guarantee_release(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_guarantee_release(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<()> {
     let guarantee = guarantee_state(subject, ctx)?;
     let stages = match (guarantee.creditor == *meta.party, owned_by(subject, meta.party)) {
         (true, _) => &[GuaranteeStage::Offered, GuaranteeStage::Standing][..],
@@ -160,27 +152,27 @@ fn check_guarantee_release(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Conte
     require_stage(guarantee.stage, stages, "guarantee")
 }
 
-fn finance_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FinanceState, Violation> {
+fn finance_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FinanceState> {
     match ctx.existing(subject, "finance")? {
         State::Finance(finance) => Ok(finance),
         _ => Err(Violation::subject_type("finance")),
     }
 }
 
-fn invoice_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<InvoiceFacts<'a>, Violation> {
+fn invoice_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<InvoiceFacts<'a>> {
     let invoice = ctx.existing(subject, "invoice")?.invoice();
     invoice.ok_or_else(|| Violation::subject_type("invoice"))
 }
 
 /// Checks that an invoice can be financed now.
-pub(super) fn check_lendable(invoice: &InvoiceFacts<'_>, now: Time) -> Result<(), Violation> {
+pub(super) fn check_lendable(invoice: &InvoiceFacts<'_>, now: Time) -> Result<()> {
     match invoice.financing_obstacle(now) {
         Some(rule) => Err(Violation::new(rule, "invoice")),
         None => Ok(()),
     }
 }
 
-fn check_finance_request(meta: &RecordMeta<'_>, record: &FinanceRequested, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_finance_request(meta: &RecordMeta<'_>, record: &FinanceRequested, ctx: &Context<'_>) -> Result<()> {
     require(owned_by(&record.invoice, meta.party), "shared.not-yours", "invoice")?;
     let invoice = invoice_facts(&record.invoice, ctx)?;
     // The lender confirms payment of the invoice, so a buyer acting as lender could discharge its own debt.
@@ -189,18 +181,14 @@ fn check_finance_request(meta: &RecordMeta<'_>, record: &FinanceRequested, ctx: 
     check_lendable(&invoice, ctx.time)
 }
 
-fn check_finance_offer(meta: &RecordMeta<'_>, record: &FinanceOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_finance_offer(meta: &RecordMeta<'_>, record: &FinanceOffered, ctx: &Context<'_>) -> Result<()> {
     let finance = finance_state(&record.finance, ctx)?;
     require(finance.lenders.contains(meta.party), "credit.not-asked", "finance")?;
     require_stage(finance.stage, &[FinanceStage::Asked], "finance")?;
     require_future(record.until, ctx)
 }
 
-fn check_finance_acceptance(
-    meta: &RecordMeta<'_>,
-    record: &FinanceAccepted,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_finance_acceptance(meta: &RecordMeta<'_>, record: &FinanceAccepted, ctx: &Context<'_>) -> Result<()> {
     require(owned_by(&record.finance, meta.party), "shared.not-yours", "finance")?;
     let finance = finance_state(&record.finance, ctx)?;
     require_stage(finance.stage, &[FinanceStage::Asked], "finance")?;
@@ -219,7 +207,7 @@ fn check_loan_step(
     lender: &[FinanceStage],
     seller: &[FinanceStage],
     ctx: &Context<'_>,
-) -> Result<(), Violation> {
+) -> Result<()> {
     let finance = finance_state(subject, ctx)?;
     let stages = match (finance.is_lender(meta.party), owned_by(subject, meta.party)) {
         (true, _) => lender,

@@ -3,7 +3,7 @@
 use crate::State;
 use crate::marketplace::records::Identifiers;
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity};
 use crate::shared::record_body::{RecordBody, own_subject};
 use ledger::{Hash, Party, Subject, Time};
@@ -64,7 +64,7 @@ pub struct FilingLine {
 }
 
 impl FilingLine {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.product, &["product"], "product")?;
         let digits = matches!(self.tariff.len(), 6 | 8 | 10) && self.tariff.bytes().all(|byte| byte.is_ascii_digit());
         require(digits, "customs.tariff", "tariff")?;
@@ -127,7 +127,7 @@ pub struct Declaration {
 }
 
 impl Declaration {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.transport_document, 1, 70, "transport_document")?;
         check::range(i64::from(self.packages), 1, 100_000, "packages")?;
         check::range(self.gross_grams, 1, MAX_GRAMS, "gross_grams")?;
@@ -141,7 +141,7 @@ impl Declaration {
     }
 
     /// Reads the authority and the declared products and certificates, which must all exist.
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         if let Some(authority) = &self.authority {
             require(authority != author, "customs.own-case", "declaration.authority")?;
             access.reads(&Subject::party(authority));
@@ -171,7 +171,7 @@ pub struct FilingMade {
 }
 
 impl RecordBody for FilingMade {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         let plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
         let good = (1..=22).contains(&self.number.len()) && self.number.bytes().all(plain);
         require(good, "customs.reference", "number")?;
@@ -181,7 +181,7 @@ impl RecordBody for FilingMade {
             .map_err(|violation| violation.with_prefix("declaration"))
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("filing", author, &self.number)?);
         access.commuting(&self.shipment);
         self.declaration.declare_access(author, access)
@@ -208,7 +208,7 @@ pub struct FilingAmended {
 }
 
 impl RecordBody for FilingAmended {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_filing(&self.filing)?;
         check::text(&self.reason, 1, 500, "reason")?;
         self.declaration
@@ -216,7 +216,7 @@ impl RecordBody for FilingAmended {
             .map_err(|violation| violation.with_prefix("declaration"))
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.filing);
         self.declaration.declare_access(author, access)
     }
@@ -238,12 +238,12 @@ pub struct FilingWithdrawn {
 }
 
 impl RecordBody for FilingWithdrawn {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_filing(&self.filing)?;
         check::text(&self.reason, 1, 500, "reason")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.filing);
         Ok(())
     }
@@ -269,12 +269,12 @@ pub struct DocumentRequested {
 }
 
 impl RecordBody for DocumentRequested {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_filing(&self.filing)?;
         check::local_text(&self.what, 500, "what")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting, like the answers, so concurrent records by officers and the declarant do not conflict.
         access.commuting(&self.filing);
         Ok(())
@@ -297,12 +297,12 @@ pub struct DocumentSupplied {
 }
 
 impl RecordBody for DocumentSupplied {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_filing(&self.filing)?;
         check_certificates(&self.certificates, "certificates")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.filing);
         access.refers.push(self.request);
         self.certificates
@@ -378,7 +378,7 @@ pub struct CustomsDecided {
 }
 
 impl RecordBody for CustomsDecided {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_filing(&self.filing)?;
         check::text(&self.basis, 1, 200, "basis")?;
         check::local_text(&self.reason, 500, "reason")?;
@@ -389,7 +389,7 @@ impl RecordBody for CustomsDecided {
         check::event_time(&self.at, "at")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.filing);
         access.refers.push(self.declaration);
         Ok(())
@@ -419,12 +419,12 @@ pub struct DecisionAppealed {
 }
 
 impl RecordBody for DecisionAppealed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_filing(&self.filing)?;
         check::local_text(&self.grounds, 1000, "grounds")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.filing);
         access.refers.push(self.decision);
         Ok(())
@@ -451,12 +451,12 @@ pub struct AppealAnswered {
 }
 
 impl RecordBody for AppealAnswered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_filing(&self.filing)?;
         check::local_text(&self.reason, 1000, "reason")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.filing);
         access.refers.extend([self.appeal, self.decision]);
         Ok(())
@@ -468,11 +468,11 @@ impl RecordBody for AppealAnswered {
 }
 
 /// Checks that the subject is a filing.
-fn check_filing(subject: &Subject) -> Result<(), Violation> {
+fn check_filing(subject: &Subject) -> Result<()> {
     check::subject(subject, &["filing"], "filing")
 }
 
-fn check_certificates(certificates: &[Subject], field: &str) -> Result<(), Violation> {
+fn check_certificates(certificates: &[Subject], field: &str) -> Result<()> {
     check::list(certificates, 0, MAX_CERTIFICATES, field)?;
     check::sorted(certificates, field)?;
     let mut numbered = certificates.iter().enumerate();

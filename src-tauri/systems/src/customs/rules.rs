@@ -5,7 +5,7 @@ use super::records::{
     FilingAmended, FilingMade,
 };
 use super::state::{DecisionEntry, FilingState, FilingStatus};
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require, type_of};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require, type_of};
 use crate::shared::rules::rule;
 use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
@@ -29,7 +29,7 @@ const MAX_ANSWER_MILLIS: i64 = 180 * 24 * 60 * 60 * 1000;
 const APPEAL_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
 
 /// Validates a record against the rules of the customs system.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::FilingMade(record) => check_new_filing(meta, record, ctx),
         Payload::FilingAmended(record) => check_amendment(meta, record, ctx),
@@ -47,7 +47,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 }
 
 /// The filing a record is about.
-fn filing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState, Violation> {
+fn filing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState> {
     match ctx.existing(subject, "filing")? {
         State::Filing(filing) => Ok(filing),
         _ => Err(Violation::subject_type("filing")),
@@ -55,21 +55,13 @@ fn filing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingSt
 }
 
 /// The author's own filing.
-fn declarant_filing<'a>(
-    meta: &RecordMeta<'_>,
-    subject: &Subject,
-    ctx: &Context<'a>,
-) -> Result<&'a FilingState, Violation> {
+fn declarant_filing<'a>(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState> {
     require(owned_by(subject, meta.party), "customs.not-declarant", "filing")?;
     filing_state(subject, ctx)
 }
 
 /// The filing, if the author is its authority and is still recognised by the alliance.
-fn authority_filing<'a>(
-    meta: &RecordMeta<'_>,
-    subject: &Subject,
-    ctx: &Context<'a>,
-) -> Result<&'a FilingState, Violation> {
+fn authority_filing<'a>(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState> {
     let filing = filing_state(subject, ctx)?;
     require(
         filing.authority == Some(*meta.party),
@@ -81,16 +73,16 @@ fn authority_filing<'a>(
 }
 
 /// Checks that the alliance recognises this party as an authority.
-fn require_authority(authority: &Party, field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
+fn require_authority(authority: &Party, field: &str, ctx: &Context<'_>) -> Result<()> {
     let member = ctx.state(&Subject::member(authority));
     require(member.is_some_and(State::is_authority), "customs.no-authority", field)
 }
 
-fn require_stage(filing: &FilingState, good: bool) -> Result<(), Violation> {
+fn require_stage(filing: &FilingState, good: bool) -> Result<()> {
     require(good, "customs.stage", "filing").map_err(|wrong| wrong.with("status", filing.status().wire_name()))
 }
 
-fn check_new_filing(meta: &RecordMeta<'_>, record: &FilingMade, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_new_filing(meta: &RecordMeta<'_>, record: &FilingMade, ctx: &Context<'_>) -> Result<()> {
     let shipment = ctx.existing(&record.shipment, "shipment")?.shipment();
     let shipment = shipment.ok_or_else(|| Violation::subject_type("shipment"))?;
     let planner = record.shipment.owner();
@@ -119,7 +111,7 @@ fn check_declaration(
     declaration: &Declaration,
     links: &[Subject],
     ctx: &Context<'_>,
-) -> Result<(), Violation> {
+) -> Result<()> {
     require(meta.commitment("values").is_some(), "customs.values", "commits")?;
     check_certificate_limit(links, declaration.lines.iter().flat_map(|line| &line.certificates))?;
     match &declaration.authority {
@@ -128,7 +120,7 @@ fn check_declaration(
     }
 }
 
-fn check_amendment(meta: &RecordMeta<'_>, record: &FilingAmended, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_amendment(meta: &RecordMeta<'_>, record: &FilingAmended, ctx: &Context<'_>) -> Result<()> {
     let filing = declarant_filing(meta, &record.filing, ctx)?;
     let status = filing.status();
     require_stage(filing, status.is_undecided() || status == FilingStatus::Held)?;
@@ -140,7 +132,7 @@ fn check_amendment(meta: &RecordMeta<'_>, record: &FilingAmended, ctx: &Context<
 }
 
 /// Checks that the certificates in `links` and `more` together are within the limit.
-fn check_certificate_limit<'a>(links: &'a [Subject], more: impl Iterator<Item = &'a Subject>) -> Result<(), Violation> {
+fn check_certificate_limit<'a>(links: &'a [Subject], more: impl Iterator<Item = &'a Subject>) -> Result<()> {
     let known = links.iter().filter(|known| type_of(known) == "certificate");
     let all: BTreeSet<&Subject> = known.chain(more).collect();
     require(
@@ -150,7 +142,7 @@ fn check_certificate_limit<'a>(links: &'a [Subject], more: impl Iterator<Item = 
     )
 }
 
-fn check_request(meta: &RecordMeta<'_>, record: &DocumentRequested, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_request(meta: &RecordMeta<'_>, record: &DocumentRequested, ctx: &Context<'_>) -> Result<()> {
     let filing = authority_filing(meta, &record.filing, ctx)?;
     require_stage(filing, filing.ended().is_none())?;
     let latest = ctx.time.plus_millis(MAX_ANSWER_MILLIS);
@@ -163,14 +155,14 @@ fn check_request(meta: &RecordMeta<'_>, record: &DocumentRequested, ctx: &Contex
     )
 }
 
-fn check_supply(meta: &RecordMeta<'_>, record: &DocumentSupplied, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_supply(meta: &RecordMeta<'_>, record: &DocumentSupplied, ctx: &Context<'_>) -> Result<()> {
     let filing = declarant_filing(meta, &record.filing, ctx)?;
     let asked = filing.requests.iter().any(|open| open.record == record.request);
     require(asked, "customs.request-gone", "request")?;
     check_certificate_limit(&filing.links, record.certificates.iter())
 }
 
-fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<'_>) -> Result<()> {
     let filing = authority_filing(meta, &record.filing, ctx)?;
     require_stage(filing, filing.ended().is_none())?;
     require(
@@ -191,7 +183,7 @@ fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<
     }
 }
 
-fn check_appeal(meta: &RecordMeta<'_>, record: &DecisionAppealed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_appeal(meta: &RecordMeta<'_>, record: &DecisionAppealed, ctx: &Context<'_>) -> Result<()> {
     let filing = declarant_filing(meta, &record.filing, ctx)?;
     let appealable = |decision: &&DecisionEntry| {
         decision.record == record.decision && decision.decision.holds() && decision.appeal.is_none()
@@ -202,7 +194,7 @@ fn check_appeal(meta: &RecordMeta<'_>, record: &DecisionAppealed, ctx: &Context<
     require(ctx.time <= until, "customs.appeal-late", "decision").map_err(|wrong| wrong.with("until", until))
 }
 
-fn check_appeal_answer(meta: &RecordMeta<'_>, record: &AppealAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_appeal_answer(meta: &RecordMeta<'_>, record: &AppealAnswered, ctx: &Context<'_>) -> Result<()> {
     let filing = authority_filing(meta, &record.filing, ctx)?;
     let waits = |decision: &DecisionEntry| {
         decision.record == record.decision && decision.appeal == Some(record.appeal) && !decision.answered

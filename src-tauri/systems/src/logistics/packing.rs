@@ -4,7 +4,7 @@ use super::records::{Content, Packed};
 use super::rules::{has_custody, require_in_sequence, require_stage, shipment_state};
 use super::state::{MAX_CONTENT_BYTES, MAX_CONTENTS, Stage};
 use crate::shared::check::MILLION;
-use crate::shared::context::{Context, RecordMeta, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Violation, owned_by, require};
 use crate::shared::facts::GoodsFacts;
 use crate::shared::goods::{PartyRef, Quantity};
 use crate::shared::state_parts::is_party;
@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The holder may pack, and so may the consignor while the planner still holds custody. The goods must be the packer's
 /// own or have been delivered to it.
-pub(super) fn check_packed(meta: &RecordMeta<'_>, record: &Packed, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check_packed(meta: &RecordMeta<'_>, record: &Packed, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     let planner = record.shipment.owner();
     let planner_holds = planner.is_some_and(|planner| is_party(&shipment.holder, &planner));
@@ -48,7 +48,7 @@ fn check_available(
     content: &Content,
     requested: i64,
     ctx: &Context<'_>,
-) -> Result<(), Violation> {
+) -> Result<()> {
     let facts = ctx.existing(&content.subject, "subject")?.goods();
     let facts = facts.ok_or_else(|| Violation::subject_type("subject"))?;
     let (GoodsFacts::Lot {

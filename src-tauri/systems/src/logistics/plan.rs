@@ -6,7 +6,7 @@ use super::state::{ShipmentState, Stage};
 use crate::shared::amendment::{Amendable, Amendment, Lifecycle, require_unchanged};
 use crate::shared::check;
 use crate::shared::codes::ContainerNumber;
-use crate::shared::context::{Context, RecordMeta, Violation, require};
+use crate::shared::context::{Context, RecordMeta, Result, Violation, require};
 use crate::shared::state_parts::StoredPlace;
 use crate::{Payload, State};
 use ledger::Subject;
@@ -37,7 +37,7 @@ impl ShipmentPlanned {
         self.containers().chain(references.into_iter().flatten())
     }
 
-    pub(super) fn validate_details(&self) -> Result<(), Violation> {
+    pub(super) fn validate_details(&self) -> Result<()> {
         if let Some(more) = &self.more_containers {
             check::list(more, 1, MAX_MORE_CONTAINERS, "more_containers")?;
             let good = |number: &String| ContainerNumber::parse(number).is_ok_and(|parsed| parsed.as_str() == number);
@@ -89,11 +89,7 @@ pub const fn plan_of(payload: &Payload) -> Option<&ShipmentPlanned> {
     }
 }
 
-pub(super) fn check(
-    meta: &RecordMeta<'_>,
-    record: &Amendment<ShipmentPlanned>,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+pub(super) fn check(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, ctx: &Context<'_>) -> Result<()> {
     let State::Shipment(state) = record.target(meta, ctx)? else {
         return Err(Violation::subject_type("details.number"));
     };

@@ -11,7 +11,7 @@ pub use movement::*;
 pub use shipment::*;
 
 use crate::shared::check;
-use crate::shared::context::Violation;
+use crate::shared::context::Result;
 use crate::shared::goods::{EventTime, Place};
 pub use crate::supply_chain::records::CorrectionReason;
 use ledger::Subject;
@@ -21,12 +21,12 @@ pub(crate) const MAX_PACKAGES: i64 = 1_000_000;
 /// Maximum mass of a package in grams: 100 tonnes.
 pub(super) const MAX_PACKAGE_GRAMS: i64 = 100_000_000;
 
-fn check_shipment(subject: &Subject) -> Result<(), Violation> {
+fn check_shipment(subject: &Subject) -> Result<()> {
     check::subject(subject, &["shipment"], "shipment")
 }
 
 /// Checks the subject, place and time of a shipment event.
-fn check_event(subject: &Subject, place: &Place, at: &EventTime) -> Result<(), Violation> {
+fn check_event(subject: &Subject, place: &Place, at: &EventTime) -> Result<()> {
     check_shipment(subject)?;
     check::place(place, "place")?;
     check::event_time(at, "at")

@@ -6,7 +6,7 @@ use super::records::{
     ExceptionResolved, HandoverAccepted, HandoverEnded, HandoverOffered,
 };
 use super::state::{MAX_AWAITING, MAX_OPEN_EXCEPTIONS, Offer, ShipmentState, Stage};
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Place};
 use crate::shared::rules::rule;
 use crate::shared::state_parts::is_party;
@@ -15,7 +15,7 @@ use ledger::{Hash, Party, Subject, Time};
 use std::collections::BTreeSet;
 
 /// Validates a logistics record against the current state.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::ShipmentAmended(record) => super::plan::check(meta, record, ctx),
         Payload::Packed(record) => packing::check_packed(meta, record, ctx),
@@ -35,7 +35,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 }
 
 /// Looks up the state of the shipment that a record refers to.
-pub(super) fn shipment_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ShipmentState, Violation> {
+pub(super) fn shipment_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ShipmentState> {
     match ctx.existing(subject, "shipment")? {
         State::Shipment(shipment) => Ok(shipment),
         _ => Err(Violation::subject_type("shipment")),
@@ -48,12 +48,12 @@ pub(super) fn has_custody(meta: &RecordMeta<'_>, subject: &Subject, shipment: &S
     is_party(&shipment.holder, meta.party) || for_partner()
 }
 
-fn require_custody(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<(), Violation> {
+fn require_custody(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<()> {
     require(has_custody(meta, subject, shipment), "logistics.custody", "shipment")
 }
 
 /// Requires the shipment to be at one of `stages`.
-pub(super) fn require_stage(shipment: &ShipmentState, stages: &[Stage]) -> Result<(), Violation> {
+pub(super) fn require_stage(shipment: &ShipmentState, stages: &[Stage]) -> Result<()> {
     if stages.contains(&shipment.stage) {
         return Ok(());
     }
@@ -62,19 +62,19 @@ pub(super) fn require_stage(shipment: &ShipmentState, stages: &[Stage]) -> Resul
 }
 
 /// Requires that the event does not predate the last one and that no custody offer is open.
-pub(super) fn require_in_sequence(shipment: &ShipmentState, at: Time) -> Result<(), Violation> {
+pub(super) fn require_in_sequence(shipment: &ShipmentState, at: Time) -> Result<()> {
     require(shipment.offer.is_none(), "logistics.offer-open", "shipment")?;
     require_after_last_event(shipment, at)
 }
 
-fn require_after_last_event(shipment: &ShipmentState, at: Time) -> Result<(), Violation> {
+fn require_after_last_event(shipment: &ShipmentState, at: Time) -> Result<()> {
     match shipment.last {
         Some(last) if at < last => Err(Violation::new("logistics.time-order", "at").with("last", last)),
         _ => Ok(()),
     }
 }
 
-fn require_current_place(shipment: &ShipmentState, place: &Place) -> Result<(), Violation> {
+fn require_current_place(shipment: &ShipmentState, place: &Place) -> Result<()> {
     match &shipment.place {
         Some(spot) if !spot.may_match(place) => {
             Err(Violation::new("logistics.elsewhere", "place").with("place", &spot.name))
@@ -83,14 +83,14 @@ fn require_current_place(shipment: &ShipmentState, place: &Place) -> Result<(), 
     }
 }
 
-fn require_package_count(packages: u32, max: u32) -> Result<(), Violation> {
+fn require_package_count(packages: u32, max: u32) -> Result<()> {
     if packages <= max {
         return Ok(());
     }
     Err(Violation::new("logistics.packages-count", "packages").with("most", max))
 }
 
-fn check_departed(meta: &RecordMeta<'_>, record: &Departed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_departed(meta: &RecordMeta<'_>, record: &Departed, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     require_custody(meta, &record.shipment, shipment)?;
     require_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
@@ -98,14 +98,14 @@ fn check_departed(meta: &RecordMeta<'_>, record: &Departed, ctx: &Context<'_>) -
     require_current_place(shipment, &record.place)
 }
 
-fn check_arrived(meta: &RecordMeta<'_>, record: &Arrived, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_arrived(meta: &RecordMeta<'_>, record: &Arrived, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     require_custody(meta, &record.shipment, shipment)?;
     require_stage(shipment, &[Stage::UnderWay])?;
     require_in_sequence(shipment, record.at.time)
 }
 
-fn check_delivered(meta: &RecordMeta<'_>, record: &Delivered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_delivered(meta: &RecordMeta<'_>, record: &Delivered, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     require_custody(meta, &record.shipment, shipment)?;
     require_stage(shipment, &[Stage::AtPlace])?;
@@ -116,7 +116,7 @@ fn check_delivered(meta: &RecordMeta<'_>, record: &Delivered, ctx: &Context<'_>)
     require_package_count(record.packages, shipment.packages)
 }
 
-fn check_handover_offered(meta: &RecordMeta<'_>, record: &HandoverOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_handover_offered(meta: &RecordMeta<'_>, record: &HandoverOffered, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     require_custody(meta, &record.shipment, shipment)?;
     require_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
@@ -126,16 +126,12 @@ fn check_handover_offered(meta: &RecordMeta<'_>, record: &HandoverOffered, ctx: 
     require_package_count(record.packages, shipment.packages)
 }
 
-fn open_offer<'a>(shipment: &'a ShipmentState, offer: &Hash) -> Result<&'a Offer, Violation> {
+fn open_offer<'a>(shipment: &'a ShipmentState, offer: &Hash) -> Result<&'a Offer> {
     let open = shipment.offer.as_ref().filter(|open| open.record == *offer);
     open.ok_or_else(|| Violation::new("logistics.offer-gone", "offer"))
 }
 
-fn check_handover_accepted(
-    meta: &RecordMeta<'_>,
-    record: &HandoverAccepted,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_handover_accepted(meta: &RecordMeta<'_>, record: &HandoverAccepted, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     let offer = open_offer(shipment, &record.offer)?;
     require(is_party(&offer.to, meta.party), "logistics.offer-not-to-you", "offer")?;
@@ -148,14 +144,14 @@ fn check_handover_accepted(
     )
 }
 
-fn check_handover_ended(meta: &RecordMeta<'_>, record: &HandoverEnded, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_handover_ended(meta: &RecordMeta<'_>, record: &HandoverEnded, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     let offer = open_offer(shipment, &record.offer)?;
     let authorised = is_party(&offer.to, meta.party) || has_custody(meta, &record.shipment, shipment);
     require(authorised, "logistics.offer-not-to-you", "offer")
 }
 
-fn check_custody_stated(meta: &RecordMeta<'_>, record: &CustodyStated, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_custody_stated(meta: &RecordMeta<'_>, record: &CustodyStated, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     require(record.from == shipment.holder, "logistics.custody-from", "from")?;
     let authorised = match (&record.from, &record.to) {
@@ -185,7 +181,7 @@ fn is_participant(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentS
     named.into_iter().any(|who| is_party(who, meta.party)) || owned_by(subject, meta.party)
 }
 
-fn check_exception_raised(meta: &RecordMeta<'_>, record: &ExceptionRaised, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_exception_raised(meta: &RecordMeta<'_>, record: &ExceptionRaised, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     require(
         is_participant(meta, &record.shipment, shipment),
@@ -215,11 +211,7 @@ fn reserved_slots(author: &Party, subject: &Subject, shipment: &ShipmentState) -
     parties.into_iter().filter(has_none).count()
 }
 
-fn check_exception_resolved(
-    meta: &RecordMeta<'_>,
-    record: &ExceptionResolved,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_exception_resolved(meta: &RecordMeta<'_>, record: &ExceptionResolved, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     let open = shipment.exceptions.iter().find(|open| open.record == record.exception);
     let open = open.ok_or_else(|| Violation::new("logistics.exception-unknown", "exception"))?;
@@ -227,7 +219,7 @@ fn check_exception_resolved(
     require(authorised, "logistics.exception-resolver", "exception")
 }
 
-fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<()> {
     let undone = record.reason == CorrectionReason::DidNotOccur;
     require(
         (record.place.is_some() || record.at.is_some()) != undone,
@@ -259,7 +251,7 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
     Ok(())
 }
 
-fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     let open = shipment.awaiting.iter().find(|open| open.record == record.record);
     let open = open.ok_or_else(|| Violation::new("logistics.confirm-unknown", "record"))?;

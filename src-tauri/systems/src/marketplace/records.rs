@@ -12,7 +12,7 @@ pub use order::*;
 pub use settlement::*;
 
 use crate::shared::check;
-use crate::shared::context::{Violation, require};
+use crate::shared::context::{Result, require};
 pub use crate::shared::order_terms::{Incoterm, Line};
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -21,12 +21,12 @@ use std::collections::BTreeSet;
 const MAX_LINES: usize = 20;
 
 /// Checks that the subject is an order.
-fn check_order(subject: &Subject) -> Result<(), Violation> {
+fn check_order(subject: &Subject) -> Result<()> {
     check::subject(subject, &["order"], "order")
 }
 
 /// Checks that the subjects are products and that none repeats.
-fn check_unique_products<'a>(products: impl Iterator<Item = &'a Subject>, field: &str) -> Result<(), Violation> {
+fn check_unique_products<'a>(products: impl Iterator<Item = &'a Subject>, field: &str) -> Result<()> {
     let mut known = BTreeSet::new();
     for (i, product) in products.enumerate() {
         check::subject(product, &["product"], &format!("{field}.{i}.product"))?;

@@ -5,10 +5,10 @@ mod order;
 mod settlement;
 
 use crate::Payload;
-use crate::shared::context::{Context, RecordMeta, Rule, Violation};
+use crate::shared::context::{Context, RecordMeta, Result, Rule};
 
 /// Validates a marketplace record against the current state.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     order::check(meta, payload, ctx)?;
     listing::check(meta, payload, ctx)?;
     settlement::check(meta, payload, ctx)

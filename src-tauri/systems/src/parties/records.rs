@@ -3,7 +3,7 @@
 use crate::shared::amendment::{Amendable, Lifecycle};
 use crate::shared::check;
 use crate::shared::codes::{EuVat, Gln, Lei, Uscc};
-use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::context::{AccessSet, Result, require};
 use crate::shared::goods::LocalText;
 use crate::shared::provenance::Provenance;
 use crate::shared::record_body::{RecordBody, own_subject};
@@ -86,11 +86,11 @@ pub struct Profile {
 }
 
 impl Profile {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         self.validate_with(true)
     }
 
-    fn validate_with(&self, has_country: bool) -> Result<(), Violation> {
+    fn validate_with(&self, has_country: bool) -> Result<()> {
         check::local_text(&self.name, 200, "profile.name")?;
         if has_country {
             check::country(&self.country, "profile.country")?;
@@ -144,11 +144,11 @@ pub struct Registered {
 }
 
 impl RecordBody for Registered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         self.profile.validate()
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(Subject::party(author));
         Ok(())
     }
@@ -163,11 +163,11 @@ pub struct Updated {
 }
 
 impl RecordBody for Updated {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         self.profile.validate()
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&Subject::party(author));
         Ok(())
     }
@@ -194,7 +194,7 @@ pub struct MandateGranted {
 }
 
 impl RecordBody for MandateGranted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.label, 1, 60, "label")?;
         require(self.holder != Holder::Kit, "parties.kit-apart", "holder")?;
         check::list(&self.kinds, 1, MAX_MANDATE_KINDS, "kinds")?;
@@ -209,7 +209,7 @@ impl RecordBody for MandateGranted {
         Ok(())
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&Subject::party(author));
         Ok(())
     }
@@ -243,11 +243,11 @@ pub struct MandateRevoked {
 }
 
 impl RecordBody for MandateRevoked {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.reason, 1, 200, "reason")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting: a lost key must be stopped at once, whatever else has changed the profile meanwhile.
         access.commuting(&Subject::party(author));
         Ok(())
@@ -271,11 +271,11 @@ pub struct RootReplaced {
 }
 
 impl RecordBody for RootReplaced {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.reason, 1, 200, "reason")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting, like a revocation: a thief with the old key must not block it by changing the profile.
         access.commuting(&Subject::party(author));
         Ok(())
@@ -292,11 +292,11 @@ pub struct RecoveryNamed {
 }
 
 impl RecordBody for RecoveryNamed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         Ok(())
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&Subject::party(author));
         Ok(())
     }
@@ -317,12 +317,12 @@ pub struct PartnerNamed {
 }
 
 impl RecordBody for PartnerNamed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         self.profile.validate_with(!self.profile.country.is_empty())
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("partner", author, &self.number)?);
         Ok(())
     }
@@ -354,11 +354,11 @@ pub struct PartnerLinked {
 }
 
 impl RecordBody for PartnerLinked {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.partner, &["partner"], "partner")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.partner);
         // The author may be the party linked: its subject is read all the same, because the partner's state links to it.
         access.reads(&Subject::party(&self.party));

@@ -2,7 +2,7 @@
 
 use super::records::{MandateGranted, MandateRevoked, PartnerLinked, RecoveryNamed, RootReplaced};
 use super::state::{Mandate, PartyState};
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
 use ledger::{PublicKey, Record, Subject};
@@ -31,12 +31,7 @@ fn party_state<'a>(party: &Subject, ctx: &Context<'a>) -> Option<&'a PartyState>
 
 /// Requires that the signing key has a mandate for this kind in the party subject `author`, or that the record is a
 /// registration signed by the root key.
-pub(crate) fn require_mandate(
-    record: &Record,
-    author: &Subject,
-    payload: &Payload,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+pub(crate) fn require_mandate(record: &Record, author: &Subject, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     let meta = RecordMeta::from_record(record);
     match (party_state(author, ctx), payload) {
         (None, Payload::Registered(_)) => require(meta.key == meta.party.root_key(), "shared.mandate", "proof"),
@@ -63,7 +58,7 @@ pub(crate) fn revokes_own_key(author: &Subject, payload: &Payload, ctx: &Context
 }
 
 /// Validates a party record against the current state.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::MandateGranted(record) => check_mandate_granted(meta, record, ctx),
         Payload::MandateRevoked(record) => check_mandate_revoked(meta, record, ctx),
@@ -75,7 +70,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     }
 }
 
-fn check_mandate_granted(meta: &RecordMeta<'_>, record: &MandateGranted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_mandate_granted(meta: &RecordMeta<'_>, record: &MandateGranted, ctx: &Context<'_>) -> Result<()> {
     let Some(party) = author_state(meta, ctx) else {
         return Ok(());
     };
@@ -100,18 +95,18 @@ fn check_mandate_granted(meta: &RecordMeta<'_>, record: &MandateGranted, ctx: &C
 }
 
 /// Requires that the mandates plus `extra` bytes stay within `max`.
-fn require_capacity(party: &PartyState, extra: usize, max: usize) -> Result<(), Violation> {
+fn require_capacity(party: &PartyState, extra: usize, max: usize) -> Result<()> {
     let bytes: usize = party.keys.iter().map(Mandate::max_size).sum();
     require(bytes + extra <= max, "parties.mandates-full", "key")
 }
 
 /// Requires a key that this party never used, so a root key or kit is not confused with another mandate.
-fn require_unused_key(party: &PartyState, key: &PublicKey) -> Result<(), Violation> {
+fn require_unused_key(party: &PartyState, key: &PublicKey) -> Result<()> {
     let used = party.keys.iter().any(|mandate| mandate.key == *key);
     require(!used, "parties.key-used", "key")
 }
 
-fn check_mandate_revoked(meta: &RecordMeta<'_>, record: &MandateRevoked, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_mandate_revoked(meta: &RecordMeta<'_>, record: &MandateRevoked, ctx: &Context<'_>) -> Result<()> {
     let Some(party) = author_state(meta, ctx) else {
         return Ok(());
     };
@@ -127,7 +122,7 @@ fn check_mandate_revoked(meta: &RecordMeta<'_>, record: &MandateRevoked, ctx: &C
     require(known, "parties.key-unknown", "key")
 }
 
-fn check_root_replaced(meta: &RecordMeta<'_>, record: &RootReplaced, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_root_replaced(meta: &RecordMeta<'_>, record: &RootReplaced, ctx: &Context<'_>) -> Result<()> {
     let Some(party) = author_state(meta, ctx) else {
         return Ok(());
     };
@@ -144,7 +139,7 @@ fn check_root_replaced(meta: &RecordMeta<'_>, record: &RootReplaced, ctx: &Conte
     )
 }
 
-fn check_recovery_named(meta: &RecordMeta<'_>, record: &RecoveryNamed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_recovery_named(meta: &RecordMeta<'_>, record: &RecoveryNamed, ctx: &Context<'_>) -> Result<()> {
     let Some(party) = author_state(meta, ctx) else {
         return Ok(());
     };
@@ -153,7 +148,7 @@ fn check_recovery_named(meta: &RecordMeta<'_>, record: &RecoveryNamed, ctx: &Con
     require_capacity(party, 340, MAX_BYTES_AFTER_KIT)
 }
 
-fn check_partner_linked(meta: &RecordMeta<'_>, record: &PartnerLinked, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_partner_linked(meta: &RecordMeta<'_>, record: &PartnerLinked, ctx: &Context<'_>) -> Result<()> {
     require(owned_by(&record.partner, meta.party), "shared.not-yours", "partner")?;
     require(record.party != *meta.party, "parties.linked-to-itself", "party")?;
     match ctx.existing(&record.partner, "partner")? {

@@ -4,7 +4,7 @@
 //! carrier signed offline; `revision` keeps two edits from overwriting each other.
 
 use super::check;
-use super::context::{AccessSet, Context, RecordMeta, Rule, Violation, require, type_of};
+use super::context::{AccessSet, Context, RecordMeta, Result, Rule, require, type_of};
 use super::record_body::{RecordBody, own_subject};
 use super::rules::rule;
 use ledger::{Hash, Party, Subject};
@@ -97,7 +97,7 @@ impl<T: Amendable> Amendment<T> {
     ///
     /// # Errors
     /// `shared.subject-long`.
-    pub fn subject(&self, author: &Party) -> Result<Subject, Violation> {
+    pub fn subject(&self, author: &Party) -> Result<Subject> {
         own_subject(T::TYPE, author, self.details.number())
     }
 
@@ -111,7 +111,7 @@ impl<T: Amendable> Amendment<T> {
     }
 
     /// Looks up the amended state and requires that `revision` is its next one.
-    pub(crate) fn target<'a>(&self, meta: &RecordMeta<'_>, ctx: &Context<'a>) -> Result<&'a crate::State, Violation> {
+    pub(crate) fn target<'a>(&self, meta: &RecordMeta<'_>, ctx: &Context<'a>) -> Result<&'a crate::State> {
         let state = ctx.existing(&self.subject(meta.party)?, "details.number")?;
         require(
             self.revision == next_revision(state.version()),
@@ -127,7 +127,7 @@ fn next_revision(version: Option<Version>) -> u32 {
 }
 
 impl<T: Amendable + RecordBody> RecordBody for Amendment<T> {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         self.details
             .validate()
             .map_err(|violation| violation.with_prefix("details"))?;
@@ -145,7 +145,7 @@ impl<T: Amendable + RecordBody> RecordBody for Amendment<T> {
         check::optional_text(self.reason.as_ref(), 1, 500, "reason")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         // It reads what the original record reads, but writes only the subject and its codes.
         let mut original = AccessSet::default();
         self.details.declare_access(author, &mut original)?;
@@ -159,7 +159,7 @@ impl<T: Amendable + RecordBody> RecordBody for Amendment<T> {
 }
 
 /// Rejects a change to a detail that other records depend on.
-pub(crate) fn require_unchanged(is_unchanged: bool, field: &str) -> Result<(), Violation> {
+pub(crate) fn require_unchanged(is_unchanged: bool, field: &str) -> Result<()> {
     require(is_unchanged, "shared.amendment-fixed", &format!("details.{field}"))
 }
 

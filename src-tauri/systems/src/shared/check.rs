@@ -1,7 +1,7 @@
 //! Stateless checks of primitive values, shared by all systems. Each failure names its rule.
 
 use super::codes::{Gln, UnLocode, is_country};
-use super::context::{Violation, require, type_of};
+use super::context::{Result, Violation, require, type_of};
 use super::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
 use ledger::Subject;
 
@@ -11,7 +11,7 @@ pub(crate) const MILLION: i64 = 1_000_000;
 pub(crate) const MAX_MILLIONTHS: i64 = 9_007_199_254_740_991;
 
 /// Checks that `text` has `min` to `max` code points and only characters allowed in canonical JSON.
-pub(crate) fn text(text: &str, min: usize, max: usize, field: &str) -> Result<(), Violation> {
+pub(crate) fn text(text: &str, min: usize, max: usize, field: &str) -> Result<()> {
     let plain =
         |c: char| matches!(c, ' '..='~' | '\u{A0}'..='\u{2FF}' | '\u{3400}'..='\u{4DBF}' | '\u{4E00}'..='\u{9FFF}');
     let mut count = 0;
@@ -35,12 +35,12 @@ pub(crate) fn text(text: &str, min: usize, max: usize, field: &str) -> Result<()
 }
 
 /// Like [`text`], for an optional value.
-pub(crate) fn optional_text(value: Option<&String>, min: usize, max: usize, field: &str) -> Result<(), Violation> {
+pub(crate) fn optional_text(value: Option<&String>, min: usize, max: usize, field: &str) -> Result<()> {
     value.map_or(Ok(()), |value| text(value, min, max, field))
 }
 
 /// Checks that a list has `min` to `max` members.
-pub(crate) fn list<T>(list: &[T], min: usize, max: usize, field: &str) -> Result<(), Violation> {
+pub(crate) fn list<T>(list: &[T], min: usize, max: usize, field: &str) -> Result<()> {
     if (min..=max).contains(&list.len()) {
         return Ok(());
     }
@@ -50,12 +50,12 @@ pub(crate) fn list<T>(list: &[T], min: usize, max: usize, field: &str) -> Result
 }
 
 /// Checks that a list is strictly ascending.
-pub(crate) fn sorted<T: Ord>(list: &[T], field: &str) -> Result<(), Violation> {
+pub(crate) fn sorted<T: Ord>(list: &[T], field: &str) -> Result<()> {
     require(list.windows(2).all(|pair| pair[0] < pair[1]), "shared.sorted", field)
 }
 
 /// Checks that an integer is in `min..=max`.
-pub(crate) fn range(value: i64, min: i64, max: i64, field: &str) -> Result<(), Violation> {
+pub(crate) fn range(value: i64, min: i64, max: i64, field: &str) -> Result<()> {
     if (min..=max).contains(&value) {
         return Ok(());
     }
@@ -65,7 +65,7 @@ pub(crate) fn range(value: i64, min: i64, max: i64, field: &str) -> Result<(), V
 }
 
 /// Checks that a subject has one of these types.
-pub(crate) fn subject(subject: &Subject, types: &[&str], field: &str) -> Result<(), Violation> {
+pub(crate) fn subject(subject: &Subject, types: &[&str], field: &str) -> Result<()> {
     if types.contains(&type_of(subject)) {
         return Ok(());
     }
@@ -73,7 +73,7 @@ pub(crate) fn subject(subject: &Subject, types: &[&str], field: &str) -> Result<
 }
 
 /// Checks that a partner reference names a `partner` subject.
-pub(crate) fn party_ref(who: &PartyRef, field: &str) -> Result<(), Violation> {
+pub(crate) fn party_ref(who: &PartyRef, field: &str) -> Result<()> {
     match who {
         PartyRef::Party(_) => Ok(()),
         PartyRef::Partner(partner) => subject(partner, &["partner"], field),
@@ -81,7 +81,7 @@ pub(crate) fn party_ref(who: &PartyRef, field: &str) -> Result<(), Violation> {
 }
 
 /// Checks that at least one language is given and that each text is valid.
-pub(crate) fn local_text(value: &LocalText, max: usize, field: &str) -> Result<(), Violation> {
+pub(crate) fn local_text(value: &LocalText, max: usize, field: &str) -> Result<()> {
     let texts = [("en", &value.en), ("zh", &value.zh), ("de", &value.de)];
     require(
         texts.iter().any(|(_, text)| text.is_some()),
@@ -97,20 +97,20 @@ pub(crate) fn local_text(value: &LocalText, max: usize, field: &str) -> Result<(
 }
 
 /// ISO 3166-1 alpha-2, in capital letters.
-pub(crate) fn country(code: &str, field: &str) -> Result<(), Violation> {
+pub(crate) fn country(code: &str, field: &str) -> Result<()> {
     require(is_country(code), "shared.country", field)
 }
 
 /// Checks that a quantity is representable (scale 0–6, not negative, at most 2^53 − 1 millionths) and returns its
 /// millionths.
-pub(crate) fn quantity(quantity: &Quantity, field: &str) -> Result<i64, Violation> {
+pub(crate) fn quantity(quantity: &Quantity, field: &str) -> Result<i64> {
     quantity
         .millionths()
         .ok_or_else(|| Violation::new("shared.quantity-range", field))
 }
 
 /// Like [`quantity`], and requires a positive amount, whole for countable units.
-pub(crate) fn positive_quantity(amount: &Quantity, field: &str) -> Result<i64, Violation> {
+pub(crate) fn positive_quantity(amount: &Quantity, field: &str) -> Result<i64> {
     let millionths = quantity(amount, field)?;
     require(millionths > 0, "shared.quantity-zero", field)?;
     let counted = matches!(amount.unit, Unit::H87 | Unit::PR | Unit::SET);
@@ -119,7 +119,7 @@ pub(crate) fn positive_quantity(amount: &Quantity, field: &str) -> Result<i64, V
 }
 
 /// Checks the name and codes of a place.
-pub(crate) fn place(place: &Place, field: &str) -> Result<(), Violation> {
+pub(crate) fn place(place: &Place, field: &str) -> Result<()> {
     let check = || {
         text(&place.name, 1, 100, "name")?;
         if let Some(code) = &place.country {
@@ -143,7 +143,7 @@ pub(crate) fn place(place: &Place, field: &str) -> Result<(), Violation> {
 }
 
 /// Checks that the offset is `±hh:mm` between −12:00 and +14:00.
-pub(crate) fn event_time(when: &EventTime, field: &str) -> Result<(), Violation> {
+pub(crate) fn event_time(when: &EventTime, field: &str) -> Result<()> {
     require(zone_minutes(&when.zone).is_some(), "shared.zone", field)
 }
 

@@ -10,6 +10,9 @@ use serde::Serialize;
 use super::goods::PartyRef;
 use crate::{RuleSet, State};
 
+/// The result of a check.
+pub type Result<T, E = Violation> = std::result::Result<T, E>;
+
 /// A violated rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[error("{rule} at {field}")]
@@ -55,7 +58,7 @@ impl Violation {
 }
 
 /// Fails with a violation unless `condition` is true.
-pub(crate) fn require(condition: bool, rule: &'static str, field: &str) -> Result<(), Violation> {
+pub(crate) fn require(condition: bool, rule: &'static str, field: &str) -> Result<()> {
     if condition {
         Ok(())
     } else {
@@ -152,7 +155,7 @@ impl AccessSet {
     ///
     /// # Errors
     /// `shared.subjects-many`.
-    pub(crate) fn with_subscribers(mut self, subscribers: impl Iterator<Item = Subject>) -> Result<Self, Violation> {
+    pub(crate) fn with_subscribers(mut self, subscribers: impl Iterator<Item = Subject>) -> Result<Self> {
         let access = Access::Notify;
         self.writes.extend(subscribers.map(|subject| Write { subject, access }));
         self.normalise()
@@ -175,7 +178,7 @@ impl AccessSet {
     ///
     /// # Errors
     /// `shared.subjects-many` above 64 subjects (protocol section 3).
-    pub(crate) fn normalise(mut self) -> Result<Self, Violation> {
+    pub(crate) fn normalise(mut self) -> Result<Self> {
         self.writes
             .sort_by(|a, b| a.subject.cmp(&b.subject).then(b.access.cmp(&a.access)));
         self.writes.dedup_by(|next, previous| next.subject == previous.subject);
@@ -241,7 +244,7 @@ impl<'a> Context<'a> {
     }
 
     /// Like [`Context::state`], but the subject must exist.
-    pub(crate) fn existing(&self, subject: &Subject, field: &str) -> Result<&'a State, Violation> {
+    pub(crate) fn existing(&self, subject: &Subject, field: &str) -> Result<&'a State> {
         self.state(subject)
             .ok_or_else(|| Violation::new("shared.no-such-subject", field).with("subject", subject))
     }

@@ -1,7 +1,7 @@
 //! Money, prices and shares in basis points. Amounts are never public: records commit to them, and the parties disclose
 //! them to each other.
 
-use super::context::{Violation, require};
+use super::context::{Result, require};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -25,13 +25,13 @@ impl Bps {
 }
 
 /// Checks that a share is in `min..=max`.
-pub(crate) fn check_share(share: Bps, min: u32, max: u32, field: &str) -> Result<(), Violation> {
+pub(crate) fn check_share(share: Bps, min: u32, max: u32, field: &str) -> Result<()> {
     require((min..=max).contains(&share.0), "shared.share", field)
         .map_err(|violation| violation.with("least", min).with("most", max))
 }
 
 /// Checks that either all lines have a share, totalling 10,000, or none does.
-pub(crate) fn check_line_shares(parts: impl Iterator<Item = Option<Bps>>, field: &str) -> Result<(), Violation> {
+pub(crate) fn check_line_shares(parts: impl Iterator<Item = Option<Bps>>, field: &str) -> Result<()> {
     let (mut sum, mut each) = (0, true);
     for (i, part) in parts.enumerate() {
         each &= part.is_some();

@@ -8,7 +8,7 @@
 //! state. A customs filing, which others make and withdraw while goods are in transit, is notified only if the author
 //! knows of it.
 
-use super::context::{Access, Context, Violation, type_of};
+use super::context::{Access, Context, Result, Violation, type_of};
 use crate::State;
 use ledger::{Record, Subject};
 
@@ -52,12 +52,7 @@ pub fn is_optional_subscriber(subject: &Subject) -> bool {
 
 /// Requires that the record notifies exactly its subscribers. A filing may be omitted, and a withdrawn one may still be
 /// listed.
-pub(crate) fn check(
-    record: &Record,
-    accesses: &[Access],
-    propagates: bool,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+pub(crate) fn check(record: &Record, accesses: &[Access], propagates: bool, ctx: &Context<'_>) -> Result<()> {
     let subjects_where = |notified: bool| {
         let written = record.subjects().iter().zip(accesses);
         let found = written.filter(move |(_, access)| (**access == Access::Notify) == notified);

@@ -1,6 +1,6 @@
 //! Provenance of records migrated from another ledger.
 
-use super::context::{Violation, require};
+use super::context::{Result, require};
 use crate::Payload;
 use ledger::{Hash, Record, Time};
 use serde::{Deserialize, Serialize};
@@ -26,7 +26,7 @@ pub struct Provenance {
 }
 
 /// Requires that the provenance names another network and does not postdate the record.
-pub(crate) fn check(record: &Record, payload: &Payload) -> Result<(), Violation> {
+pub(crate) fn check(record: &Record, payload: &Payload) -> Result<()> {
     let Some(provenance) = payload.provenance() else {
         return Ok(());
     };

@@ -1,6 +1,6 @@
 //! The `RecordBody` trait, which every record kind implements, and helpers that build subjects.
 
-use super::context::{AccessSet, Lookup, Violation};
+use super::context::{AccessSet, Lookup, Result, Violation};
 use super::goods::{EventTime, PartyRef};
 use super::provenance::Provenance;
 use ledger::{Party, Subject};
@@ -8,10 +8,10 @@ use ledger::{Party, Subject};
 /// The body of a record.
 pub(crate) trait RecordBody {
     /// Stateless checks of the body: lengths, codes, ranges and sorted lists.
-    fn validate(&self) -> Result<(), Violation>;
+    fn validate(&self) -> Result<()>;
 
     /// Adds what the record writes, reads and refers to when `author` signs it.
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation>;
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()>;
 
     /// The event time, if the record is an event.
     fn event_time(&self) -> Option<&EventTime> {
@@ -38,12 +38,12 @@ pub(crate) trait RecordBody {
 ///
 /// # Errors
 /// `shared.subject-long` when the number, percent-encoded, makes the subject longer than 200 characters.
-pub(crate) fn own_subject(type_name: &str, author: &Party, number: &str) -> Result<Subject, Violation> {
+pub(crate) fn own_subject(type_name: &str, author: &Party, number: &str) -> Result<Subject> {
     Subject::owned(type_name, author, number).map_err(|_| Violation::new("shared.subject-long", "number"))
 }
 
 /// Parses a subject from its full text.
-pub(crate) fn parse_subject(text: &str, field: &str) -> Result<Subject, Violation> {
+pub(crate) fn parse_subject(text: &str, field: &str) -> Result<Subject> {
     text.parse().map_err(|_| Violation::new("shared.subject-long", field))
 }
 

@@ -1,6 +1,6 @@
 //! Validation rules that apply to every record, regardless of its kind.
 
-use super::context::{Access, AccessSet, Context, Rule, Violation, owned_by, require};
+use super::context::{Access, AccessSet, Context, Result, Rule, Violation, owned_by, require};
 use super::propagation::is_sink;
 use crate::Payload;
 use ledger::{Record, Subject};
@@ -11,11 +11,7 @@ const MAX_FUTURE_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// Checks that `subjects`, `reads` and `refers` match the body's access set; `subjects` may also name subscribers.
 /// Returns the access mode of each subject.
-pub(crate) fn check_access_lists(
-    record: &Record,
-    access_set: &AccessSet,
-    propagates: bool,
-) -> Result<Box<[Access]>, Violation> {
+pub(crate) fn check_access_lists(record: &Record, access_set: &AccessSet, propagates: bool) -> Result<Box<[Access]>> {
     let mut writes = access_set.writes.iter().peekable();
     let access = |subject: &Subject| {
         let declared = writes.next_if(|write| write.subject == *subject);
@@ -34,7 +30,7 @@ pub(crate) fn check_access_lists(
 }
 
 /// Checks that created subjects are new and the author's own, and that written and read subjects exist.
-pub(crate) fn check_existence(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check_existence(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<()> {
     for (subject, access) in record.subjects().iter().zip(accesses) {
         let exists = ctx.entries.contains_key(subject);
         match access {
@@ -65,7 +61,7 @@ fn is_owner_registered(subject: &Subject, ctx: &Context<'_>) -> bool {
 }
 
 /// Checks that the author has seen the newest turn of every exclusively written subject.
-pub(crate) fn check_turns(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check_turns(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<()> {
     let written = record.subjects().iter().zip(accesses);
     for (subject, _) in written.filter(|(_, access)| **access == Access::Exclusive) {
         let turn = ctx.entries.get(subject).map_or(0, |entry| entry.turn);
@@ -79,7 +75,7 @@ pub(crate) fn check_turns(record: &Record, accesses: &[Access], ctx: &Context<'_
 }
 
 /// Checks that the event time is not in the future.
-pub(crate) fn check_event_time(payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check_event_time(payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     let latest = ctx.time.plus_millis(MAX_FUTURE_MILLIS);
     match payload.event_time() {
         Some(at) if at.time > latest => Err(Violation::new("shared.time-future", "at").with("latest", latest)),

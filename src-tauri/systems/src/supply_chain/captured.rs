@@ -9,7 +9,7 @@ use super::formats::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summa
 use super::records::EventCaptured;
 use crate::Payload;
 use crate::State;
-use crate::shared::context::{CommittedRecord, Context, Entry, RecordMeta, Violation, require};
+use crate::shared::context::{CommittedRecord, Context, Entry, RecordMeta, Result, Violation, require};
 use crate::shared::goods::{EventTime, LocalText};
 use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
@@ -25,7 +25,7 @@ pub(crate) const MAX_EVENT_BYTES: usize = 30_000;
 pub(crate) const MAX_EPCS: usize = 50;
 
 /// The 64 hex digits of `ni:///sha-256;…?ver=CBV2.0`.
-pub(crate) fn digest(event_hash: &str) -> Result<&str, Violation> {
+pub(crate) fn digest(event_hash: &str) -> Result<&str> {
     let digest = event_hash
         .strip_prefix("ni:///sha-256;")
         .and_then(|rest| rest.strip_suffix("?ver=CBV2.0"));
@@ -84,7 +84,7 @@ fn compact_json(json: &Json) -> String {
 }
 
 /// Checks that the record's index fields match its event text.
-pub(crate) fn check(meta: &RecordMeta<'_>, record: &EventCaptured, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, record: &EventCaptured, ctx: &Context<'_>) -> Result<()> {
     let read = record_from_text(&record.event).filter(|read| read.event == record.event);
     let read = read.ok_or_else(|| Violation::new("supply-chain.event-form", "event"))?;
     let same = |same, field| require(same, "supply-chain.event-differs", field);

@@ -7,10 +7,10 @@ pub use goods::*;
 pub use quality::*;
 
 use crate::shared::codes::Gtin;
-use crate::shared::context::Violation;
+use crate::shared::context::{Result, Violation};
 
 /// Parses a GTIN written as digits only.
-pub(crate) fn parse_gtin(text: &str, field: &str) -> Result<Gtin, Violation> {
+pub(crate) fn parse_gtin(text: &str, field: &str) -> Result<Gtin> {
     let plain = text.bytes().all(|byte| byte.is_ascii_digit());
     Gtin::parse(text)
         .ok()

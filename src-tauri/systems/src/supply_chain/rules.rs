@@ -7,14 +7,14 @@ use super::records::{
 use super::state::{GoodsStatus, LotState, MAX_AWAITING, MAX_OPEN_RECALLS, NetMass, ProductState, SerialState};
 use crate::shared::amendment::require_unchanged;
 use crate::shared::check::MILLION;
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Quantity, Unit};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 
 /// Validates a supply-chain record against the current state.
-pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::ProductAmended(record) => {
             let State::Product(product) = record.target(meta, ctx)? else {
@@ -36,14 +36,14 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     }
 }
 
-fn product_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a ProductState, Violation> {
+fn product_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a ProductState> {
     match ctx.existing(subject, field)? {
         State::Product(product) => Ok(product),
         _ => Err(Violation::subject_type(field)),
     }
 }
 
-fn lot_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a LotState, Violation> {
+fn lot_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a LotState> {
     match ctx.existing(subject, field)? {
         State::Lot(lot) => require(!lot.void, "supply-chain.never-made", field).map(|()| lot),
         _ => Err(Violation::subject_type(field)),
@@ -55,7 +55,7 @@ fn comparable(a: Unit, b: Unit) -> bool {
     a == b || (a.grams().is_some() && b.grams().is_some())
 }
 
-fn require_not_before(at: Time, made: Time, field: &str) -> Result<(), Violation> {
+fn require_not_before(at: Time, made: Time, field: &str) -> Result<()> {
     if at >= made {
         Ok(())
     } else {
@@ -63,7 +63,7 @@ fn require_not_before(at: Time, made: Time, field: &str) -> Result<(), Violation
     }
 }
 
-fn check_lot_made(record: &LotMade, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_lot_made(record: &LotMade, ctx: &Context<'_>) -> Result<()> {
     let product = product_state(&record.product, ctx, "product")?;
     require(
         comparable(record.quantity.unit, product.unit),
@@ -72,7 +72,7 @@ fn check_lot_made(record: &LotMade, ctx: &Context<'_>) -> Result<(), Violation> 
     )
 }
 
-fn check_serial_made(meta: &RecordMeta<'_>, record: &SerialMade, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_serial_made(meta: &RecordMeta<'_>, record: &SerialMade, ctx: &Context<'_>) -> Result<()> {
     let product = product_state(&record.product, ctx, "product")?;
     let gtin = record
         .gtin
@@ -97,7 +97,7 @@ fn check_serial_made(meta: &RecordMeta<'_>, record: &SerialMade, ctx: &Context<'
     require_not_before(record.at.time, lot.at, "at")
 }
 
-fn check_processed(meta: &RecordMeta<'_>, record: &Processed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_processed(meta: &RecordMeta<'_>, record: &Processed, ctx: &Context<'_>) -> Result<()> {
     let mut mass_in = Some(0_i128);
     for (i, input) in record.inputs.iter().enumerate() {
         let lot = check_input(meta, input, record.at.time, ctx)
@@ -126,12 +126,7 @@ fn check_processed(meta: &RecordMeta<'_>, record: &Processed, ctx: &Context<'_>)
 }
 
 /// Checks that an input exists, is owned or was received by the author, and is available in that quantity.
-fn check_input<'a>(
-    meta: &RecordMeta<'_>,
-    input: &LotUse,
-    at: Time,
-    ctx: &Context<'a>,
-) -> Result<&'a LotState, Violation> {
+fn check_input<'a>(meta: &RecordMeta<'_>, input: &LotUse, at: Time, ctx: &Context<'a>) -> Result<&'a LotState> {
     let lot = lot_state(&input.lot, ctx, "lot")?;
     require(
         input.quantity.unit == lot.unit,
@@ -168,7 +163,7 @@ fn check_input<'a>(
 }
 
 /// Checks an output's unit against its product and returns its net mass, as stated or else from the product.
-fn check_output(output: &LotOutput, ctx: &Context<'_>) -> Result<Option<NetMass>, Violation> {
+fn check_output(output: &LotOutput, ctx: &Context<'_>) -> Result<Option<NetMass>> {
     let product = product_state(&output.product, ctx, "product")?;
     require(
         comparable(output.quantity.unit, product.unit),
@@ -200,11 +195,7 @@ fn mass_micrograms(quantity: &Quantity, net: Option<NetMass>, up: bool) -> Optio
 }
 
 /// Looks up the status of a product, lot or item, and when it was made.
-fn goods_status<'a>(
-    subject: &Subject,
-    ctx: &Context<'a>,
-    field: &str,
-) -> Result<(&'a GoodsStatus, Option<Time>), Violation> {
+fn goods_status<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<(&'a GoodsStatus, Option<Time>)> {
     match ctx.existing(subject, field)? {
         State::Product(product) => Ok((&product.standing, None)),
         State::Lot(lot) => require(!lot.void, "supply-chain.never-made", field).map(|()| (&lot.standing, Some(lot.at))),
@@ -215,7 +206,7 @@ fn goods_status<'a>(
     }
 }
 
-fn check_inspected(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_inspected(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<()> {
     let (status, made) = goods_status(&record.about, ctx, "about")?;
     if let Some(made) = made {
         require_not_before(record.at.time, made, "at")?;
@@ -237,7 +228,7 @@ fn check_inspected(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>)
     }
 }
 
-fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<()> {
     let undone = record.reason == CorrectionReason::DidNotOccur;
     let has_values = record.quantity.is_some() || record.place.is_some() || record.at.is_some();
     require(has_values != undone, "supply-chain.correction-empty", "reason")?;
@@ -269,7 +260,7 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
     }
 }
 
-fn check_lot_correction(lot: &LotState, record: &Corrected, undone: bool) -> Result<(), Violation> {
+fn check_lot_correction(lot: &LotState, record: &Corrected, undone: bool) -> Result<()> {
     let consumed = lot.made - lot.left;
     require(!undone || consumed == 0, "supply-chain.correct-used", "reason")?;
     let Some(quantity) = &record.quantity else {
@@ -288,7 +279,7 @@ fn check_lot_correction(lot: &LotState, record: &Corrected, undone: bool) -> Res
     )
 }
 
-fn check_serial_correction(serial: &SerialState, record: &Corrected, undone: bool) -> Result<(), Violation> {
+fn check_serial_correction(serial: &SerialState, record: &Corrected, undone: bool) -> Result<()> {
     require(record.quantity.is_none(), "supply-chain.correct-quantity", "quantity")?;
     require(
         !undone || serial.shipment().is_none(),
@@ -297,7 +288,7 @@ fn check_serial_correction(serial: &SerialState, record: &Corrected, undone: boo
     )
 }
 
-fn check_recalled(meta: &RecordMeta<'_>, record: &Recalled, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_recalled(meta: &RecordMeta<'_>, record: &Recalled, ctx: &Context<'_>) -> Result<()> {
     for (i, goods) in record.about.iter().enumerate() {
         let field = format!("about.{i}");
         require(owned_by(goods, meta.party), "shared.not-yours", &field)?;
@@ -311,7 +302,7 @@ fn check_recalled(meta: &RecordMeta<'_>, record: &Recalled, ctx: &Context<'_>) -
     Ok(())
 }
 
-fn check_recall_ended(meta: &RecordMeta<'_>, record: &RecallEnded, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_recall_ended(meta: &RecordMeta<'_>, record: &RecallEnded, ctx: &Context<'_>) -> Result<()> {
     for (i, goods) in record.about.iter().enumerate() {
         let field = format!("about.{i}");
         require(owned_by(goods, meta.party), "shared.not-yours", &field)?;
@@ -322,7 +313,7 @@ fn check_recall_ended(meta: &RecordMeta<'_>, record: &RecallEnded, ctx: &Context
     Ok(())
 }
 
-fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<()> {
     let (status, _) = goods_status(&record.about, ctx, "about")?;
     let open = status.awaiting.iter().find(|open| open.record == record.record);
     let open = open.ok_or_else(|| Violation::new("supply-chain.confirm-unknown", "record"))?;

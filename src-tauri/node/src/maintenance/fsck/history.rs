@@ -1,7 +1,7 @@
 //! Checks the stored history tree against the blocks, hash by hash.
 
 use super::Checker;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::{Sql, Store, signed};
 use ledger::Header;
 use ledger::history::{self, HashReader, StoreError, StoredHash, stored_hash_index};
@@ -25,7 +25,7 @@ impl HashReader for StoredHashes<'_> {
 
 impl Checker {
     /// Every stored hash must match the blocks, and there must be no others.
-    pub(super) fn check_history(&mut self, head: &Header) -> Result<(), NodeError> {
+    pub(super) fn check_history(&mut self, head: &Header) -> Result<()> {
         let mut count = 0;
         for height in 1..=head.height {
             let Some(block) = self.store.block_row(height)? else {

@@ -2,13 +2,13 @@
 //! records.
 
 use super::{Checker, LEDGER};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use ledger::history::Frontier;
 use ledger::{Hash, Header, InclusionProof, Record, Subject, Trusted, ValidatorSet};
 
 impl Checker {
     /// Checks a light node's headers, records and subjects. Returns the newest trusted header, if any.
-    pub(super) fn check_light(&mut self) -> Result<Option<Header>, NodeError> {
+    pub(super) fn check_light(&mut self) -> Result<Option<Header>> {
         // The node may be running, so read from one snapshot.
         self.store.begin()?;
         let checked = self.check_light_snapshot();
@@ -16,7 +16,7 @@ impl Checker {
         checked
     }
 
-    fn check_light_snapshot(&mut self) -> Result<Option<Header>, NodeError> {
+    fn check_light_snapshot(&mut self) -> Result<Option<Header>> {
         let trusted = self.store.trusted()?;
         if trusted.as_ref().map(Trusted::genesis) != Some(&self.genesis) {
             self.report_ledger("what is trusted is of another network");
@@ -52,7 +52,7 @@ impl Checker {
 
     /// Whether a stored header is consistent. Directly trusted headers have a certificate and stored validator sets;
     /// the others were proved by later headers.
-    fn is_header_valid(&self, height: u64) -> Result<bool, NodeError> {
+    fn is_header_valid(&self, height: u64) -> Result<bool> {
         let Some((row, block)) = self.store.block_row(height)?.zip(self.store.block(height)?) else {
             return Ok(false);
         };
@@ -67,12 +67,12 @@ impl Checker {
         Ok(certificate.verify(header, &set).is_ok() && next.hash() == header.next_validators)
     }
 
-    fn validators_at(&self, height: u64) -> Result<ValidatorSet, NodeError> {
+    fn validators_at(&self, height: u64) -> Result<ValidatorSet> {
         let set = self.store.validators_at(height)?;
         Ok(set.unwrap_or_else(|| self.genesis.validators().clone()))
     }
 
-    fn check_inclusion(&mut self, number: u64) -> Result<(), NodeError> {
+    fn check_inclusion(&mut self, number: u64) -> Result<()> {
         let unplaced = || NodeError::damaged(LEDGER, format!("record number {number} stands nowhere"));
         let place = self.store.position(number)?.ok_or_else(unplaced)?;
         let at = (place.height, u32::try_from(place.index).unwrap_or(u32::MAX));
@@ -111,7 +111,7 @@ impl Checker {
         Ok(())
     }
 
-    fn check_followed_subject(&mut self, subject: &Subject, newest: u64) -> Result<(), NodeError> {
+    fn check_followed_subject(&mut self, subject: &Subject, newest: u64) -> Result<()> {
         if self.store.synced_height(subject)? > Some(newest) {
             let description = format!("how far subject {subject} was asked about is not known");
             self.report_ledger(description);

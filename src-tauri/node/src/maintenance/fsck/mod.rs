@@ -10,7 +10,7 @@ mod tables;
 pub use records::{RecordChunk, record_chunks};
 pub use side_files::fsck_keys;
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::membership::Invitation;
 use crate::store::{BlockRow, LEDGER, Sql, Store, TreeCache, VOTES};
 use ledger::history::Frontier;
@@ -94,7 +94,7 @@ struct Checker {
 ///
 /// # Errors
 /// If there is no trace of a ledger, it was written by a newer Sealroad, or the disk is too full to read it.
-pub fn fsck(folder: &Path) -> Result<FsckReport, NodeError> {
+pub fn fsck(folder: &Path) -> Result<FsckReport> {
     let store = match open_ledger(folder) {
         Ok(store) => store,
         Err(description) => return Ok(unreadable_report(description?)),
@@ -163,7 +163,7 @@ pub fn fsck(folder: &Path) -> Result<FsckReport, NodeError> {
 }
 
 /// Opens the ledger read-only. The error is a fault description, or the error that prevented a diagnosis.
-fn open_ledger(folder: &Path) -> Result<Store, Result<String, NodeError>> {
+fn open_ledger(folder: &Path) -> Result<Store, Result<String>> {
     if !folder.join(LEDGER).exists() {
         return Err(if LEDGER_TRACES.iter().any(|name| folder.join(name).exists()) {
             Ok(format!("it is missing: {}", recovery_advice(folder)))
@@ -203,7 +203,7 @@ fn unreadable_report(description: String) -> FsckReport {
 ///
 /// # Errors
 /// If the disk is full, which also stops SQLite from reading, or the file was written by a newer Sealroad.
-fn describe_fault(folder: &Path, error: NodeError) -> Result<String, NodeError> {
+fn describe_fault(folder: &Path, error: NodeError) -> Result<String> {
     match error {
         NodeError::DiskFull | NodeError::TooNew { .. } => Err(error),
         NodeError::Database(_) if is_disk_full(folder) => Err(NodeError::DiskFull),
@@ -267,7 +267,7 @@ impl Checker {
     }
 
     /// Checks every block's chaining, certificate, records and signatures. Returns the newest header.
-    fn blocks(&mut self) -> Result<Option<Header>, NodeError> {
+    fn blocks(&mut self) -> Result<Option<Header>> {
         let newest = self.store.newest_block(false)?.map_or(0, |block| block.height);
         let mut number = 0;
         for height in 1..=newest {
@@ -363,7 +363,7 @@ impl Checker {
     }
 
     /// Checks every subject's records and index entry, and the stored index tree.
-    fn check_states(&mut self, head: Option<&Header>) -> Result<(), NodeError> {
+    fn check_states(&mut self, head: Option<&Header>) -> Result<()> {
         let mut subjects: Vec<(Subject, SubjectHistory)> = std::mem::take(&mut self.subjects).into_iter().collect();
         subjects.sort_unstable_by(|one, other| one.0.cmp(&other.0));
         let mut changes = Vec::with_capacity(subjects.len());
@@ -419,7 +419,7 @@ impl Checker {
         head: &Header,
         changes: &[(Hash, Hash)],
         rebuilt: &ledger::index::UpdateBatch,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let written = self.store.tree_height()?;
         if written > head.height || !self.store.is_tree_height_valid()? {
             self.report_ledger("how far the subject index is written is not known");
@@ -477,7 +477,7 @@ impl Checker {
             .store
             .rejected_records()
             .map(|all| all.into_iter().map(|one| one.record).collect());
-        let lists: [Result<Vec<Record>, NodeError>; 2] = [conflicting, rejected];
+        let lists: [Result<Vec<Record>>; 2] = [conflicting, rejected];
         for list in lists {
             match list {
                 Ok(records) => {

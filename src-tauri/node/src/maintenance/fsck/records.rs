@@ -1,7 +1,7 @@
 //! Checks a block's records and identifies the damaged ones.
 
 use super::{Checker, FsckFault, MAX_FAULTS};
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::store::{BlockRow, LEDGER, unsigned};
 use ledger::{Hash, Header, Record, merkle};
 use rusqlite::{Connection, params};
@@ -62,7 +62,7 @@ impl Checker {
 
     /// Only the staged records of a block that was voted for may follow the newest block. Damaged ones are fetched from
     /// peers if that block is decided.
-    pub(super) fn check_staged_records(&mut self) -> Result<(), NodeError> {
+    pub(super) fn check_staged_records(&mut self) -> Result<()> {
         let mut lines = Vec::new();
         // The node may be running, so read from one snapshot.
         self.store.begin()?;

@@ -1,7 +1,7 @@
 //! Checks the files stored next to the ledger: vote log, local store, documents and keys.
 
 use super::{Checker, FsckFault, describe_fault};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::keystore::Keystore;
 use crate::membership::Invitation;
 use crate::store::blob_store::BlobStore;
@@ -22,7 +22,7 @@ const BACKUP_ADVICE: &str = "copy it from the newest backup";
 impl Checker {
     /// The vote log must exist and agree with the ledger. A ledger behind its votes is a restored backup, which the
     /// node reports itself.
-    pub(super) fn check_votes(&mut self, folder: &Path) -> Result<(), NodeError> {
+    pub(super) fn check_votes(&mut self, folder: &Path) -> Result<()> {
         if !VoteStore::exists(folder) {
             self.report(
                 VOTES,
@@ -44,7 +44,7 @@ impl Checker {
         Ok(())
     }
 
-    fn compare_votes(&mut self, folder: &Path) -> Result<(), NodeError> {
+    fn compare_votes(&mut self, folder: &Path) -> Result<()> {
         let votes = VoteStore::reader(folder, &self.genesis.network())?;
         let pages = votes.integrity_check()?;
         if pages != "ok" {
@@ -78,7 +78,7 @@ impl Checker {
     }
 
     /// Checks the local store, which holds drafts, column mappings and the openings of private fields.
-    pub(super) fn check_local_store(&mut self, folder: &Path) -> Result<(), NodeError> {
+    pub(super) fn check_local_store(&mut self, folder: &Path) -> Result<()> {
         let file = folder.join(LOCAL_STORE);
         if file.exists()
             && let Err(error) = verify_local_store(folder)
@@ -125,7 +125,7 @@ pub(super) fn has_no_schema(path: &Path) -> bool {
 }
 
 /// Checks the local store's integrity and that every value is JSON.
-fn verify_local_store(folder: &Path) -> Result<(), NodeError> {
+fn verify_local_store(folder: &Path) -> Result<()> {
     let connection = open_reader(&folder.join(LOCAL_STORE), LOCAL_STORE, 1)?;
     let pages: String = connection.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?;
     if pages != "ok" {

@@ -2,7 +2,7 @@
 
 use super::side_files::has_no_schema;
 use super::{Checker, SubjectHistory, describe_fault};
-use crate::error::{NodeError, warn_on_error};
+use crate::error::{NodeError, Result, warn_on_error};
 use crate::store::{LEDGER, Sql, Store, open_reader, unsigned};
 use crate::views;
 use ledger::Subject;
@@ -31,7 +31,7 @@ const AGGREGATED_MEMBERS: [&str; 7] = [
 
 impl Checker {
     /// Compares each row with its subject, up to the height that the views have reached, one row at a time.
-    pub(super) fn check_views(&mut self, folder: &Path) -> Result<(), NodeError> {
+    pub(super) fn check_views(&mut self, folder: &Path) -> Result<()> {
         // Views are derived data: missing ones, or ones due for a rebuild, are not a fault.
         let file = folder.join(VIEWS);
         if !file.exists() || folder.join(REBUILD_MARKER).exists() || has_no_schema(&file) {
@@ -64,7 +64,7 @@ impl Checker {
         &self,
         folder: &Path,
         subjects: &std::collections::HashMap<Subject, SubjectHistory>,
-    ) -> Result<Option<String>, NodeError> {
+    ) -> Result<Option<String>> {
         let views = open_reader(&folder.join(VIEWS), VIEWS, 1)?;
         let progress = views.query_row("SELECT height, code FROM progress", [], |row| {
             Ok((row.get::<_, i64>(0)?, row.get::<_, String>(1)?))
@@ -104,12 +104,7 @@ impl Checker {
 }
 
 /// Whether a subject's row matches the ledger, now or when the row was written.
-fn row_matches(
-    views: &Connection,
-    store: &Store,
-    subject: &Subject,
-    written: &SubjectHistory,
-) -> Result<bool, NodeError> {
+fn row_matches(views: &Connection, store: &Store, subject: &Subject, written: &SubjectHistory) -> Result<bool> {
     let Some(stored) = store.subject(subject)? else {
         return Ok(true); // reported by the state check
     };

@@ -13,7 +13,7 @@ mod swap;
 
 use crate::chain::Chain;
 use crate::chain::execute::Candidate;
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, remove_database, remove_logs};
 use crate::light::evidence_cache::EvidenceCache;
 use crate::light::{HighWaterMark, LightClient};
@@ -115,7 +115,7 @@ pub struct RepairReport {
 ///
 /// # Errors
 /// If the invitation cannot be read or the ledger cannot be written.
-pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool, NodeError> {
+pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool> {
     let Some(invitation) = Invitation::load(folder.path())?.filter(|_| !folder.has_ledger()) else {
         return Ok(false);
     };
@@ -132,7 +132,7 @@ pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool, NodeError> {
 ///
 /// # Errors
 /// If there is no trace of a ledger, the disk is full, or a file cannot be written. Nothing is changed then.
-pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u64)) -> Result<RepairReport, NodeError> {
+pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u64)) -> Result<RepairReport> {
     let path = folder.path();
     let invitation = Invitation::load(path)?;
     let before = match crate::fsck(path) {
@@ -197,7 +197,7 @@ fn rebuild_ledger(
     quarantine: &swap::Quarantine,
     report: &mut RepairReport,
     progress: &mut dyn FnMut(u64, u64),
-) -> Result<(), NodeError> {
+) -> Result<()> {
     let genesis = invitation.map(|invitation| invitation.genesis.clone());
     let Some(genesis) = genesis.or_else(|| old.genesis()) else {
         report.failure = Some(RepairFailure::NoGenesis);
@@ -233,7 +233,7 @@ fn rebuild_ledger(
 ///
 /// # Errors
 /// If there is no invitation or a file cannot be written; the old ledger is then still in place.
-pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Option<PathBuf>, NodeError> {
+pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Option<PathBuf>> {
     let path = folder.path();
     let invitation = Invitation::load(path)?.ok_or_else(|| NodeError::NoLedger(path.to_path_buf()))?;
     let quarantine = swap::Quarantine::in_folder(path);
@@ -257,7 +257,7 @@ fn reset_light_ledger(
     old: Salvage,
     resubmit: &[Record],
     quarantine: &swap::Quarantine,
-) -> Result<u64, NodeError> {
+) -> Result<u64> {
     let draft = swap::StagedLedger::create(path)?;
     LightClient::create(draft.path(), &invitation.trusted()?)?;
     let store = Store::open(draft.path())?;
@@ -279,7 +279,7 @@ fn reset_light_ledger(
 }
 
 /// Creates an empty ledger. It is worthless until complete, so writes need not be synced.
-fn create_empty_chain(draft: &Path, genesis: &Genesis) -> Result<Chain, NodeError> {
+fn create_empty_chain(draft: &Path, genesis: &Genesis) -> Result<Chain> {
     Driver::recreate(draft, genesis, false)?;
     let chain = Chain::open(draft, None)?;
     chain.store.connection.pragma_update(None, "synchronous", "OFF")?;
@@ -287,7 +287,7 @@ fn create_empty_chain(draft: &Path, genesis: &Genesis) -> Result<Chain, NodeErro
 }
 
 /// On a networked ledger, quarantines an unreadable vote log and creates one that prevents signing until it is safe.
-fn reset_damaged_votes(path: &Path, genesis: &Genesis, quarantine: &swap::Quarantine) -> Result<bool, NodeError> {
+fn reset_damaged_votes(path: &Path, genesis: &Genesis, quarantine: &swap::Quarantine) -> Result<bool> {
     let network = genesis.network();
     let readable = VoteStore::reader(path, &network).and_then(|votes| votes.integrity_check());
     match readable {
@@ -317,7 +317,7 @@ struct Rebuild<'a> {
 
 impl Rebuild<'_> {
     /// Imports blocks up to the newest one known here or, if there is none, as far as peers supply them.
-    fn run(&mut self, progress: &mut dyn FnMut(u64, u64)) -> Result<Option<RepairFailure>, NodeError> {
+    fn run(&mut self, progress: &mut dyn FnMut(u64, u64)) -> Result<Option<RepairFailure>> {
         let peer_height = self.sources.as_ref().map_or(0, BlockSources::newest);
         loop {
             let height = self.chain.height() + 1;
@@ -349,7 +349,7 @@ impl Rebuild<'_> {
     }
 
     /// Imports a block from the damaged file, if it is valid.
-    fn import_local(&mut self, height: u64) -> Result<bool, NodeError> {
+    fn import_local(&mut self, height: u64) -> Result<bool> {
         let Some(header) = self.old.header(height) else {
             return Ok(false);
         };
@@ -369,7 +369,7 @@ impl Rebuild<'_> {
     }
 
     /// Imports a block from a peer.
-    fn import_from_peers(&mut self, height: u64) -> Result<bool, NodeError> {
+    fn import_from_peers(&mut self, height: u64) -> Result<bool> {
         let mut sources = self.sources.take();
         let imported = match &mut sources {
             Some(sources) => self.import_from(sources, height),
@@ -379,7 +379,7 @@ impl Rebuild<'_> {
         imported
     }
 
-    fn import_from(&mut self, sources: &mut BlockSources, height: u64) -> Result<bool, NodeError> {
+    fn import_from(&mut self, sources: &mut BlockSources, height: u64) -> Result<bool> {
         while let Some(FetchedBlock { from, decided }) = sources.block(height) {
             let first = self.next_record;
             if self.import_block(&decided.header, Some(&decided.certificate), &decided.records)? {
@@ -408,7 +408,7 @@ impl Rebuild<'_> {
         header: &Header,
         certificate: Option<&CommitCertificate>,
         records: &[Record],
-    ) -> Result<bool, NodeError> {
+    ) -> Result<bool> {
         if certificate.is_some_and(|one| one.verify(header, self.chain.validators()).is_err()) {
             return Ok(false);
         }
@@ -435,7 +435,7 @@ impl Rebuild<'_> {
     }
 
     /// Copies the outbox and flushes everything to disk.
-    fn finish(self) -> Result<(), NodeError> {
+    fn finish(self) -> Result<()> {
         let Self {
             mut chain,
             old,
@@ -469,7 +469,7 @@ impl Rebuild<'_> {
 }
 
 /// Checkpoints the WAL and closes the ledger, leaving a single synced file.
-fn close(store: Store) -> Result<(), NodeError> {
+fn close(store: Store) -> Result<()> {
     store.connection.pragma_update(None, "synchronous", "FULL")?;
     store
         .connection

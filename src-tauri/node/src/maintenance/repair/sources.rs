@@ -1,7 +1,7 @@
 //! Fetches blocks from validators during a repair, while no ledger is open.
 
 use crate::bft::message::{DecidedBlock, MAX_MESSAGE_BYTES, PeerMessage};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::membership::Invitation;
 use bytes::Bytes;
 use ledger::{CommitCertificate, Header, PublicKey, SecretKey};
@@ -60,7 +60,7 @@ struct HeadResponse {
 impl BlockSources {
     /// Connects and requests all validators' heights. A throwaway key suffices, since any node may request blocks, and
     /// ours may be locked.
-    pub fn start(invitation: &Invitation) -> Result<Self, NodeError> {
+    pub fn start(invitation: &Invitation) -> Result<Self> {
         let net = Transport::start(
             TransportConfig {
                 key: Arc::new(SecretKey::from_seed(&crate::random()?)),

@@ -1,6 +1,6 @@
 //! Stages a rebuilt ledger, swaps it in, and quarantines the damaged files.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::folder::{LOG_SUFFIXES, remove_logs};
 use crate::store::LEDGER;
 use std::path::{Path, PathBuf};
@@ -10,7 +10,7 @@ const STAGING_DIR: &str = "repair.part";
 /// The folder that holds the damaged files until the repair is verified.
 const QUARANTINE_DIR: &str = "damaged";
 
-fn sync_file(path: &Path) -> Result<(), NodeError> {
+fn sync_file(path: &Path) -> Result<()> {
     std::fs::File::open(path)
         .and_then(|file| file.sync_all())
         .map_err(NodeError::io_at("save", path))
@@ -20,7 +20,7 @@ fn sync_file(path: &Path) -> Result<(), NodeError> {
 pub struct StagedLedger(PathBuf);
 
 impl StagedLedger {
-    pub fn create(folder: &Path) -> Result<Self, NodeError> {
+    pub fn create(folder: &Path) -> Result<Self> {
         let path = folder.join(STAGING_DIR);
         let draft = Self(path);
         draft.clear();
@@ -38,7 +38,7 @@ impl StagedLedger {
     }
 
     /// Runs fsck on the staged ledger.
-    pub fn verify(&self) -> Result<(), NodeError> {
+    pub fn verify(&self) -> Result<()> {
         let report = crate::fsck(&self.0)?;
         match report.faults.into_iter().find(|fault| fault.file == LEDGER) {
             Some(fault) => Err(NodeError::damaged(
@@ -50,7 +50,7 @@ impl StagedLedger {
     }
 
     /// Quarantines the damaged ledger and moves the staged one into its place.
-    pub fn replace(&self, folder: &Path, quarantine: &Quarantine) -> Result<(), NodeError> {
+    pub fn replace(&self, folder: &Path, quarantine: &Quarantine) -> Result<()> {
         quarantine.preserve(folder, LEDGER)?;
         let staged = self.0.join(LEDGER);
         sync_file(&staged)?;
@@ -82,7 +82,7 @@ impl Quarantine {
     }
 
     /// Preserves a database with its logs, as hard links if possible and as copies otherwise.
-    pub fn preserve(&self, folder: &Path, name: &str) -> Result<(), NodeError> {
+    pub fn preserve(&self, folder: &Path, name: &str) -> Result<()> {
         std::fs::create_dir_all(&self.0).map_err(NodeError::io_at("make", &self.0))?;
         for part in ["", LOG_SUFFIXES[0], LOG_SUFFIXES[1]] {
             let name = format!("{name}{part}");
@@ -97,7 +97,7 @@ impl Quarantine {
     }
 
     /// Deletes the folder if the repair is verified; otherwise returns its path.
-    pub fn finish(self, verified: bool) -> Result<Option<PathBuf>, NodeError> {
+    pub fn finish(self, verified: bool) -> Result<Option<PathBuf>> {
         if !self.0.exists() {
             return Ok(None);
         }

@@ -6,7 +6,7 @@ mod metadata;
 pub use metadata::{ATTACHMENT_PREFIX, DocumentMetadata, normalize_media_type, sanitize_file_name};
 
 use crate::clock::{Clock as _, SystemClock};
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, OpeningVerdict};
 use crate::private::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
 use crate::runtime::Node;
@@ -85,7 +85,7 @@ impl AttachmentIndex {
     ///
     /// # Errors
     /// If the local store cannot be read.
-    pub fn open(us: Party, documents: BlobStore, local_store: Arc<LocalStore>) -> Result<Self, NodeError> {
+    pub fn open(us: Party, documents: BlobStore, local_store: Arc<LocalStore>) -> Result<Self> {
         let mut attachments = AttachmentMap::new();
         for (_, value, _) in local_store.list(SPACE)? {
             let Ok(stored) = serde_json::from_value::<StoredAttachment>(value) else {
@@ -158,7 +158,7 @@ impl AttachmentIndex {
         before.as_deref() != code
     }
 
-    fn save(&self, attachments: &mut AttachmentMap, attachment: Attachment) -> Result<(), NodeError> {
+    fn save(&self, attachments: &mut AttachmentMap, attachment: Attachment) -> Result<()> {
         let stored = StoredAttachment {
             at: attachment.at,
             author: attachment.author,
@@ -177,7 +177,7 @@ impl AttachmentIndex {
     ///
     /// # Errors
     /// If the write fails or an opening is not an attachment.
-    pub fn attach(&self, openings: Vec<Opening>) -> Result<(), NodeError> {
+    pub fn attach(&self, openings: Vec<Opening>) -> Result<()> {
         for opening in openings {
             let document = DocumentMetadata::from_opening(&opening);
             let document = document.ok_or_else(|| NodeError::Unknown("names no document".to_owned()))?;
@@ -198,7 +198,7 @@ impl AttachmentIndex {
     ///
     /// # Errors
     /// If the write fails.
-    pub fn withdraw(&self, record: &Hash) -> Result<(), NodeError> {
+    pub fn withdraw(&self, record: &Hash) -> Result<()> {
         for attachment in self.for_record(record) {
             let name = attachment.opening.name;
             self.local_store.delete(SPACE, &format!("{record} {name}"))?;
@@ -214,7 +214,7 @@ impl AttachmentIndex {
     }
 
     /// After a peer was restored from a backup, queues its attachments and our pending records again, once.
-    pub(crate) fn requeue_all(&self, node: &Node, contact: &Contact, restored: Time) -> Result<(), NodeError> {
+    pub(crate) fn requeue_all(&self, node: &Node, contact: &Contact, restored: Time) -> Result<()> {
         let (key, age) = (contact.node.to_string(), serde_json::json!(restored));
         if self.local_store.get(PEER_RESTORE_SPACE, &key)?.as_ref() == Some(&age) {
             return Ok(());
@@ -231,12 +231,7 @@ impl AttachmentIndex {
     }
 
     /// Adds the openings due to a contact: unacknowledged ones whose records are confirmed or pending here.
-    pub(crate) fn collect_due(
-        &self,
-        node: &Node,
-        contact: &Contact,
-        batch: &mut OpeningBatch,
-    ) -> Result<(), NodeError> {
+    pub(crate) fn collect_due(&self, node: &Node, contact: &Contact, batch: &mut OpeningBatch) -> Result<()> {
         for attachment in self.all().into_iter().rev() {
             let readable = attachment.author == self.own_party && attachment.document.readers.contains(&contact.party);
             if !readable
@@ -258,13 +253,13 @@ impl AttachmentIndex {
         node: &Node,
         contact: &Contact,
         openings: Vec<Opening>,
-    ) -> Result<Vec<OpeningVerdict>, NodeError> {
+    ) -> Result<Vec<OpeningVerdict>> {
         verify_openings(node, &[contact.party], openings, |_, opening| {
             self.store_received(contact, opening)
         })
     }
 
-    fn store_received(&self, contact: &Contact, opening: Opening) -> Result<OpeningCheck, NodeError> {
+    fn store_received(&self, contact: &Contact, opening: Opening) -> Result<OpeningCheck> {
         let known = |attachment: &Attachment| attachment.opening == opening;
         let key = (opening.record, opening.name.clone());
         if self.attachments.lock().get(&key).is_some_and(known) {
@@ -307,7 +302,7 @@ impl AttachmentIndex {
     }
 
     /// Stores a contact's verdicts on our openings; returns whether any changed.
-    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<bool, NodeError> {
+    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<bool> {
         let mut changed = false;
         for mut opened in verdicts {
             if let Some(rule) = &mut opened.rule {
@@ -342,7 +337,7 @@ impl AttachmentIndex {
     }
 
     /// Records that a peer has fetched the last chunk.
-    pub(crate) fn mark_fetched(&self, node: &PublicKey, attachment: Attachment) -> Result<(), NodeError> {
+    pub(crate) fn mark_fetched(&self, node: &PublicKey, attachment: Attachment) -> Result<()> {
         let mut attachments = self.attachments.lock();
         let mut attachment = attachments
             .get(&(attachment.opening.record, attachment.opening.name.clone()))
@@ -353,7 +348,7 @@ impl AttachmentIndex {
     }
 
     /// Whether a document is complete and matches its hash; verified once per start-up.
-    pub(crate) fn is_intact(&self, hash: &Hash) -> Result<bool, NodeError> {
+    pub(crate) fn is_intact(&self, hash: &Hash) -> Result<bool> {
         if self.verified.lock().contains(hash) {
             return Ok(true);
         }

@@ -1,7 +1,7 @@
 //! The light-node methods of [`Node`] and [`Driver`]: following subjects, building requests and applying responses.
 
 use crate::chain::Chain;
-use crate::error::{Halt, NodeError};
+use crate::error::{Halt, NodeError, Result};
 use crate::light::LightClient;
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
@@ -26,7 +26,7 @@ impl Node {
     ///
     /// # Errors
     /// If the ledger cannot be opened.
-    pub fn is_light(&self) -> Result<bool, NodeError> {
+    pub fn is_light(&self) -> Result<bool> {
         self.read(|store| Ok(store.light))
     }
 
@@ -34,7 +34,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn light_status(&self) -> Result<Option<LightStatus>, NodeError> {
+    pub fn light_status(&self) -> Result<Option<LightStatus>> {
         self.read(|store| {
             let Some(trusted) = store.trusted()? else {
                 return Ok(None);
@@ -53,7 +53,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors, on a full node, or if the node has stopped.
-    pub fn follow(&self, subjects: Vec<Subject>) -> Result<(), NodeError> {
+    pub fn follow(&self, subjects: Vec<Subject>) -> Result<()> {
         self.with_driver(move |driver| driver.follow(subjects))
     }
 
@@ -62,7 +62,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn relevant_subjects(&self, subject_type: &str, limit: u32) -> Result<Vec<Subject>, NodeError> {
+    pub fn relevant_subjects(&self, subject_type: &str, limit: u32) -> Result<Vec<Subject>> {
         self.read(|store| store.watched_subjects_of_type(subject_type, limit))
     }
 
@@ -70,7 +70,7 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn synced_height(&self, subject: &Subject) -> Result<Option<u64>, NodeError> {
+    pub fn synced_height(&self, subject: &Subject) -> Result<Option<u64>> {
         self.read(|store| store.synced_height(subject))
     }
 
@@ -78,7 +78,7 @@ impl Node {
     ///
     /// # Errors
     /// If it is of another network or below the high-water mark, or on storage errors.
-    pub fn trust_checkpoint(&self, trusted: Trusted) -> Result<(), NodeError> {
+    pub fn trust_checkpoint(&self, trusted: Trusted) -> Result<()> {
         self.with_driver(move |driver| {
             let (light, chain) = light_and_chain(driver)?;
             light.trust_checkpoint(chain, trusted)?;
@@ -88,7 +88,7 @@ impl Node {
     }
 
     /// Sets our party; records that name it concern us from now on.
-    pub(crate) fn set_party(&self, party: Party) -> Result<(), NodeError> {
+    pub(crate) fn set_party(&self, party: Party) -> Result<()> {
         self.with_driver(move |driver| {
             driver.set_party(party);
             Ok(())
@@ -102,7 +102,7 @@ impl Driver {
     ///
     /// # Errors
     /// If a ledger exists already or the write fails.
-    pub fn create_light(folder: &std::path::Path, trusted: &Trusted) -> Result<(), NodeError> {
+    pub fn create_light(folder: &std::path::Path, trusted: &Trusted) -> Result<()> {
         LightClient::create(folder, trusted)
     }
 
@@ -116,7 +116,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn followed(&self) -> Result<Vec<(Subject, u64)>, NodeError> {
+    pub fn followed(&self) -> Result<Vec<(Subject, u64)>> {
         let store = &self.chain.store;
         let all = store.followed()?.into_iter().map(|subject| {
             let seen = store.synced_height(&subject)?.unwrap_or(0);
@@ -129,7 +129,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn record_positions(&self, subject: &Subject) -> Result<Vec<(u64, u32, Hash)>, NodeError> {
+    pub fn record_positions(&self, subject: &Subject) -> Result<Vec<(u64, u32, Hash)>> {
         let store = &self.chain.store;
         let Some(row) = store.subject(subject)? else {
             return Ok(Vec::new());
@@ -145,7 +145,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn outbox(&self) -> Result<Vec<Record>, NodeError> {
+    pub fn outbox(&self) -> Result<Vec<Record>> {
         self.chain.store.pending()
     }
 
@@ -153,14 +153,14 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors, or on a full node.
-    pub fn follow(&mut self, subjects: Vec<Subject>) -> Result<(), NodeError> {
+    pub fn follow(&mut self, subjects: Vec<Subject>) -> Result<()> {
         let (light, chain) = light_and_chain(self)?;
         light.follow(&chain.store, subjects)
     }
 
     /// The concatenated hex of the 4-byte index key prefixes of up to `limit` subjects that concern us. Further
     /// subjects are updated only by the periodic refresh.
-    pub(crate) fn watched_keys(&self, limit: usize) -> Result<String, NodeError> {
+    pub(crate) fn watched_keys(&self, limit: usize) -> Result<String> {
         let watched = self
             .chain
             .store
@@ -171,23 +171,23 @@ impl Driver {
     }
 
     /// Queues a peer's hints. Returns false if they must be requested again later.
-    pub(crate) fn add_hints(&mut self, touched: &[Subject]) -> Result<bool, NodeError> {
+    pub(crate) fn add_hints(&mut self, touched: &[Subject]) -> Result<bool> {
         let (light, chain) = light_and_chain(self)?;
         light.add_hints(&chain.store, touched)
     }
 
     /// Whether no subject is queued for a request.
-    pub(crate) fn is_queue_empty(&mut self) -> Result<bool, NodeError> {
+    pub(crate) fn is_queue_empty(&mut self) -> Result<bool> {
         Ok(light_and_chain(self)?.0.is_queue_empty())
     }
 
     /// A request for headers after the trusted one.
-    pub(crate) fn headers_request(&mut self) -> Result<HeadersRequest, NodeError> {
+    pub(crate) fn headers_request(&mut self) -> Result<HeadersRequest> {
         Ok(light_and_chain(self)?.0.headers_request())
     }
 
     /// Advances trust through a peer's headers. The inner error is the failed check.
-    pub(crate) fn apply_headers(&mut self, response: &HeadersResponse) -> Result<Result<bool, LightError>, NodeError> {
+    pub(crate) fn apply_headers(&mut self, response: &HeadersResponse) -> Result<Result<bool, LightError>> {
         let now = self.time();
         let (light, chain) = light_and_chain(self)?;
         let advanced = light.advance(chain, now, response)?;
@@ -201,11 +201,7 @@ impl Driver {
 
     /// The trusted state and the subjects to request, with how much of each we have. `outbox`: also request those that
     /// our pending records write.
-    pub(crate) fn subjects_to_request(
-        &mut self,
-        peer: PublicKey,
-        outbox: bool,
-    ) -> Result<(Trusted, Vec<Follower>), NodeError> {
+    pub(crate) fn subjects_to_request(&mut self, peer: PublicKey, outbox: bool) -> Result<(Trusted, Vec<Follower>)> {
         let now = self.time();
         let (light, chain) = light_and_chain(self)?;
         if outbox {
@@ -218,23 +214,18 @@ impl Driver {
     }
 
     /// The marketplace offers to request now.
-    pub(crate) fn offers_to_request(&mut self, peer: &PublicKey) -> Result<Vec<Follower>, NodeError> {
+    pub(crate) fn offers_to_request(&mut self, peer: &PublicKey) -> Result<Vec<Follower>> {
         let (light, chain) = light_and_chain(self)?;
         light.offers_to_request(&chain.store, peer)
     }
 
     /// Whether a peer has sent only part of a subject's records.
-    pub(crate) fn has_partial_subject(&mut self, peer: &PublicKey) -> Result<bool, NodeError> {
+    pub(crate) fn has_partial_subject(&mut self, peer: &PublicKey) -> Result<bool> {
         Ok(light_and_chain(self)?.0.has_partial_subject(peer))
     }
 
     /// Stores a verified page.
-    pub(crate) fn apply_page(
-        &mut self,
-        peer: &PublicKey,
-        page: &Page,
-        taken: Vec<VerifiedSubject>,
-    ) -> Result<(), NodeError> {
+    pub(crate) fn apply_page(&mut self, peer: &PublicKey, page: &Page, taken: Vec<VerifiedSubject>) -> Result<()> {
         let now = self.time();
         let (light, chain) = light_and_chain(self)?;
         let applied = light.apply_page(chain, now, peer, page, taken)?;
@@ -244,7 +235,7 @@ impl Driver {
 }
 
 /// The driver's light-client state and the chain it writes.
-fn light_and_chain(driver: &mut Driver) -> Result<(&mut LightClient, &mut Chain), NodeError> {
+fn light_and_chain(driver: &mut Driver) -> Result<(&mut LightClient, &mut Chain)> {
     match &mut driver.mode {
         Mode::Light(light) => Ok((light, &mut driver.chain)),
         Mode::Solo(_) | Mode::Bft(_) => Err(NodeError::Unknown("this node keeps whole blocks".to_owned())),

@@ -1,7 +1,7 @@
 //! Tracks how far each peer has listed the marketplace offers to a light node.
 
 use super::sync::DriverAccess;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::light::store_offers;
 use ledger::PublicKey;
 use ledger::light::page::{OFFERS, Offer, OffersRequest};
@@ -39,7 +39,7 @@ impl OfferProgress {
         access: &mut impl DriverAccess,
         peer: &PublicKey,
         head: u64,
-    ) -> Result<Option<OffersRequest>, NodeError> {
+    ) -> Result<Option<OffersRequest>> {
         let (above, after) = match self.0.get(peer) {
             Some(progress) => (progress.above, progress.after.clone()),
             None => (access.with(|driver| driver.chain.store.offers_listed())?, None),
@@ -58,7 +58,7 @@ impl OfferProgress {
         request: &OffersRequest,
         offers: Vec<Offer>,
         head: u64,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let last = offers.last().filter(|_| offers.len() >= OFFERS).cloned();
         if !offers.is_empty() {
             access.with(move |driver| store_offers(&driver.chain.store, &offers))?;

@@ -1,6 +1,6 @@
 //! Serves light nodes' requests for headers and proved records from a full node's ledger.
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
 use crate::store::Store;
@@ -23,11 +23,11 @@ const MAX_SCANNED_RECORDS: u64 = 16_384;
 ///
 /// # Errors
 /// On storage errors.
-pub fn headers(node: &Node, request: &HeadersRequest) -> Result<HeadersResponse, NodeError> {
+pub fn headers(node: &Node, request: &HeadersRequest) -> Result<HeadersResponse> {
     node.read(|store| headers_response(store, request))
 }
 
-fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersResponse, NodeError> {
+fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersResponse> {
     let Some(newest) = store.newest()?.filter(|_| !store.light) else {
         return Ok(HeadersResponse {
             changes: Vec::new(),
@@ -53,7 +53,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn headers_for(&self, request: &HeadersRequest) -> Result<HeadersResponse, NodeError> {
+    pub fn headers_for(&self, request: &HeadersRequest) -> Result<HeadersResponse> {
         headers_response(&self.chain.store, request)
     }
 
@@ -61,7 +61,7 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn page_for(&mut self, request: &PageRequest) -> Result<Option<Page>, NodeError> {
+    pub fn page_for(&mut self, request: &PageRequest) -> Result<Option<Page>> {
         match prove_subjects(self, request.subjects.clone())? {
             Some(proved) => build_page(&self.chain.store, proved, request).map(Some),
             None => Ok(None),
@@ -82,7 +82,7 @@ struct ProvedSubject {
 ///
 /// # Errors
 /// On storage errors.
-pub fn page(node: &Node, request: PageRequest) -> Result<Option<Page>, NodeError> {
+pub fn page(node: &Node, request: PageRequest) -> Result<Option<Page>> {
     let known = request.subjects.clone();
     let Some(proved) = node.with_driver(move |driver| prove_subjects(driver, known))? else {
         return Ok(None);
@@ -90,11 +90,7 @@ pub fn page(node: &Node, request: PageRequest) -> Result<Option<Page>, NodeError
     node.read(|store| build_page(store, proved, &request).map(Some))
 }
 
-fn build_page(
-    store: &Store,
-    (head, proved): (Certified, Vec<ProvedSubject>),
-    request: &PageRequest,
-) -> Result<Page, NodeError> {
+fn build_page(store: &Store, (head, proved): (Certified, Vec<ProvedSubject>), request: &PageRequest) -> Result<Page> {
     let mut hints = match request.from {
         Some(from) => scan_blocks(store, from, head.header.height, request)?,
         None => Hints::default(),
@@ -113,10 +109,7 @@ fn build_page(
 
 /// Proves the subjects' states against the newest header. Runs on the driver, which alone has the index tree as of that
 /// header.
-fn prove_subjects(
-    driver: &mut Driver,
-    known: Vec<Known>,
-) -> Result<Option<(Certified, Vec<ProvedSubject>)>, NodeError> {
+fn prove_subjects(driver: &mut Driver, known: Vec<Known>) -> Result<Option<(Certified, Vec<ProvedSubject>)>> {
     let chain = &driver.chain;
     let Some(head) = chain.store.certified(chain.height())?.filter(|_| !chain.store.light) else {
         return Ok(None);
@@ -139,7 +132,7 @@ fn prove_subjects(
             proved: Proved { present, proof },
         })
     });
-    let proved = proved.collect::<Result<_, NodeError>>()?;
+    let proved = proved.collect::<Result<_>>()?;
     Ok(Some((head, proved)))
 }
 
@@ -169,7 +162,7 @@ impl<'a> PageBuilder<'a> {
         }
     }
 
-    fn finish(mut self, proved: Vec<ProvedSubject>, hints: Hints) -> Result<Page, NodeError> {
+    fn finish(mut self, proved: Vec<ProvedSubject>, hints: Hints) -> Result<Page> {
         let mut subjects = Vec::with_capacity(proved.len());
         for one in proved {
             if self.bytes >= self.max_bytes {
@@ -186,7 +179,7 @@ impl<'a> PageBuilder<'a> {
         })
     }
 
-    fn add_subject(&mut self, proved: ProvedSubject) -> Result<Shown, NodeError> {
+    fn add_subject(&mut self, proved: ProvedSubject) -> Result<Shown> {
         let count = proved.proved.present.as_ref().map_or(0, |(value, _)| value.count);
         let missing = u32::try_from(count.saturating_sub(proved.known.have)).unwrap_or(u32::MAX);
         let mut numbers = Vec::new();
@@ -216,7 +209,7 @@ impl<'a> PageBuilder<'a> {
     }
 
     /// Adds a record to the page unless it is there already, and returns its position.
-    fn add_record(&mut self, number: u64) -> Result<usize, NodeError> {
+    fn add_record(&mut self, number: u64) -> Result<usize> {
         if let Some(place) = self.places.get(&number) {
             return Ok(*place);
         }
@@ -242,7 +235,7 @@ impl<'a> PageBuilder<'a> {
         Ok(self.records.len() - 1)
     }
 
-    fn add_block(&mut self, height: u64) -> Result<(), NodeError> {
+    fn add_block(&mut self, height: u64) -> Result<()> {
         let head = self.head.header.height;
         if height == head {
             return Ok(());
@@ -260,7 +253,7 @@ impl<'a> PageBuilder<'a> {
 
 /// Scans blocks above `from` for subjects that may concern the requester. A block whose subjects do not fit in the rest
 /// of the response is left for the next request; one that exceeds a whole response is sent in ordered parts.
-fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageRequest) -> Result<Hints, NodeError> {
+fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageRequest) -> Result<Hints> {
     let parties: Vec<String> = request.parties.iter().map(ToString::to_string).collect();
     let keys: HashSet<[u8; 4]> = parse_key_prefixes(&request.keys);
     let mut touched = BTreeSet::new();

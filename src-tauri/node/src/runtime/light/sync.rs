@@ -5,7 +5,7 @@
 
 use super::offer_progress::OfferProgress;
 use super::quorum_height::quorum_height;
-use crate::error::NodeError;
+use crate::error::Result;
 use crate::light::page_request;
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
@@ -36,26 +36,17 @@ pub trait DriverAccess {
     ///
     /// # Errors
     /// The closure's error, or if the node has stopped.
-    fn with<T: Send + 'static>(
-        &mut self,
-        task: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
-    ) -> Result<T, NodeError>;
+    fn with<T: Send + 'static>(&mut self, task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static) -> Result<T>;
 }
 
 impl DriverAccess for Driver {
-    fn with<T: Send + 'static>(
-        &mut self,
-        task: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
-    ) -> Result<T, NodeError> {
+    fn with<T: Send + 'static>(&mut self, task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static) -> Result<T> {
         task(self)
     }
 }
 
 impl DriverAccess for &Node {
-    fn with<T: Send + 'static>(
-        &mut self,
-        task: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
-    ) -> Result<T, NodeError> {
+    fn with<T: Send + 'static>(&mut self, task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static) -> Result<T> {
         self.with_driver(task)
     }
 }
@@ -186,12 +177,7 @@ impl SyncRound {
     ///
     /// # Errors
     /// On storage errors, or on a full node.
-    pub fn begin(
-        &mut self,
-        access: &mut impl DriverAccess,
-        peer: PublicKey,
-        waiting: bool,
-    ) -> Result<SyncRequest, NodeError> {
+    pub fn begin(&mut self, access: &mut impl DriverAccess, peer: PublicKey, waiting: bool) -> Result<SyncRequest> {
         self.active = None;
         self.request_headers(access, peer, waiting, false)
     }
@@ -200,12 +186,7 @@ impl SyncRound {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn on_response(
-        &mut self,
-        access: &mut impl DriverAccess,
-        millis: u64,
-        body: &[u8],
-    ) -> Result<SyncStep, NodeError> {
+    pub fn on_response(&mut self, access: &mut impl DriverAccess, millis: u64, body: &[u8]) -> Result<SyncStep> {
         let Some(ActiveRound { peer, waiting, stage }) = self.active.take() else {
             return Ok(SyncStep::default());
         };
@@ -221,7 +202,7 @@ impl SyncRound {
         peer: PublicKey,
         waiting: bool,
         further: bool,
-    ) -> Result<SyncRequest, NodeError> {
+    ) -> Result<SyncRequest> {
         let request = access.with(Driver::headers_request)?;
         let from = request.from;
         let stage = Stage::Headers { further, from };
@@ -236,7 +217,7 @@ impl SyncRound {
         millis: u64,
         (peer, waiting, further, from): (PublicKey, bool, bool, u64),
         body: &[u8],
-    ) -> Result<SyncStep, NodeError> {
+    ) -> Result<SyncStep> {
         let Ok(response) = serde_json::from_slice::<HeadersResponse>(body) else {
             return Ok(SyncStep::penalise("light.unreadable", UNREADABLE_PENALTY));
         };
@@ -262,7 +243,7 @@ impl SyncRound {
         peer: PublicKey,
         outbox: bool,
         round: usize,
-    ) -> Result<SyncStep, NodeError> {
+    ) -> Result<SyncStep> {
         if round == 0 {
             self.save_scan_progress(access)?;
         }
@@ -317,7 +298,7 @@ impl SyncRound {
         millis: u64,
         peer: &PublicKey,
         head: u64,
-    ) -> Result<Option<(u64, bool)>, NodeError> {
+    ) -> Result<Option<(u64, bool)>> {
         let (scanned, searched) = match (self.scanned.get(peer), self.fully_scanned.get(peer)) {
             (Some(scanned), Some(searched)) => (*scanned, *searched),
             _ => {
@@ -343,7 +324,7 @@ impl SyncRound {
         peer: PublicKey,
         pending: PendingPage,
         body: &[u8],
-    ) -> Result<SyncStep, NodeError> {
+    ) -> Result<SyncStep> {
         let Ok(mut page) = Page::parse(body) else {
             return Ok(SyncStep::penalise("light.unreadable", UNREADABLE_PENALTY));
         };
@@ -380,7 +361,7 @@ impl SyncRound {
         }: &PendingPage,
         hints: Hints,
         head: u64,
-    ) -> Result<(), NodeError> {
+    ) -> Result<()> {
         let Some(from) = request.from else { return Ok(()) };
         // Governance subjects get a response of their own if the first block has too many subjects.
         let cut = hints.until == from && !request.governing && hints.touched.len() == TOUCHED;
@@ -410,7 +391,7 @@ impl SyncRound {
 
     /// Persists the height that a quorum of peers has scanned, as the starting point after a restart. It waits until
     /// all hints have been requested, because they are held only in memory.
-    fn save_scan_progress(&self, access: &mut impl DriverAccess) -> Result<(), NodeError> {
+    fn save_scan_progress(&self, access: &mut impl DriverAccess) -> Result<()> {
         let set = access.with(|driver| Ok(driver.chain.validators().clone()))?;
         let searched = quorum_height(&set, |vote| self.fully_scanned.get(self.validators.get(vote)?).copied());
         let named = quorum_height(&set, |vote| self.offer_progress.up_to(self.validators.get(vote)?));
@@ -441,7 +422,7 @@ fn verify_and_apply(
     peer: PublicKey,
     pending: &PendingPage,
     page: Page,
-) -> Result<Result<(), SyncStep>, NodeError> {
+) -> Result<Result<(), SyncStep>> {
     let mut trusted = pending.trusted.clone();
     if page.head.header.height > trusted.height() {
         let response = HeadersResponse {

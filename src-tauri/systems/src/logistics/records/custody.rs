@@ -2,7 +2,7 @@
 
 use super::{MAX_PACKAGES, check_event, check_shipment};
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::context::{AccessSet, Result, require};
 use crate::shared::goods::{EventTime, PartyRef, Place};
 use crate::shared::record_body::RecordBody;
 use ledger::{Hash, Party, Subject};
@@ -32,14 +32,14 @@ pub struct HandoverOffered {
 }
 
 impl RecordBody for HandoverOffered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_event(&self.shipment, &self.place, &self.at)?;
         require(matches!(self.to, PartyRef::Party(_)), "logistics.offer-needs-key", "to")?;
         check::range(i64::from(self.packages), 1, MAX_PACKAGES, "packages")?;
         check::optional_text(self.condition.as_ref(), 1, 500, "condition")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         access.reads_party(&self.to, author);
         Ok(())
@@ -72,14 +72,14 @@ pub struct HandoverAccepted {
 }
 
 impl RecordBody for HandoverAccepted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_shipment(&self.shipment)?;
         check::event_time(&self.at, "at")?;
         check::range(i64::from(self.packages), 0, MAX_PACKAGES, "packages")?;
         check::optional_text(self.remark.as_ref(), 1, 500, "remark")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         access.refers.push(self.offer);
         Ok(())
@@ -105,12 +105,12 @@ pub struct HandoverEnded {
 }
 
 impl RecordBody for HandoverEnded {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_shipment(&self.shipment)?;
         check::text(&self.reason, 1, 500, "reason")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         access.refers.push(self.offer);
         Ok(())
@@ -139,7 +139,7 @@ pub struct CustodyStated {
 }
 
 impl RecordBody for CustodyStated {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_event(&self.shipment, &self.place, &self.at)?;
         check::party_ref(&self.from, "from")?;
         check::party_ref(&self.to, "to")?;
@@ -147,7 +147,7 @@ impl RecordBody for CustodyStated {
         check::range(i64::from(self.packages), 1, MAX_PACKAGES, "packages")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         access.reads_party(&self.from, author);
         access.reads_party(&self.to, author);

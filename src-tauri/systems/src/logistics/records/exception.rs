@@ -2,7 +2,7 @@
 
 use super::{CorrectionReason, check_event, check_shipment};
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Violation};
+use crate::shared::context::{AccessSet, Result};
 use crate::shared::goods::{EventTime, Place};
 use crate::shared::record_body::RecordBody;
 use ledger::{Hash, Party, Subject, Time};
@@ -54,7 +54,7 @@ pub struct ExceptionRaised {
 }
 
 impl RecordBody for ExceptionRaised {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_event(&self.shipment, &self.place, &self.at)?;
         check::list(&self.packages, 0, 200, "packages")?;
         for (i, mark) in self.packages.iter().enumerate() {
@@ -63,7 +63,7 @@ impl RecordBody for ExceptionRaised {
         check::text(&self.note, 1, 1000, "note")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.shipment);
         Ok(())
     }
@@ -92,12 +92,12 @@ pub struct ExceptionResolved {
 }
 
 impl RecordBody for ExceptionResolved {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_shipment(&self.shipment)?;
         check::text(&self.note, 1, 1000, "note")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.shipment);
         access.refers.push(self.exception);
         Ok(())
@@ -132,7 +132,7 @@ pub struct Corrected {
 }
 
 impl RecordBody for Corrected {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_shipment(&self.shipment)?;
         if let Some(place) = &self.place {
             check::place(place, "place")?;
@@ -143,7 +143,7 @@ impl RecordBody for Corrected {
         check::text(&self.note, 1, 1000, "note")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Only undoing a movement affects what may follow. Other corrections commute, so a former holder does not block
         // the current one.
         if self.reason == CorrectionReason::DidNotOccur {
@@ -182,14 +182,14 @@ pub struct Confirmed {
 }
 
 impl RecordBody for Confirmed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_shipment(&self.shipment)?;
         self.partner
             .as_ref()
             .map_or(Ok(()), |partner| check::subject(partner, &["partner"], "partner"))
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.shipment);
         if let Some(partner) = &self.partner {
             access.reads(partner);

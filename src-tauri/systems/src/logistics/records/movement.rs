@@ -2,7 +2,7 @@
 
 use super::{MAX_PACKAGES, check_event};
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Violation};
+use crate::shared::context::{AccessSet, Result};
 use crate::shared::goods::{EventTime, Mode, Place};
 use crate::shared::record_body::RecordBody;
 use ledger::{Party, Subject};
@@ -32,7 +32,7 @@ pub struct Departed {
 }
 
 impl RecordBody for Departed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_event(&self.shipment, &self.place, &self.at)?;
         check::optional_text(self.conveyance.as_ref(), 1, 60, "conveyance")?;
         check::list(&self.seals, 0, 10, "seals")?;
@@ -42,7 +42,7 @@ impl RecordBody for Departed {
             .try_for_each(|(i, seal)| check::text(seal, 1, 40, &format!("seals.{i}")))
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         Ok(())
     }
@@ -72,11 +72,11 @@ pub struct Arrived {
 }
 
 impl RecordBody for Arrived {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_event(&self.shipment, &self.place, &self.at)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         Ok(())
     }
@@ -107,12 +107,12 @@ pub struct Delivered {
 }
 
 impl RecordBody for Delivered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_event(&self.shipment, &self.place, &self.at)?;
         check::range(i64::from(self.packages), 0, MAX_PACKAGES, "packages")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         Ok(())
     }

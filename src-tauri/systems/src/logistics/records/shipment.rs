@@ -5,7 +5,7 @@ use crate::rule_set::deserialize_later_member;
 use crate::shared::amendment::Amendable;
 use crate::shared::check;
 use crate::shared::codes::{ContainerNumber, S10, Sscc};
-use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::context::{AccessSet, Result, Violation, require};
 use crate::shared::goods::{EventTime, Mode, PartyRef, Place, Quantity, Unit};
 use crate::shared::record_body::{RecordBody, own_subject};
 use ledger::{Party, Subject, Time};
@@ -117,7 +117,7 @@ pub struct ShipmentPlanned {
 
 impl ShipmentPlanned {
     /// The `tracking:NUMBER` subject, if the plan has a tracking number.
-    pub(crate) fn tracking_code(&self) -> Result<Option<Subject>, Violation> {
+    pub(crate) fn tracking_code(&self) -> Result<Option<Subject>> {
         let code = |number: &String| {
             Subject::code("tracking", number).map_err(|_| Violation::new("shared.subject-long", "tracking"))
         };
@@ -126,7 +126,7 @@ impl ShipmentPlanned {
 }
 
 impl RecordBody for ShipmentPlanned {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check::party_ref(&self.consignor, "consignor")?;
         check::party_ref(&self.consignee, "consignee")?;
@@ -171,7 +171,7 @@ impl RecordBody for ShipmentPlanned {
         self.validate_details()
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("shipment", author, &self.number)?);
         self.tracking_code()?;
         self.codes().iter().for_each(|code| access.commuting(code));
@@ -257,7 +257,7 @@ pub struct Packed {
 }
 
 impl RecordBody for Packed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_event(&self.shipment, &self.place, &self.at)?;
         check::list(&self.packages, 1, 200, "packages")?;
         let mut marks = Vec::with_capacity(self.packages.len());
@@ -301,7 +301,7 @@ impl RecordBody for Packed {
         )
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.shipment);
         for content in self.packages.iter().flat_map(|package| &package.contents) {
             access.commuting(&content.subject);
@@ -317,7 +317,7 @@ impl RecordBody for Packed {
     }
 }
 
-fn check_content(content: &Content, shipment: &Subject, field: &str) -> Result<(), Violation> {
+fn check_content(content: &Content, shipment: &Subject, field: &str) -> Result<()> {
     check::subject(&content.subject, &["lot", "item"], &format!("{field}.subject"))?;
     check::positive_quantity(&content.quantity, &format!("{field}.quantity"))?;
     if crate::shared::context::type_of(&content.subject) == "item" {

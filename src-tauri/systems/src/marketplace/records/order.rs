@@ -1,7 +1,7 @@
 //! Record bodies for enquiries, quotations, orders and order changes.
 
 use super::{MAX_LINES, check_order, check_unique_products};
-use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::disclosure::order_counterparty;
 use crate::shared::goods::{PartyRef, Place};
 use crate::shared::order_terms::{Incoterm, Line};
@@ -51,13 +51,13 @@ pub struct Enquired {
 }
 
 impl RecordBody for Enquired {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check_lines(&self.lines, "lines")?;
         check_delivery(&self.delivery, "delivery")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require(self.seller != *author, "marketplace.same-sides", "seller")?;
         access.creates(own_subject("order", author, &self.number)?);
         access.upserts(own_subject("credit", author, "self")?);
@@ -92,14 +92,14 @@ pub struct Quoted {
 }
 
 impl RecordBody for Quoted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)?;
         check_lines(&self.lines, "lines")?;
         check_delivery(&self.delivery, "delivery")?;
         check_periods(self.periods.as_ref())
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.order);
         reads_products(&self.lines, access);
         Ok(())
@@ -140,14 +140,14 @@ pub struct Ordered {
 }
 
 impl RecordBody for Ordered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check_lines(&self.lines, "lines")?;
         check_delivery(&self.delivery, "delivery")?;
         check_periods(self.periods.as_ref())
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require(self.seller != *author, "marketplace.same-sides", "seller")?;
         let order = own_subject("order", author, &self.number)?;
         match self.quotation {
@@ -186,11 +186,11 @@ pub struct Accepted {
 }
 
 impl RecordBody for Accepted {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.order);
         access.upserts(own_subject("credit", author, "self")?);
         access.refers.push(self.offer);
@@ -214,11 +214,11 @@ pub struct Declined {
 }
 
 impl RecordBody for Declined {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting: the stage decides whether the order can be cancelled, so neither side can block that by proposing
         // changes.
         access.commuting(&self.order);
@@ -256,7 +256,7 @@ pub struct OrderEntered {
 }
 
 impl RecordBody for OrderEntered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check::party_ref(&self.buyer, "buyer")?;
         check::party_ref(&self.seller, "seller")?;
@@ -266,7 +266,7 @@ impl RecordBody for OrderEntered {
         check_periods(self.periods.as_ref())
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("order", author, &self.number)?);
         access.upserts(own_subject("credit", author, "self")?);
         access.reads_party(&self.buyer, author);
@@ -305,12 +305,12 @@ pub struct ChangeOffered {
 }
 
 impl RecordBody for ChangeOffered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)?;
         check_change(&self.change, "change")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.order);
         if let Change::Lines(lines) = &self.change {
             reads_products(lines, access);
@@ -341,14 +341,14 @@ pub struct ChangeAnswered {
 }
 
 impl RecordBody for ChangeAnswered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)?;
         self.agreed
             .as_ref()
             .map_or(Ok(()), |agreed| check_change(agreed, "agreed"))
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.order);
         access.refers.push(self.offer);
         Ok(())
@@ -359,7 +359,7 @@ impl RecordBody for ChangeAnswered {
     }
 }
 
-fn check_lines(lines: &[Line], field: &str) -> Result<(), Violation> {
+fn check_lines(lines: &[Line], field: &str) -> Result<()> {
     check::list(lines, 1, MAX_LINES, field)?;
     check_unique_products(lines.iter().map(|line| &line.product), field)?;
     for (i, line) in lines.iter().enumerate() {
@@ -368,11 +368,11 @@ fn check_lines(lines: &[Line], field: &str) -> Result<(), Violation> {
     money::check_line_shares(lines.iter().map(|line| line.share), field)
 }
 
-fn check_delivery(delivery: &Delivery, field: &str) -> Result<(), Violation> {
+fn check_delivery(delivery: &Delivery, field: &str) -> Result<()> {
     check::place(&delivery.place, &format!("{field}.place"))
 }
 
-fn check_periods(periods: Option<&Periods>) -> Result<(), Violation> {
+fn check_periods(periods: Option<&Periods>) -> Result<()> {
     let Some(periods) = periods else { return Ok(()) };
     check::range(i64::from(periods.payment), 0, 180, "periods.payment")?;
     match periods.withdrawal {
@@ -385,7 +385,7 @@ fn reads_products(lines: &[Line], access: &mut AccessSet) {
     lines.iter().for_each(|line| access.reads(&line.product));
 }
 
-fn check_change(change: &Change, field: &str) -> Result<(), Violation> {
+fn check_change(change: &Change, field: &str) -> Result<()> {
     match change {
         Change::Lines(changed) => check_lines(changed, &format!("{field}.lines")),
         Change::Delivery(changed) => check_delivery(changed, &format!("{field}.delivery")),

@@ -6,7 +6,7 @@
 use super::{MAX_LINES, check_order, check_unique_products};
 use crate::State;
 use crate::shared::check::MAX_MILLIONTHS;
-use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::disclosure::order_counterparty;
 use crate::shared::goods::{EventTime, LocalText, PartyRef, Quantity};
 use crate::shared::money::Bps;
@@ -80,7 +80,7 @@ impl Received {
 }
 
 impl RecordBody for Received {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)?;
         check::subject(&self.shipment, &["shipment"], "shipment")?;
         check_received_lines(&self.lines, "lines")?;
@@ -94,7 +94,7 @@ impl RecordBody for Received {
         check::event_time(&self.at, "at")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting: concurrent receipts for two shipments do not conflict.
         access.commuting(&self.order);
         access.reads(&self.shipment);
@@ -114,7 +114,7 @@ impl RecordBody for Received {
     }
 }
 
-fn check_received_lines(lines: &[ReceivedLine], field: &str) -> Result<(), Violation> {
+fn check_received_lines(lines: &[ReceivedLine], field: &str) -> Result<()> {
     check::list(lines, 1, MAX_LINES, field)?;
     check_unique_products(lines.iter().map(|line| &line.product), field)?;
     for (i, line) in lines.iter().enumerate() {
@@ -149,7 +149,7 @@ pub struct Invoiced {
 }
 
 impl RecordBody for Invoiced {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check_order(&self.order)?;
         self.buyer
@@ -157,7 +157,7 @@ impl RecordBody for Invoiced {
             .map_or(Ok(()), |buyer| check::party_ref(buyer, "buyer"))
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("invoice", author, &self.number)?);
         access.commuting(&self.order);
         Ok(())
@@ -188,11 +188,11 @@ pub struct InvoiceAnswered {
 }
 
 impl RecordBody for InvoiceAnswered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_invoice(&self.invoice)
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.invoice);
         Ok(())
     }
@@ -219,12 +219,12 @@ pub struct Paid {
 }
 
 impl RecordBody for Paid {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_invoice(&self.invoice)?;
         check::event_time(&self.at, "at")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.invoice);
         Ok(())
     }
@@ -261,12 +261,12 @@ pub struct PaymentConfirmed {
 }
 
 impl RecordBody for PaymentConfirmed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_invoice(&self.invoice)?;
         check::event_time(&self.at, "at")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.invoice);
         access.refers.extend(self.payment);
         Ok(())
@@ -324,7 +324,7 @@ pub struct ReturnAsked {
 }
 
 impl RecordBody for ReturnAsked {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)?;
         check::list(&self.lines, 1, MAX_LINES, "lines")?;
         check_unique_products(self.lines.iter().map(|line| &line.product), "lines")?;
@@ -334,7 +334,7 @@ impl RecordBody for ReturnAsked {
         })
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.order);
         Ok(())
     }
@@ -382,7 +382,7 @@ pub struct ReturnClosed {
 }
 
 impl RecordBody for ReturnClosed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)?;
         if let Some(shipment) = &self.shipment {
             check::subject(shipment, &["shipment"], "shipment")?;
@@ -390,7 +390,7 @@ impl RecordBody for ReturnClosed {
         money::check_share(self.refund, 0, 10_000, "refund")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.order);
         self.shipment.iter().for_each(|shipment| access.commuting(shipment));
         access.refers.push(self.request);
@@ -439,21 +439,21 @@ pub struct Reviewed {
 
 impl Reviewed {
     /// `review:AUTHOR:…`, derived from order and listing, which prevents duplicate reviews.
-    pub(crate) fn subject(&self, author: &Party) -> Result<Subject, Violation> {
+    pub(crate) fn subject(&self, author: &Party) -> Result<Subject> {
         let both = format!("{} {}", self.order, self.listing);
         own_subject("review", author, &Hash::of(both.as_bytes()).to_string())
     }
 }
 
 impl RecordBody for Reviewed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.listing, &["listing"], "listing")?;
         check::subject(&self.order, &["order"], "order")?;
         check::range(self.stars.into(), 1, 5, "stars")?;
         check::local_text(&self.text, 1000, "text")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(self.subject(author)?);
         access.commuting(&self.listing);
         access.reads(&self.order);
@@ -473,12 +473,12 @@ pub struct ReviewAnswered {
 }
 
 impl RecordBody for ReviewAnswered {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.review, &["review"], "review")?;
         check::local_text(&self.text, 1000, "text")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.review);
         Ok(())
     }
@@ -505,12 +505,12 @@ pub struct Confirmed {
 }
 
 impl RecordBody for Confirmed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_order(&self.order)?;
         check::subject(&self.partner, &["partner"], "partner")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.order);
         access.upserts(own_subject("credit", author, "self")?);
         // From now on the order also counts in the credit file of the party that entered it.
@@ -524,7 +524,7 @@ impl RecordBody for Confirmed {
     }
 }
 
-fn check_invoice(subject: &Subject) -> Result<(), Violation> {
+fn check_invoice(subject: &Subject) -> Result<()> {
     check::subject(subject, &["invoice"], "invoice")
 }
 
@@ -541,11 +541,11 @@ fn payees(invoice: &Subject, lookup: &Lookup<'_>) -> Vec<PartyRef> {
 macro_rules! return_answer_bodies {
     ($($kind:ident),+) => {
         $(impl RecordBody for $kind {
-            fn validate(&self) -> Result<(), Violation> {
+            fn validate(&self) -> Result<()> {
                 check_order(&self.order)
             }
 
-            fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+            fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
                 access.commuting(&self.order);
                 access.refers.push(self.request);
                 Ok(())

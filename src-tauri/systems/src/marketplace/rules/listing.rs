@@ -2,13 +2,13 @@
 
 use crate::marketplace::records::{Page, ReviewAnswered, Reviewed};
 use crate::marketplace::state::ListingState;
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
 use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
 use ledger::Subject;
 
-pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::Listed(record) => {
             let recalled = ctx.existing(&record.product, "product")?.product();
@@ -35,7 +35,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     }
 }
 
-fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState, Violation> {
+fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState> {
     match ctx.existing(subject, "listing")? {
         State::Listing(listing) => Ok(listing),
         _ => Err(Violation::subject_type("listing")),
@@ -43,7 +43,7 @@ fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a Listing
 }
 
 /// The gross mass must not be less than the product's net mass.
-fn check_gross_mass(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_gross_mass(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result<()> {
     let facts = ctx.existing(product, "product")?.product();
     let net = facts.and_then(|facts| facts.unit.grams().or(facts.net_grams));
     match (page.gross_grams, net) {
@@ -56,7 +56,7 @@ fn check_gross_mass(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result
 
 /// The author must have bought and received the goods from the seller itself. An order entered by the buyer alone does
 /// not count, or a competitor could fake a review.
-fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -> Result<()> {
     let product = listing_state(&record.listing, ctx)?.offered_product();
     let seller = record.listing.owner();
     let order = ctx.existing(&record.order, "order")?.order();
@@ -71,7 +71,7 @@ fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -
     require(bought, "marketplace.review-bought", "order")
 }
 
-fn check_review_answered(meta: &RecordMeta<'_>, record: &ReviewAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_review_answered(meta: &RecordMeta<'_>, record: &ReviewAnswered, ctx: &Context<'_>) -> Result<()> {
     let State::Review(review) = ctx.existing(&record.review, "review")? else {
         return Err(Violation::subject_type("review"));
     };

@@ -7,7 +7,7 @@ use crate::marketplace::records::{
     InvoiceAnswered, Invoiced, PaymentConfirmed, RefundAnswered, ReturnAnswered, ReturnAsked, ReturnClosed,
 };
 use crate::marketplace::state::{InvoiceState, MAX_RETURNS, OpenReturn, OrderState, ReturnStage, payment_limit};
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Quantity};
 use crate::shared::money::Bps;
 use crate::shared::rules::rule;
@@ -19,7 +19,7 @@ const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// Total lines across open returns: twice the maximum of an order.
 const MAX_RETURN_LINES: usize = 40;
 
-pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::Invoiced(record) => check_invoiced(meta, record, ctx),
         Payload::InvoiceAnswered(record) => check_invoice_answered(meta, record, ctx),
@@ -33,7 +33,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     }
 }
 
-fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     // The seller must sign with its own key: the author owns the invoice, so the debtor cannot issue it.
     require(is_party(&order.seller, meta.party), "marketplace.not-seller", "order")?;
@@ -48,7 +48,7 @@ fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -
 }
 
 /// Looks up an invoice and requires that it is not settled.
-fn unsettled_invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState, Violation> {
+fn unsettled_invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState> {
     let State::Invoice(invoice) = ctx.existing(subject, "invoice")? else {
         return Err(Violation::subject_type("invoice"));
     };
@@ -56,32 +56,24 @@ fn unsettled_invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a Inv
 }
 
 /// Like [`unsettled_invoice`], and requires the payer's own key, because lenders rely on its acknowledgement.
-fn invoice_owed_by_author<'a>(
-    meta: &RecordMeta<'_>,
-    subject: &Subject,
-    ctx: &Context<'a>,
-) -> Result<&'a InvoiceState, Violation> {
+fn invoice_owed_by_author<'a>(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState> {
     let invoice = unsettled_invoice(subject, ctx)?;
     require(is_party(&invoice.payer, meta.party), "marketplace.not-payer", "invoice").map(|()| invoice)
 }
 
-fn check_invoice_answered(meta: &RecordMeta<'_>, record: &InvoiceAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_invoice_answered(meta: &RecordMeta<'_>, record: &InvoiceAnswered, ctx: &Context<'_>) -> Result<()> {
     let invoice = invoice_owed_by_author(meta, &record.invoice, ctx)?;
     require(invoice.owed != Some(true), "marketplace.owed", "invoice")?;
     require(invoice.amount == record.amount, "marketplace.amount", "amount")
 }
 
-fn check_paid(meta: &RecordMeta<'_>, invoice: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_paid(meta: &RecordMeta<'_>, invoice: &Subject, ctx: &Context<'_>) -> Result<()> {
     let (invoice, rules) = (invoice_owed_by_author(meta, invoice, ctx)?, ctx.alliance.rules);
     let fits = rules == RuleSet::One || invoice.paid.len() < payment_limit(rules);
     require(fits, "marketplace.payments-full", "invoice")
 }
 
-fn check_payment_confirmed(
-    meta: &RecordMeta<'_>,
-    record: &PaymentConfirmed,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn check_payment_confirmed(meta: &RecordMeta<'_>, record: &PaymentConfirmed, ctx: &Context<'_>) -> Result<()> {
     let invoice = unsettled_invoice(&record.invoice, ctx)?;
     let payee = match &invoice.pledged {
         Some(pledge) => pledge.lender == *meta.party,
@@ -94,7 +86,7 @@ fn check_payment_confirmed(
     require(known, "marketplace.payment-unknown", "payment")
 }
 
-fn check_return_requested(meta: &RecordMeta<'_>, record: &ReturnAsked, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_return_requested(meta: &RecordMeta<'_>, record: &ReturnAsked, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_buyer(meta, order)?;
     require_stage(order, FULFILMENT_STAGES)?;
@@ -117,12 +109,12 @@ fn check_return_requested(meta: &RecordMeta<'_>, record: &ReturnAsked, ctx: &Con
     require(fits, "marketplace.returns-full", "order")
 }
 
-fn open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenReturn, Violation> {
+fn open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenReturn> {
     let open = order.open_returns().find(|open| open.record == *request);
     open.ok_or_else(|| Violation::new("marketplace.return-gone", "request"))
 }
 
-fn check_return_answered(meta: &RecordMeta<'_>, record: &ReturnAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_return_answered(meta: &RecordMeta<'_>, record: &ReturnAnswered, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     let open = open_return(order, &record.request)?;
     if !record.agreed && acts_for(meta.party, &order.buyer, order) {
@@ -132,7 +124,7 @@ fn check_return_answered(meta: &RecordMeta<'_>, record: &ReturnAnswered, ctx: &C
     require(open.stage == ReturnStage::Asked, "marketplace.return-agreed", "request")
 }
 
-fn check_return_closed(meta: &RecordMeta<'_>, record: &ReturnClosed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_return_closed(meta: &RecordMeta<'_>, record: &ReturnClosed, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_seller(meta, order)?;
     let open = open_return(order, &record.request)?;
@@ -155,7 +147,7 @@ fn check_return_closed(meta: &RecordMeta<'_>, record: &ReturnClosed, ctx: &Conte
 }
 
 /// Only the buyer confirms a refund; otherwise the seller could clear its debt unilaterally.
-fn check_refund_answered(meta: &RecordMeta<'_>, record: &RefundAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_refund_answered(meta: &RecordMeta<'_>, record: &RefundAnswered, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_buyer(meta, order)?;
     let mut refunded = order.returns.iter().filter(|known| known.stage.is_refunded());

@@ -4,7 +4,7 @@ use super::parse_gtin;
 use crate::rule_set::deserialize_later_member;
 use crate::shared::amendment::{Amendable, Lifecycle};
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::context::{AccessSet, Result, require};
 use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
 use crate::shared::provenance::Provenance;
 use crate::shared::record_body::{RecordBody, encode_part, own_subject, parse_subject};
@@ -53,7 +53,7 @@ pub struct ProductDefined {
 }
 
 impl RecordBody for ProductDefined {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check::local_text(&self.name, 200, "name")?;
         if let Some(description) = &self.description {
@@ -79,7 +79,7 @@ impl RecordBody for ProductDefined {
         )
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("product", author, &self.number)?);
         if let Some(code) = &self.gtin {
             access.commuting(&product_code(code)?);
@@ -139,7 +139,7 @@ pub struct LotMade {
 }
 
 impl RecordBody for LotMade {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check::subject(&self.product, &["product"], "product")?;
         check::positive_quantity(&self.quantity, "quantity")?;
@@ -168,7 +168,7 @@ impl RecordBody for LotMade {
         Ok(())
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("lot", author, &self.number)?);
         access.reads(&self.product);
         if let Some(maker) = &self.maker {
@@ -222,7 +222,7 @@ pub struct SerialMade {
 
 impl SerialMade {
     /// `item:AUTHOR:NUMBER.SERIAL`, the number being that of the product.
-    pub(crate) fn subject(&self, author: &Party) -> Result<Subject, Violation> {
+    pub(crate) fn subject(&self, author: &Party) -> Result<Subject> {
         let number = match self.product.parts() {
             SubjectParts::Owned { local, .. } => local,
             SubjectParts::Code { code, .. } => code,
@@ -234,7 +234,7 @@ impl SerialMade {
     }
 
     /// `gs1:01/GTIN/21/SERIAL`, when there is a GTIN.
-    pub(crate) fn code(&self) -> Result<Option<Subject>, Violation> {
+    pub(crate) fn code(&self) -> Result<Option<Subject>> {
         let Some(code) = &self.gtin else { return Ok(None) };
         let text = format!("gs1:01/{}/21/{}", parse_gtin(code, "gtin")?, encode_part(&self.serial));
         parse_subject(&text, "serial").map(Some)
@@ -242,7 +242,7 @@ impl SerialMade {
 }
 
 impl RecordBody for SerialMade {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.serial, 1, 20, "serial")?;
         require(
             self.gtin.is_none() || self.serial.chars().all(is_in_set82),
@@ -258,7 +258,7 @@ impl RecordBody for SerialMade {
         check::event_time(&self.at, "at")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(self.subject(author)?);
         if let Some(code) = self.code()? {
             access.commuting(&code);
@@ -307,7 +307,7 @@ pub struct EventCaptured {
 }
 
 impl RecordBody for EventCaptured {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         captured::digest(&self.event_hash)?;
         check::text(&self.event_type, 1, 40, "event_type")?;
         check::event_time(&self.at, "at")?;
@@ -322,7 +322,7 @@ impl RecordBody for EventCaptured {
         check::text(&self.event, 2, captured::MAX_EVENT_BYTES, "event")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         let event = own_subject("event", author, captured::digest(&self.event_hash)?)?;
         match self.retracts {
             Some(_) => access.commuting(&event),
@@ -391,7 +391,7 @@ pub struct Processed {
 }
 
 impl RecordBody for Processed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::list(&self.inputs, 1, 30, "inputs")?;
         check::list(&self.outputs, 1, 30, "outputs")?;
         let mut uses = Vec::with_capacity(self.inputs.len());
@@ -437,7 +437,7 @@ impl RecordBody for Processed {
         check::optional_text(self.difference.as_ref(), 1, 1000, "difference")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         for input in &self.inputs {
             access.commuting(&input.lot);
             if let Some(shipment) = &input.received_in {
@@ -464,6 +464,6 @@ impl RecordBody for Processed {
 }
 
 /// `gs1:01/GTIN`.
-fn product_code(text: &str) -> Result<Subject, Violation> {
+fn product_code(text: &str) -> Result<Subject> {
     parse_subject(&format!("gs1:01/{}", parse_gtin(text, "gtin")?), "gtin")
 }

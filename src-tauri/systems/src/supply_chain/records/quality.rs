@@ -1,7 +1,7 @@
 //! Record bodies for inspections, corrections, recalls and confirmations.
 
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::context::{AccessSet, Result, require};
 use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Place, Quantity};
 use crate::shared::record_body::RecordBody;
 use ledger::{Hash, Party, Subject, Time};
@@ -34,7 +34,7 @@ pub struct CertificateReference {
 }
 
 impl CertificateReference {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.standard, 1, 100, "certificate.standard")?;
         check::text(&self.number, 1, 60, "certificate.number")?;
         check::text(&self.issuer, 1, 100, "certificate.issuer")?;
@@ -77,7 +77,7 @@ pub struct Inspected {
 }
 
 impl RecordBody for Inspected {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.about, &GOODS_TYPES, "about")?;
         if let Some(inspector) = &self.inspector {
             check::party_ref(inspector, "inspector")?;
@@ -97,7 +97,7 @@ impl RecordBody for Inspected {
         require(explained, "supply-chain.condition-missing", "note")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.about);
         if let Some(inspector) = &self.inspector {
             access.reads_party(inspector, author);
@@ -154,7 +154,7 @@ pub struct Corrected {
 }
 
 impl RecordBody for Corrected {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.about, &["lot", "item"], "about")?;
         if let Some(quantity) = &self.quantity {
             check::positive_quantity(quantity, "quantity")?;
@@ -168,7 +168,7 @@ impl RecordBody for Corrected {
         check::text(&self.note, 1, 1000, "note")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.exclusive(&self.about);
         access.refers.push(self.record);
         Ok(())
@@ -208,13 +208,13 @@ pub struct Recalled {
 }
 
 impl RecordBody for Recalled {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_goods_list(&self.about)?;
         check::local_text(&self.reason, 1000, "reason")?;
         check::local_text(&self.instruction, 1000, "instruction")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         self.about.iter().for_each(|goods| access.commuting(goods));
         Ok(())
     }
@@ -239,12 +239,12 @@ pub struct RecallEnded {
 }
 
 impl RecordBody for RecallEnded {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_goods_list(&self.about)?;
         check::text(&self.reason, 1, 1000, "reason")
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         self.about.iter().for_each(|goods| access.commuting(goods));
         access.refers.push(self.recall);
         Ok(())
@@ -273,14 +273,14 @@ pub struct Confirmed {
 }
 
 impl RecordBody for Confirmed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.about, &GOODS_TYPES, "about")?;
         self.partner
             .as_ref()
             .map_or(Ok(()), |partner| check::subject(partner, &["partner"], "partner"))
     }
 
-    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.commuting(&self.about);
         if let Some(partner) = &self.partner {
             access.reads(partner);
@@ -290,7 +290,7 @@ impl RecordBody for Confirmed {
     }
 }
 
-fn check_goods_list(about: &[Subject]) -> Result<(), Violation> {
+fn check_goods_list(about: &[Subject]) -> Result<()> {
     check::list(about, 1, 32, "about")?;
     check::sorted(about, "about")?;
     about
