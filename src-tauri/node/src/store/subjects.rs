@@ -25,7 +25,6 @@ pub struct SubjectRow {
 
 impl SubjectRow {
     /// A row for a new subject with no records yet; `state` is the result of its creating record.
-    #[must_use]
     pub fn new(number: u64, state: Arc<State>) -> Self {
         Self {
             number,
@@ -40,7 +39,6 @@ impl SubjectRow {
     }
 
     /// The value under the subject in the index, given the hash of its canonical state.
-    #[must_use]
     pub fn index_value(&self, state: Hash) -> IndexValue {
         IndexValue {
             changed: self.entry.changed,

@@ -61,7 +61,6 @@ impl IndexStore for CachedTree<'_> {
 
 impl TreeCache {
     /// An empty cache.
-    #[must_use]
     pub fn new() -> Self {
         Self {
             clean: RefCell::new(LruCache::new(MAX_CLEAN_NODES)),
@@ -111,13 +110,11 @@ impl TreeCache {
     }
 
     /// Whether a flush is due.
-    #[must_use]
     pub fn is_flush_due(&self) -> bool {
         self.dirty_bytes >= MAX_DIRTY_BYTES || self.records >= MAX_UNFLUSHED_RECORDS
     }
 
     /// Whether there are unflushed nodes.
-    #[must_use]
     pub fn is_dirty(&self) -> bool {
         !self.dirty.is_empty()
     }

@@ -69,7 +69,6 @@ fn is_unfinished(path: &Path) -> rusqlite::Result<bool> {
 impl VoteStore {
     /// Whether the file exists. A file with no network id and no signatures, left by an interrupted creation, does not
     /// count.
-    #[must_use]
     pub fn exists(folder: &Path) -> bool {
         let path = folder.join(VOTES);
         path.exists() && !is_unfinished(&path).unwrap_or(false)

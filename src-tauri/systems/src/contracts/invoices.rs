@@ -2,8 +2,7 @@
 
 use super::evaluate::TrustLevel;
 use super::observations::fingerprint;
-use super::records::Condition;
-use super::records::MAX_CLAUSES;
+use super::records::{Condition, MAX_CLAUSES};
 use super::state::{ContractState, Term};
 use crate::RuleSet;
 use crate::marketplace::records::Invoiced;

@@ -1,7 +1,6 @@
 //! Shipment plan features of rule set 2: cargo without lots, references, an ETA, amendments and cancellation.
 
-use super::records::ShipmentPlanned;
-use super::records::{MAX_PACKAGE_GRAMS, MAX_PACKAGES};
+use super::records::{MAX_PACKAGE_GRAMS, MAX_PACKAGES, ShipmentPlanned};
 use super::state::{ShipmentState, Stage};
 use crate::shared::amendment::{Amendable, Amendment, Lifecycle, require_unchanged};
 use crate::shared::check;

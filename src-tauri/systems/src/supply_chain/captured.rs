@@ -7,13 +7,12 @@
 
 use super::formats::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summary};
 use super::records::EventCaptured;
-use crate::Payload;
-use crate::State;
 use crate::shared::context::{CommittedRecord, Context, Entry, RecordMeta, Result, Violation, require};
 use crate::shared::goods::{EventTime, LocalText};
 use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
 use crate::shared::state_parts::owner;
+use crate::{Payload, State};
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

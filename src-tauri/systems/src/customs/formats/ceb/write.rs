@@ -1,12 +1,11 @@
 //! Writes unsigned CEB export messages (order, waybill, declaration list) for an exporter's customs client.
 
-use super::NAMESPACE;
 use super::codes::CURRENCIES;
 use super::mapping::{
     DECLARATION, DECLARED_LINE, DESTINATION, FieldMapping, Kind, MEASURES, ORDER, ORDER_LINE, WAYBILL,
 };
-use super::schema;
 use super::units::StatutoryUnits;
+use super::{NAMESPACE, schema};
 use crate::customs::formats::FormatError;
 use crate::customs::formats::field_paths::field_at;
 use crate::customs::records::Regime;
