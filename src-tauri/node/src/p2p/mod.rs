@@ -13,7 +13,7 @@ mod validators;
 
 pub use documents::ChunkRequest;
 
-use crate::error::NodeError;
+use crate::error::{NodeError, Result};
 use crate::exchange::Contact;
 use crate::membership::ValidatorDescriptor;
 use crate::private::attachments::AttachmentIndex;
@@ -69,7 +69,7 @@ impl Network {
     ///
     /// # Errors
     /// If the address is in use, or threads or sockets cannot be created.
-    pub fn start(node: &Arc<Node>, membership: NetworkConfig) -> Result<Self, NodeError> {
+    pub fn start(node: &Arc<Node>, membership: NetworkConfig) -> Result<Self> {
         let key = membership.key.public();
         let contacts = Arc::new(Contacts::default());
         let validators = Arc::new(ValidatorDirectory::new(key, membership.validators.clone()));
@@ -133,7 +133,7 @@ impl Network {
     ///
     /// # Errors
     /// If the peer book is full.
-    pub fn set_validators(&self, descriptors: &[ValidatorDescriptor]) -> Result<(), NodeError> {
+    pub fn set_validators(&self, descriptors: &[ValidatorDescriptor]) -> Result<()> {
         let others = descriptors.iter().filter(|validator| validator.node != self.key);
         for validator in others.filter(|validator| !self.validators.is_known(validator)) {
             invite(&self.transport, validator.node, &validator.addresses)?;
@@ -174,7 +174,7 @@ impl Network {
     ///
     /// # Errors
     /// If they do not fit in the peer book.
-    pub fn set_contacts(&self, contacts: Vec<Contact>) -> Result<(), NodeError> {
+    pub fn set_contacts(&self, contacts: Vec<Contact>) -> Result<()> {
         for contact in &contacts {
             invite(&self.transport, contact.node, &contact.addresses)?;
         }
@@ -223,7 +223,7 @@ impl Network {
     ///
     /// # Errors
     /// If the address is in use or no socket can be created.
-    pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), NodeError> {
+    pub fn listen(&self, at: Option<SocketAddr>) -> Result<()> {
         Ok(self.transport.listen(at)?)
     }
 
@@ -279,7 +279,7 @@ impl Drop for Network {
 }
 
 /// Adds a configured peer to the book, evicting unknown peers if it is full.
-fn invite(net: &Transport, node: PublicKey, addresses: &[Address]) -> Result<(), NodeError> {
+fn invite(net: &Transport, node: PublicKey, addresses: &[Address]) -> Result<()> {
     net.book()
         .invite(node, addresses, Instant::now())
         .map_err(|error| NodeError::Unknown(error.to_string()))

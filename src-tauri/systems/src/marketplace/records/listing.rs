@@ -1,7 +1,7 @@
 //! Record bodies for listings, product claims and certificates.
 
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Violation, owned_by, require};
+use crate::shared::context::{AccessSet, Result, owned_by, require};
 use crate::shared::goods::LocalText;
 use crate::shared::record_body::{RecordBody, own_subject};
 use crate::shared::state_parts::number;
@@ -27,7 +27,7 @@ pub struct Operator {
 }
 
 impl Operator {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.name, 1, 200, "name")?;
         check::text(&self.address, 1, 300, "address")?;
         check::country(&self.country, "country")?;
@@ -56,7 +56,7 @@ pub struct Identifiers {
 
 impl Identifiers {
     /// Checks the lengths. Customs lines use the same identifiers.
-    pub(crate) fn validate(&self) -> Result<(), Violation> {
+    pub(crate) fn validate(&self) -> Result<()> {
         check::optional_text(self.merchant.as_ref(), 1, 128, "merchant")?;
         check::optional_text(self.manufacturer.as_ref(), 1, 64, "manufacturer")?;
         check::optional_text(self.standard.as_ref(), 1, 128, "standard")
@@ -157,7 +157,7 @@ pub struct Page {
 }
 
 impl Page {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check_long_text(self.text.as_ref(), "text")?;
         check::optional_text(self.brand.as_ref(), 1, 60, "brand")?;
         check::optional_text(self.brand_owner.as_ref(), 1, 200, "brand_owner")?;
@@ -187,7 +187,7 @@ impl Page {
     }
 }
 
-fn check_claims(claims: &[Claim]) -> Result<(), Violation> {
+fn check_claims(claims: &[Claim]) -> Result<()> {
     check::list(claims, 0, 12, "claims")?;
     for (i, claim) in claims.iter().enumerate() {
         check::local_text(&claim.text, 200, &format!("claims.{i}.text"))?;
@@ -198,7 +198,7 @@ fn check_claims(claims: &[Claim]) -> Result<(), Violation> {
     Ok(())
 }
 
-fn check_materials(materials: &[Material]) -> Result<(), Violation> {
+fn check_materials(materials: &[Material]) -> Result<()> {
     check::list(materials, 0, 12, "materials")?;
     for (i, material) in materials.iter().enumerate() {
         check::local_text(&material.name, 50, &format!("materials.{i}.name"))?;
@@ -208,7 +208,7 @@ fn check_materials(materials: &[Material]) -> Result<(), Violation> {
     require(sum <= 100, "marketplace.materials", "materials").map_err(|violation| violation.with("sum", sum))
 }
 
-fn check_long_text(text: Option<&LocalText>, field: &str) -> Result<(), Violation> {
+fn check_long_text(text: Option<&LocalText>, field: &str) -> Result<()> {
     text.map_or(Ok(()), |text| check::local_text(text, 1000, field))
 }
 
@@ -226,18 +226,18 @@ pub struct Listed {
 
 impl Listed {
     /// `listing:AUTHOR:NUMBER`, the number being that of the product.
-    pub(crate) fn subject(&self, author: &Party) -> Result<Subject, Violation> {
+    pub(crate) fn subject(&self, author: &Party) -> Result<Subject> {
         own_subject("listing", author, &number(&self.product))
     }
 }
 
 impl RecordBody for Listed {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.product, &["product"], "product")?;
         self.page.validate().map_err(|violation| violation.with_prefix("page"))
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require_owner(&self.product, author, "product")?;
         access.creates(self.subject(author)?);
         // The product records its listing, so that a recall propagates to it.
@@ -259,12 +259,12 @@ pub struct ListingChanged {
 }
 
 impl RecordBody for ListingChanged {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.listing, &["listing"], "listing")?;
         self.page.validate().map_err(|violation| violation.with_prefix("page"))
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require_owner(&self.listing, author, "listing")?;
         access.exclusive(&self.listing);
         access.reads(&own_subject("product", author, &number(&self.listing))?);
@@ -283,11 +283,11 @@ pub struct ListingEnded {
 }
 
 impl RecordBody for ListingEnded {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.listing, &["listing"], "listing")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require_owner(&self.listing, author, "listing")?;
         access.exclusive(&self.listing);
         Ok(())
@@ -325,7 +325,7 @@ pub struct Certified {
 }
 
 impl RecordBody for Certified {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check::text(&self.standard, 1, 100, "standard")?;
         check::list(&self.scope, 1, 16, "scope")?;
@@ -346,7 +346,7 @@ impl RecordBody for Certified {
         )
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require(self.holder != *author, "marketplace.certificate-own", "holder")?;
         access.creates(own_subject("certificate", author, &self.number)?);
         // Written like an inspection, so the goods' history shows the certificate.
@@ -367,12 +367,12 @@ pub struct CertificateRevoked {
 }
 
 impl RecordBody for CertificateRevoked {
-    fn validate(&self) -> Result<(), Violation> {
+    fn validate(&self) -> Result<()> {
         check::subject(&self.certificate, &["certificate"], "certificate")?;
         check::text(&self.reason, 1, 500, "reason")
     }
 
-    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require_owner(&self.certificate, author, "certificate")?;
         access.exclusive(&self.certificate);
         Ok(())
@@ -384,6 +384,6 @@ impl RecordBody for CertificateRevoked {
 }
 
 /// Requires the author to own the subject, which the subject's name shows without any state.
-fn require_owner(subject: &Subject, author: &Party, field: &str) -> Result<(), Violation> {
+fn require_owner(subject: &Subject, author: &Party, field: &str) -> Result<()> {
     require(owned_by(subject, author), "shared.not-yours", field)
 }

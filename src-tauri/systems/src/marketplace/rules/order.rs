@@ -5,7 +5,7 @@ use crate::marketplace::records::{
     Accepted, Change, ChangeAnswered, ChangeOffered, Confirmed, OrderEntered, Ordered, Quoted, Received, ReceivedLine,
 };
 use crate::marketplace::state::{OrderStage, OrderState, change_hash, line_bytes, stored_terms};
-use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Quantity, Unit};
 use crate::shared::order_terms::Line;
 use crate::shared::record_body::own_subject;
@@ -25,7 +25,7 @@ const MAX_BUYER_SHIPMENTS: usize = 2;
 /// The stages in which goods can be received and returned; goods in transit still arrive after a cancellation.
 pub(super) const FULFILMENT_STAGES: &[OrderStage] = &[OrderStage::Agreed, OrderStage::Cancelled];
 
-pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::Enquired(record) => check_lines(&record.lines, "lines", ctx),
         Payload::Quoted(record) => check_quoted(meta, record, ctx),
@@ -43,7 +43,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 }
 
 /// Looks up the state of the order that a record refers to.
-pub(super) fn order_state<'a>(subject: &Subject, field: &str, ctx: &Context<'a>) -> Result<&'a OrderState, Violation> {
+pub(super) fn order_state<'a>(subject: &Subject, field: &str, ctx: &Context<'a>) -> Result<&'a OrderState> {
     match ctx.existing(subject, field)? {
         State::Order(order) => Ok(order),
         _ => Err(Violation::subject_type(field)),
@@ -59,21 +59,21 @@ pub(super) fn acts_for(party: &Party, side: &PartyRef, order: &OrderState) -> bo
     is_party(side, party) || (matches!(side, PartyRef::Partner(_)) && is_participant(party, order))
 }
 
-pub(super) fn require_seller(meta: &RecordMeta<'_>, order: &OrderState) -> Result<(), Violation> {
+pub(super) fn require_seller(meta: &RecordMeta<'_>, order: &OrderState) -> Result<()> {
     let sells = acts_for(meta.party, &order.seller, order);
     require(sells, "marketplace.not-seller", "order")
 }
 
-pub(super) fn require_buyer(meta: &RecordMeta<'_>, order: &OrderState) -> Result<(), Violation> {
+pub(super) fn require_buyer(meta: &RecordMeta<'_>, order: &OrderState) -> Result<()> {
     let buys = acts_for(meta.party, &order.buyer, order);
     require(buys, "marketplace.not-buyer", "order")
 }
 
-fn require_participant(meta: &RecordMeta<'_>, order: &OrderState, field: &str) -> Result<(), Violation> {
+fn require_participant(meta: &RecordMeta<'_>, order: &OrderState, field: &str) -> Result<()> {
     require(is_participant(meta.party, order), "marketplace.stranger", field)
 }
 
-pub(super) fn require_stage(order: &OrderState, stages: &[OrderStage]) -> Result<(), Violation> {
+pub(super) fn require_stage(order: &OrderState, stages: &[OrderStage]) -> Result<()> {
     if stages.contains(&order.stage) {
         return Ok(());
     }
@@ -82,12 +82,7 @@ pub(super) fn require_stage(order: &OrderState, stages: &[OrderStage]) -> Result
 }
 
 /// The index of a product's line; `amount` must be in the ordered unit.
-pub(super) fn line_index(
-    order: &OrderState,
-    product: &Subject,
-    amount: &Quantity,
-    field: &str,
-) -> Result<usize, Violation> {
+pub(super) fn line_index(order: &OrderState, product: &Subject, amount: &Quantity, field: &str) -> Result<usize> {
     let index = order.line_index(product);
     let index = index.ok_or_else(|| Violation::new("marketplace.not-ordered", field))?;
     let same = order.lines[index].quantity.unit == amount.unit;
@@ -95,7 +90,7 @@ pub(super) fn line_index(
 }
 
 /// Checks that quantities use the product's unit (or both are units of mass) and that the lines fit in the state.
-fn check_lines(lines: &[Line], field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_lines(lines: &[Line], field: &str, ctx: &Context<'_>) -> Result<()> {
     for (i, line) in lines.iter().enumerate() {
         let field = format!("{field}.{i}.quantity");
         let (unit, facts) = (line.quantity.unit, ctx.existing(&line.product, &field)?.product());
@@ -106,7 +101,7 @@ fn check_lines(lines: &[Line], field: &str, ctx: &Context<'_>) -> Result<(), Vio
     require(line_bytes(lines) <= MAX_LINE_BYTES, "marketplace.order-full", field)
 }
 
-fn check_quoted(meta: &RecordMeta<'_>, record: &Quoted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_quoted(meta: &RecordMeta<'_>, record: &Quoted, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_seller(meta, order)?;
     // A seller may answer an order with a counter-quotation.
@@ -117,7 +112,7 @@ fn check_quoted(meta: &RecordMeta<'_>, record: &Quoted, ctx: &Context<'_>) -> Re
     check_lines(&record.lines, "lines", ctx)
 }
 
-fn check_ordered(meta: &RecordMeta<'_>, record: &Ordered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_ordered(meta: &RecordMeta<'_>, record: &Ordered, ctx: &Context<'_>) -> Result<()> {
     let unexpired = record.until.is_none_or(|until| until > ctx.time);
     require(unexpired, "marketplace.offer-over", "until")?;
     let Some(quotation) = record.quotation else {
@@ -139,12 +134,12 @@ fn check_ordered(meta: &RecordMeta<'_>, record: &Ordered, ctx: &Context<'_>) -> 
 }
 
 /// Requires that the offer has no expiry or has not expired.
-fn require_unexpired(order: &OrderState, field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
+fn require_unexpired(order: &OrderState, field: &str, ctx: &Context<'_>) -> Result<()> {
     let open = order.until.is_none_or(|until| ctx.time <= until);
     require(open, "marketplace.offer-over", field)
 }
 
-fn check_accepted(meta: &RecordMeta<'_>, record: &Accepted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_accepted(meta: &RecordMeta<'_>, record: &Accepted, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_seller(meta, order)?;
     require_stage(order, &[OrderStage::Ordered])?;
@@ -153,7 +148,7 @@ fn check_accepted(meta: &RecordMeta<'_>, record: &Accepted, ctx: &Context<'_>) -
     require(order.prices == record.prices, "marketplace.prices", "prices")
 }
 
-fn check_declined(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_declined(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(subject, "order", ctx)?;
     require_participant(meta, order, "order")?;
     if order.stage != OrderStage::Agreed {
@@ -166,7 +161,7 @@ fn check_declined(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -
     require(counted, "marketplace.uncounted", "order")
 }
 
-fn check_entered(meta: &RecordMeta<'_>, record: &OrderEntered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_entered(meta: &RecordMeta<'_>, record: &OrderEntered, ctx: &Context<'_>) -> Result<()> {
     let author = PartyRef::Party(*meta.party);
     let other = match (record.buyer == author, record.seller == author) {
         (true, _) => &record.seller,
@@ -181,7 +176,7 @@ fn check_entered(meta: &RecordMeta<'_>, record: &OrderEntered, ctx: &Context<'_>
     check_lines(&record.lines, "lines", ctx)
 }
 
-fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     let open = order.awaiting.iter().find(|open| open.record == record.record);
     let is_author = open.is_some_and(|open| ctx.is_same_party(meta.party, &open.who));
@@ -191,7 +186,7 @@ fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>)
 }
 
 /// A change cannot remove received goods, and lines cannot change while a return is open.
-fn require_received_goods_retained(order: &OrderState, change: &Change, field: &str) -> Result<(), Violation> {
+fn require_received_goods_retained(order: &OrderState, change: &Change, field: &str) -> Result<()> {
     let allowed = match change {
         Change::Lines(lines) => {
             let mut received_amount = order
@@ -213,12 +208,7 @@ fn require_received_goods_retained(order: &OrderState, change: &Change, field: &
 
 /// Rejects changes that add obligations for a past deadline, which would make the seller late retroactively and its
 /// guarantor liable.
-fn require_feasible_deadline(
-    order: &OrderState,
-    change: &Change,
-    field: &str,
-    ctx: &Context<'_>,
-) -> Result<(), Violation> {
+fn require_feasible_deadline(order: &OrderState, change: &Change, field: &str, ctx: &Context<'_>) -> Result<()> {
     let agreed = &order.delivery;
     let increases = |line: &Line| {
         order.line_index(&line.product).is_none_or(|index| {
@@ -240,7 +230,7 @@ fn require_feasible_deadline(
     require(allowed, "marketplace.day-passed", field)
 }
 
-fn check_change_offered(meta: &RecordMeta<'_>, record: &ChangeOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_change_offered(meta: &RecordMeta<'_>, record: &ChangeOffered, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_participant(meta, order, "order")?;
     require_stage(order, &[OrderStage::Agreed])?;
@@ -253,7 +243,7 @@ fn check_change_offered(meta: &RecordMeta<'_>, record: &ChangeOffered, ctx: &Con
     require_feasible_deadline(order, &record.change, "change", ctx)
 }
 
-fn check_change_answered(meta: &RecordMeta<'_>, record: &ChangeAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_change_answered(meta: &RecordMeta<'_>, record: &ChangeAnswered, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_participant(meta, order, "order")?;
     require_stage(order, &[OrderStage::Agreed])?;
@@ -272,7 +262,7 @@ fn check_change_answered(meta: &RecordMeta<'_>, record: &ChangeAnswered, ctx: &C
 }
 
 /// Only the two sides may link a shipment to an order; otherwise a third party could report its goods as arrived.
-fn check_shipment_planned(meta: &RecordMeta<'_>, record: &ShipmentPlanned, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_shipment_planned(meta: &RecordMeta<'_>, record: &ShipmentPlanned, ctx: &Context<'_>) -> Result<()> {
     for (i, subject) in record.orders.iter().flatten().enumerate() {
         let field = format!("orders.{i}");
         let order = order_state(subject, &field, ctx)?;
@@ -297,7 +287,7 @@ fn check_shipment_planned(meta: &RecordMeta<'_>, record: &ShipmentPlanned, ctx: 
     Ok(())
 }
 
-fn check_received(meta: &RecordMeta<'_>, record: &Received, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_received(meta: &RecordMeta<'_>, record: &Received, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_buyer(meta, order)?;
     require_stage(order, FULFILMENT_STAGES)?;
