@@ -72,7 +72,6 @@ pub struct ValidatorChange {
     #[ts(type = "string")]
     pub party: Party,
     /// Its weight, 1–1,000,000; 0 takes it out of the set.
-    #[ts(type = "number")]
     pub weight: u64,
     /// The endpoint of a validator that joins the set or becomes reachable. It appears in the record only, not in the
     /// state.

@@ -49,7 +49,6 @@ pub struct ValidatorView {
     /// did:key of the party that runs it.
     pub party: String,
     /// Weight.
-    #[ts(type = "number")]
     pub weight: u64,
 }
 
@@ -69,13 +68,10 @@ pub struct ProposalView {
     /// did:keys of the operators against it.
     pub no: Vec<String>,
     /// Weight of those for it; it passes with more than two thirds of `weight`.
-    #[ts(type = "number")]
     pub yes_weight: u64,
     /// Weight of those against it.
-    #[ts(type = "number")]
     pub no_weight: u64,
     /// Weight of the set in force.
-    #[ts(type = "number")]
     pub weight: u64,
     /// Last witnessed time at which it can be voted on.
     pub until: String,
@@ -96,7 +92,6 @@ pub struct OffenceView {
     /// The kind of message signed twice.
     pub kind: OffenceKind,
     /// Height voted on.
-    #[ts(type = "number")]
     pub height: u64,
     /// Round voted in.
     pub round: u32,

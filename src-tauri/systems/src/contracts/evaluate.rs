@@ -75,7 +75,6 @@ pub enum Step {
     /// Customs held the goods, and that time is excluded.
     Held {
         /// The duration of the holds.
-        #[ts(type = "number")]
         minutes: i64,
         /// The hold was still open at the time of evaluation, so the clock is paused.
         still: bool,

@@ -44,19 +44,14 @@ const MAX_CURVE_STEPS: u16 = 1_000;
 #[ts(rename = "PromisedTrade")]
 pub struct Trade {
     /// The value of one trade, above 0.
-    #[ts(type = "number")]
     pub worth: i64,
     /// The cost of performing.
-    #[ts(type = "number")]
     pub cost: i64,
     /// The discount rate per period, in millionths, 1 – 100,000,000.
-    #[ts(type = "number")]
     pub discount: i64,
     /// Chance to be in business next period, in millionths, 1 – 1,000,000.
-    #[ts(type = "number")]
     pub survival: i64,
     /// Chance that a breach is detected, in millionths, 1 – 1,000,000.
-    #[ts(type = "number")]
     pub detection: i64,
 }
 
@@ -66,10 +61,8 @@ pub struct DepositProposal {
     /// Whether the promise is honoured without a deposit.
     pub keeps: bool,
     /// The discount rate below which no deposit is needed, in millionths; there is no such rate if this is not above 0.
-    #[ts(type = "number")]
     pub threshold: i64,
     /// The smallest sufficient deposit, in the unit of the trade; 0 if none is needed.
-    #[ts(type = "number")]
     pub deposit: i64,
     /// An explanation for the user.
     pub explanation: LocalText,
@@ -149,10 +142,8 @@ pub enum CurveParameter {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct DepositPoint {
     /// The value of the varied parameter.
-    #[ts(type = "number")]
     pub at: i64,
     /// The smallest sufficient deposit.
-    #[ts(type = "number")]
     pub deposit: i64,
 }
 

@@ -68,7 +68,7 @@ pub struct CreditAnswered {
     pub consent: bool,
     /// Height as of which the report was made, so that the inquirer can recompute it; only with consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
+    #[ts(optional)]
     pub as_of: Option<u64>,
 }
 

@@ -27,7 +27,6 @@ pub struct CreditFileView {
     /// The party that it describes.
     pub party: String,
     /// The number of its invoices that both sides confirm as paid.
-    #[ts(type = "number")]
     pub settled: u64,
     /// The time of its first binding order.
     pub since: Option<String>,
@@ -61,7 +60,6 @@ pub struct InquiryView {
     /// The record with the sealed report.
     pub report: Option<String>,
     /// Height as of which the report was made.
-    #[ts(type = "number | null")]
     pub as_of: Option<u64>,
 }
 
@@ -137,7 +135,6 @@ pub struct FinanceView {
     /// Their newest offers; only the accepted one after acceptance.
     pub offers: Vec<FinanceOfferView>,
     /// Started days of arrears.
-    #[ts(type = "number")]
     pub arrears: i64,
 }
 

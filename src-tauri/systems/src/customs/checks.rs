@@ -52,7 +52,6 @@ pub enum FindingLevel {
 #[ts(optional_fields)]
 pub struct Finding {
     /// Which check found it: one of [`CHECKS`].
-    #[ts(type = "string")]
     pub check: &'static str,
     /// Its severity.
     pub level: FindingLevel,

@@ -27,11 +27,10 @@ pub struct Consignment {
     /// How value added tax is paid, by its procedure code: `F48` with the purchase (IOSS), `F49` to the carrier, `F53` at the border.
     pub vat: String,
     /// Freight and insurance.
-    #[ts(type = "number")]
     pub freight: i64,
     /// The part of the freight incurred inside the EU; it bears VAT but no duty.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
+    #[ts(optional)]
     pub inland: Option<i64>,
     /// Packages.
     pub packages: u32,
@@ -53,7 +52,6 @@ pub struct Goods {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub origin: Option<String>,
     /// The value of the line without freight.
-    #[ts(type = "number")]
     pub value: i64,
     /// The ordinary rate of duty, if the user knows it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -71,7 +69,6 @@ pub struct Charge {
     pub amount: Option<i64>,
     /// For how many items or packages, where it is counted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
     pub count: Option<usize>,
     /// At which rate, where it is a share.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -95,15 +92,12 @@ pub struct Charge {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct LandedCost {
     /// The goods.
-    #[ts(type = "number")]
     pub goods: i64,
     /// Freight and insurance.
-    #[ts(type = "number")]
     pub freight: i64,
     /// Duty, tax, fees.
     pub charges: Vec<Charge>,
     /// The sum of all known amounts.
-    #[ts(type = "number")]
     pub total: i64,
     /// Whether every amount is known; otherwise the total is a lower bound.
     pub complete: bool,

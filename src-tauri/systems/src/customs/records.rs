@@ -49,10 +49,8 @@ pub struct FilingLine {
     /// The quantity.
     pub quantity: Quantity,
     /// Net mass in grams.
-    #[ts(type = "number")]
     pub net_grams: i64,
     /// Gross mass in grams.
-    #[ts(type = "number")]
     pub gross_grams: i64,
     /// Additional procedure codes, as `F48`, `F49`, `F53`; sorted, 0–9.
     pub procedures: Vec<String>,
@@ -115,10 +113,8 @@ pub struct Declaration {
     /// Number of the transport document, unique for each consignment; 1–70 code points.
     pub transport_document: String,
     /// Packages, 1–100,000.
-    #[ts(type = "number")]
     pub packages: u32,
     /// Gross mass of all of it in grams.
-    #[ts(type = "number")]
     pub gross_grams: i64,
     /// 1–40.
     pub lines: Vec<FilingLine>,

@@ -48,10 +48,8 @@ pub struct FilingClockView {
     /// When both the goods and their declaration were available to the authority.
     pub since: String,
     /// Minutes since then, until the final decision.
-    #[ts(type = "number")]
     pub waited: i64,
     /// Minutes for which the goods were inspected, held or detained.
-    #[ts(type = "number")]
     pub held: i64,
 }
 

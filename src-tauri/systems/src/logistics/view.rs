@@ -99,7 +99,6 @@ pub struct CustodyView {
     /// When.
     pub at: EventTime,
     /// How many packages.
-    #[ts(type = "number")]
     pub packages: u32,
     /// Only one side has signed the transfer.
     pub single_sourced: bool,
@@ -121,7 +120,6 @@ pub struct OfferView {
     /// When.
     pub at: EventTime,
     /// How many packages.
-    #[ts(type = "number")]
     pub packages: u32,
 }
 

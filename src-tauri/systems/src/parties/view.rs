@@ -33,12 +33,10 @@ pub struct MandateView {
     /// Kinds it may sign.
     pub kinds: Vec<String>,
     /// Height of the record that granted it.
-    #[ts(type = "number")]
     pub from: u64,
     /// Witnessed time until which it is valid.
     pub until: Option<String>,
     /// Height from which on it is revoked.
-    #[ts(type = "number | null")]
     pub revoked: Option<u64>,
     /// Records it signed since then are suspect.
     pub suspected_since: Option<String>,

@@ -73,7 +73,6 @@ pub enum Unit {
 #[serde(deny_unknown_fields)]
 pub struct Quantity {
     /// The digits, without the point.
-    #[ts(type = "number")]
     pub value: i64,
     /// The number of decimal places.
     pub scale: u8,
@@ -169,10 +168,8 @@ pub struct Place {
 #[serde(deny_unknown_fields)]
 pub struct Point {
     /// −90,000,000 … 90,000,000, north positive.
-    #[ts(type = "number")]
     pub lat_e6: i64,
     /// −180,000,000 … 180,000,000, east positive.
-    #[ts(type = "number")]
     pub lon_e6: i64,
 }
 

@@ -60,7 +60,6 @@ pub fn minor_digits(currency: &str) -> u8 {
 #[serde(deny_unknown_fields)]
 pub struct Money {
     /// In minor units of the currency: cents, fen.
-    #[ts(type = "number")]
     pub amount: i64,
     /// ISO 4217 code.
     pub currency: String,
@@ -73,10 +72,8 @@ pub struct Prices {
     /// ISO 4217 code.
     pub currency: String,
     /// Freight and insurance that the buyer pays in addition to the goods, in minor units.
-    #[ts(type = "number")]
     pub freight: i64,
     /// For each line of the record the price of the whole line, in minor units.
-    #[ts(type = "Array<number>")]
     pub lines: Vec<i64>,
 }
 

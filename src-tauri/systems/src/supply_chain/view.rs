@@ -26,7 +26,6 @@ pub struct ProductView {
     /// Unit.
     pub unit: Unit,
     /// Net mass of one unit in grams.
-    #[ts(type = "number | null")]
     pub net_grams: Option<i64>,
     /// HS code, 6 digits.
     pub hs: Option<String>,
@@ -76,7 +75,6 @@ pub struct LotView {
     /// Shipments it was packed into, with amounts.
     pub shipments: Vec<AmountView>,
     /// The number of items serialised from it.
-    #[ts(type = "number")]
     pub items: u64,
     /// Its own open recalls; those of its product and inputs are found through the trace.
     pub recalls: Vec<RecallView>,
@@ -112,7 +110,6 @@ pub struct SerialView {
     /// Inspections, newest first.
     pub inspections: Vec<InspectionView>,
     /// How many parties claim the same public code (more than one: a copied label).
-    #[ts(type = "number")]
     pub claims: u64,
 }
 

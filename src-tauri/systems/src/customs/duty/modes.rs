@@ -16,7 +16,7 @@ pub struct Sale {
     pub online: bool,
     /// The value of the goods, in fen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
+    #[ts(optional)]
     pub fen: Option<i64>,
 }
 

@@ -23,7 +23,6 @@ pub struct HandoverOffered {
     /// When.
     pub at: EventTime,
     /// How many packages are handed over.
-    #[ts(type = "number")]
     pub packages: u32,
     /// Condition of the goods, 1–500 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -63,7 +62,6 @@ pub struct HandoverAccepted {
     /// When.
     pub at: EventTime,
     /// How many packages were counted; fewer than offered needs a remark.
-    #[ts(type = "number")]
     pub packages: u32,
     /// Remark on any discrepancy, 1–500 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -134,7 +132,6 @@ pub struct CustodyStated {
     /// When.
     pub at: EventTime,
     /// How many packages.
-    #[ts(type = "number")]
     pub packages: u32,
 }
 

@@ -102,7 +102,6 @@ pub struct Delivered {
     /// When.
     pub at: EventTime,
     /// How many packages.
-    #[ts(type = "number")]
     pub packages: u32,
 }
 

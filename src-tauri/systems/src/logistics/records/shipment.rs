@@ -205,7 +205,7 @@ pub struct Cargo {
     pub packages: u32,
     /// Gross mass of all of them in grams.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
+    #[ts(optional)]
     pub gross_grams: Option<i64>,
 }
 
@@ -237,7 +237,7 @@ pub struct Package {
     pub contents: Vec<Content>,
     /// Gross mass in grams.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
+    #[ts(optional)]
     pub gross_grams: Option<i64>,
 }
 

@@ -70,7 +70,6 @@ pub struct Material {
     /// Name, such as "cotton"; at most 50 code points per language.
     pub name: LocalText,
     /// Its share of the mass, 1–100.
-    #[ts(type = "number")]
     pub percent: u8,
 }
 
@@ -137,7 +136,6 @@ pub struct Page {
     pub materials: Vec<Material>,
     /// Gross mass of one unit in grams, packing included; not less than its net mass.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
     pub gross_grams: Option<i64>,
     /// Pictures, 0–8.
     pub pictures: Vec<Picture>,

@@ -32,7 +32,6 @@ pub struct ListingView {
     /// Unit it is counted in.
     pub unit: Option<Unit>,
     /// Net mass of one unit in grams.
-    #[ts(type = "number | null")]
     pub net_grams: Option<i64>,
     /// The seller.
     pub seller: String,

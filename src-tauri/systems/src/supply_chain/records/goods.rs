@@ -35,7 +35,6 @@ pub struct ProductDefined {
     pub unit: Unit,
     /// Net mass of one unit in grams, when the unit is not a mass; lets the mass balance of processing be checked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
     pub net_grams: Option<i64>,
     /// Harmonized System code, 6 digits (HS 2022).
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -119,7 +118,6 @@ pub struct LotMade {
     pub quantity: Quantity,
     /// Net mass of the whole lot in grams, when the quantity is not a mass; lets the mass balance of processing be checked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
     pub net_grams: Option<i64>,
     /// Where.
     pub place: Place,
@@ -191,7 +189,6 @@ impl RecordBody for LotMade {
 #[serde(deny_unknown_fields)]
 pub struct Serials {
     /// How many, 1–1,000,000.
-    #[ts(type = "number")]
     pub count: u64,
     /// The root.
     #[ts(type = "string")]
@@ -365,7 +362,7 @@ pub struct LotOutput {
     pub quantity: Quantity,
     /// Net mass of the whole output in grams, when the quantity is not a mass; without it that of the product counts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "number")]
+    #[ts(optional)]
     pub net_grams: Option<i64>,
 }
 
