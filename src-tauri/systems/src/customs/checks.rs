@@ -233,6 +233,11 @@ impl FindingDraft {
         self.with_text(name, LocalText::in_all_languages(&value.to_string()))
     }
 
+    /// Adds the number of the line at index `at`.
+    fn with_line(&mut self, number: Option<u32>, at: usize) -> &mut Self {
+        self.with("line", pairs::line_number(number, at))
+    }
+
     /// Adds an amount, mass or quantity. German gets a decimal comma, since 1.250 kg would read as more than a tonne.
     fn with_figure(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
         let mut text = LocalText::in_all_languages(&value.to_string());

@@ -1,6 +1,5 @@
 //! Checks certificates: those that the goods require, those that the declaration lists, and those that it omits.
 
-use super::pairs::line_number;
 use super::text::{contains_phrase, tokenize};
 use super::{Checker, DeclarationContext};
 use crate::customs::packs::CertificateNeeded;
@@ -31,7 +30,7 @@ pub(super) fn check_required(
                 checker
                     .missing("certificate.missing", format!("declaration.lines.{at}.certificates"))
                     .rule_id(&need.rule.id)
-                    .with("line", line_number(line.number, at))
+                    .with_line(line.number, at)
                     .with_text("needed", need.name.clone());
             }
         }
@@ -74,7 +73,7 @@ pub(super) fn check_listed(
                 checker
                     .contradiction(message_key, format!("declaration.lines.{at}.certificates.{place}"))
                     .against(format!("certificates.{which}"))
-                    .with("line", line_number(line.number, at))
+                    .with_line(line.number, at)
                     .with("certificate", label);
             }
         }
@@ -110,7 +109,7 @@ pub(super) fn check_omitted(
             let name = certificate.standard.as_ref().or(certificate.number.as_ref());
             draft
                 .against(format!("certificates.{which}"))
-                .with("line", line_number(line.number, at))
+                .with_line(line.number, at)
                 .with("certificate", name.map_or("", String::as_str));
         }
     }

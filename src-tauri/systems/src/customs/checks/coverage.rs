@@ -1,7 +1,7 @@
 //! Reports the data that a filing could not be compared with, so that a check without findings means both sides were
 //! present and agree.
 
-use super::pairs::{amounts, convert_quantity, line_number, sum_quantities};
+use super::pairs::{amounts, convert_quantity, sum_quantities};
 use super::{Checker, Finding};
 use crate::customs::trade_documents::{DeclarationDocument, TradeDocuments};
 
@@ -60,7 +60,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
                     "certificate.unknown",
                     format!("declaration.lines.{at}.certificates.{place}"),
                 )
-                .with("line", line_number(line.number, at));
+                .with_line(line.number, at);
         }
     }
 }
@@ -82,7 +82,7 @@ fn check_value_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
             if !priced || line.total.is_none() {
                 checker
                     .missing("amount.no-line", format!("declaration.lines.{at}.total"))
-                    .with("line", line_number(line.number, at));
+                    .with_line(line.number, at);
             }
         }
     }
@@ -101,12 +101,12 @@ fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
         if both.is_none_or(|((quantity, unit), _)| convert_quantity(quantity, unit, line.unit.as_deref()).is_none()) {
             checker
                 .warning("quantity.uncompared", format!("declaration.lines.{at}.quantity"))
-                .with("line", line_number(line.number, at));
+                .with_line(line.number, at);
         }
         if line.origin.is_none() || same().next().is_none() || same().any(|goods| goods.origin.is_none()) {
             checker
                 .warning("origin.uncompared", format!("declaration.lines.{at}.origin"))
-                .with("line", line_number(line.number, at));
+                .with_line(line.number, at);
         }
     }
 }

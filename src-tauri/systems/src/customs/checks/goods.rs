@@ -203,9 +203,7 @@ fn check_origin(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pa
                 None => continue,
             },
         };
-        draft
-            .with("line", line_number(line.number, *at))
-            .with_country("declared", declared);
+        draft.with_line(line.number, *at).with_country("declared", declared);
     }
 }
 
@@ -224,7 +222,7 @@ fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) 
                         format!("declaration.lines.{at}.measures.{place}.quantity"),
                     )
                     .against(format!("declaration.lines.{at}.quantity"))
-                    .with("line", line_number(line.number, at))
+                    .with_line(line.number, at)
                     .with_figure("one", one)
                     .with_figure("other", other)
                     .with("unit", unit);

@@ -62,7 +62,7 @@ fn check_tariff_digits(checker: &mut Checker<'_>, case: DeclarationContext<'_>) 
             checker
                 .missing("tariff.digits", format!("declaration.lines.{at}.tariff"))
                 .rule_id(rule)
-                .with("line", line_number(line.number, at))
+                .with_line(line.number, at)
                 .with("code", code)
                 .with("found", found)
                 .with("least", least);
