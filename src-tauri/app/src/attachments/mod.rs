@@ -74,7 +74,7 @@ fn lines(
     if all.peek().is_none() {
         return Ok(Vec::new());
     }
-    let (us, cards) = (workspace.identity().party, contacts::contact_cards(workspace)?);
+    let (us, cards) = (workspace.party(), contacts::contact_cards(workspace)?);
     all.map(|attachment| line(workspace, attachments, (&us, &cards), &attachment))
         .collect()
 }
@@ -161,12 +161,7 @@ pub(crate) fn save(
     }
     let path = output_path(workspace, to, &document.name)?;
     write_new_file(&path, &content)?;
-    Ok(GeneratedFile {
-        name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
-        content: String::new(),
-        path: Some(path.display().to_string()),
-        size: saturating_u32(document.size),
-    })
+    Ok(GeneratedFile::saved(&path, document.size))
 }
 
 /// Decrypts a locally stored document that is encrypted to us.

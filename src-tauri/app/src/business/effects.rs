@@ -33,7 +33,7 @@ pub(super) fn party_effect(workspace: &Workspace, code: &str, who: &PartyRef) ->
 
 /// Warns of a delivery date in the past. It is allowed, because trades are often recorded afterwards.
 pub(super) fn past_delivery_warning(workspace: &Workspace, by: Time) -> Option<SigningEffect> {
-    (by < workspace.clock.now()).then(|| effect_message("consequence.delivery-past", []).with_time("by", by))
+    (by < workspace.clock.now()).then(|| effect_message("consequence.delivery-past", []).with_value("by", by))
 }
 
 impl SigningEffect {
@@ -41,11 +41,6 @@ impl SigningEffect {
     pub(super) fn with_value(mut self, name: &str, value: impl ToString) -> Self {
         self.values.insert(name.to_owned(), value.to_string());
         self
-    }
-
-    /// Adds a time argument, unformatted: the UI shows it in the reader's time zone.
-    pub(super) fn with_time(self, name: &str, moment: Time) -> Self {
-        self.with_value(name, moment)
     }
 }
 
@@ -74,10 +69,7 @@ pub(super) fn order_total(workspace: &Workspace, order: &OrderView) -> Result<Op
 
 /// Like [`order_total`], for an order given by subject.
 pub(super) fn order_total_by_subject(workspace: &Workspace, subject: &Subject) -> Result<Option<Money>, UserError> {
-    match load_order(workspace, subject)? {
-        Some(order) => order_total(workspace, &order),
-        None => Ok(None),
-    }
+    load_order(workspace, subject)?.map_or(Ok(None), |order| order_total(workspace, &order))
 }
 
 /// The amount of an invoice, if it is readable.
@@ -86,4 +78,10 @@ pub(super) fn invoice_amount(workspace: &Workspace, invoice: &InvoiceView) -> Re
         Ok(record) => read_private_field(workspace, &record, "amount")?,
         Err(_) => None,
     })
+}
+
+/// The order that a contract belongs to.
+pub(super) fn contract_order(workspace: &Workspace, contract: &Subject) -> Result<Option<Subject>, UserError> {
+    let state = workspace.pending_state(contract)?;
+    Ok(state.and_then(|state| Some(state.contract()?.order.clone())))
 }

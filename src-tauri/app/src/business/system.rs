@@ -2,6 +2,7 @@
 
 use super::pdf_data::PdfData;
 use crate::api::{AwaitedAnswer, PdfKind, SigningEffect, View};
+use crate::core::convert::parse_party;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::records::compose::PrivateValues;
@@ -119,6 +120,16 @@ pub(crate) struct PendingAction {
 }
 
 impl PendingAction {
+    /// An answer awaited between two parties, named as views name them; `None` if a name is not a party's.
+    pub(super) fn between(kind: KindId, by: &str, to: &str, until: Option<&String>) -> Option<Self> {
+        Some(Self {
+            kind,
+            by: parse_party(by)?,
+            to: parse_party(to)?,
+            until: until.cloned(),
+        })
+    }
+
     /// Converts it to the reply type of the detail page.
     pub(crate) fn into_reply(self) -> AwaitedAnswer {
         AwaitedAnswer {

@@ -1,6 +1,5 @@
 //! Writes backups of the open ledger.
 
-use super::convert::saturating_u32;
 use super::logging::logged;
 use super::workspace::Workspace;
 use crate::api::GeneratedFile;
@@ -22,8 +21,7 @@ pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile,
         .filter(char::is_ascii_alphanumeric)
         .collect();
     let kind = if workspace.is_sample() { "sample" } else { "ledger" };
-    let name = format!("{kind}-{stamp}.sealroad-backup");
-    let path = folder.join(&name);
+    let path = folder.join(format!("{kind}-{stamp}.sealroad-backup"));
     logged("backup", || Ok(workspace.node.backup(&path)?))?;
     let data = std::fs::metadata(&path).map_err(|error| UserError::file(&path, &error))?;
     let size = if data.is_dir() {
@@ -31,12 +29,7 @@ pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile,
     } else {
         data.len()
     };
-    Ok(GeneratedFile {
-        name,
-        content: String::new(),
-        path: Some(path.display().to_string()),
-        size: saturating_u32(size),
-    })
+    Ok(GeneratedFile::saved(&path, size))
 }
 
 pub(crate) fn list_folder(folder: &Path) -> Result<Vec<(String, Metadata)>, UserError> {

@@ -1,6 +1,8 @@
 //! Reads and writes files that the user names, with size limits and errors that name the path.
 
+use super::convert::{encode_base64, saturating_u32};
 use super::workspace::Workspace;
+use crate::api::GeneratedFile;
 use crate::error::{ErrorCode, UserError};
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
@@ -123,5 +125,27 @@ fn remove_partial(path: &Path) {
         && error.kind() != std::io::ErrorKind::NotFound
     {
         tracing::warn!(kind = ?error.kind(), "a partly written file could not be removed");
+    }
+}
+
+impl GeneratedFile {
+    /// A file whose content travels in the reply.
+    pub(crate) fn inline(name: String, content: &[u8]) -> Self {
+        Self {
+            name,
+            content: encode_base64(content),
+            path: None,
+            size: saturating_u32(content.len() as u64),
+        }
+    }
+
+    /// A file that has been written to `path`.
+    pub(crate) fn saved(path: &Path, size: u64) -> Self {
+        Self {
+            name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
+            content: String::new(),
+            path: Some(path.display().to_string()),
+            size: saturating_u32(size),
+        }
     }
 }

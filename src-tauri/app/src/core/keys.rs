@@ -22,11 +22,10 @@ pub(crate) const DECRYPTION_KEY: &str = "reading";
 
 /// A party's state with its keys; `None` until it is registered and synced.
 pub(crate) fn party_state(workspace: &Workspace, party: &Party) -> Result<Option<PartyState>, UserError> {
-    let entry = workspace.node.entry(&Subject::party(party))?;
-    Ok(entry.and_then(|entry| match entry.state.as_ref() {
-        State::Party(state) => Some(state.clone()),
+    Ok(match workspace.try_state(&Subject::party(party))?.as_deref() {
+        Some(State::Party(state)) => Some(state.clone()),
         _ => None,
-    }))
+    })
 }
 
 /// This installation's record-signing keys, by keystore name.

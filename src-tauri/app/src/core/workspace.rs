@@ -171,7 +171,22 @@ impl Workspace {
 
     /// The state of a subject, if there is one that can be read.
     pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<systems::State>> {
-        Some(self.node.entry(subject).ok()??.state)
+        self.try_state(subject).ok()?
+    }
+
+    /// The confirmed state of a subject; a failure to read it is an error.
+    pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>, UserError> {
+        Ok(self.node.entry(subject)?.map(|entry| entry.state))
+    }
+
+    /// The state of a subject with the records of the outbox applied.
+    pub(crate) fn pending_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>, UserError> {
+        Ok(self.node.pending_entry(subject)?.map(|entry| entry.state))
+    }
+
+    /// The height of the newest block; 0 before the first.
+    pub(crate) fn height(&self) -> u64 {
+        self.node.head().map_or(0, |head| head.height)
     }
 
     /// Switches the signing identity (sample only).

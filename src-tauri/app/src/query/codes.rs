@@ -1,5 +1,6 @@
 //! Recognises scanned or typed codes, and resolves them to the subjects they identify, most specific first.
 
+use super::recalls;
 use crate::api::UnknownGoods;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
@@ -71,8 +72,7 @@ fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>, Use
     let Ok(code) = code.parse::<Subject>() else {
         return Ok(Vec::new());
     };
-    let entry = workspace.node.entry(&code)?;
-    Ok(match entry.as_ref().map(|entry| &*entry.state) {
+    Ok(match workspace.try_state(&code)?.as_deref() {
         Some(State::Code(code)) => code.claims.iter().map(|claim| claim.subject.clone()).collect(),
         _ => Vec::new(),
     })
@@ -114,8 +114,8 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
 pub(crate) fn recalls(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RecallView>, UserError> {
     let mut recalls = Vec::new();
     for subject in subjects {
-        recalls.extend(crate::query::recalls::direct(workspace, subject)?);
-        let inherited = crate::query::recalls::inherited(workspace, subject)?.into_iter();
+        recalls.extend(recalls::direct(workspace, subject)?);
+        let inherited = recalls::inherited(workspace, subject)?.into_iter();
         recalls.extend(inherited.map(|(_, recall)| recall));
     }
     let mut seen = BTreeSet::new();
@@ -193,7 +193,7 @@ impl ParsedQuery {
             && let Some(entry) = workspace.node.entry(subject)?
         {
             let claim = match &*entry.state {
-                systems::State::Code(code) => code.claims.first(),
+                State::Code(code) => code.claims.first(),
                 _ => None,
             };
             resolved

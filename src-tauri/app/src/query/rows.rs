@@ -9,14 +9,8 @@ use systems::view::Row;
 /// The most recently changed rows of these types.
 pub(crate) fn newest(workspace: &Workspace, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>, UserError> {
     let query = RowQuery {
-        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
-        reader: Some(workspace.party()),
         chip: chip.to_owned(),
-        sort: "at".to_owned(),
-        descending: true,
-        limit,
-        now: workspace.clock.now().to_string(),
-        ..RowQuery::default()
+        ..newest_first(workspace, types, limit)
     };
     Ok(workspace.node.rows(&query)?.rows)
 }
@@ -25,14 +19,8 @@ pub(crate) fn newest(workspace: &Workspace, types: &[&str], chip: &str, limit: u
 /// firm's.
 pub(crate) fn open(workspace: &Workspace, types: &[&str], limit: u32) -> Result<RowPage, UserError> {
     let query = RowQuery {
-        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
-        reader: Some(workspace.party()),
         open: true,
-        sort: "at".to_owned(),
-        descending: true,
-        limit,
-        now: workspace.clock.now().to_string(),
-        ..RowQuery::default()
+        ..newest_first(workspace, types, limit)
     };
     Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?)
 }
@@ -51,4 +39,16 @@ pub(crate) fn newest_created_by(workspace: &Workspace, subject_type: &str, by: &
         ..RowQuery::default()
     };
     Ok(workspace.node.rows(&query)?.rows)
+}
+
+fn newest_first(workspace: &Workspace, types: &[&str], limit: u32) -> RowQuery {
+    RowQuery {
+        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
+        reader: Some(workspace.party()),
+        sort: "at".to_owned(),
+        descending: true,
+        limit,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    }
 }

@@ -2,7 +2,7 @@
 //! (`docs/protocol.md`, section 19).
 
 use super::compose::{self, PrivateValues, SaltedFields};
-use super::subjects::created_subjects;
+use super::subjects::{created_subjects, parse_payload};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
@@ -10,7 +10,6 @@ use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 
 /// The field that forwards the private fields of several other records.
 pub(crate) const ENCLOSED: &str = "enclosed";
@@ -156,7 +155,7 @@ fn forwarded_opening(value: &Value) -> Option<Opening> {
 /// record reads.
 fn forwarded_value(by: &Opening, forwarded: &Opening, find: impl Fn(&Hash) -> Option<Record>) -> Option<Value> {
     let (referrer, origin) = (find(&by.record)?, find(&forwarded.record)?);
-    let payload = Payload::parse(origin.kind(), origin.body_json()).ok()?;
+    let payload = parse_payload(&origin)?;
     let created = created_subjects(&payload, origin.party());
     let about = created.iter().any(|subject| referrer.reads().contains(subject));
     verified_value(forwarded, &origin).filter(|_| about && forwarded.name == by.name)

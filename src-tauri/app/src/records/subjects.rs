@@ -11,7 +11,7 @@ pub(crate) fn created_subjects(payload: &Payload, party: &ledger::Party) -> Vec<
     let creates = access_set
         .writes
         .into_iter()
-        .filter(|write| write.access == systems::Access::Create);
+        .filter(|write| write.access == Access::Create);
     creates.map(|write| write.subject).collect()
 }
 

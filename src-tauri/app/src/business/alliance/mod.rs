@@ -33,7 +33,12 @@ impl BusinessSystem for Alliance {
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        sign_preview::correction_hint(payload)
+        match payload {
+            Payload::MemberVoted(_) | Payload::ValidatorsProposed(_) | Payload::ValidatorsVoted(_) => {
+                Some("consequence.voted")
+            }
+            _ => None,
+        }
     }
 
     fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {

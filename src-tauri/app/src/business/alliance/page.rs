@@ -5,7 +5,7 @@ use super::validators::{current_validators, is_reachable};
 use crate::api::{
     GeneratedFile, InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine,
 };
-use crate::core::convert::{encode_base64, parse_subject, saturating_u32};
+use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use crate::query::timeline::{self, DecodedRecord};
@@ -39,12 +39,16 @@ pub fn network(workspace: &Workspace) -> Result<NetworkPage, UserError> {
         Some(block) => workspace.node.validators_of(block.header.height)?,
         None => set.clone(),
     };
-    let party = workspace.identity().party;
+    let party = workspace.party();
     let lines = set.validators().iter();
     let lines = lines.map(|validator| validator_line(workspace, &descriptors, validator, certificate));
     let records = timeline::history(workspace, &Subject::validators())?;
-    let state = validators_state(workspace)?;
-    let governed = view::validators(&set, state.as_ref(), &as_committed(&records), time.unwrap_or(now));
+    let state = workspace.try_state(&Subject::validators())?;
+    let state = match state.as_deref() {
+        Some(State::Validators(state)) => Some(state),
+        _ => None,
+    };
+    let governed = view::validators(&set, state, &as_committed(&records), time.unwrap_or(now));
     let seen = workspace.network().map(node::Network::status);
     let following = workspace.node.light_status()?;
     let (peers, faults) = seen.map_or_else(Default::default, |view| (view.peers, view.faults));
@@ -86,13 +90,13 @@ pub fn network(workspace: &Workspace) -> Result<NetworkPage, UserError> {
             .map(|halt| halt.code().to_owned()),
         fork: following.as_ref().and_then(fork_proof),
         following: following.as_ref().map(following_line),
-        rules: crate::business::alliance::upgrade::status(workspace)?,
+        rules: super::upgrade::status(workspace)?,
     })
 }
 
 /// The target height while blocks are being synced.
 fn sync_target(workspace: &Workspace) -> Result<Option<u32>, UserError> {
-    let height = workspace.node.head().map_or(0, |head| head.height);
+    let height = workspace.height();
     let peers = workspace.node.peer_heights()?.filter(|peers| peers.highest > height);
     Ok(peers.map(|peers| saturating_u32(peers.highest)))
 }
@@ -112,14 +116,6 @@ fn following_line(following: &LightStatus) -> LightNodeStatus {
 
 fn as_committed(records: &[DecodedRecord]) -> Vec<systems::view::CommittedRecord<'_>> {
     records.iter().map(DecodedRecord::as_committed).collect()
-}
-
-fn validators_state(workspace: &Workspace) -> Result<Option<systems::alliance::state::ValidatorsState>, UserError> {
-    let entry = workspace.node.entry(&Subject::validators())?;
-    Ok(entry.and_then(|entry| match entry.state.as_ref() {
-        State::Validators(state) => Some(state.clone()),
-        _ => None,
-    }))
 }
 
 fn quorum(set: &ValidatorSet, certificate: Option<&CommitCertificate>) -> Quorum {
@@ -152,7 +148,7 @@ fn validator_line(
         party: validator.party.to_string(),
         key: validator.key.to_string(),
         weight: saturating_u32(validator.weight),
-        mine: validator.party == workspace.identity().party,
+        mine: validator.party == workspace.party(),
         agreed: certificate.is_some_and(signed),
         reached: is_reachable(workspace, certificate, &validator.key),
         offences: offences.map_or_else(Vec::new, |view| view.offences),
@@ -187,8 +183,7 @@ fn removed_offenders(
 /// The party's registered name, read from its state so that it works without indexes; otherwise the name in its
 /// validator file.
 fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) -> Result<LocalText, UserError> {
-    let registered = workspace.node.entry(&Subject::party(party))?;
-    if let Some(State::Party(state)) = registered.as_ref().map(|entry| entry.state.as_ref()) {
+    if let Some(State::Party(state)) = workspace.try_state(&Subject::party(party))?.as_deref() {
         return Ok(state.name.clone());
     }
     Ok(descriptor.map_or_else(LocalText::default, LocalText::in_all_languages))
@@ -197,11 +192,8 @@ fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) ->
 fn members(workspace: &Workspace) -> Result<Vec<MemberLine>, UserError> {
     let rows = workspace.node.rows(&RowQuery {
         type_filter: vec!["alliance".to_owned()],
-        text: String::new(),
         chip: "all".to_owned(),
         sort: "number".to_owned(),
-        descending: false,
-        offset: 0,
         limit: MAX_MEMBERS,
         now: workspace.clock.now().to_string(),
         ..RowQuery::default()
@@ -272,12 +264,7 @@ pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply, UserError
     let text = invitation.to_text();
     let (qr, until) = qr_code(&invitation, workspace.clock.now())?;
     Ok(InvitationReply {
-        file: GeneratedFile {
-            name: "invitation.json".to_owned(),
-            content: encode_base64(text.as_bytes()),
-            path: None,
-            size: saturating_u32(text.len() as u64),
-        },
+        file: GeneratedFile::inline("invitation.json".to_owned(), text.as_bytes()),
         qr,
         qr_until: until.to_string(),
     })

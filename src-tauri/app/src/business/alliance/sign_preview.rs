@@ -10,16 +10,6 @@ use ledger::Validator;
 use systems::Payload;
 use systems::alliance::records::ValidatorChange;
 
-/// How a mistake in one of our kinds can be fixed after signing.
-pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
-    match payload {
-        Payload::MemberVoted(_) | Payload::ValidatorsProposed(_) | Payload::ValidatorsVoted(_) => {
-            Some("consequence.voted")
-        }
-        _ => None,
-    }
-}
-
 /// The effects of signing one of our kinds.
 pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
     Ok(vec![match signing.payload {

@@ -19,7 +19,7 @@ pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool, UserError> {
     let Some(peers) = workspace.node.peer_heights()? else {
         return Ok(true);
     };
-    let height = workspace.node.head().map_or(0, |head| head.height);
+    let height = workspace.height();
     let is_only_validator = current_validators(&workspace.node)?.validators().len() == 1;
     Ok(is_only_validator || (peers.reporting > 0 && height >= peers.highest))
 }

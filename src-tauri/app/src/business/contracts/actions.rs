@@ -112,14 +112,9 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
 
 /// The answers that are awaited on a contract.
 pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
-    let answer = |kind, to: &str, until| {
+    let answer = |kind, to: &str, until: Option<String>| {
         let by = if to == view.buyer { &view.seller } else { &view.buyer };
-        Some(PendingAction {
-            kind,
-            by: parse_party(by)?,
-            to: parse_party(to)?,
-            until,
-        })
+        PendingAction::between(kind, by, to, until.as_ref())
     };
     let offered = (view.stage == ContractStage::Offered).then_some(&view.owner);
     let mut pending: Vec<Option<PendingAction>> =

@@ -15,8 +15,8 @@ use systems::shared::goods::{LocalText, PartyRef};
 /// Reads an order, also one that is signed and not confirmed yet.
 fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T, UserError> {
     let subject = parse_subject(order)?;
-    let entry = workspace.node.pending_entry(&subject)?;
-    let facts = entry.as_ref().and_then(|entry| entry.state.order());
+    let state = workspace.pending_state(&subject)?;
+    let facts = state.as_ref().and_then(|state| state.order());
     let unknown = || {
         UserError::new(ErrorCode::UnknownSubject)
             .at("order")

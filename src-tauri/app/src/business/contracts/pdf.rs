@@ -1,6 +1,7 @@
 //! Collects the data for a contract's PDFs: the contract itself and the statement of penalties.
 
 use crate::api::View;
+use crate::business::effects::prices_total;
 use crate::business::marketplace::pdf as orders;
 use crate::business::pdf_data::{PdfData, too_early_error};
 use crate::core::convert::parse_subject;
@@ -12,7 +13,7 @@ use crate::records::private::{PRINTED_NOTES, printed_note};
 use ledger::{Hash, Time};
 use systems::Payload;
 use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
-use systems::shared::money::{Bps, Money};
+use systems::shared::money::Bps;
 use systems::view::{ContractView, OrderView};
 
 fn order(workspace: &Workspace, view: &ContractView) -> Result<OrderView, UserError> {
@@ -82,10 +83,7 @@ pub(crate) fn penalties(workspace: &Workspace, view: &ContractView) -> Result<Pd
             order: deal.number,
             seller: deal.seller,
             buyer: deal.buyer,
-            value: deal.prices.map(|prices| Money {
-                amount: prices.total(),
-                currency: prices.currency,
-            }),
+            value: deal.prices.map(prices_total),
             claims,
         }),
         record: None,

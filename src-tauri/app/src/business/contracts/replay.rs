@@ -52,7 +52,7 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
 /// A height with its witnessed time. A light node lacks some headers and then uses the contract's last record up to
 /// that height.
 fn as_of(workspace: &Workspace, height: Option<u32>, decoded: &[DecodedRecord]) -> Result<(u64, Time), UserError> {
-    let newest = workspace.node.head().map_or(0, |head| head.height);
+    let newest = workspace.height();
     let height = height.map_or(newest, u64::from);
     let unknown = || {
         UserError::new(ErrorCode::UnknownBlock)

@@ -3,7 +3,7 @@
 use super::weights;
 use crate::api::SigningEffect;
 use crate::business::effects::{
-    effect_message, entered_prices, load_order, order_total_by_subject, past_delivery_warning,
+    contract_order, effect_message, entered_prices, load_order, order_total_by_subject, past_delivery_warning,
 };
 use crate::business::system::Signing;
 use crate::business::unread_amount::prices_record;
@@ -30,10 +30,7 @@ const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
     let order = match payload {
         Payload::ContractOffered(record) => Some(record.order.clone()),
-        Payload::ContractAccepted(record) => {
-            let contract = workspace.node.pending_entry(&record.contract)?;
-            contract.and_then(|entry| Some(entry.state.contract()?.order.clone()))
-        }
+        Payload::ContractAccepted(record) => contract_order(workspace, &record.contract)?,
         _ => None,
     };
     order.map_or(Ok(None), |order| prices_record(workspace, &order))
@@ -61,13 +58,10 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserE
     };
     let by = match payload {
         Payload::ContractOffered(record) => Some(record.by),
-        Payload::ContractAccepted(record) => {
-            let entry = workspace.node.pending_entry(&record.contract)?;
-            match entry.as_ref().map(|entry| &*entry.state) {
-                Some(State::Contract(contract)) => Some(contract.by),
-                _ => None,
-            }
-        }
+        Payload::ContractAccepted(record) => match workspace.pending_state(&record.contract)?.as_deref() {
+            Some(State::Contract(contract)) => Some(contract.by),
+            _ => None,
+        },
         _ => None,
     };
     effects.extend(by.and_then(|by| past_delivery_warning(workspace, by)));
@@ -97,8 +91,8 @@ fn clause_effects(signing: &Signing<'_>, subject: &Subject) -> Result<Vec<Signin
         payload,
         private,
     } = *signing;
-    let entry = workspace.node.pending_entry(subject)?;
-    let Some(State::Contract(contract)) = entry.as_ref().map(|entry| &*entry.state) else {
+    let state = workspace.pending_state(subject)?;
+    let Some(State::Contract(contract)) = state.as_deref() else {
         return Ok(Vec::new());
     };
     let Some(order) = contract.order() else {
@@ -231,16 +225,16 @@ impl ContractPerspective {
         let whole = ("amount", self.amount_of(max_share(clause)));
         match (&clause.when, &clause.owes) {
             (Condition::Due { by, .. }, _) => {
-                effect_message("consequence.clause-due", [title, whole]).with_time("by", *by)
+                effect_message("consequence.clause-due", [title, whole]).with_value("by", *by)
             }
             (Condition::Uncertified { by, .. }, _) => {
-                effect_message("consequence.clause-shown", [title, whole]).with_time("by", *by)
+                effect_message("consequence.clause-shown", [title, whole]).with_value("by", *by)
             }
             (Condition::Late { grace, .. }, ClauseAmount::PerDay { share, cap }) => {
                 let free = by.plus_millis(i64::from(*grace) * DAY_MILLIS);
                 let each = ("amount", self.amount_of(*share));
                 effect_message("consequence.clause-late", [title, each, ("most", self.amount_of(*cap))])
-                    .with_time("by", free)
+                    .with_value("by", free)
             }
             (_, ClauseAmount::PerDay { share, cap }) => {
                 let values = [
@@ -266,7 +260,7 @@ impl ContractPerspective {
             return Some(effect_message("consequence.claim-disputed", [party, amount]));
         }
         let until = now.plus_millis(i64::from(contract.dispute_days) * DAY_MILLIS);
-        Some(effect_message("consequence.claim-open", [party, amount]).with_time("until", until))
+        Some(effect_message("consequence.claim-open", [party, amount]).with_value("until", until))
     }
 
     /// The amount that we declare received or waive.

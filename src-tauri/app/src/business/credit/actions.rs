@@ -93,26 +93,16 @@ fn lender(view: &FinanceView) -> Option<&String> {
     accepted.map(|offer| &offer.lender)
 }
 
-/// An answer that one did:key owes another.
-fn pending_action(kind: KindId, by: &str, to: &str, until: Option<&String>) -> Option<PendingAction> {
-    Some(PendingAction {
-        kind,
-        by: parse_party(by)?,
-        to: parse_party(to)?,
-        until: until.cloned(),
-    })
-}
-
 pub(crate) fn inquiry_pending_actions(view: &InquiryView) -> Vec<PendingAction> {
     let open = view.stage == InquiryStage::Asked && !view.over;
-    let answer = pending_action(KindId::CreditAnswered, &view.about, &view.by, Some(&view.until));
+    let answer = PendingAction::between(KindId::CreditAnswered, &view.about, &view.by, Some(&view.until));
     answer.into_iter().filter(|_| open).collect()
 }
 
 pub(crate) fn guarantee_pending_actions(view: &GuaranteeView) -> Vec<PendingAction> {
     let open = view.stage == GuaranteeStage::Offered && !view.over;
     let (by, to) = (&view.creditor, &view.guarantor);
-    let answer = pending_action(KindId::GuaranteeAccepted, by, to, Some(&view.until));
+    let answer = PendingAction::between(KindId::GuaranteeAccepted, by, to, Some(&view.until));
     answer.into_iter().filter(|_| open).collect()
 }
 
@@ -122,18 +112,19 @@ pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> 
         (FinanceStage::Asked, _) if view.obstacle.is_none() => {
             let offered = |lender: &&String| view.offers.iter().any(|offer| offer.lender == **lender);
             let silent = view.lenders.iter().filter(|lender| !offered(lender));
-            let silent = silent.filter_map(|lender| pending_action(KindId::FinanceOffered, lender, seller, due));
+            let silent =
+                silent.filter_map(|lender| PendingAction::between(KindId::FinanceOffered, lender, seller, due));
             let open = view.offers.iter().filter(|offer| !offer.over);
             let open = open.filter_map(|offer| {
                 let until = Some(&offer.until);
-                pending_action(KindId::FinanceAccepted, seller, &offer.lender, until)
+                PendingAction::between(KindId::FinanceAccepted, seller, &offer.lender, until)
             });
             silent.chain(open).collect()
         }
-        (FinanceStage::Pledged, Some(lender)) => pending_action(KindId::FinanceDrawn, lender, seller, None)
+        (FinanceStage::Pledged, Some(lender)) => PendingAction::between(KindId::FinanceDrawn, lender, seller, None)
             .into_iter()
             .collect(),
-        (FinanceStage::Sent, Some(lender)) => pending_action(KindId::FinanceDrawn, seller, lender, due)
+        (FinanceStage::Sent, Some(lender)) => PendingAction::between(KindId::FinanceDrawn, seller, lender, due)
             .into_iter()
             .collect(),
         _ => Vec::new(),

@@ -1,7 +1,7 @@
 //! Previews the financial effects of signing guarantee and invoice financing records.
 
 use crate::api::{SigningEffect, View};
-use crate::business::effects::{effect_message, invoice_amount, order_total_by_subject};
+use crate::business::effects::{contract_order, effect_message, invoice_amount, order_total_by_subject, party_effect};
 use crate::business::system::Signing;
 use crate::core::convert::{parse_party, parse_subject};
 use crate::core::workspace::Workspace;
@@ -36,7 +36,7 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserE
             let creditor = PartyRef::Party(record.creditor);
             let values = guarantee_values(workspace, &creditor, &record.contract, record.cap)?;
             Ok(vec![
-                effect_message("consequence.guarantee-offered", values).with_time("until", record.until),
+                effect_message("consequence.guarantee-offered", values).with_value("until", record.until),
             ])
         }
         Payload::GuaranteeAccepted(record) => {
@@ -48,7 +48,7 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserE
             };
             let values = guarantee_values(workspace, &guarantor, &record.contract, view.cap)?;
             Ok(vec![
-                effect_message("consequence.guarantee-accepted", values).with_time("until", until),
+                effect_message("consequence.guarantee-accepted", values).with_value("until", until),
             ])
         }
         Payload::GuaranteeCalled(record) => {
@@ -85,9 +85,7 @@ fn guarantee_values(
     contract: &Subject,
     cap: Bps,
 ) -> Result<[(&'static str, LocalText); 2], UserError> {
-    let contract = workspace.node.pending_entry(contract)?;
-    let subject = contract.and_then(|entry| Some(entry.state.contract()?.order.clone()));
-    let value = subject
+    let value = contract_order(workspace, contract)?
         .map(|subject| order_total_by_subject(workspace, &subject))
         .transpose()?
         .flatten();
@@ -101,11 +99,11 @@ fn guarantee_values(
 fn release_effects(workspace: &Workspace, guarantee: &Subject) -> Result<Vec<SigningEffect>, UserError> {
     match (views::view_with_pending(workspace, guarantee)?, guarantee.owner()) {
         (Some(View::Guarantee(view)), Some(guarantor)) if view.stage == GuaranteeStage::Standing => {
-            let party = names::display_name(workspace, &PartyRef::Party(guarantor))?;
-            Ok(vec![effect_message(
+            Ok(vec![party_effect(
+                workspace,
                 "consequence.guarantee-released",
-                [("party", party)],
-            )])
+                &PartyRef::Party(guarantor),
+            )?])
         }
         _ => Ok(Vec::new()),
     }
@@ -177,7 +175,7 @@ fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result
     let values = [("party", party.clone()), ("amount", advance), ("fee", fee)];
     let mut lines = vec![effect_message("consequence.loan-taken", values)];
     if let Ok(due) = invoice.due.parse::<Time>() {
-        lines.push(effect_message("consequence.loan-back", [("party", party)]).with_time("by", due));
+        lines.push(effect_message("consequence.loan-back", [("party", party)]).with_value("by", due));
     }
     Ok(lines)
 }

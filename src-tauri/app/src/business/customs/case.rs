@@ -8,6 +8,7 @@ use crate::api::{
     CaseCertificate, CaseFile, CaseFinding, CaseHold, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions,
     SigningEffect, View,
 };
+use crate::business::effects::effect_message;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
@@ -62,7 +63,7 @@ pub(crate) fn check(
 /// The cases that await our decision, by risk points and then by waiting time. `newest` supplies the same firms'
 /// earlier declarations.
 fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<CustomsCase>, UserError> {
-    let us = workspace.identity().party;
+    let us = workspace.party();
     let mut cases = Vec::new();
     for view in &undecided(workspace, &us)? {
         cases.push(filing_case(workspace, view, newest, false)?);
@@ -85,7 +86,7 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase,
     declared.number.clone_from(&input.number);
     declared.date = Some(today);
     let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
-    let us = workspace.identity().party.to_string();
+    let us = workspace.party().to_string();
     let own_filings = newest_filings(workspace, &us)?;
     let earlier = earlier_declarations(workspace, &declared, &own_filings, &us, None)?;
     let cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
@@ -143,11 +144,7 @@ pub(super) fn contradiction_warning(
     .ok()?;
     let levels = case.findings.iter().map(|found| found.finding.level);
     let count = levels.filter(|level| *level == FindingLevel::Contradiction).count();
-    (count > 0).then(|| SigningEffect {
-        code: "consequence.contradicted".to_owned(),
-        values: BTreeMap::from([("count".to_owned(), count.to_string())]),
-        names: BTreeMap::new(),
-    })
+    (count > 0).then(|| effect_message("consequence.contradicted", []).with_value("count", count))
 }
 
 /// The trade documents of a filing, with the same firm's earlier declarations.
@@ -185,7 +182,7 @@ fn filing_case(
     with_file: bool,
 ) -> Result<CustomsCase, UserError> {
     let (cargo, documents) = trade_documents(workspace, view, all)?;
-    let findings = match view.owner == workspace.identity().party.to_string() {
+    let findings = match view.owner == workspace.party().to_string() {
         true => declarant_findings(workspace, &cargo, &documents)?,
         false => findings(&documents),
     };

@@ -8,7 +8,7 @@ use super::trade_documents::{BorderSide, Cargo, party_details};
 use super::{fob, units};
 use crate::api::{CebExport, GeneratedFile};
 use crate::business::pdf_data::subject_number;
-use crate::core::convert::{encode_base64, in_language, saturating_u32};
+use crate::core::convert::in_language;
 use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::i18n::Language;
@@ -48,7 +48,11 @@ pub(crate) fn export(
         known_units: known_units().to_vec(),
         measures: built.measures,
         problems: [built.fob_errors, built.problems].concat(),
-        files: built.documents.into_iter().map(generated_file).collect(),
+        files: built
+            .documents
+            .into_iter()
+            .map(|document| GeneratedFile::inline(document.name, document.text.as_bytes()))
+            .collect(),
     })
 }
 
@@ -143,26 +147,13 @@ pub(crate) fn save_particulars(workspace: &Workspace, particulars: &Particulars)
     Ok(workspace.local_store.put(NAMESPACE, PARTICULARS_KEY, &json!(common))?)
 }
 
-fn generated_file(document: Document) -> GeneratedFile {
-    GeneratedFile {
-        name: document.name,
-        content: encode_base64(document.text.as_bytes()),
-        path: None,
-        size: saturating_u32(document.text.len() as u64),
-    }
-}
-
 /// The default particulars: the last ones used, updated from this consignment.
 fn default_particulars(
     workspace: &Workspace,
     cargo: &Cargo,
     trade_documents: &TradeDocuments,
 ) -> Result<Particulars, UserError> {
-    let us = party_details(
-        workspace,
-        &PartyRef::Party(workspace.identity().party),
-        BorderSide::China,
-    )?;
+    let us = party_details(workspace, &PartyRef::Party(workspace.party()), BorderSide::China)?;
     let saved = workspace.local_store.get(NAMESPACE, PARTICULARS_KEY)?;
     let saved: Option<Particulars> = saved.and_then(|saved| serde_json::from_value(saved).ok());
     let saved = saved.unwrap_or_else(|| Particulars {

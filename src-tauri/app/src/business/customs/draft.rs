@@ -48,7 +48,7 @@ struct DraftBuilder<'a> {
 
 /// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
 pub(crate) fn draft(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft, UserError> {
-    let us = workspace.identity().party;
+    let us = workspace.party();
     let side = match regime {
         Some(regime) => BorderSide::from_regime(regime),
         None => home_side(workspace, &us)?,

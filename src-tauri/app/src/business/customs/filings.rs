@@ -166,10 +166,9 @@ fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<Fi
 /// A filing by its subject.
 pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView, UserError> {
     let subject = parse_subject(filing)?;
-    match views::view(workspace, &subject)? {
-        Some(View::Filing(view)) => Ok(*view),
-        _ => Err(UserError::new(ErrorCode::UnknownSubject)
+    self::filing(workspace, &subject)?.ok_or_else(|| {
+        UserError::new(ErrorCode::UnknownSubject)
             .at("filing")
-            .with("value", subject)),
-    }
+            .with("value", &subject)
+    })
 }

@@ -83,8 +83,8 @@ impl Product {
 
 /// Loads a listing's current page, reading only the record that contains it.
 fn listing_page(workspace: &Workspace, listing: &Subject) -> Result<Option<(Hash, Page)>, UserError> {
-    let entry = workspace.node.entry(listing)?;
-    let Some(State::Listing(state)) = entry.as_ref().map(|entry| &*entry.state) else {
+    let state = workspace.try_state(listing)?;
+    let Some(State::Listing(state)) = state.as_deref() else {
         return Ok(None);
     };
     let stored = workspace.node.record(&state.page)?;

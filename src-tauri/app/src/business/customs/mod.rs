@@ -52,7 +52,10 @@ impl BusinessSystem for Customs {
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        sign_preview::correction_hint(payload)
+        match payload {
+            Payload::FilingMade(_) | Payload::FilingAmended(_) => Some("consequence.amended"),
+            _ => None,
+        }
     }
 
     fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {

@@ -10,25 +10,15 @@ use ledger::Subject;
 use systems::Payload;
 use systems::customs::records::{CustomsDecided, Decision};
 
-/// How a mistake in one of our kinds can be fixed after signing.
-pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
-    match payload {
-        Payload::FilingMade(_) | Payload::FilingAmended(_) => Some("consequence.amended"),
-        _ => None,
-    }
-}
-
 /// The effects of signing one of our kinds.
 pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
-    let Signing {
-        workspace,
-        payload,
-        private,
-        ..
-    } = *signing;
-    match payload {
-        Payload::CustomsDecided(record) => decision_effects(workspace, record),
-        _ => Ok(contradiction_warning(workspace, payload, private).into_iter().collect()),
+    match signing.payload {
+        Payload::CustomsDecided(record) => decision_effects(signing.workspace, record),
+        other => Ok(Vec::from_iter(contradiction_warning(
+            signing.workspace,
+            other,
+            signing.private,
+        ))),
     }
 }
 
@@ -48,9 +38,7 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
     if record.decision.holds() {
         let waiting = of("order:").count();
         if waiting > 0 {
-            let mut orders = effect_message("consequence.orders-wait", []);
-            orders.values.insert("count".to_owned(), waiting.to_string());
-            lines.push(orders);
+            lines.push(effect_message("consequence.orders-wait", []).with_value("count", waiting));
         }
         return Ok(lines);
     }

@@ -6,18 +6,6 @@ use crate::business::system::Signing;
 use crate::error::UserError;
 use systems::Payload;
 
-/// How a mistake in one of our kinds can be fixed after signing.
-pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
-    match payload {
-        Payload::Packed(_) | Payload::Departed(_) | Payload::Arrived(_) | Payload::Delivered(_) => {
-            Some("consequence.permanent")
-        }
-        Payload::ShipmentPlanned(_) | Payload::ShipmentAmended(_) => Some("consequence.editable"),
-        Payload::HandoverOffered(_) | Payload::ExceptionRaised(_) => Some("consequence.ended"),
-        _ => None,
-    }
-}
-
 /// The effects of signing one of our kinds.
 pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
     Ok(vec![match signing.payload {

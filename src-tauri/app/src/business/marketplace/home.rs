@@ -17,7 +17,7 @@ const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
 /// Home entries for certificates of our goods that expire soon or just expired, and for our listings with claims that
 /// their evidence no longer supports.
 pub(crate) fn warnings(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry>, UserError> {
-    let us = workspace.identity().party;
+    let us = workspace.party();
     let [from, to] = [-EXPIRY_WARNING_MILLIS, EXPIRY_WARNING_MILLIS].map(|millis| now.plus_millis(millis).to_string());
     let mut found = Vec::new();
     let covering = RowQuery {

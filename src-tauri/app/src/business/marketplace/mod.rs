@@ -54,7 +54,14 @@ impl BusinessSystem for Marketplace {
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        sign_preview::correction_hint(payload)
+        match payload {
+            Payload::GoodsReceived(_) => Some("consequence.permanent"),
+            Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => {
+                Some("consequence.page-replaced")
+            }
+            Payload::Certified(_) => Some("consequence.ended"),
+            _ => None,
+        }
     }
 
     fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {

@@ -20,16 +20,6 @@ use systems::Payload;
 use systems::marketplace::records::{Change, InvoiceAnswered, Ordered};
 use systems::shared::goods::PartyRef;
 
-/// How a mistake in one of our kinds can be fixed after signing.
-pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
-    match payload {
-        Payload::GoodsReceived(_) => Some("consequence.permanent"),
-        Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => Some("consequence.page-replaced"),
-        Payload::Certified(_) => Some("consequence.ended"),
-        _ => None,
-    }
-}
-
 /// The record with the private amount that one of our kinds binds its author to.
 pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
     Ok(match payload {
@@ -89,7 +79,7 @@ fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<Si
     };
     let delivers = order.delivery.as_ref().map(|delivery| {
         let place = values::place(&delivery.place);
-        effect_message("consequence.order-delivers", [("place", place)]).with_time("by", delivery.by)
+        effect_message("consequence.order-delivers", [("place", place)]).with_value("by", delivery.by)
     });
     let party = names::display_name(workspace, &order.buyer)?;
     let earns = order_total(workspace, &order)?.map(|amount| {
@@ -119,6 +109,6 @@ fn preview_invoice_acknowledgement(
         ("amount", values::money(&amount)),
     ];
     Ok(vec![
-        effect_message("consequence.invoice-owed", arguments).with_time("by", by),
+        effect_message("consequence.invoice-owed", arguments).with_value("by", by),
     ])
 }

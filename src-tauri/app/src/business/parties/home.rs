@@ -11,7 +11,7 @@ use systems::parties::state::Mandate;
 
 /// Warns of mandates that expire soon or just expired. This is no lockout, since the grantor can renew them.
 pub(crate) fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
-    let Some(state) = keys::party_state(workspace, &workspace.identity().party)? else {
+    let Some(state) = keys::party_state(workspace, &workspace.party())? else {
         return Ok(());
     };
     let days = i64::from(mandates::EXPIRY_WARNING_DAYS) * 24 * 60 * 60 * 1000;

@@ -3,7 +3,6 @@
 use super::mandates::{self, fingerprint, require_root};
 use super::{phrase, recovery_sheet};
 use crate::api::{CreatedKit, GeneratedFile, KeysPage, KitLine, KitTestResult};
-use crate::core::convert::saturating_u32;
 use crate::core::files::{self, write_new_file};
 use crate::core::keys::{self, DECRYPTION_KEY, NODE_KEY, VOTE_KEY};
 use crate::core::workspace::Workspace;
@@ -184,16 +183,10 @@ pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language
         },
     )?;
     workspace.listeners.session_changed();
-    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     Ok(CreatedKit {
         key: key.to_string(),
         fingerprint: fingerprint(&key),
-        file: GeneratedFile {
-            name,
-            content: String::new(),
-            size: saturating_u32(page.len() as u64),
-            path: Some(path.display().to_string()),
-        },
+        file: GeneratedFile::saved(&path, page.len() as u64),
     })
 }
 
@@ -234,7 +227,7 @@ pub(crate) fn escrowed_keys(
 pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestResult, UserError> {
     let entered = phrase::parse(text)?;
     let key = SecretKey::from_seed(&entered.seed).public();
-    let state = keys::party_state(workspace, &workspace.identity().party)?;
+    let state = keys::party_state(workspace, &workspace.party())?;
     let mut kits = load_all(workspace)?;
     let current = state.as_ref().and_then(PartyState::kit_key);
     let new = unregistered(state.as_ref(), &kits).map(|(key, _)| key);

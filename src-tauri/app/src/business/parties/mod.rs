@@ -32,7 +32,12 @@ impl BusinessSystem for Parties {
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        sign_preview::correction_hint(payload)
+        match payload {
+            Payload::PartnerNamed(_) | Payload::PartnerAmended(_) => Some("consequence.editable"),
+            Payload::Registered(_) | Payload::Updated(_) => Some("consequence.replaced"),
+            Payload::MandateGranted(_) | Payload::RecoveryNamed(_) => Some("consequence.ended"),
+            _ => None,
+        }
     }
 
     fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {

@@ -34,7 +34,7 @@ pub(super) fn render(
     key: &PublicKey,
     language: Language,
 ) -> Result<Zeroizing<String>, UserError> {
-    let party = workspace.identity().party;
+    let party = workspace.party();
     let network = workspace.node.network();
     let words = phrase::to_mnemonic(seed)?;
     let code = phrase::qr_text(&network, &party, &words);

@@ -7,16 +7,6 @@ use crate::error::UserError;
 use systems::Payload;
 use systems::shared::goods::PartyRef;
 
-/// How a mistake in one of our kinds can be fixed after signing.
-pub(super) const fn correction_hint(payload: &Payload) -> Option<&'static str> {
-    match payload {
-        Payload::PartnerNamed(_) | Payload::PartnerAmended(_) => Some("consequence.editable"),
-        Payload::Registered(_) | Payload::Updated(_) => Some("consequence.replaced"),
-        Payload::MandateGranted(_) | Payload::RecoveryNamed(_) => Some("consequence.ended"),
-        _ => None,
-    }
-}
-
 /// The effects of signing one of our kinds.
 pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
     Ok(vec![match signing.payload {

@@ -262,9 +262,7 @@ fn epc(workspace: &Workspace, item: &Subject) -> Result<String, UserError> {
 
 /// A lot by GTIN and lot number where its product has a GTIN, a product by its GTIN.
 fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String, UserError> {
-    let state = |subject: &Subject| -> Result<Option<std::sync::Arc<State>>, UserError> {
-        Ok(workspace.node.entry(subject)?.map(|entry| entry.state))
-    };
+    let state = |subject: &Subject| workspace.try_state(subject);
     let product = match state(goods)?.as_deref() {
         Some(State::Lot(lot)) => lot
             .links

@@ -21,7 +21,14 @@ impl BusinessSystem for SupplyChain {
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        sign_preview::correction_hint(payload)
+        match payload {
+            Payload::LotMade(_) | Payload::SerialMade(_) | Payload::Processed(_) | Payload::Inspected(_) => {
+                Some("consequence.permanent")
+            }
+            Payload::ProductDefined(_) | Payload::ProductAmended(_) => Some("consequence.editable"),
+            Payload::Recalled(_) => Some("consequence.ended"),
+            _ => None,
+        }
     }
 
     fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {

@@ -31,7 +31,7 @@ fn with_notes(fields: &[&'static str]) -> Vec<&'static str> {
 
 /// Builds the PDF content of the seller's latest quotation.
 pub(crate) fn quotation(workspace: &Workspace, order: &OrderView) -> Result<PdfData, UserError> {
-    let history = timeline::history(workspace, &parse_subject(&order.subject)?)?;
+    let history = order_history(workspace, order)?;
     let quoted = history.iter().rev().find_map(|history| match &history.payload {
         Payload::Quoted(quoted) => Some((&history.stored, quoted)),
         _ => None,
