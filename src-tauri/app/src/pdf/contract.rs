@@ -3,7 +3,7 @@
 use super::DocumentSource;
 use super::deal::Deal;
 use super::format::LocaleFormat;
-use super::page::{Cell, Section, Sheet, Style, left};
+use super::page::{Cell, Section, Sheet, Style};
 use ledger::Time;
 use systems::shared::goods::LocalText;
 
@@ -44,7 +44,7 @@ impl Contract {
         let mut facts = vec![
             f.labelled("offered", f.date_time(self.offered)),
             f.labelled("concluded", concluded),
-            f.labelled("order", self.deal.number.as_str()),
+            f.labelled("order", &self.deal.number),
         ];
         facts.extend(self.deal.terms(f));
         sheet.facts(facts);
@@ -56,7 +56,7 @@ impl Contract {
         sheet.heading(f.message("disputes"));
         sheet.facts(vec![
             f.labelled("law", f.country(&self.law)),
-            f.labelled("forum", self.forum.as_str()),
+            f.labelled("forum", &self.forum),
             f.labelled("dispute-days", f.count(self.dispute_days)),
         ]);
         sheet.text(f.labelled("note", self.deal.note.as_deref().unwrap_or_default()));
@@ -69,6 +69,6 @@ impl Contract {
 
 fn clauses(f: &LocaleFormat, clauses: &[LocalText]) -> Section {
     let row = |(place, clause): (usize, &LocalText)| vec![(place + 1).to_string().into(), f.local(clause).into()];
-    let columns = vec![(left(0.35), f.column("no")), (left(8.0), f.column("clause"))];
+    let columns = vec![f.left_column(0.35, "no"), f.left_column(8.0, "clause")];
     Section::table(columns, clauses.iter().enumerate().map(row).collect())
 }

@@ -3,7 +3,7 @@
 use super::DocumentSource;
 use super::deal::Letterhead;
 use super::format::LocaleFormat;
-use super::page::{Cell, Section, Sheet, Style, left, right};
+use super::page::{Cell, Section, Sheet, Style};
 use ledger::{Hash, Time};
 use serde::Serialize;
 use systems::credit::records::Purpose;
@@ -133,9 +133,9 @@ impl Score {
         let sum = [f.message("total"), String::new(), f.count(self.points)];
         rows.push(sum.map(|text| Cell::new(Style::Strong, text)).to_vec());
         let columns = vec![
-            (left(5.0), f.column("reason")),
-            (left(2.2), f.column("records")),
-            (right(0.8), f.column("points")),
+            f.left_column(5.0, "reason"),
+            f.left_column(2.2, "records"),
+            f.right_column(0.8, "points"),
         ];
         Section::table(columns, rows).with_sums(1)
     }

@@ -75,8 +75,8 @@ impl CustomsCase {
                 status.and(Style::Plain, filing.withdrawn.as_deref().unwrap_or_default()),
             ),
             f.labelled("regime", f.choice("regime", declaration.regime)),
-            f.labelled("shipment", self.shipment.as_str()),
-            f.labelled("document", declaration.transport_document.as_str()),
+            f.labelled("shipment", &self.shipment),
+            f.labelled("document", &declaration.transport_document),
             f.labelled("packages", f.count(declaration.packages)),
             f.labelled("gross", gross),
             f.labelled(
@@ -84,7 +84,7 @@ impl CustomsCase {
                 clock.map(|clock| f.duration(clock.waited)).unwrap_or_default(),
             ),
             f.labelled("held", clock.map(|clock| f.duration(clock.held)).unwrap_or_default()),
-            f.labelled("rules", declaration.rules.as_str()),
+            f.labelled("rules", &declaration.rules),
         ]);
         sheet.heading(f.message("declared-goods"));
         sheet.table(self.lines(f));
@@ -135,13 +135,13 @@ impl CustomsCase {
             ]
         };
         let columns = vec![
-            (left(0.4), f.column("no")),
-            (left(2.5), f.column("goods")),
-            (left(1.15), f.column("tariff")),
-            (left(0.95), f.column("origin")),
-            (right(1.1), f.column("quantity")),
-            (right(0.85), f.column("net")),
-            (right(0.85), f.column("gross-kg")),
+            f.left_column(0.4, "no"),
+            f.left_column(2.5, "goods"),
+            f.left_column(1.15, "tariff"),
+            f.left_column(0.95, "origin"),
+            f.right_column(1.1, "quantity"),
+            f.right_column(0.85, "net"),
+            f.right_column(0.85, "gross-kg"),
             (right(1.2), format!("{} ({money})", f.column("value"))),
         ];
         let mut rows: Vec<Vec<Cell>> = self.filing.declaration.lines.iter().enumerate().map(row).collect();
@@ -187,11 +187,11 @@ impl CustomsCase {
             ]
         };
         let columns = vec![
-            (left(2.3), f.column("goods")),
-            (left(2.0), f.column("maker")),
-            (left(1.7), f.column("place")),
-            (left(1.55), f.column("when")),
-            (left(0.65), f.column("records")),
+            f.left_column(2.3, "goods"),
+            f.left_column(2.0, "maker"),
+            f.left_column(1.7, "place"),
+            f.left_column(1.55, "when"),
+            f.left_column(0.65, "records"),
         ];
         Section::table(columns, self.origins.iter().map(row).collect())
     }
@@ -220,10 +220,10 @@ impl CustomsCase {
             ]
         };
         let columns = vec![
-            (left(1.5), f.column("when")),
-            (left(1.9), f.column("by")),
-            (left(4.2), f.column("what")),
-            (left(0.7), f.column("records")),
+            f.left_column(1.5, "when"),
+            f.left_column(1.9, "by"),
+            f.left_column(4.2, "what"),
+            f.left_column(0.7, "records"),
         ];
         Section::table(columns, steps.map(row).collect())
     }

@@ -1,7 +1,7 @@
 //! The parts that quotation, order, invoice and contract PDFs share: parties, goods, prices and terms.
 
 use super::format::LocaleFormat;
-use super::page::{Cell, Section, Style, left, right};
+use super::page::{Cell, Section, Sheet, Style, right};
 use systems::marketplace::records::{Delivery, Periods};
 use systems::parties::records::Identifier;
 use systems::shared::goods::{LocalText, Mode, Place, Quantity};
@@ -96,6 +96,13 @@ impl Letterhead {
 }
 
 impl Deal {
+    /// Appends the table of goods with `rest` below its total, the notice of missing prices and the note.
+    pub(super) fn append_goods(&self, sheet: &mut Sheet, f: &LocaleFormat, rest: Vec<(Cell, i64)>) {
+        sheet.table(self.table(f, rest));
+        sheet.text(self.missing_prices_notice(f));
+        sheet.text(f.labelled("note", self.note.as_deref().unwrap_or_default()));
+    }
+
     /// Seller and buyer.
     pub(super) fn sides(&self, f: &LocaleFormat) -> [Cell; 2] {
         [
@@ -167,12 +174,12 @@ impl Deal {
             _ => format!("{} {money}", f.column(code)),
         };
         let columns = vec![
-            (left(0.4), f.column("no")),
-            (left(2.7), f.column("goods")),
-            (left(0.75), f.column("hs")),
-            (left(0.9), f.column("origin")),
-            (right(0.95), f.column("quantity")),
-            (right(0.8), f.column("net")),
+            f.left_column(0.4, "no"),
+            f.left_column(2.7, "goods"),
+            f.left_column(0.75, "hs"),
+            f.left_column(0.9, "origin"),
+            f.right_column(0.95, "quantity"),
+            f.right_column(0.8, "net"),
             (right(1.1), in_money("price")),
             (right(1.15), in_money("amount")),
         ];
@@ -212,14 +219,14 @@ impl Transport {
         let seals = self.seals.join(", ");
         let sealed = match (&self.container, seals.is_empty()) {
             (None, _) => f.labelled("seals", seals),
-            (Some(container), true) => f.labelled("container", container.as_str()),
+            (Some(container), true) => f.labelled("container", container),
             (Some(container), false) => {
                 let seals = format!("{}: {seals}", f.label("seals"));
                 f.labelled("container", Cell::from(container.as_str()).and(Style::Muted, seals))
             }
         };
         [
-            f.labelled("shipment", self.number.as_str()),
+            f.labelled("shipment", &self.number),
             f.labelled("document", self.document.as_deref().unwrap_or_default()),
             sealed,
         ]

@@ -1,6 +1,6 @@
 //! Formats labels, numbers, dates and places for PDFs by each language's trade conventions.
 
-use super::page::{Cell, Style};
+use super::page::{Cell, Column, Style, left, right};
 use crate::core::convert::in_language;
 use crate::i18n::{Language, translate};
 use crate::reference::gazetteer::days::whole_day;
@@ -67,6 +67,16 @@ impl LocaleFormat {
     /// A column heading.
     pub(super) fn column(&self, code: &str) -> String {
         self.bilingual(code, "\n")
+    }
+
+    /// A left-aligned table column with its share of the width and its heading.
+    pub(super) fn left_column(&self, share: f32, code: &str) -> (Column, String) {
+        (left(share), self.column(code))
+    }
+
+    /// A right-aligned table column with its share of the width and its heading.
+    pub(super) fn right_column(&self, share: f32, code: &str) -> (Column, String) {
+        (right(share), self.column(code))
     }
 
     fn bilingual(&self, code: &str, separator: &str) -> String {
@@ -172,20 +182,20 @@ impl LocaleFormat {
 
     /// A mass in kilograms without the unit, which the head of its column names.
     pub(super) fn kilograms(&self, grams: i64) -> String {
-        let (mut value, mut scale) = (grams, 3);
+        self.trimmed(grams.into(), 3)
+    }
+
+    /// A decimal number without trailing zeros.
+    fn trimmed(&self, mut value: i128, mut scale: usize) -> String {
         while scale > 0 && value % 10 == 0 {
             (value, scale) = (value / 10, scale - 1);
         }
-        self.decimal(value.into(), scale, false)
+        self.decimal(value, scale, false)
     }
 
     /// A percentage.
     pub(super) fn percent(&self, share: Bps) -> String {
-        let (mut value, mut scale) = (share.0, 2);
-        while scale > 0 && value % 10 == 0 {
-            (value, scale) = (value / 10, scale - 1);
-        }
-        let number = self.decimal(value.into(), scale, false);
+        let number = self.trimmed(share.0.into(), 2);
         let space = if self.language == Language::De { "\u{a0}" } else { "" };
         format!("{number}{space}%")
     }

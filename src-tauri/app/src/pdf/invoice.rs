@@ -60,7 +60,7 @@ impl Invoice {
             f.labelled("invoiced", f.day(self.at)),
             f.labelled("due", f.date_time(self.due)),
             f.labelled("to-pay", amount),
-            f.labelled("order", self.deal.number.as_str()),
+            f.labelled("order", &self.deal.number),
             f.labelled("contract", self.contract.as_deref().unwrap_or_default()),
         ];
         facts.extend(self.transport.iter().flat_map(|transport| transport.facts(f)));
@@ -73,9 +73,7 @@ impl Invoice {
         let route = self.transport.as_ref().map(|transport| transport.route(f));
         let terms = f.labelled("terms", f.terms(&self.deal.delivery));
         sheet.sides([terms, route.unwrap_or_default()]);
-        sheet.table(self.deal.table(f, self.adjustment_rows(f)));
-        sheet.text(self.deal.missing_prices_notice(f));
-        sheet.text(f.labelled("note", self.deal.note.as_deref().unwrap_or_default()));
+        self.deal.append_goods(&mut sheet, f, self.adjustment_rows(f));
         sheet.text(f.labelled(
             "statement-of-origin",
             self.statement_of_origin.as_deref().unwrap_or_default(),

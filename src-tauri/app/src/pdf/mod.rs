@@ -40,7 +40,7 @@ use crate::i18n::Language;
 use fonts::FontSet;
 use format::LocaleFormat;
 use ledger::{Hash, Subject, Time};
-use page::{Cell, Section, Sheet, Style, left};
+use page::{Cell, Section, Sheet, Style};
 use systems::shared::goods::LocalText;
 
 /// Maximum size of embedded evidence; many mail programs accept only a few MiB.
@@ -258,10 +258,10 @@ impl DocumentSource {
             ]
         };
         let columns = vec![
-            (left(0.45), f.column("no")),
-            (left(1.6), f.column("when")),
-            (left(2.8), f.column("said")),
-            (left(2.4), f.column("record")),
+            f.left_column(0.45, "no"),
+            f.left_column(1.6, "when"),
+            f.left_column(2.8, "said"),
+            f.left_column(2.4, "record"),
         ];
         sheet.table(Section::table(
             columns,

@@ -28,9 +28,7 @@ impl OrderConfirmation {
         ];
         facts.extend(self.deal.terms(f));
         sheet.facts(facts);
-        sheet.table(self.deal.table(f, Vec::new()));
-        sheet.text(self.deal.missing_prices_notice(f));
-        sheet.text(f.labelled("note", self.deal.note.as_deref().unwrap_or_default()));
+        self.deal.append_goods(&mut sheet, f, Vec::new());
         sheet.text(f.message(match self.accepted {
             Some(_) => "signed-by-both",
             None => "signed-by-one",

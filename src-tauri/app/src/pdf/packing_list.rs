@@ -3,7 +3,7 @@
 use super::DocumentSource;
 use super::deal::{Letterhead, Transport};
 use super::format::LocaleFormat;
-use super::page::{Cell, Section, Sheet, Style, left, right};
+use super::page::{Cell, Section, Sheet, Style};
 use ledger::Time;
 use systems::shared::goods::{LocalText, Quantity};
 
@@ -74,15 +74,15 @@ impl PackingList {
         sheet.facts(facts);
         sheet.sides([self.transport.route(f), Cell::default()]);
         let columns = vec![
-            (left(0.45), f.column("no")),
+            f.left_column(0.45, "no"),
             // Wide enough for the 18 digits of an SSCC (GS1).
-            (left(2.05), f.column("mark")),
-            (left(0.9), f.column("package")),
-            (left(2.1), f.column("goods")),
-            (left(0.75), f.column("hs")),
-            (right(1.1), f.column("quantity")),
-            (right(0.9), f.column("net")),
-            (right(0.95), f.column("gross-kg")),
+            f.left_column(2.05, "mark"),
+            f.left_column(0.9, "package"),
+            f.left_column(2.1, "goods"),
+            f.left_column(0.75, "hs"),
+            f.right_column(1.1, "quantity"),
+            f.right_column(0.9, "net"),
+            f.right_column(0.95, "gross-kg"),
         ];
         let packages = self.packages.iter().enumerate();
         let mut rows: Vec<Vec<Cell>> = packages.flat_map(|(place, package)| package.rows(f, place)).collect();

@@ -3,7 +3,7 @@
 use super::DocumentSource;
 use super::deal::Letterhead;
 use super::format::LocaleFormat;
-use super::page::{Cell, Section, Sheet, Style, left, right};
+use super::page::{Cell, Section, Sheet, Style};
 use ledger::{Hash, Time};
 use serde::Serialize;
 use systems::contracts::records::Side;
@@ -77,7 +77,7 @@ impl Penalties {
             f.labelled("buyer", self.buyer.cell(f)),
         ]);
         sheet.facts(vec![
-            f.labelled("order", self.order.as_str()),
+            f.labelled("order", &self.order),
             f.labelled("contract-value", value.unwrap_or_default()),
             f.labelled("as-of", f.date_time(source.time)),
         ]);
@@ -132,12 +132,12 @@ impl Penalties {
         let count = sums.len();
         rows.extend(sums);
         let columns = vec![
-            (left(1.2), f.column("clause")),
-            (left(1.0), f.column("debtor")),
-            (left(2.2), f.column("standing")),
-            (right(0.9), f.column("share")),
-            (right(1.5), f.column("amount")),
-            (right(1.5), f.column("left")),
+            f.left_column(1.2, "clause"),
+            f.left_column(1.0, "debtor"),
+            f.left_column(2.2, "standing"),
+            f.right_column(0.9, "share"),
+            f.right_column(1.5, "amount"),
+            f.right_column(1.5, "left"),
         ];
         Section::table(columns, rows).with_sums(count)
     }

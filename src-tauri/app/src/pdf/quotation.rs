@@ -27,9 +27,7 @@ impl Quotation {
         ];
         facts.extend(self.deal.terms(f));
         sheet.facts(facts);
-        sheet.table(self.deal.table(f, Vec::new()));
-        sheet.text(self.deal.missing_prices_notice(f));
-        sheet.text(f.labelled("note", self.deal.note.as_deref().unwrap_or_default()));
+        self.deal.append_goods(&mut sheet, f, Vec::new());
         sheet.text(f.message("quotation-holds"));
         sheet
     }
