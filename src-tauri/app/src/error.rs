@@ -201,6 +201,29 @@ error_codes! {
     WrongToken = "wrong-token",
 }
 
+impl ErrorCode {
+    /// An error with this code and a placeholder value.
+    #[must_use]
+    pub fn with(self, name: &str, value: impl ToString) -> UserError {
+        UserError::new(self).with(name, value)
+    }
+
+    /// An error with this code about a form field.
+    #[must_use]
+    pub fn at(self, field: &str) -> UserError {
+        UserError::new(self).at(field)
+    }
+}
+
+impl From<ErrorCode> for UserError {
+    fn from(code: ErrorCode) -> Self {
+        Self::new(code)
+    }
+}
+
+/// The result of a user operation.
+pub type Result<T, E = UserError> = std::result::Result<T, E>;
+
 impl PartialEq<ErrorCode> for String {
     fn eq(&self, code: &ErrorCode) -> bool {
         self == code.as_str()

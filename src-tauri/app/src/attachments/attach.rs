@@ -7,7 +7,7 @@ use crate::core::convert::{any_language, decode_base64, saturating_u32};
 use crate::core::keys::DECRYPTION_KEY;
 use crate::core::workspace::Workspace;
 use crate::core::{contacts, drafts};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
 use crate::records::compose::{PrivateValues, SaltedFields, commit_private_fields, openings};
 use ledger::sealing::SealError;
@@ -47,27 +47,22 @@ pub(crate) struct ReviewAttachments {
     salted: SaltedFields,
 }
 
-fn encrypt(content: &[u8], keys: &[[u8; 32]]) -> Result<Vec<u8>, UserError> {
+fn encrypt(content: &[u8], keys: &[[u8; 32]]) -> Result<Vec<u8>> {
     node::seal(content, keys)?.map_err(|error| match error {
         SealError::Key | SealError::Recipients => UserError::new(ErrorCode::DocumentsBadReadingKey),
-        other => UserError::new(ErrorCode::ProgramFault).with("what", other),
+        other => ErrorCode::ProgramFault.with("what", other),
     })
 }
 
 /// Stores a file for a form, encrypted to us only.
-pub(crate) fn attach(
-    workspace: &Workspace,
-    name: &str,
-    media_type: &str,
-    file: &str,
-) -> Result<AttachedFile, UserError> {
+pub(crate) fn attach(workspace: &Workspace, name: &str, media_type: &str, file: &str) -> Result<AttachedFile> {
     let name = sanitize_file_name(name);
     let content = decode_base64(file, "file")?;
     if content.is_empty() {
-        return Err(UserError::new(ErrorCode::DocumentsEmpty).with("value", name));
+        return Err(ErrorCode::DocumentsEmpty.with("value", name));
     }
     if content.len() > MAX_FILE_BYTES {
-        return Err(UserError::new(ErrorCode::DocumentsTooLarge)
+        return Err(ErrorCode::DocumentsTooLarge
             .with("value", name)
             .with("expected", format!("{} MiB", MAX_FILE_BYTES >> 20)));
     }
@@ -89,12 +84,12 @@ pub(crate) fn attach(
 }
 
 /// Deletes an attachment of a form.
-pub(crate) fn detach(workspace: &Workspace, id: &str) -> Result<Done, UserError> {
+pub(crate) fn detach(workspace: &Workspace, id: &str) -> Result<Done> {
     delete_attachment(&workspace.local_store, attachment_index(workspace)?, id)?;
     Ok(Done {})
 }
 
-fn delete_attachment(local_store: &LocalStore, attachments: &AttachmentIndex, id: &str) -> Result<(), UserError> {
+fn delete_attachment(local_store: &LocalStore, attachments: &AttachmentIndex, id: &str) -> Result<()> {
     if let Some(stored) = load_attachment(local_store, id)? {
         local_store.delete(ATTACHMENTS_NAMESPACE, id)?;
         attachments.documents().delete(&stored.hash)?;
@@ -102,7 +97,7 @@ fn delete_attachment(local_store: &LocalStore, attachments: &AttachmentIndex, id
     Ok(())
 }
 
-fn load_attachment(local_store: &LocalStore, id: &str) -> Result<Option<StoredAttachment>, UserError> {
+fn load_attachment(local_store: &LocalStore, id: &str) -> Result<Option<StoredAttachment>> {
     let value = local_store.get(ATTACHMENTS_NAMESPACE, id)?;
     Ok(value.and_then(|value| serde_json::from_value(value).ok()))
 }
@@ -116,7 +111,7 @@ fn attachment_ids(form: &Value) -> Vec<String> {
 }
 
 /// Deletes the attachments of a discarded draft.
-fn delete_for_draft(workspace: &Workspace, form: &Value) -> Result<(), UserError> {
+fn delete_for_draft(workspace: &Workspace, form: &Value) -> Result<()> {
     let Some(attachments) = workspace.attachments() else {
         return Ok(());
     };
@@ -127,11 +122,7 @@ fn delete_for_draft(workspace: &Workspace, form: &Value) -> Result<(), UserError
 }
 
 /// Deletes the documents encrypted for unsigned reviews, for one attachment or for all.
-fn delete_review_copies(
-    local_store: &LocalStore,
-    attachments: &AttachmentIndex,
-    attached: Option<&str>,
-) -> Result<(), UserError> {
+fn delete_review_copies(local_store: &LocalStore, attachments: &AttachmentIndex, attached: Option<&str>) -> Result<()> {
     let sealed = local_store.list(REVIEW_NAMESPACE)?;
     if sealed.is_empty() {
         return Ok(());
@@ -152,7 +143,7 @@ fn delete_review_copies(
 }
 
 /// Deletes, at startup, the files that only open reviews and unsaved forms needed.
-pub(crate) fn delete_orphans(local_store: &LocalStore, attachments: &AttachmentIndex) -> Result<(), UserError> {
+pub(crate) fn delete_orphans(local_store: &LocalStore, attachments: &AttachmentIndex) -> Result<()> {
     delete_review_copies(local_store, attachments, None)?;
     let drafts = drafts::all(local_store)?;
     let referenced: BTreeSet<String> = drafts.iter().flat_map(|draft| attachment_ids(&draft.form)).collect();
@@ -165,7 +156,7 @@ pub(crate) fn delete_orphans(local_store: &LocalStore, attachments: &AttachmentI
 }
 
 /// The counterparty of a bilateral record.
-fn counterparty(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<Option<Party>, UserError> {
+fn counterparty(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<Option<Party>> {
     let offer = match payload {
         Payload::HandoverOffered(offer) => return Ok(as_party(&offer.to)),
         Payload::HandoverAccepted(accepted) => accepted.offer,
@@ -199,10 +190,10 @@ fn as_party(who: &PartyRef) -> Option<Party> {
 }
 
 /// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards.
-fn readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>), UserError> {
-    let other = counterparty(workspace, us, payload)?.ok_or_else(|| UserError::new(ErrorCode::DocumentsOneSided))?;
+fn readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>)> {
+    let other = counterparty(workspace, us, payload)?.ok_or(ErrorCode::DocumentsOneSided)?;
     let cards = contacts::contact_cards(workspace)?;
-    let named = |code: ErrorCode| -> Result<UserError, UserError> {
+    let named = |code: ErrorCode| -> Result<UserError> {
         let name = names::contact_name(workspace, &cards, &other)?;
         Ok(UserError::new(code).with("value", any_language(&name)))
     };
@@ -229,22 +220,21 @@ pub(crate) fn prepare_for_review(
     payloads: &[Payload],
     drafts: &mut [RecordDraft],
     attached: Vec<String>,
-) -> Result<Option<ReviewAttachments>, UserError> {
+) -> Result<Option<ReviewAttachments>> {
     if attached.is_empty() {
         return Ok(None);
     }
     let ([payload], [draft]) = (payloads, drafts) else {
-        return Err(UserError::new(ErrorCode::DocumentsOneSided));
+        return Err(ErrorCode::DocumentsOneSided.into());
     };
     if attached.len() > MAX_ATTACHMENTS {
-        return Err(UserError::new(ErrorCode::DocumentsTooMany).with("expected", MAX_ATTACHMENTS));
+        return Err(ErrorCode::DocumentsTooMany.with("expected", MAX_ATTACHMENTS));
     }
     let (parties, keys) = readers(workspace, &draft.party, payload)?;
     let attachments = attachment_index(workspace)?;
     let mut documents = Vec::with_capacity(attached.len());
     for id in &attached {
-        let stored =
-            load_attachment(&workspace.local_store, id)?.ok_or_else(|| UserError::new(ErrorCode::DocumentsGone))?;
+        let stored = load_attachment(&workspace.local_store, id)?.ok_or(ErrorCode::DocumentsGone)?;
         delete_review_copies(&workspace.local_store, attachments, Some(id))?;
         let content = decrypt(workspace, &stored.hash, &stored.name)?;
         let document = encrypt(&content, &keys)?;
@@ -263,7 +253,7 @@ pub(crate) fn prepare_for_review(
             size: stored.size,
         };
         if named.bytes > MAX_DOCUMENT_BYTES || !named.is_valid() {
-            return Err(UserError::new(ErrorCode::DocumentsBadName).with("value", named.name));
+            return Err(ErrorCode::DocumentsBadName.with("value", named.name));
         }
         documents.push(named);
     }
@@ -281,7 +271,7 @@ pub(crate) fn prepare_for_review(
 
 impl ReviewAttachments {
     /// The attachments as the review lists them.
-    pub(crate) fn summaries(&self, workspace: &Workspace, us: &Party) -> Result<Vec<ReviewDocument>, UserError> {
+    pub(crate) fn summaries(&self, workspace: &Workspace, us: &Party) -> Result<Vec<ReviewDocument>> {
         let cards = contacts::contact_cards(workspace)?;
         let mut summaries = Vec::with_capacity(self.documents.len());
         for named in &self.documents {
@@ -299,7 +289,7 @@ impl ReviewAttachments {
     }
 
     /// Stores the openings before the record is submitted, so that the record never exists without them.
-    pub(crate) fn persist(self, workspace: &Workspace, record: &Record) -> Result<SubmittedAttachments, UserError> {
+    pub(crate) fn persist(self, workspace: &Workspace, record: &Record) -> Result<SubmittedAttachments> {
         let attachments = attachment_index(workspace)?;
         // A newer review of the same form may have replaced this one.
         if self
@@ -307,7 +297,7 @@ impl ReviewAttachments {
             .iter()
             .any(|named| attachments.documents().size(&named.hash).is_none())
         {
-            return Err(UserError::new(ErrorCode::ReviewGone));
+            return Err(ErrorCode::ReviewGone.into());
         }
         attachments.attach(openings(record.id(), self.salted))?;
         Ok(SubmittedAttachments {
@@ -327,7 +317,7 @@ pub(crate) struct SubmittedAttachments {
 
 impl SubmittedAttachments {
     /// The record was accepted: deletes the form's temporary copies.
-    pub(crate) fn on_accepted(self, workspace: &Workspace) -> Result<(), UserError> {
+    pub(crate) fn on_accepted(self, workspace: &Workspace) -> Result<()> {
         for hash in &self.sealed {
             workspace.local_store.delete(REVIEW_NAMESPACE, &hash.to_string())?;
         }
@@ -338,19 +328,19 @@ impl SubmittedAttachments {
     }
 
     /// The record was refused: withdraws its attachments.
-    pub(crate) fn on_refused(self, workspace: &Workspace) -> Result<(), UserError> {
+    pub(crate) fn on_refused(self, workspace: &Workspace) -> Result<()> {
         Ok(attachment_index(workspace)?.withdraw(&self.record)?)
     }
 }
 
 /// Makes the key with which documents are read, where there is none yet.
-pub(crate) fn ensure_decryption_key(keys: &mut node::Keystore) -> Result<(), UserError> {
+pub(crate) fn ensure_decryption_key(keys: &mut node::Keystore) -> Result<()> {
     keys.get_or_create(DECRYPTION_KEY)?;
     Ok(())
 }
 
 /// Deletes a draft and its attachments.
-pub(crate) fn discard_draft(workspace: &Workspace, id: &str) -> Result<Done, UserError> {
+pub(crate) fn discard_draft(workspace: &Workspace, id: &str) -> Result<Done> {
     if let Some(draft) = workspace.local_store.get(drafts::NAMESPACE, id)? {
         delete_for_draft(workspace, draft.get("form").unwrap_or(&Value::Null))?;
     }

@@ -9,7 +9,7 @@ use crate::core::convert::saturating_u32;
 use crate::core::files::{self, write_new_file};
 use crate::core::keys::DECRYPTION_KEY;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
 use ledger::sealing::{RecipientSecret, SealError};
 use ledger::{Hash, Party};
@@ -24,9 +24,9 @@ const MAX_LISTED: usize = 200;
 const MAX_NAME_ATTEMPTS: u32 = 1_000;
 
 /// Our document decryption key.
-fn decryption_key(workspace: &Workspace) -> Result<RecipientSecret, UserError> {
+fn decryption_key(workspace: &Workspace) -> Result<RecipientSecret> {
     let keys = workspace.keys();
-    let keys = keys.as_ref().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    let keys = keys.as_ref().ok_or(ErrorCode::Locked)?;
     keys.recipient_secret(DECRYPTION_KEY)
         .ok_or_else(|| UserError::new(ErrorCode::DocumentsNoOwnKey))
 }
@@ -36,21 +36,21 @@ pub(crate) fn encryption_key(workspace: &Workspace) -> Option<Hash> {
     decryption_key(workspace).ok().map(|secret| Hash(secret.public()))
 }
 
-fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>, UserError> {
+fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>> {
     workspace
         .attachments()
         .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))
 }
 
 /// All documents, newest first.
-pub(crate) fn page(workspace: &Workspace) -> Result<DocumentsPage, UserError> {
+pub(crate) fn page(workspace: &Workspace) -> Result<DocumentsPage> {
     Ok(DocumentsPage {
         documents: newest(workspace)?,
     })
 }
 
 /// The newest documents; empty on a solo ledger.
-pub(crate) fn newest(workspace: &Workspace) -> Result<Vec<DocumentLine>, UserError> {
+pub(crate) fn newest(workspace: &Workspace) -> Result<Vec<DocumentLine>> {
     let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
@@ -58,7 +58,7 @@ pub(crate) fn newest(workspace: &Workspace) -> Result<Vec<DocumentLine>, UserErr
 }
 
 /// The documents attached to a record, as far as they are disclosed to us.
-pub(crate) fn for_record(workspace: &Workspace, record: &Hash) -> Result<Vec<DocumentLine>, UserError> {
+pub(crate) fn for_record(workspace: &Workspace, record: &Hash) -> Result<Vec<DocumentLine>> {
     let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
@@ -69,7 +69,7 @@ fn lines(
     workspace: &Workspace,
     attachments: &AttachmentIndex,
     all: impl Iterator<Item = Attachment>,
-) -> Result<Vec<DocumentLine>, UserError> {
+) -> Result<Vec<DocumentLine>> {
     let mut all = all.peekable();
     if all.peek().is_none() {
         return Ok(Vec::new());
@@ -84,7 +84,7 @@ fn line(
     attachments: &AttachmentIndex,
     (us, cards): (&Party, &[ContactCard]),
     attachment: &Attachment,
-) -> Result<DocumentLine, UserError> {
+) -> Result<DocumentLine> {
     let document = &attachment.document;
     let received = attachments.documents().partial_size(&document.hash).min(document.bytes);
     let (status, have) = match attachments.documents().size(&document.hash) {
@@ -92,7 +92,7 @@ fn line(
         None if received > 0 => (DownloadStatus::Coming, received),
         None => (DownloadStatus::Awaited, 0),
     };
-    let names = |parties: Vec<Party>| -> Result<Vec<LocalText>, UserError> {
+    let names = |parties: Vec<Party>| -> Result<Vec<LocalText>> {
         parties
             .iter()
             .map(|party| names::contact_name(workspace, cards, party))
@@ -141,13 +141,8 @@ fn line(
 }
 
 /// Decrypts a document and saves it as a file.
-pub(crate) fn save(
-    workspace: &Workspace,
-    record: &str,
-    place: &str,
-    to: Option<&str>,
-) -> Result<GeneratedFile, UserError> {
-    let unknown = || UserError::new(ErrorCode::DocumentsUnknown).with("value", place);
+pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile> {
+    let unknown = || ErrorCode::DocumentsUnknown.with("value", place);
     let id: Hash = record.parse().map_err(|_| unknown())?;
     let attachments = attachment_index(workspace)?.for_record(&id);
     let attachment = attachments
@@ -157,7 +152,7 @@ pub(crate) fn save(
     let document = &attachment.document;
     let content = decrypt(workspace, &document.hash, &document.name)?;
     if content.len() as u64 != document.size {
-        return Err(UserError::new(ErrorCode::DocumentsDamaged).with("value", &document.name));
+        return Err(ErrorCode::DocumentsDamaged.with("value", &document.name));
     }
     let path = output_path(workspace, to, &document.name)?;
     write_new_file(&path, &content)?;
@@ -165,7 +160,7 @@ pub(crate) fn save(
 }
 
 /// Decrypts a locally stored document that is encrypted to us.
-fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>, UserError> {
+fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>> {
     let failed = |code: ErrorCode| UserError::new(code).with("value", name);
     let sealed = attachment_index(workspace)?.documents().get(hash)?;
     let sealed = sealed.ok_or_else(|| failed(ErrorCode::DocumentsNotHere))?;
@@ -176,7 +171,7 @@ fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Ze
 }
 
 /// The output path: an unused name in the given folder or in the downloads, or the given file path itself.
-fn output_path(workspace: &Workspace, to: Option<&str>, name: &str) -> Result<PathBuf, UserError> {
+fn output_path(workspace: &Workspace, to: Option<&str>, name: &str) -> Result<PathBuf> {
     let place = files::destination(workspace, to)?;
     if !place.is_dir() {
         return Ok(place);

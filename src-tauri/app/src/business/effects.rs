@@ -2,7 +2,7 @@
 
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::{names, views};
 use crate::records::compose::PrivateValues;
 use crate::records::private::read_private_field;
@@ -27,7 +27,7 @@ pub(super) fn effect_message<const N: usize>(code: &str, values: [(&str, LocalTe
 }
 
 /// A message about a party, which is named in `party`.
-pub(super) fn party_effect(workspace: &Workspace, code: &str, who: &PartyRef) -> Result<SigningEffect, UserError> {
+pub(super) fn party_effect(workspace: &Workspace, code: &str, who: &PartyRef) -> Result<SigningEffect> {
     Ok(effect_message(code, [("party", names::display_name(workspace, who)?)]))
 }
 
@@ -45,7 +45,7 @@ impl SigningEffect {
 }
 
 /// Loads an order, including pending records.
-pub(super) fn load_order(workspace: &Workspace, subject: &Subject) -> Result<Option<OrderView>, UserError> {
+pub(super) fn load_order(workspace: &Workspace, subject: &Subject) -> Result<Option<OrderView>> {
     Ok(match views::view_with_pending(workspace, subject)? {
         Some(View::Order(order)) => Some(order),
         _ => None,
@@ -61,19 +61,19 @@ pub(super) fn prices_total(prices: Prices) -> Money {
 }
 
 /// The total of an order, if its prices are readable.
-pub(super) fn order_total(workspace: &Workspace, order: &OrderView) -> Result<Option<Money>, UserError> {
+pub(super) fn order_total(workspace: &Workspace, order: &OrderView) -> Result<Option<Money>> {
     let record = order.prices.as_ref().and_then(|record| record.parse::<Hash>().ok());
     let Some(record) = record else { return Ok(None) };
     Ok(read_private_field::<Prices>(workspace, &record, "prices")?.map(prices_total))
 }
 
 /// Like [`order_total`], for an order given by subject.
-pub(super) fn order_total_by_subject(workspace: &Workspace, subject: &Subject) -> Result<Option<Money>, UserError> {
+pub(super) fn order_total_by_subject(workspace: &Workspace, subject: &Subject) -> Result<Option<Money>> {
     load_order(workspace, subject)?.map_or(Ok(None), |order| order_total(workspace, &order))
 }
 
 /// The amount of an invoice, if it is readable.
-pub(super) fn invoice_amount(workspace: &Workspace, invoice: &InvoiceView) -> Result<Option<Money>, UserError> {
+pub(super) fn invoice_amount(workspace: &Workspace, invoice: &InvoiceView) -> Result<Option<Money>> {
     Ok(match invoice.record.parse::<Hash>() {
         Ok(record) => read_private_field(workspace, &record, "amount")?,
         Err(_) => None,
@@ -81,7 +81,7 @@ pub(super) fn invoice_amount(workspace: &Workspace, invoice: &InvoiceView) -> Re
 }
 
 /// The order that a contract belongs to.
-pub(super) fn contract_order(workspace: &Workspace, contract: &Subject) -> Result<Option<Subject>, UserError> {
+pub(super) fn contract_order(workspace: &Workspace, contract: &Subject) -> Result<Option<Subject>> {
     let state = workspace.pending_state(contract)?;
     Ok(state.and_then(|state| Some(state.contract()?.order.clone())))
 }

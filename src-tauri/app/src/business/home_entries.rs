@@ -2,7 +2,7 @@
 
 use crate::api::{Home, HomeEntry};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::rows::open;
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
@@ -37,12 +37,7 @@ pub(crate) fn entry_with_party(code: &str, row: &Row, time: Option<String>, part
 }
 
 /// Like [`open_subjects`], and adds an entry with the number of rows beyond the limit.
-pub(crate) fn open_rows(
-    workspace: &Workspace,
-    types: &[&str],
-    limit: u32,
-    home: &mut Home,
-) -> Result<Vec<Row>, UserError> {
+pub(crate) fn open_rows(workspace: &Workspace, types: &[&str], limit: u32, home: &mut Home) -> Result<Vec<Row>> {
     let page = open(workspace, types, limit)?;
     if page.total > limit {
         let count = (page.total - limit).to_string();

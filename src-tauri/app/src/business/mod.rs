@@ -19,7 +19,7 @@ mod unread_amount;
 
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
 use crate::records::compose::PrivateValues;
 use effects::{effect_message, party_effect};
@@ -48,7 +48,7 @@ pub(crate) fn on_open(workspace: &Workspace) {
 }
 
 /// Completes the view of a detail page.
-pub(crate) fn complete_view(workspace: &Workspace, view: &mut View) -> Result<(), UserError> {
+pub(crate) fn complete_view(workspace: &Workspace, view: &mut View) -> Result<()> {
     SYSTEMS
         .iter()
         .try_for_each(|system| system.complete_view(workspace, view))
@@ -70,7 +70,7 @@ pub(crate) fn home_notes(view: &View, us: &Party) -> Vec<HomeNote> {
 }
 
 /// Private fields that are derived rather than entered by the user.
-pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
     let mut fields = PrivateValues::new();
     for system in SYSTEMS {
         fields.extend(system.derived_private_fields(workspace, payload)?);
@@ -79,18 +79,14 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
 }
 
 /// Fails if a system refuses to review this payload.
-pub(crate) fn check_before_review(workspace: &Workspace, payload: &Payload) -> Result<(), UserError> {
+pub(crate) fn check_before_review(workspace: &Workspace, payload: &Payload) -> Result<()> {
     SYSTEMS
         .iter()
         .try_for_each(|system| system.check_before_review(workspace, payload))
 }
 
 /// The first problem of a record that has passed the rules. `earlier` are the records signed together with it.
-pub(crate) fn check(
-    workspace: &Workspace,
-    record: &Record,
-    earlier: &[Record],
-) -> Result<Option<UserError>, UserError> {
+pub(crate) fn check(workspace: &Workspace, record: &Record, earlier: &[Record]) -> Result<Option<UserError>> {
     let payload = Payload::parse(record.kind(), record.body_json())?;
     for system in SYSTEMS {
         if let Some(problem) = system.check(workspace, &payload, earlier)? {
@@ -109,7 +105,7 @@ pub(crate) fn sign_preview(
     us: &Party,
     payload: &Payload,
     private: Option<&PrivateValues>,
-) -> Result<Vec<SigningEffect>, UserError> {
+) -> Result<Vec<SigningEffect>> {
     let hint = SYSTEMS.iter().find_map(|system| system.correction_hint(payload));
     let mut effects = vec![effect_message(hint.unwrap_or("consequence.final"), [])];
     for who in names::on_behalf(us, payload) {
@@ -128,7 +124,7 @@ pub(crate) fn sign_preview(
 }
 
 /// The content of this kind of PDF for this view.
-pub(crate) fn pdf(workspace: &Workspace, kind: PdfKind, view: &View) -> Result<PdfData, UserError> {
+pub(crate) fn pdf(workspace: &Workspace, kind: PdfKind, view: &View) -> Result<PdfData> {
     let built = SYSTEMS.iter().find_map(|system| system.pdf(workspace, kind, view));
-    built.unwrap_or_else(|| Err(UserError::new(ErrorCode::PaperOfAnother).at("subject")))
+    built.unwrap_or_else(|| Err(ErrorCode::PaperOfAnother.at("subject")))
 }

@@ -3,7 +3,7 @@
 use crate::api::View;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::Result;
 use crate::pdf::{Letterhead, PdfContent};
 use crate::query::names;
 use ledger::{Hash, Time};
@@ -24,16 +24,12 @@ pub(crate) struct PdfData {
 }
 
 /// A firm's current letterhead.
-pub(crate) fn letterhead(workspace: &Workspace, who: &PartyRef) -> Result<Letterhead, UserError> {
+pub(crate) fn letterhead(workspace: &Workspace, who: &PartyRef) -> Result<Letterhead> {
     letterhead_at(workspace, who, None)
 }
 
 /// A firm's letterhead as of the time a document was issued.
-pub(crate) fn letterhead_at(
-    workspace: &Workspace,
-    who: &PartyRef,
-    issued: Option<Time>,
-) -> Result<Letterhead, UserError> {
+pub(crate) fn letterhead_at(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -> Result<Letterhead> {
     let known = crate::query::amendment::view_at(workspace, &names::subject_of(who), issued)?;
     let Some(View::Party(PartyView { profile, .. }) | View::Partner(PartyView { profile, .. })) = known else {
         return Ok(Letterhead {
@@ -51,12 +47,7 @@ pub(crate) fn letterhead_at(
     })
 }
 
-/// The error for a PDF whose source records do not exist yet.
-pub(crate) fn too_early_error() -> UserError {
-    UserError::new(ErrorCode::PaperTooEarly)
-}
-
 /// The owner-assigned number of a subject.
-pub(crate) fn subject_number(subject: &str) -> Result<String, UserError> {
+pub(crate) fn subject_number(subject: &str) -> Result<String> {
     Ok(systems::view::Row::bare(&parse_subject(subject)?).number)
 }

@@ -4,7 +4,7 @@ use super::pdf_data::PdfData;
 use crate::api::{AwaitedAnswer, PdfKind, SigningEffect, View};
 use crate::core::convert::parse_party;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{Result, UserError};
 use crate::records::compose::PrivateValues;
 use ledger::{Party, Record};
 use systems::shared::goods::{LocalText, PartyRef};
@@ -18,7 +18,7 @@ pub(super) trait BusinessSystem {
     fn on_open(&self, workspace: &Workspace) {}
 
     /// Adds to the view of a detail page what its own records do not tell.
-    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<(), UserError> {
+    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
         Ok(())
     }
 
@@ -38,27 +38,22 @@ pub(super) trait BusinessSystem {
     }
 
     /// Private fields that are derived rather than entered by the user.
-    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         Ok(PrivateValues::new())
     }
 
     /// Refuses to review a payload that the rules allow but that would do harm here.
-    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<(), UserError> {
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         Ok(())
     }
 
     /// Finds a problem that the rules cannot see. `earlier` are the records signed together with this one.
-    fn check(
-        &self,
-        workspace: &Workspace,
-        payload: &Payload,
-        earlier: &[Record],
-    ) -> Result<Option<UserError>, UserError> {
+    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         Ok(None)
     }
 
     /// The record with the private amount that a payload binds its author to.
-    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
         Ok(None)
     }
 
@@ -68,12 +63,12 @@ pub(super) trait BusinessSystem {
     }
 
     /// The effects of signing: costs, proceeds and deadlines.
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         Ok(Vec::new())
     }
 
     /// The content of this kind of PDF for this view.
-    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData, UserError>> {
+    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {
         None
     }
 }

@@ -4,7 +4,7 @@
 use super::effects::load_order;
 use crate::core::convert::any_language;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
 use crate::records::private::{self, read_private_field};
 use ledger::{Record, Subject};
@@ -12,13 +12,13 @@ use systems::shared::goods::PartyRef;
 use systems::shared::money::{Money, Prices};
 
 /// The record that contains an order's prices.
-pub(super) fn prices_record(workspace: &Workspace, order: &Subject) -> Result<Option<Record>, UserError> {
+pub(super) fn prices_record(workspace: &Workspace, order: &Subject) -> Result<Option<Record>> {
     let id = load_order(workspace, order)?.and_then(|order| order.prices?.parse().ok());
     Ok(id.and_then(|id| private::find_record(workspace, &id)))
 }
 
 /// Returns an error if we cannot read the amount in `theirs` yet.
-pub(super) fn error(workspace: &Workspace, theirs: &Record) -> Result<Option<UserError>, UserError> {
+pub(super) fn error(workspace: &Workspace, theirs: &Record) -> Result<Option<UserError>> {
     let commits = |name: &str| theirs.commits().iter().any(|one| one.name == name);
     let code = if commits("prices") && read_private_field::<Prices>(workspace, &theirs.id(), "prices")?.is_none() {
         ErrorCode::PriceNotReceived

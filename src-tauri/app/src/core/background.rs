@@ -1,6 +1,6 @@
 //! A background thread with a stop signal.
 
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread::JoinHandle;
 
@@ -12,12 +12,12 @@ pub(crate) struct BackgroundTask {
 
 impl BackgroundTask {
     /// Spawns a thread for `run`, which must return once its channel is disconnected.
-    pub(crate) fn spawn(name: &str, run: impl FnOnce(&Receiver<()>) + Send + 'static) -> Result<Self, UserError> {
+    pub(crate) fn spawn(name: &str, run: impl FnOnce(&Receiver<()>) + Send + 'static) -> Result<Self> {
         let (shutdown, shutdown_rx) = sync_channel(0);
         let thread = std::thread::Builder::new()
             .name(name.to_owned())
             .spawn(move || run(&shutdown_rx))
-            .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
+            .map_err(|error| ErrorCode::NoThread.with("what", error))?;
         Ok(Self { shutdown, thread })
     }
 

@@ -3,14 +3,14 @@
 use super::logging::logged;
 use super::workspace::Workspace;
 use crate::api::GeneratedFile;
-use crate::error::UserError;
+use crate::error::{Result, UserError};
 use std::fs::Metadata;
 use std::path::Path;
 
 pub(crate) const BACKUPS: &str = "backups";
 
 /// Writes a backup into `backups` of a data folder. The node verifies it by reading it back.
-pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile, UserError> {
+pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile> {
     let folder = data.join(BACKUPS);
     std::fs::create_dir_all(&folder).map_err(|error| UserError::file(&folder, &error))?;
     let stamp: String = workspace
@@ -32,7 +32,7 @@ pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile,
     Ok(GeneratedFile::saved(&path, size))
 }
 
-pub(crate) fn list_folder(folder: &Path) -> Result<Vec<(String, Metadata)>, UserError> {
+pub(crate) fn list_folder(folder: &Path) -> Result<Vec<(String, Metadata)>> {
     let failed = |error: std::io::Error| UserError::file(folder, &error);
     let mut entries = Vec::new();
     for entry in std::fs::read_dir(folder).map_err(failed)? {

@@ -1,7 +1,7 @@
 //! The contact cards of other firms' desktops.
 
 use super::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::{Hash, Party, PublicKey};
@@ -39,13 +39,13 @@ pub(crate) struct ContactCard {
 }
 
 impl ContactCard {
-    pub(crate) fn to_text(&self) -> Result<String, UserError> {
-        let json = serde_json::to_vec(self).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    pub(crate) fn to_text(&self) -> Result<String> {
+        let json = serde_json::to_vec(self).map_err(|error| ErrorCode::BadReply.with("what", error))?;
         Ok(format!("{CARD_PREFIX}{}", URL_SAFE_NO_PAD.encode(json)))
     }
 
-    pub(crate) fn parse(text: &str) -> Result<Self, UserError> {
-        let bad = || UserError::new(ErrorCode::DeskBadCard).at("card");
+    pub(crate) fn parse(text: &str) -> Result<Self> {
+        let bad = || ErrorCode::DeskBadCard.at("card");
         let coded = text.trim().strip_prefix(CARD_PREFIX).ok_or_else(bad)?;
         let json = URL_SAFE_NO_PAD.decode(coded).map_err(|_| bad())?;
         serde_json::from_slice(&json).map_err(|_| bad())
@@ -61,7 +61,7 @@ impl ContactCard {
 }
 
 /// The cards of all contacts.
-pub(crate) fn contact_cards(workspace: &Workspace) -> Result<Vec<ContactCard>, UserError> {
+pub(crate) fn contact_cards(workspace: &Workspace) -> Result<Vec<ContactCard>> {
     let stored = workspace.local_store.list(CONTACTS_NAMESPACE)?;
     // A card that an older build stored in another format must be added again.
     Ok(stored

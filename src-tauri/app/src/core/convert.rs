@@ -1,6 +1,6 @@
 //! Parses the arguments of calls and converts values for replies.
 
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -13,12 +13,12 @@ pub(crate) fn saturating_u32(number: u64) -> u32 {
 }
 
 /// Parses a language code.
-pub(crate) fn parse_language(text: &str) -> Result<Language, UserError> {
+pub(crate) fn parse_language(text: &str) -> Result<Language> {
     match text {
         "en" => Ok(Language::En),
         "zh" => Ok(Language::Zh),
         "de" => Ok(Language::De),
-        _ => Err(UserError::new(ErrorCode::UnknownChoice)
+        _ => Err(ErrorCode::UnknownChoice
             .at("language")
             .with("value", text)
             .with("expected", "en, zh, de")),
@@ -26,21 +26,19 @@ pub(crate) fn parse_language(text: &str) -> Result<Language, UserError> {
 }
 
 /// Parses a time argument of a call.
-pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time, UserError> {
+pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time> {
     text.parse()
-        .map_err(|_| UserError::new(ErrorCode::BadTime).at(field).with("value", text))
+        .map_err(|_| ErrorCode::BadTime.at(field).with("value", text))
 }
 
 /// Reads an anchor file.
-pub fn parse_anchor(bytes: &[u8]) -> Result<Anchor, UserError> {
-    Anchor::parse(bytes).map_err(|error| UserError::new(ErrorCode::NotAnAnchor).at("anchor").with("what", error))
+pub fn parse_anchor(bytes: &[u8]) -> Result<Anchor> {
+    Anchor::parse(bytes).map_err(|error| ErrorCode::NotAnAnchor.at("anchor").with("what", error))
 }
 
 /// Decodes a base64 field (RFC 4648, section 4).
-pub fn decode_base64(text: &str, field: &str) -> Result<Vec<u8>, UserError> {
-    STANDARD
-        .decode(text)
-        .map_err(|_| UserError::new(ErrorCode::NotBase64).at(field))
+pub fn decode_base64(text: &str, field: &str) -> Result<Vec<u8>> {
+    STANDARD.decode(text).map_err(|_| ErrorCode::NotBase64.at(field))
 }
 
 /// Encodes bytes as base64.
@@ -49,10 +47,10 @@ pub fn encode_base64(bytes: &[u8]) -> String {
 }
 
 /// Checks that `limit` is between 1 and `max`.
-pub(crate) fn check_limit(limit: u32, max: u32) -> Result<u32, UserError> {
+pub(crate) fn check_limit(limit: u32, max: u32) -> Result<u32> {
     let good = (1..=max).contains(&limit);
     good.then_some(limit).ok_or_else(|| {
-        UserError::new(ErrorCode::BadLimit)
+        ErrorCode::BadLimit
             .at("limit")
             .with("value", limit)
             .with("expected", max)
@@ -79,9 +77,9 @@ pub fn in_language(name: &LocalText, language: Language) -> &str {
 }
 
 /// Parses a subject from a call.
-pub(crate) fn parse_subject(text: &str) -> Result<Subject, UserError> {
+pub(crate) fn parse_subject(text: &str) -> Result<Subject> {
     text.parse()
-        .map_err(|_| UserError::new(ErrorCode::BadSubject).at("subject").with("value", text))
+        .map_err(|_| ErrorCode::BadSubject.at("subject").with("value", text))
 }
 
 /// Four groups of four hex digits of SHA-256, for two people to compare.

@@ -2,14 +2,14 @@
 
 use super::workspace::Workspace;
 use crate::api::Draft;
-use crate::error::UserError;
+use crate::error::Result;
 use node::LocalStore;
 use serde_json::{Value, json};
 
 pub(crate) const NAMESPACE: &str = "drafts";
 
 /// Saves a draft under its id, or under a new one.
-pub(crate) fn save(workspace: &Workspace, id: Option<String>, kind: String, form: Value) -> Result<Draft, UserError> {
+pub(crate) fn save(workspace: &Workspace, id: Option<String>, kind: String, form: Value) -> Result<Draft> {
     let id = match id {
         Some(id) => id,
         None => hex::encode(node::random::<8>()?),
@@ -26,7 +26,7 @@ pub(crate) fn save(workspace: &Workspace, id: Option<String>, kind: String, form
 }
 
 /// All drafts, newest first.
-pub(crate) fn all(local_store: &LocalStore) -> Result<Vec<Draft>, UserError> {
+pub(crate) fn all(local_store: &LocalStore) -> Result<Vec<Draft>> {
     let drafts = local_store.list(NAMESPACE)?.into_iter();
     Ok(drafts
         .filter_map(|(_, value, _)| serde_json::from_value(value).ok())
@@ -34,6 +34,6 @@ pub(crate) fn all(local_store: &LocalStore) -> Result<Vec<Draft>, UserError> {
 }
 
 /// The number of drafts.
-pub(crate) fn count(local_store: &LocalStore) -> Result<usize, UserError> {
+pub(crate) fn count(local_store: &LocalStore) -> Result<usize> {
     Ok(local_store.list(NAMESPACE)?.len())
 }

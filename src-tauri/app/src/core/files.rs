@@ -3,7 +3,7 @@
 use super::convert::{encode_base64, saturating_u32};
 use super::workspace::Workspace;
 use crate::api::GeneratedFile;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
 
@@ -11,10 +11,10 @@ use std::path::{Path, PathBuf};
 const MAX_FILE_BYTES: u64 = 64 * 1024 * 1024;
 
 /// Reads a whole file of at most 64 MiB.
-pub fn read_file(path: &Path) -> Result<Vec<u8>, UserError> {
+pub fn read_file(path: &Path) -> Result<Vec<u8>> {
     let bytes = read_up_to(path, MAX_FILE_BYTES)?;
     if bytes.len() as u64 > MAX_FILE_BYTES {
-        return Err(UserError::new(ErrorCode::FileLarge)
+        return Err(ErrorCode::FileLarge
             .with("path", path.display())
             .with("expected", "64 MiB"));
     }
@@ -22,7 +22,7 @@ pub fn read_file(path: &Path) -> Result<Vec<u8>, UserError> {
 }
 
 /// Reads at most `max_bytes + 1` bytes, so that an endless input (`/dev/zero`) is detected as too large.
-pub fn read_up_to(path: &Path, max_bytes: u64) -> Result<Vec<u8>, UserError> {
+pub fn read_up_to(path: &Path, max_bytes: u64) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let file = std::fs::File::open(path);
     let read = file.and_then(|file| file.take(max_bytes + 1).read_to_end(&mut bytes));
@@ -31,7 +31,7 @@ pub fn read_up_to(path: &Path, max_bytes: u64) -> Result<Vec<u8>, UserError> {
 }
 
 /// Writes a file atomically. A pipe or device is written to directly.
-pub fn write_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
+pub fn write_file(path: &Path, bytes: &[u8]) -> Result<()> {
     let failed = |error: std::io::Error| UserError::file(path, &error);
     if path.exists() && !path.is_file() {
         return std::fs::write(path, bytes).map_err(failed);
@@ -54,7 +54,7 @@ pub struct TempFolder(pub PathBuf);
 
 impl TempFolder {
     /// Chooses an unused path; the folder itself is not created.
-    pub fn create() -> Result<Self, UserError> {
+    pub fn create() -> Result<Self> {
         let path = std::env::temp_dir().join(format!("sealroad-{}", hex::encode(node::random::<8>()?)));
         Ok(Self(path))
     }
@@ -86,7 +86,7 @@ pub(crate) fn download_folder(workspace: &Workspace) -> PathBuf {
 }
 
 /// Writes a new file that only the user can read. Never overwrites, and removes a partial file on failure.
-pub(crate) fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
+pub(crate) fn write_new_file(path: &Path, bytes: &[u8]) -> Result<()> {
     let mut options = std::fs::OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
@@ -95,9 +95,7 @@ pub(crate) fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError>
         options.mode(0o600);
     }
     let mut file = options.open(path).map_err(|error| match error.kind() {
-        std::io::ErrorKind::AlreadyExists => UserError::new(ErrorCode::KeysFileExists)
-            .at("to")
-            .with("path", path.display()),
+        std::io::ErrorKind::AlreadyExists => ErrorCode::KeysFileExists.at("to").with("path", path.display()),
         _ => UserError::file(path, &error).at("to"),
     })?;
     let written = file.write_all(bytes).and_then(|()| file.sync_all());
@@ -109,13 +107,11 @@ pub(crate) fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError>
 }
 
 /// The file or folder that the user chose, which must be absolute, or else the download folder.
-pub(crate) fn destination(workspace: &Workspace, to: Option<&str>) -> Result<PathBuf, UserError> {
+pub(crate) fn destination(workspace: &Workspace, to: Option<&str>) -> Result<PathBuf> {
     let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
     let place = requested.unwrap_or_else(|| download_folder(workspace));
     if !place.is_absolute() {
-        return Err(UserError::new(ErrorCode::KeysPathRelative)
-            .at("to")
-            .with("value", place.display()));
+        return Err(ErrorCode::KeysPathRelative.at("to").with("value", place.display()));
     }
     Ok(place)
 }

@@ -1,7 +1,7 @@
 //! The names of our keys in the keystore, and the choice of the key that signs.
 
 use super::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{Party, PublicKey, Subject, Time};
 use std::collections::BTreeMap;
 use systems::State;
@@ -21,7 +21,7 @@ pub(crate) const NODE_KEY: &str = "node";
 pub(crate) const DECRYPTION_KEY: &str = "reading";
 
 /// A party's state with its keys; `None` until it is registered and synced.
-pub(crate) fn party_state(workspace: &Workspace, party: &Party) -> Result<Option<PartyState>, UserError> {
+pub(crate) fn party_state(workspace: &Workspace, party: &Party) -> Result<Option<PartyState>> {
     Ok(match workspace.try_state(&Subject::party(party))?.as_deref() {
         Some(State::Party(state)) => Some(state.clone()),
         _ => None,

@@ -1,10 +1,10 @@
 //! Logs operations by name and error code only: an error's values may hold secrets or private data.
 
-use crate::error::UserError;
+use crate::error::{Result, UserError};
 use std::time::Instant;
 
 /// Runs `work` and logs its start and outcome.
-pub(crate) fn logged<T>(operation: &'static str, work: impl FnOnce() -> Result<T, UserError>) -> Result<T, UserError> {
+pub(crate) fn logged<T>(operation: &'static str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     tracing::info!(operation, "started");
     let started = Instant::now();
     let outcome = work();

@@ -2,7 +2,7 @@
 
 use super::listeners::Listeners;
 use crate::api::Settings;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
 use node::LocalStore;
 use serde_json::json;
@@ -13,7 +13,7 @@ const LANGUAGES: [&str; 4] = ["system", "en", "zh", "de"];
 const SCHEMES: [&str; 3] = ["system", "light", "dark"];
 
 /// The stored settings, or the defaults.
-pub(crate) fn read(local_store: &LocalStore) -> Result<Settings, UserError> {
+pub(crate) fn read(local_store: &LocalStore) -> Result<Settings> {
     let stored = local_store
         .get(STORE_NAMESPACE, SETTINGS_KEY)?
         .and_then(|value| serde_json::from_value(value).ok());
@@ -25,10 +25,10 @@ pub(crate) fn read(local_store: &LocalStore) -> Result<Settings, UserError> {
 }
 
 /// Validates and saves the settings.
-pub(crate) fn save(local_store: &LocalStore, listeners: &Listeners, settings: Settings) -> Result<Settings, UserError> {
+pub(crate) fn save(local_store: &LocalStore, listeners: &Listeners, settings: Settings) -> Result<Settings> {
     let check_choice = |list: &[&str], value: &str, field: &str| {
         let error = || {
-            UserError::new(ErrorCode::UnknownChoice)
+            ErrorCode::UnknownChoice
                 .at(field)
                 .with("value", value)
                 .with("expected", list.join(", "))
@@ -43,7 +43,7 @@ pub(crate) fn save(local_store: &LocalStore, listeners: &Listeners, settings: Se
 }
 
 /// The user's language.
-pub(crate) fn language(local_store: &LocalStore) -> Result<Language, UserError> {
+pub(crate) fn language(local_store: &LocalStore) -> Result<Language> {
     if let Some(language) = Language::current_override() {
         return Ok(language);
     }

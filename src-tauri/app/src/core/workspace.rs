@@ -3,7 +3,7 @@
 use super::background::BackgroundTask;
 use super::keys;
 use super::listeners::Listeners;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{Party, PublicKey, SecretKey, Subject, Time};
 use node::{
     AttachmentIndex, Clock, CommitEvent, DataFolder, Keystore, LocalStore, Network, Node, PrivateFields,
@@ -136,7 +136,7 @@ impl Workspace {
 
     /// Makes a light node follow these subjects, which arrive shortly after. By default it holds only those that
     /// concern its firm.
-    pub(crate) fn request_subjects(&self, subjects: Vec<Subject>) -> Result<(), UserError> {
+    pub(crate) fn request_subjects(&self, subjects: Vec<Subject>) -> Result<()> {
         if subjects.is_empty() || self.is_locked() || !self.node.is_light()? {
             return Ok(());
         }
@@ -175,12 +175,12 @@ impl Workspace {
     }
 
     /// The confirmed state of a subject; a failure to read it is an error.
-    pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>, UserError> {
+    pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
         Ok(self.node.entry(subject)?.map(|entry| entry.state))
     }
 
     /// The state of a subject with the records of the outbox applied.
-    pub(crate) fn pending_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>, UserError> {
+    pub(crate) fn pending_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
         Ok(self.node.pending_entry(subject)?.map(|entry| entry.state))
     }
 

@@ -35,7 +35,7 @@ pub use packing_list::{Package, PackedGoods, PackingList};
 pub use penalties::{Claim, ClaimStatus, Penalties};
 pub use quotation::Quotation;
 
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
 use fonts::FontSet;
 use format::LocaleFormat;
@@ -123,10 +123,10 @@ pub struct SourceRecord {
 ///
 /// # Errors
 /// The program was built without fonts, or the evidence is too large.
-pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]>) -> Result<Vec<u8>, UserError> {
-    let fonts = FontSet::bundled().ok_or_else(|| UserError::new(ErrorCode::PapersNoLetters))?;
+pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]>) -> Result<Vec<u8>> {
+    let fonts = FontSet::bundled().ok_or(ErrorCode::PapersNoLetters)?;
     if evidence.is_some_and(|evidence| evidence.len() > MAX_EVIDENCE_BYTES) {
-        return Err(UserError::new(ErrorCode::PaperEvidenceTooLarge));
+        return Err(ErrorCode::PaperEvidenceTooLarge.into());
     }
     let f = document.formats(language);
     let sheet = document.sheet(&f, evidence.is_some());

@@ -4,7 +4,7 @@
 use super::fonts::FontSet;
 use super::layout::{CellPosition, PAGE_SIZE, Page, QR_BOX, TextLine};
 use super::page::{Section, SectionKind, Sheet, Style};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use krilla::color::luma;
 use krilla::configure::{Accessibility, Archival, ConfigurationBuilder};
 use krilla::destination::XyzDestination;
@@ -37,16 +37,11 @@ pub(super) struct PdfMetadata<'a> {
 }
 
 fn internal_error(what: impl ToString) -> UserError {
-    UserError::new(ErrorCode::ProgramFault).with("what", what)
+    ErrorCode::ProgramFault.with("what", what)
 }
 
 /// Writes the file.
-pub(super) fn write(
-    sheet: &Sheet,
-    pages: &[Page],
-    meta: &PdfMetadata<'_>,
-    fonts: &FontSet,
-) -> Result<Vec<u8>, UserError> {
+pub(super) fn write(sheet: &Sheet, pages: &[Page], meta: &PdfMetadata<'_>, fonts: &FontSet) -> Result<Vec<u8>> {
     let standards = ConfigurationBuilder::new()
         .with_archival_validator(Archival::A3_A)
         .with_accessibility_validator(Accessibility::UA1);
@@ -110,7 +105,7 @@ fn date(time: Time) -> DateTime {
     clock.utc_offset_hour(0).utc_offset_minute(0)
 }
 
-fn area([x, y]: [f32; 2], [width, height]: [f32; 2]) -> Result<Rect, UserError> {
+fn area([x, y]: [f32; 2], [width, height]: [f32; 2]) -> Result<Rect> {
     Rect::from_xywh(x, y, width, height).ok_or_else(|| internal_error("a line on the page"))
 }
 
@@ -122,7 +117,7 @@ fn grey(light: u8) -> Fill {
 }
 
 /// The QR code as one path, with error correction M because printouts get creased.
-fn qr_path(text: &str) -> Result<Path, UserError> {
+fn qr_path(text: &str) -> Result<Path> {
     let code = QrCode::with_error_correction_level(text, EcLevel::M).map_err(internal_error)?;
     let [left, top, side] = QR_BOX;
     let module = side / code.width() as f32;
@@ -140,7 +135,7 @@ fn draw(
     page: &Page,
     fonts: &FontSet,
     tagged: &mut BTreeMap<CellPosition, Vec<Identifier>>,
-) -> Result<(), UserError> {
+) -> Result<()> {
     surface.start_tagged(ContentTag::Artifact(Artifact::with_kind(ArtifactType::Layout)));
     for rule in &page.rules {
         let mut path = PathBuilder::new();

@@ -5,7 +5,7 @@ use super::timeline::DecodedRecord;
 use super::views;
 use crate::api::View;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{Subject, Time};
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::Amendment;
@@ -47,7 +47,7 @@ pub(crate) fn initial(state: &State, records: &[DecodedRecord]) -> Option<Payloa
 }
 
 /// A product, partner or party as a document issued at `time` shows it; without a time, as it is now.
-pub(crate) fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Time>) -> Result<Option<View>, UserError> {
+pub(crate) fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Time>) -> Result<Option<View>> {
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };

@@ -3,7 +3,7 @@
 use super::recalls;
 use crate::api::UnknownGoods;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::pdf;
 use crate::reference::gs1::{self, Label, escape};
 use ledger::{Hash, Subject};
@@ -33,7 +33,7 @@ impl ResolvedCode {
 }
 
 /// Looks up everything that a label names.
-fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode, UserError> {
+fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
     let mut resolved = ResolvedCode::default();
     if let Some(sscc) = label.sscc() {
         resolved.known.extend(find_shipment(workspace, sscc)?);
@@ -68,7 +68,7 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode, U
 }
 
 /// The subjects that claim a public code, earliest claim first.
-fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>, UserError> {
+fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>> {
     let Ok(code) = code.parse::<Subject>() else {
         return Ok(Vec::new());
     };
@@ -79,7 +79,7 @@ fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>, Use
 }
 
 /// The one shipment that has a package with this mark.
-fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>, UserError> {
+fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>> {
     let mut rows = workspace.node.search(sscc, MAX_CANDIDATES)?;
     rows.retain(|row| row.r#type == "shipment");
     Ok(match rows.as_slice() {
@@ -89,7 +89,7 @@ fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>, U
 }
 
 /// The item with this serial number, unless a correction voided it.
-fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<Subject>, UserError> {
+fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<Subject>> {
     let first = code_claimants(workspace, &format!("gs1:01/{gtin}/21/{}", escape(serial)))?
         .into_iter()
         .next();
@@ -98,7 +98,7 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
 
 /// Finds a lot by number, since lots have no public code: first the product owner's, then any other party's lot of that
 /// product.
-fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result<Option<Subject>, UserError> {
+fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result<Option<Subject>> {
     let rows = workspace.node.search(number, MAX_CANDIDATES)?;
     let numbered = rows.iter().filter(|row| row.r#type == "lot" && row.number == number);
     let others: Vec<Subject> = numbered.filter_map(|row| row.subject.parse().ok()).collect();
@@ -111,7 +111,7 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
 }
 
 /// The deduplicated recalls of these subjects and their ancestors, a subject's own before inherited ones.
-pub(crate) fn recalls(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RecallView>, UserError> {
+pub(crate) fn recalls(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RecallView>> {
     let mut recalls = Vec::new();
     for subject in subjects {
         recalls.extend(recalls::direct(workspace, subject)?);
@@ -179,12 +179,12 @@ pub(crate) fn parse_query(scanned: &str) -> ParsedQuery {
 }
 
 /// Resolves a code or identifier to ledger subjects.
-pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<ResolvedCode, UserError> {
+pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<ResolvedCode> {
     parse_query(normalize_query(text)).resolve(workspace)
 }
 
 impl ParsedQuery {
-    pub(crate) fn resolve(&self, workspace: &Workspace) -> Result<ResolvedCode, UserError> {
+    pub(crate) fn resolve(&self, workspace: &Workspace) -> Result<ResolvedCode> {
         if let Some(label) = &self.label {
             return resolve_label(workspace, label);
         }

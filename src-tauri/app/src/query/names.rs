@@ -3,7 +3,7 @@
 use super::codes;
 use crate::core::contacts::ContactCard;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,7 +12,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
 
 /// The table row of a subject; only its number if the ledger does not hold it.
-pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row, UserError> {
+pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
     if let Some(row) = workspace.node.row(subject)? {
         return Ok(row.for_reader(&workspace.party()));
     }
@@ -43,12 +43,12 @@ pub(crate) fn refresh<'a>(
 }
 
 /// The name of a party; empty if it is not registered here.
-pub fn party_name(workspace: &Workspace, party: &Party) -> Result<LocalText, UserError> {
+pub fn party_name(workspace: &Workspace, party: &Party) -> Result<LocalText> {
     Ok(row(workspace, &Subject::party(party))?.name)
 }
 
 /// The name of a party or partner, or else its identifier.
-pub(crate) fn display_name(workspace: &Workspace, who: &PartyRef) -> Result<LocalText, UserError> {
+pub(crate) fn display_name(workspace: &Workspace, who: &PartyRef) -> Result<LocalText> {
     let row = row(workspace, &subject_of(who))?;
     let named = row.name.texts().next().is_some();
     Ok(if named {
@@ -89,10 +89,7 @@ pub(crate) fn on_behalf(author: &Party, payload: &Payload) -> Vec<PartyRef> {
 }
 
 /// Rows for every subject, did:key and known Digital Link that occurs in `values`, keyed by its text.
-pub(crate) fn mentioned_rows(
-    workspace: &Workspace,
-    values: &[serde_json::Value],
-) -> Result<BTreeMap<String, Row>, UserError> {
+pub(crate) fn mentioned_rows(workspace: &Workspace, values: &[serde_json::Value]) -> Result<BTreeMap<String, Row>> {
     let mut texts = BTreeSet::new();
     values.iter().for_each(|value| collect_identifiers(value, &mut texts));
     let mut names = BTreeMap::new();
@@ -122,11 +119,7 @@ fn collect_identifiers(value: &serde_json::Value, texts: &mut BTreeSet<String>) 
 }
 
 /// A firm's registered name, or else the name on its card.
-pub(crate) fn contact_name(
-    workspace: &Workspace,
-    cards: &[ContactCard],
-    party: &Party,
-) -> Result<LocalText, UserError> {
+pub(crate) fn contact_name(workspace: &Workspace, cards: &[ContactCard], party: &Party) -> Result<LocalText> {
     let registered = party_name(workspace, party)?;
     if registered.texts().next().is_some() {
         return Ok(registered);

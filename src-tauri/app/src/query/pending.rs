@@ -4,7 +4,7 @@ use super::timeline::{self, DecodedRecord};
 use super::views;
 use crate::api::View;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{Record, Subject};
 use node::NodeError;
 use std::cell::OnceCell;
@@ -39,7 +39,7 @@ pub(crate) struct PendingSubject {
 }
 
 /// Returns the value of a cell, computing it on first use.
-fn get_or_try_init<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> Result<&T, UserError> {
+fn get_or_try_init<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> Result<&T> {
     if let Some(known) = cell.get() {
         return Ok(known);
     }
@@ -57,11 +57,11 @@ impl<'a> PendingView<'a> {
     }
 
     /// Unconfirmed records, signed here or received from peers, oldest first.
-    pub(crate) fn outbox(&self) -> Result<&[Record], UserError> {
+    pub(crate) fn outbox(&self) -> Result<&[Record]> {
         get_or_try_init(&self.outbox, || self.workspace.node.outbox()).map(Vec::as_slice)
     }
 
-    fn pending_entries(&self) -> Result<&BTreeMap<Subject, Entry>, UserError> {
+    fn pending_entries(&self) -> Result<&BTreeMap<Subject, Entry>> {
         get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
     }
 
@@ -73,7 +73,7 @@ impl<'a> PendingView<'a> {
         })
     }
 
-    fn entry(&self, subject: &Subject) -> Result<Option<Entry>, UserError> {
+    fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         let known = self.workspace.node.entry(subject)?;
         let pending = self.pending_entries()?.get(subject).cloned();
         // An entry proved by evidence may be older than the one we have reached since.
@@ -81,7 +81,7 @@ impl<'a> PendingView<'a> {
     }
 
     /// Looks up a subject, with pending records applied if its type is one of `BILATERAL_TYPES`.
-    pub(crate) fn find(&self, subject: &Subject) -> Result<Option<PendingSubject>, UserError> {
+    pub(crate) fn find(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
         match is_bilateral(subject) {
             true => self.find_with_outbox(subject),
             false => self.find_with_pending(subject, Vec::new()),
@@ -89,7 +89,7 @@ impl<'a> PendingView<'a> {
     }
 
     /// Like [`PendingView::find`], but applies pending records to any type of subject.
-    pub(crate) fn find_with_outbox(&self, subject: &Subject) -> Result<Option<PendingSubject>, UserError> {
+    pub(crate) fn find_with_outbox(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
         self.find_with_pending(
             subject,
             timeline::pending_records(self.workspace, self.outbox()?, subject)?,
@@ -100,7 +100,7 @@ impl<'a> PendingView<'a> {
         &self,
         subject: &Subject,
         pending_records: Vec<DecodedRecord>,
-    ) -> Result<Option<PendingSubject>, UserError> {
+    ) -> Result<Option<PendingSubject>> {
         let entry = match pending_records.is_empty() {
             true => self.workspace.node.entry(subject)?,
             false => self.entry(subject)?,
@@ -117,16 +117,16 @@ impl<'a> PendingView<'a> {
     }
 
     /// The view of a subject as [`PendingView::find`] returns it.
-    pub(crate) fn view(&self, subject: &Subject) -> Result<Option<View>, UserError> {
+    pub(crate) fn view(&self, subject: &Subject) -> Result<Option<View>> {
         self.build_view(subject, self.find(subject)?)
     }
 
     /// Like [`PendingView::view`], but applies pending records to any type of subject.
-    pub(crate) fn view_with_outbox(&self, subject: &Subject) -> Result<Option<View>, UserError> {
+    pub(crate) fn view_with_outbox(&self, subject: &Subject) -> Result<Option<View>> {
         self.build_view(subject, self.find_with_outbox(subject)?)
     }
 
-    fn build_view(&self, subject: &Subject, found: Option<PendingSubject>) -> Result<Option<View>, UserError> {
+    fn build_view(&self, subject: &Subject, found: Option<PendingSubject>) -> Result<Option<View>> {
         match found {
             Some(found) => views::build_view(self, subject, &found.entry, &found.records),
             None => Ok(None),

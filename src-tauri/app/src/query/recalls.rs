@@ -3,14 +3,14 @@
 use super::{trace, views};
 use crate::api::View;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::State;
 use systems::supply_chain::view::RecallView;
 
 /// The recalls that name a product, lot or item itself.
-pub(crate) fn direct(workspace: &Workspace, subject: &Subject) -> Result<Vec<RecallView>, UserError> {
+pub(crate) fn direct(workspace: &Workspace, subject: &Subject) -> Result<Vec<RecallView>> {
     let recalled = workspace.node.entry(subject)?.is_some_and(|entry| match &*entry.state {
         State::Product(state) => !state.standing.recalls.is_empty(),
         State::Lot(state) => !state.standing.recalls.is_empty(),
@@ -28,7 +28,7 @@ pub(crate) fn direct(workspace: &Workspace, subject: &Subject) -> Result<Vec<Rec
     )
 }
 
-fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(String, RecallView)>, UserError> {
+fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(String, RecallView)>> {
     let mut found = Vec::new();
     for subject in subjects {
         found.extend(
@@ -41,7 +41,7 @@ fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(Str
 }
 
 /// The recalls of a subject's origins at any depth, each with the recalled subject.
-pub(crate) fn inherited(workspace: &Workspace, subject: &Subject) -> Result<Vec<(String, RecallView)>, UserError> {
+pub(crate) fn inherited(workspace: &Workspace, subject: &Subject) -> Result<Vec<(String, RecallView)>> {
     with_subjects(workspace, &trace::nearest_origins(workspace, subject, usize::MAX)?)
 }
 
@@ -50,7 +50,7 @@ pub(crate) fn affecting_goods(
     workspace: &Workspace,
     product: &Subject,
     goods: &[Subject],
-) -> Result<Vec<(String, RecallView)>, UserError> {
+) -> Result<Vec<(String, RecallView)>> {
     let mut subjects = BTreeSet::from_iter(goods.iter().cloned());
     for one in goods {
         subjects.extend(trace::nearest_origins(workspace, one, usize::MAX)?);

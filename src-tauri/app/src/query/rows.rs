@@ -1,13 +1,13 @@
 //! Common queries on the table rows of subjects.
 
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Party;
 use node::{RowPage, RowQuery};
 use systems::view::Row;
 
 /// The most recently changed rows of these types.
-pub(crate) fn newest(workspace: &Workspace, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>, UserError> {
+pub(crate) fn newest(workspace: &Workspace, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>> {
     let query = RowQuery {
         chip: chip.to_owned(),
         ..newest_first(workspace, types, limit)
@@ -17,7 +17,7 @@ pub(crate) fn newest(workspace: &Workspace, types: &[&str], chip: &str, limit: u
 
 /// Our open subjects of these types, most recently changed first. Filtered by party, since a full node holds every
 /// firm's.
-pub(crate) fn open(workspace: &Workspace, types: &[&str], limit: u32) -> Result<RowPage, UserError> {
+pub(crate) fn open(workspace: &Workspace, types: &[&str], limit: u32) -> Result<RowPage> {
     let query = RowQuery {
         open: true,
         ..newest_first(workspace, types, limit)
@@ -29,7 +29,7 @@ pub(crate) fn open(workspace: &Workspace, types: &[&str], limit: u32) -> Result<
 pub(crate) const MAX_ROWS_SCANNED: u32 = 200;
 
 /// The subjects of one type that a party created, newest first.
-pub(crate) fn newest_created_by(workspace: &Workspace, subject_type: &str, by: &Party) -> Result<Vec<Row>, UserError> {
+pub(crate) fn newest_created_by(workspace: &Workspace, subject_type: &str, by: &Party) -> Result<Vec<Row>> {
     let query = RowQuery {
         type_filter: vec![subject_type.to_owned()],
         by: by.to_string(),

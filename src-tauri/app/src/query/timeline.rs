@@ -5,7 +5,7 @@ use crate::api::TimelineEntry;
 use crate::core::convert::saturating_u32;
 use crate::core::keys;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::records::compose::PrivateValues;
 use crate::records::private;
 use ledger::{Hash, Record, Subject};
@@ -45,7 +45,7 @@ impl DecodedRecord {
         workspace: &Workspace,
         subject: &Subject,
         before: Option<&State>,
-    ) -> Result<State, UserError> {
+    ) -> Result<State> {
         let StoredRecord {
             record, height, time, ..
         } = &self.stored;
@@ -64,13 +64,13 @@ impl DecodedRecord {
 }
 
 /// Parses the body of a stored record.
-pub(crate) fn decode(stored: StoredRecord) -> Result<DecodedRecord, UserError> {
+pub(crate) fn decode(stored: StoredRecord) -> Result<DecodedRecord> {
     let payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
     Ok(DecodedRecord { stored, payload })
 }
 
 /// Returns the records of a subject, oldest first, at most 20,000.
-pub(crate) fn history(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>, UserError> {
+pub(crate) fn history(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>> {
     let mut records: Vec<DecodedRecord> = Vec::new();
     loop {
         let page = workspace.node.history(subject, records.len() as u64, PAGE_SIZE)?;
@@ -137,7 +137,7 @@ impl Backlinks {
 }
 
 /// Builds the timeline entries of a subject's records.
-pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Vec<TimelineEntry>, UserError> {
+pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Vec<TimelineEntry>> {
     let backlinks = Backlinks::from_records(records.iter().map(|decoded| (&decoded.stored.record, &decoded.payload)));
     let mut entries = Vec::with_capacity(records.len());
     for decoded in records {
@@ -149,7 +149,7 @@ pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Resul
 }
 
 /// Builds the entry of one confirmed record, without backlinks.
-pub(crate) fn entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry, UserError> {
+pub(crate) fn entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry> {
     let mut entry = unconfirmed_entry(workspace, &decoded.stored.record, decoded.payload.clone())?;
     entry.witnessed = Some(decoded.stored.time.to_string());
     entry.height = Some(saturating_u32(decoded.stored.height));
@@ -163,11 +163,7 @@ pub(crate) fn entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Ti
 }
 
 /// Builds the entry of a local record that is signed but not yet in a block.
-pub(crate) fn unconfirmed_entry(
-    workspace: &Workspace,
-    record: &Record,
-    payload: Payload,
-) -> Result<TimelineEntry, UserError> {
+pub(crate) fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload: Payload) -> Result<TimelineEntry> {
     let mut entry = base_entry(record, payload, names::party_name(workspace, record.party())?);
     if !entry.committed.is_empty() {
         reveal_private_fields(&mut entry, private::readable_fields(workspace, &record.id())?);
@@ -217,7 +213,7 @@ pub(crate) fn base_entry(record: &Record, payload: Payload, party_name: LocalTex
 
 /// Returns whether the signing key may have been compromised by then. Such records stay valid but are flagged for
 /// review.
-fn is_key_suspected(workspace: &Workspace, stored: &StoredRecord) -> Result<bool, UserError> {
+fn is_key_suspected(workspace: &Workspace, stored: &StoredRecord) -> Result<bool> {
     let state = keys::party_state(workspace, stored.record.party())?;
     Ok(state.is_some_and(|state| state.is_suspect(stored.record.key(), stored.height, stored.time)))
 }
@@ -227,7 +223,7 @@ pub(crate) fn pending_records(
     workspace: &Workspace,
     outbox: &[Record],
     subject: &Subject,
-) -> Result<Vec<DecodedRecord>, UserError> {
+) -> Result<Vec<DecodedRecord>> {
     let height = workspace.node.head().map_or(1, |head| head.height + 1);
     let waiting = outbox.iter().filter(|record| record.subjects().contains(subject));
     let stored = (0..).zip(waiting).map(|(index, record)| StoredRecord {
@@ -244,7 +240,7 @@ pub(crate) fn pending_entries(
     workspace: &Workspace,
     outbox: &[Record],
     subject: &Subject,
-) -> Result<Vec<TimelineEntry>, UserError> {
+) -> Result<Vec<TimelineEntry>> {
     let mut entries = Vec::new();
     for record in outbox {
         if record.subjects().contains(subject) {

@@ -5,7 +5,7 @@ use super::timeline::{self, DecodedRecord};
 use crate::api::{SharedInput, Trace, TraceEdge, TraceNode};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::Payload;
@@ -16,16 +16,12 @@ const MAX_NODES: usize = 500;
 
 /// Returns the goods that the subject derives from, transitively: its lot, product and input lots. Excludes the subject
 /// itself.
-pub(crate) fn origins(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>, UserError> {
+pub(crate) fn origins(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>> {
     nearest_origins(workspace, subject, MAX_NODES)
 }
 
 /// Returns at most `limit` origins of a subject, nearest first.
-pub(crate) fn nearest_origins(
-    workspace: &Workspace,
-    subject: &Subject,
-    limit: usize,
-) -> Result<Vec<Subject>, UserError> {
+pub(crate) fn nearest_origins(workspace: &Workspace, subject: &Subject, limit: usize) -> Result<Vec<Subject>> {
     let goods = |subject: &Subject| {
         ["lot:", "item:", "product:"]
             .iter()
@@ -103,11 +99,7 @@ fn has_prefix(subject: &Subject, prefix: &str) -> bool {
     subject.as_str().starts_with(prefix)
 }
 
-fn history_flows(
-    workspace: &Workspace,
-    subject: &Subject,
-    predicate: impl Fn(&Flow) -> bool,
-) -> Result<Vec<Flow>, UserError> {
+fn history_flows(workspace: &Workspace, subject: &Subject, predicate: impl Fn(&Flow) -> bool) -> Result<Vec<Flow>> {
     if !["lot:", "item:", "shipment:"]
         .iter()
         .any(|prefix| has_prefix(subject, prefix))
@@ -122,13 +114,13 @@ fn history_flows(
 }
 
 /// Returns the flows one step upstream, towards the raw material.
-fn incoming(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>, UserError> {
+fn incoming(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
     history_flows(workspace, subject, |flow| flow.to == *subject)
 }
 
 /// Returns the flows one step downstream, towards the buyer. A lot's serialised items are too many to draw, so they are
 /// counted towards their shipments.
-fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>, UserError> {
+fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
     let all = history_flows(workspace, subject, |flow| flow.from == *subject)?;
     let (to_items, mut flows): (Vec<Flow>, Vec<Flow>) = all.into_iter().partition(|flow| has_prefix(&flow.to, "item:"));
     let pieces: BTreeSet<Subject> = to_items.into_iter().map(|flow| flow.to).collect();
@@ -161,7 +153,7 @@ fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>, UserE
 }
 
 /// Returns the shipments that a lot or item was packed into.
-pub(crate) fn shipments(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>, UserError> {
+pub(crate) fn shipments(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>> {
     let targets = outgoing(workspace, goods)?.into_iter().map(|flow| flow.to);
     Ok(targets.filter(|target| has_prefix(target, "shipment:")).collect())
 }
@@ -190,7 +182,7 @@ impl Graph<'_> {
     }
 
     /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
-    fn walk(&mut self, start: &Subject, direction: i32) -> Result<(), UserError> {
+    fn walk(&mut self, start: &Subject, direction: i32) -> Result<()> {
         let mut queue = VecDeque::from([(start.clone(), 0)]);
         let next = if direction < 0 { incoming } else { outgoing };
         while let Some((subject, step)) = queue.pop_front() {
@@ -226,12 +218,10 @@ fn trace_edge(flow: Flow) -> TraceEdge {
 }
 
 /// Returns the graph around a subject in both directions.
-pub(crate) fn trace(workspace: &Workspace, subject: &str) -> Result<Trace, UserError> {
+pub(crate) fn trace(workspace: &Workspace, subject: &str) -> Result<Trace> {
     let subject = parse_subject(subject)?;
     if workspace.node.entry(&subject)?.is_none() {
-        return Err(UserError::new(ErrorCode::UnknownSubject)
-            .at("subject")
-            .with("value", &subject));
+        return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
     }
     let mut graph = Graph {
         workspace,

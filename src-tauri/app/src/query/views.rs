@@ -5,7 +5,7 @@ use super::timeline::{self, DecodedRecord};
 use crate::api::View;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Subject;
 use node::RowQuery;
 use systems::marketplace::state::ListingState;
@@ -16,16 +16,12 @@ use systems::{Entry, State, view};
 const MAX_PARTIES: u32 = 500;
 
 /// The view of a subject with its pending records applied.
-pub(crate) fn view_with_pending(workspace: &Workspace, subject: &Subject) -> Result<Option<View>, UserError> {
+pub(crate) fn view_with_pending(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
     PendingView::new(workspace).view(subject)
 }
 
 /// The records from which a subject's view is built.
-pub(crate) fn view_records(
-    workspace: &Workspace,
-    subject: &Subject,
-    entry: &Entry,
-) -> Result<Vec<DecodedRecord>, UserError> {
+pub(crate) fn view_records(workspace: &Workspace, subject: &Subject, entry: &Entry) -> Result<Vec<DecodedRecord>> {
     match &*entry.state {
         State::Listing(listing) => listing_history(workspace, subject, entry, listing),
         _ => timeline::history(workspace, subject),
@@ -38,7 +34,7 @@ pub(crate) fn build_view(
     subject: &Subject,
     entry: &Entry,
     records: &[DecodedRecord],
-) -> Result<Option<View>, UserError> {
+) -> Result<Option<View>> {
     let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
     let now = pending.workspace.clock.now();
     let lookup = |subject: &Subject| pending.state(subject);
@@ -70,7 +66,7 @@ pub(crate) fn build_view(
 }
 
 /// The view of one subject.
-pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>, UserError> {
+pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };
@@ -79,7 +75,7 @@ pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Vi
 }
 
 /// A party or partner as the screens show it.
-pub(crate) fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Option<PartyView>, UserError> {
+pub(crate) fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Option<PartyView>> {
     Ok(match view(workspace, subject)? {
         Some(View::Party(view) | View::Partner(view)) => Some(view),
         _ => None,
@@ -87,7 +83,7 @@ pub(crate) fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Opt
 }
 
 /// Parties and partners for pick lists.
-pub(crate) fn parties(workspace: &Workspace) -> Result<Vec<PartyView>, UserError> {
+pub(crate) fn parties(workspace: &Workspace) -> Result<Vec<PartyView>> {
     let query = RowQuery {
         type_filter: vec!["party".to_owned(), "partner".to_owned()],
         sort: "name".to_owned(),
@@ -111,7 +107,7 @@ fn listing_history(
     subject: &Subject,
     entry: &Entry,
     listing: &ListingState,
-) -> Result<Vec<DecodedRecord>, UserError> {
+) -> Result<Vec<DecodedRecord>> {
     let first = entry.count.saturating_sub(u64::from(MAX_LISTING_RECORDS));
     let newest = workspace.node.history(subject, first, MAX_LISTING_RECORDS)?;
     let page = match newest.iter().any(|stored| stored.record.id() == listing.page) {

@@ -2,7 +2,7 @@
 
 use super::private;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::{Clock, Keystore, Node};
 use parking_lot::MutexGuard;
@@ -84,7 +84,7 @@ impl<'a> Composer<'a> {
     }
 
     /// Drafts the record of `payload` by `party`, with the ledger clock's time as claimed time.
-    pub(crate) fn draft(&mut self, party: &Party, payload: &Payload) -> Result<RecordDraft, UserError> {
+    pub(crate) fn draft(&mut self, party: &Party, payload: &Payload) -> Result<RecordDraft> {
         self.draft_at(party, payload, self.clock.now())
     }
 
@@ -96,7 +96,7 @@ impl<'a> Composer<'a> {
         payload: &Payload,
         private: &PrivateValues,
         claimed: Time,
-    ) -> Result<(RecordDraft, SaltedFields), UserError> {
+    ) -> Result<(RecordDraft, SaltedFields)> {
         // The readers depend on the states before this record.
         let readers = match private.is_empty() {
             true => BTreeSet::new(),
@@ -107,7 +107,7 @@ impl<'a> Composer<'a> {
         Ok((draft, salted))
     }
 
-    fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft, UserError> {
+    fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft> {
         let access_set =
             payload.access_set_with_subscribers(party, |subject| Some(self.state(subject)?.subscribers().to_vec()))?;
         self.preview(party, payload, &access_set, claimed);
@@ -141,10 +141,10 @@ impl<'a> Composer<'a> {
         })
     }
 
-    fn turn(&self, subject: &Subject) -> Result<u64, UserError> {
+    fn turn(&self, subject: &Subject) -> Result<u64> {
         match self.turns.get(subject) {
             Some(turn) => Ok(*turn),
-            None if self.node.needs_newer_version(subject)? => Err(UserError::new(ErrorCode::NewerState)),
+            None if self.node.needs_newer_version(subject)? => Err(ErrorCode::NewerState.into()),
             None => Ok(self.node.pending_entry(subject)?.map_or(0, |entry| entry.turn)),
         }
     }
@@ -152,15 +152,12 @@ impl<'a> Composer<'a> {
 
 /// Adds commitments to the private fields to a draft. The returned salts and values must be stored with the record's
 /// id.
-pub(crate) fn commit_private_fields(
-    draft: &mut RecordDraft,
-    fields: &PrivateValues,
-) -> Result<SaltedFields, UserError> {
+pub(crate) fn commit_private_fields(draft: &mut RecordDraft, fields: &PrivateValues) -> Result<SaltedFields> {
     let mut salted = SaltedFields::with_capacity(fields.len());
     for (name, value) in fields {
         let salt = Hash(node::random::<32>()?);
-        let commitment = Commitment::to(name, value, &salt)
-            .map_err(|error| UserError::new(ErrorCode::BadText).at(name).with("what", error))?;
+        let commitment =
+            Commitment::to(name, value, &salt).map_err(|error| ErrorCode::BadText.at(name).with("what", error))?;
         draft.commits.push(commitment);
         salted.push((name.clone(), salt, value.clone()));
     }
@@ -196,21 +193,21 @@ impl<'a> Signer<'a> {
     }
 
     /// The secret key.
-    pub(crate) fn key(&self) -> Result<&SecretKey, UserError> {
-        let keys = self.keys.as_ref().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    pub(crate) fn key(&self) -> Result<&SecretKey> {
+        let keys = self.keys.as_ref().ok_or(ErrorCode::Locked)?;
         keys.get(&self.name).ok_or_else(|| UserError::new(ErrorCode::NoKey))
     }
 
     /// Signs a draft.
-    pub(crate) fn sign(&self, draft: RecordDraft) -> Result<Record, UserError> {
+    pub(crate) fn sign(&self, draft: RecordDraft) -> Result<Record> {
         draft
             .sign(self.key()?)
-            .map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))
+            .map_err(|error| ErrorCode::BadRecord.with("what", error))
     }
 }
 
 /// Validates a profile before a ledger is created for it.
-pub(crate) fn check_profile(profile: &Profile) -> Result<(), UserError> {
+pub(crate) fn check_profile(profile: &Profile) -> Result<()> {
     let throwaway_key = SecretKey::from_seed(&node::random()?).public();
     Payload::Registered(Registered {
         profile: profile.clone(),

@@ -4,7 +4,7 @@
 use super::compose::{self, PrivateValues, SaltedFields};
 use super::subjects::{created_subjects, parse_payload};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
 use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
 use serde::de::DeserializeOwned;
@@ -32,7 +32,7 @@ pub(crate) fn is_internal(opening: &Opening) -> bool {
 pub(crate) const PRINTED_NOTES: [&str; 2] = [NOTE, PARTNER_NOTE];
 
 /// A record's notes for the partner, to be printed.
-pub(crate) fn printed_note(workspace: &Workspace, record: &Hash) -> Result<Option<String>, UserError> {
+pub(crate) fn printed_note(workspace: &Workspace, record: &Hash) -> Result<Option<String>> {
     let mut notes = openings(workspace, record)?;
     notes.retain(|opening| PRINTED_NOTES.contains(&opening.name.as_str()) && !is_internal(opening));
     let notes = values_of(&notes, |_| None);
@@ -45,10 +45,10 @@ pub(crate) fn commit_for_readers(
     draft: &mut RecordDraft,
     readers: &BTreeSet<Party>,
     private: &PrivateValues,
-) -> Result<SaltedFields, UserError> {
+) -> Result<SaltedFields> {
     if let Some(name) = private.keys().find(|name| name.starts_with(ATTACHMENT_PREFIX)) {
         // Such names are reserved for attached documents.
-        return Err(UserError::new(ErrorCode::BadCall).with("what", name));
+        return Err(ErrorCode::BadCall.with("what", name));
     }
     let with_readers = |(name, value): (&String, &Value)| {
         let private_value = PrivateValue {
@@ -68,17 +68,13 @@ pub(crate) fn commit_for_readers(
     // Texts that cannot be signed are rejected here, with the reason.
     let salted = compose::commit_private_fields(draft, &values)?;
     match fields.iter().find(|(_, private_value)| !private_value.is_valid()) {
-        Some((name, _)) => Err(UserError::new(ErrorCode::PrivateTooLong).at(name)),
+        Some((name, _)) => Err(ErrorCode::PrivateTooLong.at(name)),
         None => Ok(salted),
     }
 }
 
 /// Stores the openings of private fields before the records are submitted, so that no record exists without them.
-pub(crate) fn store_openings(
-    workspace: &Workspace,
-    records: &[Record],
-    salted: Vec<SaltedFields>,
-) -> Result<(), UserError> {
+pub(crate) fn store_openings(workspace: &Workspace, records: &[Record], salted: Vec<SaltedFields>) -> Result<()> {
     let Some(author) = records.first().map(Record::party) else {
         return Ok(());
     };
@@ -88,7 +84,7 @@ pub(crate) fn store_openings(
 }
 
 /// Deletes the openings of the records that were refused.
-pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<(), UserError> {
+pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<()> {
     for receipt in receipts {
         if matches!(receipt.outcome, Outcome::Refused(_)) {
             workspace.private.withdraw(&receipt.id)?;
@@ -99,7 +95,7 @@ pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Re
 
 /// The openings of a record's private fields that we may read. Filtered by reader, since all sample parties share one
 /// local store.
-pub(crate) fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserError> {
+pub(crate) fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     let us = workspace.party();
     let mut openings = workspace.private.openings(record)?;
     openings.retain(|opening| {
@@ -109,7 +105,7 @@ pub(crate) fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Openi
 }
 
 /// The private fields of a record that we may read: name → value.
-pub(crate) fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues, UserError> {
+pub(crate) fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues> {
     Ok(values_of(&openings(workspace, record)?, |id| {
         find_record(workspace, id)
     }))
@@ -183,7 +179,7 @@ pub(crate) fn read_private_field<T: DeserializeOwned>(
     workspace: &Workspace,
     record: &Hash,
     name: &str,
-) -> Result<Option<T>, UserError> {
+) -> Result<Option<T>> {
     let value = readable_fields(workspace, record)?.remove(name);
     Ok(value.and_then(|value| serde_json::from_value(value).ok()))
 }

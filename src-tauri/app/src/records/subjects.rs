@@ -1,7 +1,7 @@
 //! Finds the subjects that a record is about, and the record that created a subject.
 
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject};
 use systems::{Access, Payload};
 
@@ -24,7 +24,7 @@ pub fn written_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject
 }
 
 /// The main subject that a record creates or changes, as opposed to those it only notifies.
-pub(crate) fn main_subject(record: &Record) -> Result<Subject, UserError> {
+pub(crate) fn main_subject(record: &Record) -> Result<Subject> {
     let access_set = parse_payload(record).and_then(|payload| payload.access_set(record.party()).ok());
     let writes = access_set.into_iter().flat_map(|access_set| access_set.writes);
     let own = writes.filter(|write| write.access != Access::Upsert && write.subject.owner().is_some());
@@ -50,7 +50,7 @@ pub(crate) fn display_subject(record: &Record) -> Option<&Subject> {
 }
 
 /// The record that created a subject, confirmed or pending.
-pub(crate) fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Option<Record>, UserError> {
+pub(crate) fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Option<Record>> {
     if let Some(first) = workspace.node.history(subject, 0, 1)?.into_iter().next() {
         return Ok(Some(first.record));
     }

@@ -3,17 +3,13 @@
 use super::compose::Signer;
 use crate::api::SignResult;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{Hash, Record, RecordDraft};
 use node::{Outcome, Receipt};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-pub(crate) fn sign_all(
-    workspace: &Workspace,
-    identity: &Identity,
-    drafts: &[RecordDraft],
-) -> Result<Vec<Record>, UserError> {
+pub(crate) fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraft]) -> Result<Vec<Record>> {
     let signer = Signer::new(workspace, identity);
     drafts.iter().map(|draft| signer.sign(draft.clone())).collect()
 }
@@ -26,7 +22,7 @@ pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Submits records. On a solo ledger the receipts are final. In an alliance they may be *Signed* after 300 ms: the
 /// records are then stored in the outbox and pending.
-pub(crate) fn with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>, UserError> {
+pub(crate) fn with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
     let Some(network) = workspace.network() else {
         return Ok(workspace.node.submit(records)?);
     };
@@ -56,7 +52,7 @@ pub(crate) fn with_timeout(workspace: &Workspace, records: Vec<Record>) -> Resul
     }
 }
 
-pub(crate) fn signed_from_receipts(receipts: Vec<Receipt>) -> Result<SignResult, UserError> {
+pub(crate) fn signed_from_receipts(receipts: Vec<Receipt>) -> Result<SignResult> {
     let mut records = Vec::with_capacity(receipts.len());
     for receipt in receipts {
         let status = match receipt.outcome {

@@ -6,7 +6,7 @@ use super::local_state::{
 use super::validators::current_validators;
 use crate::core::keys::{NODE_KEY, ROOT, VOTE_KEY};
 use crate::core::logging::warn_on_error;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use ledger::{Party, PublicKey};
 use node::transport::Limits;
 use node::{
@@ -49,7 +49,7 @@ pub(crate) fn open(
     clock: &Arc<dyn Clock>,
     party: Party,
     node_options: NodeOptions,
-) -> Result<(Arc<Node>, Network), UserError> {
+) -> Result<(Arc<Node>, Network)> {
     let vote = keys.take(VOTE_KEY);
     let voter = vote.as_ref().map(ledger::SecretKey::public);
     if read_validator_file(folder.path())?.is_some() {
@@ -61,7 +61,7 @@ pub(crate) fn open(
             local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
         }
     }
-    let key = keys.take(NODE_KEY).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+    let key = keys.take(NODE_KEY).ok_or(ErrorCode::NoKey)?;
     let options = Options {
         follow_only: true,
         views: node_options.views,
@@ -98,7 +98,7 @@ pub(crate) fn add_local_validator(
     invitation: &mut Invitation,
     node_key: &PublicKey,
     is_validator: impl Fn(&PublicKey) -> bool,
-) -> Result<(), UserError> {
+) -> Result<()> {
     if invitation.seats.iter().any(|descriptor| descriptor.node == *node_key) {
         return Ok(());
     }
@@ -116,7 +116,7 @@ pub(crate) fn ensure_listening(
     network: &Network,
     descriptors: &[ValidatorDescriptor],
     node_options: NodeOptions,
-) -> Result<(), UserError> {
+) -> Result<()> {
     let Some(descriptor) = descriptors.iter().find(|descriptor| descriptor.node == *network.key()) else {
         return Ok(());
     };
@@ -131,11 +131,7 @@ pub(crate) fn ensure_listening(
 /// Recreates the lost ledger of a folder that still has its invitation and keys; the blocks are then fetched from
 /// peers. Our party comes from the local store, or else from the keystore if it can be unlocked. Returns false if
 /// nothing was lost or too little is left.
-pub fn recreate_lost_ledger(
-    folder: &DataFolder,
-    local_store: &LocalStore,
-    lock: Option<&KeyLock>,
-) -> Result<bool, UserError> {
+pub fn recreate_lost_ledger(folder: &DataFolder, local_store: &LocalStore, lock: Option<&KeyLock>) -> Result<bool> {
     let is_lost = !folder.has_ledger() && !folder.is_restoring();
     let Some(invitation) = Invitation::load(folder.path())?.filter(|_| is_lost) else {
         return Ok(false);
@@ -152,7 +148,7 @@ pub fn recreate_lost_ledger(
     if stored_party(local_store)?.is_none() {
         let Some(lock) = lock else { return Ok(false) };
         let keys = Keystore::open(folder, lock)?;
-        let root = keys.get(ROOT).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+        let root = keys.get(ROOT).ok_or(ErrorCode::NoKey)?;
         local_store.put(NAMESPACE, FULL_NODE, &json!(keys.get(VOTE_KEY).is_some()))?;
         local_store.put(NAMESPACE, PARTY, &json!(keys.party(root.public()).to_string()))?;
     }
@@ -171,7 +167,7 @@ pub(crate) fn open_read_only(
     shared: bool,
     clock: &Arc<dyn Clock>,
     node_options: NodeOptions,
-) -> Result<Node, UserError> {
+) -> Result<Node> {
     let options = Options {
         follow_only: shared,
         views: node_options.views,
@@ -182,8 +178,8 @@ pub(crate) fn open_read_only(
 
 /// The address a validator binds: loopback if its advertised address is loopback, otherwise all interfaces, since the
 /// advertised address may be a router's.
-pub(crate) fn listen_address(descriptor: &ValidatorDescriptor, port: Option<u16>) -> Result<SocketAddr, UserError> {
-    let bad = |text: String| UserError::new(ErrorCode::BadAddress).at("address").with("value", text);
+pub(crate) fn listen_address(descriptor: &ValidatorDescriptor, port: Option<u16>) -> Result<SocketAddr> {
+    let bad = |text: String| ErrorCode::BadAddress.at("address").with("value", text);
     let address = descriptor.addresses.first().ok_or_else(|| bad(String::new()))?;
     let text = address.to_string();
     let advertised_port = text.rsplit_once(':').and_then(|(_, port)| port.parse().ok());

@@ -1,7 +1,7 @@
 //! Alliance settings stored in a data folder: our party, the validator file and the validators'
 //! addresses.
 
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use ledger::Party;
 use node::transport::Address;
 use node::{DataFolder, Invitation, LocalStore, ValidatorDescriptor};
@@ -27,18 +27,18 @@ pub(crate) const PROFILE: &str = "profile";
 pub(crate) const VALIDATOR_FILE: &str = node::VALIDATOR_FILE;
 
 /// Whether the folder belongs to a full node rather than a light node.
-pub fn is_full_node(folder: &DataFolder, local_store: &LocalStore) -> Result<bool, UserError> {
+pub fn is_full_node(folder: &DataFolder, local_store: &LocalStore) -> Result<bool> {
     Ok(read_validator_file(folder.path())?.is_some() || local_store.get(NAMESPACE, FULL_NODE)? == Some(json!(true)))
 }
 
 /// Parses an address such as `validator.example:4747`.
-pub(crate) fn parse_address(text: &str) -> Result<Address, UserError> {
+pub(crate) fn parse_address(text: &str) -> Result<Address> {
     text.parse()
-        .map_err(|_| UserError::new(ErrorCode::BadAddress).at("address").with("value", text))
+        .map_err(|_| ErrorCode::BadAddress.at("address").with("value", text))
 }
 
 /// Reads the validator file of a folder, if there is one.
-pub(crate) fn read_validator_file(folder: &Path) -> Result<Option<ValidatorDescriptor>, UserError> {
+pub(crate) fn read_validator_file(folder: &Path) -> Result<Option<ValidatorDescriptor>> {
     let path = folder.join(VALIDATOR_FILE);
     match std::fs::read(&path) {
         Ok(bytes) => parse_validator_file(&bytes).map(Some),
@@ -48,13 +48,13 @@ pub(crate) fn read_validator_file(folder: &Path) -> Result<Option<ValidatorDescr
 }
 
 /// Parses a validator file.
-pub fn parse_validator_file(bytes: &[u8]) -> Result<ValidatorDescriptor, UserError> {
-    serde_json::from_slice(bytes).map_err(|error| UserError::new(ErrorCode::NotASeat).with("what", error))
+pub fn parse_validator_file(bytes: &[u8]) -> Result<ValidatorDescriptor> {
+    serde_json::from_slice(bytes).map_err(|error| ErrorCode::NotASeat.with("what", error))
 }
 
 /// Saves a validator's descriptor for the next start and for invitations, replacing any with the same vote key.
-pub fn save_validator(folder: &Path, descriptor: ValidatorDescriptor) -> Result<(), UserError> {
-    let mut invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
+pub fn save_validator(folder: &Path, descriptor: ValidatorDescriptor) -> Result<()> {
+    let mut invitation = Invitation::load(folder)?.ok_or(ErrorCode::NotInAnAlliance)?;
     upsert_validator(&mut invitation.seats, descriptor);
     Ok(invitation.save(folder)?)
 }
@@ -66,7 +66,7 @@ pub(crate) fn upsert_validator(descriptors: &mut Vec<ValidatorDescriptor>, descr
 }
 
 /// Our party on the alliance ledger of this folder, if it was joined here.
-pub(crate) fn stored_party(local_store: &LocalStore) -> Result<Option<Party>, UserError> {
+pub(crate) fn stored_party(local_store: &LocalStore) -> Result<Option<Party>> {
     let stored = local_store.get(NAMESPACE, PARTY)?;
     Ok(stored
         .as_ref()
@@ -75,7 +75,7 @@ pub(crate) fn stored_party(local_store: &LocalStore) -> Result<Option<Party>, Us
 }
 
 /// Like [`stored_party`], but falls back to the local validator file.
-pub(crate) fn local_party(folder: &Path, local_store: &LocalStore) -> Result<Option<Party>, UserError> {
+pub(crate) fn local_party(folder: &Path, local_store: &LocalStore) -> Result<Option<Party>> {
     Ok(match stored_party(local_store)? {
         Some(party) => Some(party),
         None => read_validator_file(folder)?.map(|descriptor| descriptor.party),

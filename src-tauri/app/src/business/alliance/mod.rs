@@ -14,20 +14,18 @@ pub(crate) mod validators;
 use super::system::{BusinessSystem, Signing};
 use crate::api::SigningEffect;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use systems::Payload;
 
 /// The alliance system.
 pub(super) struct Alliance;
 
 impl BusinessSystem for Alliance {
-    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<(), UserError> {
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         match payload {
             // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach
             // it.
-            Payload::ValidatorsProposed(_) if !workspace.is_alliance() => {
-                Err(UserError::new(ErrorCode::NotInAnAlliance))
-            }
+            Payload::ValidatorsProposed(_) if !workspace.is_alliance() => Err(ErrorCode::NotInAnAlliance.into()),
             _ => Ok(()),
         }
     }
@@ -41,7 +39,7 @@ impl BusinessSystem for Alliance {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 }

@@ -7,7 +7,7 @@ use crate::api::{
 };
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Checkpoint, CommitCertificate, Party, Subject, Time, Validator, ValidatorSet};
 use node::transport::{BanStatus, PeerView};
@@ -25,7 +25,7 @@ use systems::{Payload, State};
 const MAX_MEMBERS: u32 = 500;
 
 /// The network page: validators, members, sync progress and peers.
-pub fn network(workspace: &Workspace) -> Result<NetworkPage, UserError> {
+pub fn network(workspace: &Workspace) -> Result<NetworkPage> {
     let genesis = workspace.node.genesis();
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
     let set = current_validators(&workspace.node)?;
@@ -95,7 +95,7 @@ pub fn network(workspace: &Workspace) -> Result<NetworkPage, UserError> {
 }
 
 /// The target height while blocks are being synced.
-fn sync_target(workspace: &Workspace) -> Result<Option<u32>, UserError> {
+fn sync_target(workspace: &Workspace) -> Result<Option<u32>> {
     let height = workspace.height();
     let peers = workspace.node.peer_heights()?.filter(|peers| peers.highest > height);
     Ok(peers.map(|peers| saturating_u32(peers.highest)))
@@ -133,7 +133,7 @@ fn validator_line(
     descriptors: &[ValidatorDescriptor],
     validator: &Validator,
     certificate: Option<&CommitCertificate>,
-) -> Result<ValidatorLine, UserError> {
+) -> Result<ValidatorLine> {
     let subject = Subject::validator(&validator.key);
     let entry = workspace.node.entry(&subject)?;
     let offences = entry.and_then(|entry| view::offences(&subject, &entry));
@@ -161,7 +161,7 @@ fn removed_offenders(
     descriptors: &[ValidatorDescriptor],
     set: &ValidatorSet,
     decoded: &[DecodedRecord],
-) -> Result<Vec<ValidatorLine>, UserError> {
+) -> Result<Vec<ValidatorLine>> {
     let mut removed = BTreeMap::new();
     for decoded in decoded {
         if let Payload::ValidatorsProposed(proposed) = &decoded.payload {
@@ -182,14 +182,14 @@ fn removed_offenders(
 
 /// The party's registered name, read from its state so that it works without indexes; otherwise the name in its
 /// validator file.
-fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) -> Result<LocalText, UserError> {
+fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) -> Result<LocalText> {
     if let Some(State::Party(state)) = workspace.try_state(&Subject::party(party))?.as_deref() {
         return Ok(state.name.clone());
     }
     Ok(descriptor.map_or_else(LocalText::default, LocalText::in_all_languages))
 }
 
-fn members(workspace: &Workspace) -> Result<Vec<MemberLine>, UserError> {
+fn members(workspace: &Workspace) -> Result<Vec<MemberLine>> {
     let rows = workspace.node.rows(&RowQuery {
         type_filter: vec!["alliance".to_owned()],
         chip: "all".to_owned(),
@@ -209,7 +209,7 @@ fn members(workspace: &Workspace) -> Result<Vec<MemberLine>, UserError> {
             let party = member
                 .party
                 .parse()
-                .map_err(|_| UserError::new(ErrorCode::BadReply).with("what", &member.party))?;
+                .map_err(|_| ErrorCode::BadReply.with("what", &member.party))?;
             members.push(MemberLine {
                 name: party_name(workspace, &party, None)?,
                 party: member.party,
@@ -251,9 +251,8 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
 }
 
 /// Creates an invitation to our network, as a file and as a QR code.
-pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply, UserError> {
-    let mut invitation =
-        Invitation::load(&workspace.path)?.ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
+pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply> {
+    let mut invitation = Invitation::load(&workspace.path)?.ok_or(ErrorCode::NotInAnAlliance)?;
     invitation.checkpoint = checkpoint(workspace)?;
     let set = current_validators(&workspace.node)?;
     let is_validator = |descriptor: &ValidatorDescriptor| set.get(&descriptor.vote).is_some();
@@ -271,7 +270,7 @@ pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply, UserError
 }
 
 /// The latest header as a checkpoint for new members; `None` if that header changes the validator set.
-fn checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>, UserError> {
+fn checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>> {
     let Some(newest) = workspace.node.blocks(None, 1)?.pop() else {
         return Ok(None);
     };
@@ -293,14 +292,13 @@ fn checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>, UserError> {
 
 /// The compact invitation as a QR code (ISO/IEC 18004:2024): up to 2,953 bytes at the lowest error correction. The
 /// checkpoint does not fit, so the new member starts from the genesis, which is trusted until the returned time.
-pub(crate) fn qr_code(invitation: &Invitation, now: Time) -> Result<(Option<String>, Time), UserError> {
+pub(crate) fn qr_code(invitation: &Invitation, now: Time) -> Result<(Option<String>, Time)> {
     let invitation = Invitation::new(invitation.genesis.clone(), invitation.seats.clone());
     let until = invitation.trusted()?.good_until();
     if now > until {
         return Ok((None, until));
     }
-    let text =
-        serde_json::to_vec(&invitation).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    let text = serde_json::to_vec(&invitation).map_err(|error| ErrorCode::BadReply.with("what", error))?;
     let code = QrCode::with_error_correction_level(&text, EcLevel::L).ok();
     Ok((code.map(|code| code.render::<unicode::Dense1x2>().build()), until))
 }

@@ -2,7 +2,7 @@
 
 use super::local_state::{self, FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY, PROFILE, VALIDATOR_FILE, parse_address};
 use crate::core::keys::{NODE_KEY, ROOT, VOTE_KEY};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::records::compose;
 use ledger::validators::{Clock as GenesisClock, Profile as Kept};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
@@ -26,7 +26,7 @@ pub fn minimal_profile(name: &str, country: &str, role: Role) -> Profile {
     }
 }
 
-fn open_or_create_keystore(folder: &DataFolder, lock: &KeyLock) -> Result<Keystore, UserError> {
+fn open_or_create_keystore(folder: &DataFolder, lock: &KeyLock) -> Result<Keystore> {
     Ok(match Keystore::state(folder) {
         KeyState::None => Keystore::create(folder, lock)?,
         KeyState::Locked | KeyState::Keychain => Keystore::open(folder, lock)?,
@@ -34,12 +34,7 @@ fn open_or_create_keystore(folder: &DataFolder, lock: &KeyLock) -> Result<Keysto
 }
 
 /// Generates any missing validator keys, and writes and returns the validator's descriptor.
-pub fn create_validator(
-    folder: &DataFolder,
-    lock: &KeyLock,
-    name: &str,
-    at: &str,
-) -> Result<ValidatorDescriptor, UserError> {
+pub fn create_validator(folder: &DataFolder, lock: &KeyLock, name: &str, at: &str) -> Result<ValidatorDescriptor> {
     let at = parse_address(at)?;
     let mut keys = open_or_create_keystore(folder, lock)?;
     create_validator_with(folder.path(), &LocalStore::open(folder)?, &mut keys, name, vec![at])
@@ -52,7 +47,7 @@ pub(crate) fn create_validator_with(
     keys: &mut Keystore,
     name: &str,
     addresses: Vec<Address>,
-) -> Result<ValidatorDescriptor, UserError> {
+) -> Result<ValidatorDescriptor> {
     let is_new_key = !keys.has(VOTE_KEY);
     let (root, vote, node) = (
         keys.get_or_create(ROOT)?,
@@ -71,13 +66,13 @@ pub(crate) fn create_validator_with(
 }
 
 /// Serialises a descriptor as a validator file.
-pub fn descriptor_json(descriptor: &ValidatorDescriptor) -> Result<String, UserError> {
-    serde_json::to_string_pretty(descriptor).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
+pub fn descriptor_json(descriptor: &ValidatorDescriptor) -> Result<String> {
+    serde_json::to_string_pretty(descriptor).map_err(|error| ErrorCode::BadReply.with("what", error))
 }
 
 /// Creates the genesis and invitation of a network whose validators have equal weight.
-pub fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) -> Result<Invitation, UserError> {
-    let bad = |what: String| UserError::new(ErrorCode::BadFounding).with("what", what);
+pub fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) -> Result<Invitation> {
+    let bad = |what: String| ErrorCode::BadFounding.with("what", what);
     let validator = |descriptor: &ValidatorDescriptor| Validator {
         key: descriptor.vote,
         party: descriptor.party,
@@ -111,9 +106,9 @@ pub fn join(
     lock: &KeyLock,
     invitation: &Invitation,
     join_as: JoinAs<'_>,
-) -> Result<Party, UserError> {
+) -> Result<Party> {
     if folder.has_ledger() {
-        return Err(UserError::new(ErrorCode::AlreadyFounded));
+        return Err(ErrorCode::AlreadyFounded.into());
     }
     if let JoinAs::New(profile) = join_as {
         compose::check_profile(profile)?;
@@ -125,7 +120,7 @@ pub fn join(
     let may_have_signed = vote.is_some_and(|vote| fresh != Some(json!(vote.to_string())));
     if may_have_signed && invitation.seats.iter().all(|descriptor| Some(descriptor.vote) == vote) {
         // No other node has its blocks, and a newly created ledger would block restoring the backup.
-        return Err(UserError::new(ErrorCode::OnlyABackup));
+        return Err(ErrorCode::OnlyABackup.into());
     }
     if keys.get(NODE_KEY).is_some() {
         // Peers may know this key from a ledger that was lost.

@@ -5,13 +5,13 @@ use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
 use crate::business::system::Signing;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Validator;
 use systems::Payload;
 use systems::alliance::records::ValidatorChange;
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
         Payload::ValidatorsProposed(proposed) if quorum_needs_new_validators(signing.workspace, &proposed.changes)? => {
             effect_message("consequence.new-needed", [])
@@ -22,7 +22,7 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserE
 
 /// Whether a quorum after these changes would need the added validators. If one of those never runs, it could not be
 /// voted out again.
-fn quorum_needs_new_validators(workspace: &Workspace, changes: &[ValidatorChange]) -> Result<bool, UserError> {
+fn quorum_needs_new_validators(workspace: &Workspace, changes: &[ValidatorChange]) -> Result<bool> {
     let set = current_validators(&workspace.node)?;
     let new = changes.iter().filter(|change| set.get(&change.key).is_none());
     let new: u64 = new.map(|change| change.weight).sum();

@@ -6,7 +6,7 @@ use crate::core::backup;
 use crate::core::convert::saturating_u32;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use systems::RuleSet;
 
 /// Upgrades a solo ledger at start-up. If the backup fails, the ledger keeps its rule set and the network page offers
@@ -18,15 +18,15 @@ pub(crate) fn on_start(workspace: &Workspace) {
 }
 
 /// Approves the newest rule set, after writing a backup that the previous program version can restore.
-pub(crate) fn approve(workspace: &Workspace) -> Result<(), UserError> {
+pub(crate) fn approve(workspace: &Workspace) -> Result<()> {
     if workspace.node.rule_status().approved == RuleSet::NEWEST {
         return Ok(());
     }
     if workspace.is_locked() {
-        return Err(UserError::new(ErrorCode::Locked));
+        return Err(ErrorCode::Locked.into());
     }
     if !runs_validator(workspace)? {
-        return Err(UserError::new(ErrorCode::UpgradeNotAValidator));
+        return Err(ErrorCode::UpgradeNotAValidator.into());
     }
     if !workspace.is_sample() {
         backup::write(workspace, &workspace.path)?;
@@ -34,7 +34,7 @@ pub(crate) fn approve(workspace: &Workspace) -> Result<(), UserError> {
     Ok(workspace.node.approve_rules(RuleSet::NEWEST)?)
 }
 
-fn runs_validator(workspace: &Workspace) -> Result<bool, UserError> {
+fn runs_validator(workspace: &Workspace) -> Result<bool> {
     if !workspace.is_alliance() {
         return Ok(true);
     }
@@ -47,7 +47,7 @@ fn runs_validator(workspace: &Workspace) -> Result<bool, UserError> {
 }
 
 /// Returns the rule set status for the network page.
-pub(crate) fn status(workspace: &Workspace) -> Result<RuleSetStatus, UserError> {
+pub(crate) fn status(workspace: &Workspace) -> Result<RuleSetStatus> {
     let status = workspace.node.rule_status();
     let approved = status.approved == RuleSet::NEWEST;
     let waiting = status.current < RuleSet::NEWEST;

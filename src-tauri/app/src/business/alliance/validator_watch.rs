@@ -5,7 +5,7 @@ use super::connect::{NodeOptions, add_local_validator, ensure_listening};
 use super::local_state::upsert_validator;
 use super::validators::current_validators;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{PublicKey, Subject, ValidatorSet};
 use node::transport::Address;
 use node::{Invitation, StoredRecord, ValidatorDescriptor};
@@ -18,7 +18,7 @@ const PAGE_SIZE: u32 = 500;
 
 /// Updates the stored invitation from the accepted validator changes, connects to the validators it lists, and listens
 /// if we are one of them.
-pub(crate) fn refresh(workspace: &Workspace, node_options: NodeOptions) -> Result<(), UserError> {
+pub(crate) fn refresh(workspace: &Workspace, node_options: NodeOptions) -> Result<()> {
     let Some(network) = workspace.network() else {
         return Ok(());
     };
@@ -90,7 +90,7 @@ fn apply_changes(
 
 /// The changes of all accepted proposals, oldest first. An address in a proposal that was not accepted is only one
 /// operator's claim.
-fn accepted_changes(workspace: &Workspace) -> Result<Vec<Vec<ValidatorChange>>, UserError> {
+fn accepted_changes(workspace: &Workspace) -> Result<Vec<Vec<ValidatorChange>>> {
     let mut records: Vec<StoredRecord> = Vec::new();
     loop {
         let page = workspace
@@ -126,7 +126,7 @@ fn accepted_changes(workspace: &Workspace) -> Result<Vec<Vec<ValidatorChange>>, 
 
 /// Whether the header at this height announces a different validator set. A light node has all such headers since its
 /// checkpoint; its invitation covers earlier changes.
-fn changes_validator_set(workspace: &Workspace, height: u64) -> Result<bool, UserError> {
+fn changes_validator_set(workspace: &Workspace, height: u64) -> Result<bool> {
     let header = workspace.node.block(height)?.map(|block| block.header);
     Ok(header.is_some_and(|header| header.next_validators != header.validators))
 }

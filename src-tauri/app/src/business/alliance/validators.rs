@@ -2,7 +2,7 @@
 
 use crate::core::convert::saturating_u32;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{CommitCertificate, Profile, PublicKey, Subject, ValidatorSet};
 use node::Node;
 use node::transport::Presence;
@@ -11,7 +11,7 @@ use node::transport::Presence;
 const MAX_CLOCK_SKEW_MILLIS: i64 = 15_000;
 
 /// Whether we have reached the height that peers report. Until then the local state is too stale to validate against.
-pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool, UserError> {
+pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool> {
     if workspace.node.genesis().profile() == Profile::Solo && workspace.node.entry(&Subject::validators())?.is_none() {
         // Only its records show that a solo ledger has been opened to others and now enforces membership.
         return Ok(false);
@@ -25,13 +25,13 @@ pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool, UserError> {
 }
 
 /// The validator set that certifies the next block.
-pub(crate) fn current_validators(node: &Node) -> Result<ValidatorSet, UserError> {
+pub(crate) fn current_validators(node: &Node) -> Result<ValidatorSet> {
     let next = node.head().map_or(0, |head| head.height) + 1;
     Ok(node.validators_of(next)?)
 }
 
 /// Returns the number of reachable validators and the size of the current set.
-pub(crate) fn reachable_validators(workspace: &Workspace) -> Result<(u32, u32), UserError> {
+pub(crate) fn reachable_validators(workspace: &Workspace) -> Result<(u32, u32)> {
     let certificate = workspace
         .node
         .blocks(None, 1)?

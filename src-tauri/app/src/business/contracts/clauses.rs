@@ -2,7 +2,7 @@
 
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::views;
 use ledger::{Party, Subject};
 use systems::contracts::records::Clause;
@@ -13,20 +13,16 @@ use systems::shared::facts::OrderFacts;
 use systems::shared::goods::{LocalText, PartyRef};
 
 /// Reads an order, also one that is signed and not confirmed yet.
-fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T, UserError> {
+fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T> {
     let subject = parse_subject(order)?;
     let state = workspace.pending_state(&subject)?;
     let facts = state.as_ref().and_then(|state| state.order());
-    let unknown = || {
-        UserError::new(ErrorCode::UnknownSubject)
-            .at("order")
-            .with("value", &subject)
-    };
+    let unknown = || ErrorCode::UnknownSubject.at("order").with("value", &subject);
     facts.map(|facts| read(&facts)).ok_or_else(unknown)
 }
 
 /// The clause templates for a contract on an order.
-pub(crate) fn templates(workspace: &Workspace, order: &str) -> Result<Vec<Template>, UserError> {
+pub(crate) fn templates(workspace: &Workspace, order: &str) -> Result<Vec<Template>> {
     let (by, sides) = with_order(workspace, order, |order| {
         (order.deadline, [order.buyer.clone(), order.seller.clone()])
     })?;
@@ -44,7 +40,7 @@ pub(crate) fn templates(workspace: &Workspace, order: &str) -> Result<Vec<Templa
 }
 
 /// Renders a clause of a contract on this order as text.
-pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -> Result<LocalText, UserError> {
+pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -> Result<LocalText> {
     let lookup = |subject: &Subject| workspace.state(subject);
     with_order(workspace, order, |order| {
         let (by, place) = (order.deadline, order.place);

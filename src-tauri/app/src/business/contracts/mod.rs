@@ -16,7 +16,7 @@ use super::pdf_data::PdfData;
 use super::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, Signing, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::{Party, Record};
 use systems::Payload;
 
@@ -46,15 +46,15 @@ impl BusinessSystem for Contracts {
         }
     }
 
-    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
         sign_preview::agreed_amount(workspace, payload)
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 
-    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData, UserError>> {
+    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {
         Some(match (kind, view) {
             (PdfKind::Contract, View::Contract(view)) => pdf::contract(workspace, view),
             (PdfKind::Penalties, View::Contract(view)) => pdf::penalties(workspace, view),

@@ -3,10 +3,10 @@
 use crate::api::View;
 use crate::business::effects::prices_total;
 use crate::business::marketplace::pdf as orders;
-use crate::business::pdf_data::{PdfData, too_early_error};
+use crate::business::pdf_data::PdfData;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{ErrorCode, Result};
 use crate::pdf::{Claim, ClaimStatus, Contract, PdfContent, Penalties};
 use crate::query::{timeline, views};
 use crate::records::private::{PRINTED_NOTES, printed_note};
@@ -16,15 +16,15 @@ use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, Contra
 use systems::shared::money::Bps;
 use systems::view::{ContractView, OrderView};
 
-fn order(workspace: &Workspace, view: &ContractView) -> Result<OrderView, UserError> {
+fn order(workspace: &Workspace, view: &ContractView) -> Result<OrderView> {
     match views::view(workspace, &parse_subject(&view.order)?)? {
         Some(View::Order(order)) => Ok(order),
-        _ => Err(too_early_error()),
+        _ => Err(ErrorCode::PaperTooEarly.into()),
     }
 }
 
 /// The contract with the order that it is on.
-pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<PdfData, UserError> {
+pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<PdfData> {
     let (mut deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
     let (mut offered, mut concluded) = (None, None);
     for decoded in timeline::history(workspace, &parse_subject(&view.subject)?)? {
@@ -35,7 +35,7 @@ pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<Pdf
             _ => {}
         }
     }
-    let (offer, at): (Hash, Time) = offered.ok_or_else(too_early_error)?;
+    let (offer, at): (Hash, Time) = offered.ok_or(ErrorCode::PaperTooEarly)?;
     deal.note = printed_note(workspace, &offer)?;
     sources.push((offer, PRINTED_NOTES.to_vec()));
     sources.extend(concluded.map(|(record, _)| (record, Vec::new())));
@@ -56,11 +56,11 @@ pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<Pdf
 }
 
 /// The statement of penalties as of now.
-pub(crate) fn penalties(workspace: &Workspace, view: &ContractView) -> Result<PdfData, UserError> {
+pub(crate) fn penalties(workspace: &Workspace, view: &ContractView) -> Result<PdfData> {
     let bound = matches!(view.stage, ContractStage::Binding | ContractStage::Cancelled);
     let claims: Vec<Claim> = view.clauses.iter().enumerate().flat_map(claims).collect();
     if !bound || claims.is_empty() {
-        return Err(too_early_error());
+        return Err(ErrorCode::PaperTooEarly.into());
     }
     let (deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
     // The records of conclusion, claims, disputes, settlements and payments.

@@ -3,7 +3,7 @@
 use crate::api::{ContractReplay, ReplayedRecord};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Hash, Subject, Time};
 use serde_json::{Value, json};
@@ -12,13 +12,9 @@ use std::sync::Arc;
 use systems::{CommittedRecord, Entry, State, view};
 
 /// Folds all records of a contract and evaluates its clauses at a height, by default the newest.
-pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>) -> Result<ContractReplay, UserError> {
+pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>) -> Result<ContractReplay> {
     let subject = parse_subject(contract)?;
-    let unknown = || {
-        UserError::new(ErrorCode::UnknownSubject)
-            .at("contract")
-            .with("value", &subject)
-    };
+    let unknown = || ErrorCode::UnknownSubject.at("contract").with("value", &subject);
     let entry = workspace.node.entry(&subject)?.ok_or_else(unknown)?;
     // Records confirmed since the entry was read are excluded.
     let mut decoded = timeline::history(workspace, &subject)?;
@@ -51,14 +47,10 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
 
 /// A height with its witnessed time. A light node lacks some headers and then uses the contract's last record up to
 /// that height.
-fn as_of(workspace: &Workspace, height: Option<u32>, decoded: &[DecodedRecord]) -> Result<(u64, Time), UserError> {
+fn as_of(workspace: &Workspace, height: Option<u32>, decoded: &[DecodedRecord]) -> Result<(u64, Time)> {
     let newest = workspace.height();
     let height = height.map_or(newest, u64::from);
-    let unknown = || {
-        UserError::new(ErrorCode::UnknownBlock)
-            .at("height")
-            .with("value", height)
-    };
+    let unknown = || ErrorCode::UnknownBlock.at("height").with("value", height);
     if let Some(block) = workspace.node.block(height)? {
         return Ok((height, block.header.time));
     }
@@ -79,12 +71,7 @@ struct FoldResult {
     latest: Option<Arc<State>>,
 }
 
-fn fold(
-    workspace: &Workspace,
-    subject: &Subject,
-    decoded: &[DecodedRecord],
-    height: u64,
-) -> Result<FoldResult, UserError> {
+fn fold(workspace: &Workspace, subject: &Subject, decoded: &[DecodedRecord], height: u64) -> Result<FoldResult> {
     let mut folded = FoldResult {
         records: Vec::new(),
         at_height: None,

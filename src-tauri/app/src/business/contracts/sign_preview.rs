@@ -8,7 +8,7 @@ use crate::business::effects::{
 use crate::business::system::Signing;
 use crate::business::unread_amount::prices_record;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::pdf::values;
 use crate::query::names;
 use crate::records::private::read_private_field;
@@ -27,7 +27,7 @@ const MAX_LISTED_CLAUSES: usize = 3;
 const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// The record with the private amount that one of our kinds binds its author to.
-pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
     let order = match payload {
         Payload::ContractOffered(record) => Some(record.order.clone()),
         Payload::ContractAccepted(record) => contract_order(workspace, &record.contract)?,
@@ -37,7 +37,7 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
 }
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
     let Signing {
         workspace, us, payload, ..
     } = *signing;
@@ -69,7 +69,7 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserE
 }
 
 /// The existing contract whose clauses a payload bears on.
-fn affected_contract(workspace: &Workspace, payload: &Payload) -> Result<Option<Subject>, UserError> {
+fn affected_contract(workspace: &Workspace, payload: &Payload) -> Result<Option<Subject>> {
     Ok(match payload {
         Payload::ContractAccepted(record) => Some(record.contract.clone()),
         Payload::ContractClaimed(record) => Some(record.contract.clone()),
@@ -84,7 +84,7 @@ fn affected_contract(workspace: &Workspace, payload: &Payload) -> Result<Option<
 }
 
 /// What a payload means for the clauses of its contract.
-fn clause_effects(signing: &Signing<'_>, subject: &Subject) -> Result<Vec<SigningEffect>, UserError> {
+fn clause_effects(signing: &Signing<'_>, subject: &Subject) -> Result<Vec<SigningEffect>> {
     let Signing {
         workspace,
         us,
@@ -179,12 +179,7 @@ struct ContractPerspective {
 }
 
 impl ContractPerspective {
-    fn new(
-        workspace: &Workspace,
-        us: &Party,
-        subject: &Subject,
-        [buyer, seller]: [&Party; 2],
-    ) -> Result<Self, UserError> {
+    fn new(workspace: &Workspace, us: &Party, subject: &Subject, [buyer, seller]: [&Party; 2]) -> Result<Self> {
         let (us, other) = match us == buyer {
             true => (Side::Buyer, seller),
             false => (Side::Seller, buyer),

@@ -4,7 +4,7 @@
 use crate::api::SigningEffect;
 use crate::business::effects::{effect_message, load_order};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::records::private::read_private_field;
 use ledger::{Hash, Subject};
 use systems::contracts::records::{Clause, ClauseAmount};
@@ -17,7 +17,7 @@ pub(super) fn line_weights(lines: &[Line]) -> Vec<u32> {
 }
 
 /// The prices of an order, if they are disclosed to us.
-pub(super) fn order_prices(workspace: &Workspace, subject: &Subject) -> Result<Option<Prices>, UserError> {
+pub(super) fn order_prices(workspace: &Workspace, subject: &Subject) -> Result<Option<Prices>> {
     let record = load_order(workspace, subject)?.and_then(|order| order.prices?.parse::<Hash>().ok());
     record.map_or(Ok(None), |record| read_private_field(workspace, &record, "prices"))
 }

@@ -3,7 +3,7 @@
 
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Hash, Party, Subject};
 use node::{CommitEvent, Node};
@@ -45,7 +45,7 @@ impl CreditFileCache {
         }));
     }
 
-    fn prefetch(&self, node: &Node, subject: &Subject) -> Result<(), UserError> {
+    fn prefetch(&self, node: &Node, subject: &Subject) -> Result<()> {
         let (Some(party), Some(head)) = (subject.owner(), node.head()) else {
             return Ok(());
         };
@@ -64,7 +64,7 @@ impl CreditFileCache {
     }
 
     /// A party's file, read at least up to a height.
-    fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<CreditFile>, UserError> {
+    fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<CreditFile>> {
         let mut files = self.0.lock();
         let cached = match files.entry(*party) {
             Entry::Occupied(known) => known.into_mut(),
@@ -100,8 +100,8 @@ pub(super) struct CreditFile {
 }
 
 /// The subject of a party's credit file.
-pub(super) fn file_subject(party: &Party) -> Result<Subject, UserError> {
-    Subject::owned("credit", party, "self").map_err(|_| UserError::new(ErrorCode::BadSubject).with("value", party))
+pub(super) fn file_subject(party: &Party) -> Result<Subject> {
+    Subject::owned("credit", party, "self").map_err(|_| ErrorCode::BadSubject.with("value", party))
 }
 
 impl CreditFile {
@@ -116,7 +116,7 @@ impl CreditFile {
     }
 
     /// Loads the snapshot, or starts empty if there is none or it belongs to another ledger.
-    fn open(node: &Node, party: Party) -> Result<Self, UserError> {
+    fn open(node: &Node, party: Party) -> Result<Self> {
         let subject = file_subject(&party)?;
         let cached = node.snapshot(&subject, &code_hash()).unwrap_or_default();
         let Some(mut cached) = cached.and_then(|body| serde_json::from_str::<Self>(str::from_utf8(&body).ok()?).ok())
@@ -140,7 +140,7 @@ impl CreditFile {
     }
 
     /// Folds the remaining records up to a height.
-    fn catch_up(&mut self, node: &Node, height: u64) -> Result<(), UserError> {
+    fn catch_up(&mut self, node: &Node, height: u64) -> Result<()> {
         let subject = file_subject(self.profile.party())?;
         loop {
             let page = node.history(&subject, self.count, PAGE_SIZE)?;
@@ -170,7 +170,7 @@ impl CreditFile {
     }
 
     /// Whether a missing record has arrived since.
-    fn is_outdated(&self, node: &Node) -> Result<bool, UserError> {
+    fn is_outdated(&self, node: &Node) -> Result<bool> {
         for id in self.missing.keys() {
             if node.record(id)?.is_some() {
                 return Ok(true);
@@ -209,7 +209,7 @@ pub(super) struct FilesAtHeight<'a> {
 }
 
 impl<'a> FilesAtHeight<'a> {
-    pub(super) fn new(workspace: &'a Workspace, height: u64) -> Result<Self, UserError> {
+    pub(super) fn new(workspace: &'a Workspace, height: u64) -> Result<Self> {
         Ok(Self {
             workspace,
             height,
@@ -221,7 +221,7 @@ impl<'a> FilesAtHeight<'a> {
     }
 
     /// A party's file; an empty one if it has none.
-    pub(super) fn file(&self, party: &Party) -> Result<Arc<CreditFile>, UserError> {
+    pub(super) fn file(&self, party: &Party) -> Result<Arc<CreditFile>> {
         let cache = self.workspace.extension::<CreditFileCache>();
         let file = match cache.read(&self.workspace.node, party, self.height)? {
             // The cached file is past this height and cannot be rewound.
@@ -264,7 +264,7 @@ impl<'a> FilesAtHeight<'a> {
 
     /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is
     /// reopened only when it has grown.
-    fn settled_with(&self, party: &Party) -> Result<Vec<Party>, UserError> {
+    fn settled_with(&self, party: &Party) -> Result<Vec<Party>> {
         let (node, key) = (&self.workspace.node, Subject::party(party));
         let entry = node.entry(&file_subject(party)?)?;
         let Some(entry) = entry.filter(|entry| entry.count >= SNAPSHOT_INTERVAL && entry.changed <= self.height) else {
@@ -288,7 +288,7 @@ impl<'a> FilesAtHeight<'a> {
     }
 
     /// The missing subjects, in the order in which they were needed.
-    pub(super) fn missing(self) -> Result<Vec<Subject>, UserError> {
+    pub(super) fn missing(self) -> Result<Vec<Subject>> {
         if let Some(error) = self.error.into_inner() {
             return Err(error);
         }

@@ -15,7 +15,7 @@ use super::pdf_data::PdfData;
 use super::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, Signing, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::records::compose::PrivateValues;
 use ledger::{Party, Record};
 use systems::Payload;
@@ -60,19 +60,19 @@ impl BusinessSystem for Credit {
         }
     }
 
-    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         report::derived_private_fields(workspace, payload)
     }
 
-    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
         sign_preview::agreed_amount(workspace, payload)
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 
-    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData, UserError>> {
+    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {
         Some(match (kind, view) {
             (PdfKind::CreditReport, View::Inquiry(view)) => pdf::inquiry_report(workspace, view),
             (PdfKind::CreditReport, View::Credit(view)) => pdf::own_report(workspace, view),

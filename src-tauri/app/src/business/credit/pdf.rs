@@ -3,10 +3,10 @@
 use super::cache;
 use super::report::{complete_report, inquiry_page, latest_block, require_complete, truncate_citations};
 use crate::api::{CreditReport, CreditRole, ReportCheck, View};
-use crate::business::pdf_data::{PdfData, ShownFields, letterhead, too_early_error};
+use crate::business::pdf_data::{PdfData, ShownFields, letterhead};
 use crate::core::convert::parse_party;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::pdf::{self, PdfContent, Reason, Score, ScoredRole};
 use crate::query::{names, views};
 use ledger::{Hash, Time};
@@ -19,16 +19,16 @@ const MAX_CITED_RECORDS: usize = 8;
 
 /// The report that answered an inquiry, provided our own records give the same one. A firm's own claim is unverified,
 /// and a PDF would be taken as fact.
-pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Result<PdfData, UserError> {
+pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Result<PdfData> {
     let answer: Option<Hash> = view.report.as_ref().and_then(|record| record.parse().ok());
-    let answer = answer.ok_or_else(too_early_error)?;
+    let answer = answer.ok_or(ErrorCode::PaperTooEarly)?;
     let page = inquiry_page(workspace, view)?;
-    let report = match page.answer.ok_or_else(too_early_error)? {
+    let report = match page.answer.ok_or(ErrorCode::PaperTooEarly)? {
         ReportCheck::Same => page.report,
         ReportCheck::Unsure => require_complete(page.report, page.missing)?,
-        ReportCheck::Differs | ReportCheck::OtherBlock => return Err(UserError::new(ErrorCode::ReportDiffers)),
+        ReportCheck::Differs | ReportCheck::OtherBlock => return Err(ErrorCode::ReportDiffers.into()),
     };
-    let by = parse_party(&view.by).ok_or_else(too_early_error)?;
+    let by = parse_party(&view.by).ok_or(ErrorCode::PaperTooEarly)?;
     let inquirer = Some((names::display_name(workspace, &by)?, view.purpose));
     let mut filled = build(workspace, report, inquirer)?;
     filled.record = Some(answer);
@@ -37,10 +37,10 @@ pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Resul
 }
 
 /// Our own report at the newest block. Another firm's report needs its consent.
-pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result<PdfData, UserError> {
+pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result<PdfData> {
     let us = workspace.party();
     if view.party != us.to_string() {
-        return Err(UserError::new(ErrorCode::PaperOfAnother).at("subject"));
+        return Err(ErrorCode::PaperOfAnother.at("subject"));
     }
     build(
         workspace,
@@ -49,13 +49,9 @@ pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result
     )
 }
 
-fn build(
-    workspace: &Workspace,
-    report: CreditReport,
-    inquirer: Option<(LocalText, Purpose)>,
-) -> Result<PdfData, UserError> {
+fn build(workspace: &Workspace, report: CreditReport, inquirer: Option<(LocalText, Purpose)>) -> Result<PdfData> {
     let report = truncate_citations(report, MAX_CITED_RECORDS);
-    let about = parse_party(&report.party).ok_or_else(too_early_error)?;
+    let about = parse_party(&report.party).ok_or(ErrorCode::PaperTooEarly)?;
     let as_of: Option<Time> = report.time.parse().ok();
     let file = match report.party.parse() {
         Ok(party) => views::view(workspace, &cache::file_subject(&party)?)?,
@@ -78,7 +74,7 @@ fn build(
         .collect();
     sources.sort();
     sources.dedup();
-    let as_of = as_of.ok_or_else(too_early_error)?;
+    let as_of = as_of.ok_or(ErrorCode::PaperTooEarly)?;
     Ok(PdfData {
         content: PdfContent::CreditReport(pdf::CreditReport {
             about: letterhead(workspace, &about)?,

@@ -4,7 +4,7 @@ use super::cache::{self, FilesAtHeight};
 use crate::api::{CreditPage, CreditReport, CreditRole, DepositModelPage, ReportCheck, View};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::views;
 use crate::records::compose::PrivateValues;
@@ -33,20 +33,18 @@ const MAX_FOLLOWED_FILES: u32 = 64;
 const CURVE_POINTS: u16 = 120;
 
 /// The credit page of a firm or, for an inquiry, of the report that answers it.
-pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPage, UserError> {
+pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPage> {
     if let Ok(party) = about.parse::<Party>() {
         return page(workspace, &party, latest_block(workspace));
     }
     match views::view(workspace, &parse_subject(about)?)? {
         Some(View::Inquiry(view)) => inquiry_page(workspace, &view),
-        _ => Err(UserError::new(ErrorCode::UnknownSubject)
-            .at("about")
-            .with("value", about)),
+        _ => Err(ErrorCode::UnknownSubject.at("about").with("value", about)),
     }
 }
 
 /// The report at the inquiry's block, which both sides know and neither can choose in its favour.
-pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<CreditPage, UserError> {
+pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<CreditPage> {
     let (about, as_of) = inquiry_target(workspace, &parse_subject(&view.subject)?)?;
     let answer = view.report.as_ref().and_then(|record| record.parse::<Hash>().ok());
     let received = answer
@@ -64,7 +62,7 @@ pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<
     Ok(page)
 }
 
-fn page(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditPage, UserError> {
+fn page(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditPage> {
     let (report, missing) = calculate(workspace, party, as_of)?;
     let page = CreditPage {
         report: truncate_citations(report, MAX_CITED_ON_SCREEN),
@@ -96,20 +94,20 @@ pub(super) fn latest_block(workspace: &Workspace) -> AsOf {
 }
 
 /// The firm that an inquiry is about, and the inquiry's block.
-fn inquiry_target(workspace: &Workspace, inquiry: &Subject) -> Result<(Party, AsOf), UserError> {
+fn inquiry_target(workspace: &Workspace, inquiry: &Subject) -> Result<(Party, AsOf)> {
     let first = workspace.node.history(inquiry, 0, 1)?.into_iter().next();
     match first.map(timeline::decode).transpose()? {
         Some(DecodedRecord {
             payload: Payload::CreditInquired(record),
             stored: StoredRecord { height, time, .. },
         }) => Ok((record.about, AsOf { height, time })),
-        _ => Err(UserError::new(ErrorCode::UnknownSubject).with("value", inquiry)),
+        _ => Err(ErrorCode::UnknownSubject.with("value", inquiry)),
     }
 }
 
 /// A complete report for a third party. It cannot be retracted, so this fails while dependencies are missing; they are
 /// requested in batches.
-pub fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditReport, UserError> {
+pub fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditReport> {
     let (report, mut missing) = calculate(workspace, party, as_of)?;
     let count = u32::try_from(missing.len()).unwrap_or(u32::MAX);
     missing.truncate(MAX_FOLLOWED_FILES as usize);
@@ -117,7 +115,7 @@ pub fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Res
     require_complete(report, count)
 }
 
-pub(super) fn require_complete<T>(report: T, missing: u32) -> Result<T, UserError> {
+pub(super) fn require_complete<T>(report: T, missing: u32) -> Result<T> {
     match missing {
         0 => Ok(report),
         _ => Err(UserError {
@@ -134,7 +132,7 @@ const fn may_be_incomplete(seen: u64, is_held: bool, height: u64) -> bool {
 }
 
 /// Calculates the full report and lists its dependencies that have not arrived yet.
-fn calculate(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<(CreditReport, Vec<Subject>), UserError> {
+fn calculate(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<(CreditReport, Vec<Subject>)> {
     let validators = workspace.node.validators_of(as_of.height)?;
     let files = FilesAtHeight::new(workspace, as_of.height)?;
     let file = files.file(party)?;
@@ -178,7 +176,7 @@ pub(super) fn truncate_citations(mut report: CreditReport, limit: usize) -> Cred
 
 /// Derives the private fields that must not be forged: the report that accompanies consent, and the invoice amount for
 /// lenders.
-pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
     let none = PrivateValues::new();
     let (name, value) = match payload {
         Payload::CreditAnswered(CreditAnswered {
@@ -200,7 +198,7 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
             };
             let mut openings = private::openings(workspace, &record.id())?.into_iter();
             let amount = openings.find(|opening| opening.name == "amount");
-            let amount = amount.ok_or_else(|| UserError::new(ErrorCode::AmountNotHere).at("invoice"))?;
+            let amount = amount.ok_or_else(|| ErrorCode::AmountNotHere.at("invoice"))?;
             ("amount", json!(amount))
         }
         _ => return Ok(none),
@@ -213,9 +211,9 @@ pub(crate) fn deposit_model(
     trade: &Trade,
     dragged: CurveParameter,
     (from, to): (i64, i64),
-) -> Result<DepositModelPage, UserError> {
+) -> Result<DepositModelPage> {
     Ok(DepositModelPage {
-        proposal: propose(trade).ok_or_else(|| UserError::new(ErrorCode::PromiseRange))?,
+        proposal: propose(trade).ok_or(ErrorCode::PromiseRange)?,
         curve: curve(trade, dragged, (from, to), CURVE_POINTS),
         note: note(),
     })

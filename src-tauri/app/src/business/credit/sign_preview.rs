@@ -5,7 +5,7 @@ use crate::business::effects::{contract_order, effect_message, invoice_amount, o
 use crate::business::system::Signing;
 use crate::core::convert::{parse_party, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::pdf::values;
 use crate::query::{names, views};
 use crate::records::private::read_private_field;
@@ -18,7 +18,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
 
 /// The record with the private amount that one of our kinds binds its author to.
-pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
     match payload {
         Payload::FinanceOffered(record) => creating_record(workspace, &record.finance),
         Payload::FinanceAccepted(record) => creating_record(workspace, &record.invoice),
@@ -27,7 +27,7 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
 }
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
     let Signing {
         workspace, us, payload, ..
     } = *signing;
@@ -84,7 +84,7 @@ fn guarantee_values(
     with: &PartyRef,
     contract: &Subject,
     cap: Bps,
-) -> Result<[(&'static str, LocalText); 2], UserError> {
+) -> Result<[(&'static str, LocalText); 2]> {
     let value = contract_order(workspace, contract)?
         .map(|subject| order_total_by_subject(workspace, &subject))
         .transpose()?
@@ -96,7 +96,7 @@ fn guarantee_values(
 }
 
 /// Before a guarantee is accepted there is nothing to give up.
-fn release_effects(workspace: &Workspace, guarantee: &Subject) -> Result<Vec<SigningEffect>, UserError> {
+fn release_effects(workspace: &Workspace, guarantee: &Subject) -> Result<Vec<SigningEffect>> {
     match (views::view_with_pending(workspace, guarantee)?, guarantee.owner()) {
         (Some(View::Guarantee(view)), Some(guarantor)) if view.stage == GuaranteeStage::Standing => {
             Ok(vec![party_effect(
@@ -115,7 +115,7 @@ fn with_amount(
     workspace: &Workspace,
     finance: &Subject,
     describe: impl FnOnce(&Money) -> SigningEffect,
-) -> Result<Vec<SigningEffect>, UserError> {
+) -> Result<Vec<SigningEffect>> {
     let request = creating_record(workspace, finance)?;
     let amount = request.map(|request| read_private_field::<Money>(workspace, &request.id(), "amount"));
     Ok(vec![match amount.transpose()?.flatten() {
@@ -125,7 +125,7 @@ fn with_amount(
 }
 
 /// The effect of a lender's offer.
-fn offer_effects(workspace: &Workspace, record: &FinanceOffered) -> Result<Vec<SigningEffect>, UserError> {
+fn offer_effects(workspace: &Workspace, record: &FinanceOffered) -> Result<Vec<SigningEffect>> {
     with_amount(workspace, &record.finance, |amount| {
         let [advance, fee] = [record.advance, record.fee].map(|share| values::share_of_value(share, Some(amount)));
         effect_message("consequence.loan-offered", [("amount", advance), ("fee", fee)])
@@ -133,12 +133,7 @@ fn offer_effects(workspace: &Workspace, record: &FinanceOffered) -> Result<Vec<S
 }
 
 /// The effect of transferring the advance from one side to the other.
-fn transfer_effects(
-    workspace: &Workspace,
-    us: &Party,
-    subject: &Subject,
-    code: &str,
-) -> Result<Vec<SigningEffect>, UserError> {
+fn transfer_effects(workspace: &Workspace, us: &Party, subject: &Subject, code: &str) -> Result<Vec<SigningEffect>> {
     let Some(View::Finance(finance)) = views::view_with_pending(workspace, subject)? else {
         return Ok(Vec::new());
     };
@@ -159,7 +154,7 @@ fn transfer_effects(
 }
 
 /// The effect of accepting a lender's offer.
-fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result<Vec<SigningEffect>, UserError> {
+fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result<Vec<SigningEffect>> {
     let finance = views::view_with_pending(workspace, &record.finance)?;
     let invoice = views::view_with_pending(workspace, &record.invoice)?;
     let (Some(View::Finance(finance)), Some(View::Invoice(invoice))) = (finance, invoice) else {

@@ -11,7 +11,7 @@ use crate::api::{
 use crate::business::effects::effect_message;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::{names, timeline, trace, views};
 use crate::records::compose::PrivateValues;
 use ledger::{Subject, Time};
@@ -48,7 +48,7 @@ pub(crate) fn check(
     workspace: &Workspace,
     input: Option<&FilingInput>,
     filing: Option<&str>,
-) -> Result<Vec<CustomsCase>, UserError> {
+) -> Result<Vec<CustomsCase>> {
     match (input, filing) {
         (Some(input), _) => Ok(vec![draft_case(workspace, input)?]),
         (None, Some(filing)) => {
@@ -62,7 +62,7 @@ pub(crate) fn check(
 
 /// The cases that await our decision, by risk points and then by waiting time. `newest` supplies the same firms'
 /// earlier declarations.
-fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<CustomsCase>, UserError> {
+fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<CustomsCase>> {
     let us = workspace.party();
     let mut cases = Vec::new();
     for view in &undecided(workspace, &us)? {
@@ -73,7 +73,7 @@ fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<Cus
     Ok(cases)
 }
 
-fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase, UserError> {
+fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase> {
     let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
     let (values, persons) = (
         serde_json::from_value(member("values")).ok(),
@@ -152,7 +152,7 @@ pub(super) fn trade_documents(
     workspace: &Workspace,
     view: &FilingView,
     all: &[FilingView],
-) -> Result<(Cargo, TradeDocuments), UserError> {
+) -> Result<(Cargo, TradeDocuments)> {
     let side = BorderSide::from_regime(view.declaration.regime);
     let cargo = Cargo::find(
         workspace,
@@ -175,12 +175,7 @@ pub(super) fn trade_documents(
     Ok((cargo, TradeDocuments { earlier, ..documents }))
 }
 
-fn filing_case(
-    workspace: &Workspace,
-    view: &FilingView,
-    all: &[FilingView],
-    with_file: bool,
-) -> Result<CustomsCase, UserError> {
+fn filing_case(workspace: &Workspace, view: &FilingView, all: &[FilingView], with_file: bool) -> Result<CustomsCase> {
     let (cargo, documents) = trade_documents(workspace, view, all)?;
     let findings = match view.owner == workspace.party().to_string() {
         true => declarant_findings(workspace, &cargo, &documents)?,
@@ -216,11 +211,7 @@ pub(super) fn findings(documents: &TradeDocuments) -> Vec<CaseFinding> {
 
 /// Adds, for the declarant, the problems that would stop the export. They have no points, since they do not concern the
 /// goods.
-fn declarant_findings(
-    workspace: &Workspace,
-    cargo: &Cargo,
-    documents: &TradeDocuments,
-) -> Result<Vec<CaseFinding>, UserError> {
+fn declarant_findings(workspace: &Workspace, cargo: &Cargo, documents: &TradeDocuments) -> Result<Vec<CaseFinding>> {
     let mut found = findings(documents);
     let obstacles = ceb::obstacles(workspace, cargo, documents)?.into_iter();
     found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
@@ -260,12 +251,7 @@ fn holds(workspace: &Workspace, view: &FilingView, all: &[FilingView]) -> Vec<Ca
     holds
 }
 
-fn case_file(
-    workspace: &Workspace,
-    view: &FilingView,
-    cargo: &Cargo,
-    documents: TradeDocuments,
-) -> Result<CaseFile, UserError> {
+fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents: TradeDocuments) -> Result<CaseFile> {
     let today = Day::from_time(workspace.clock.now());
     let day = documents.declaration.as_ref().and_then(|declared| declared.date);
     let filed = view.versions.first().and_then(|version| version.at.parse().ok());
@@ -328,7 +314,7 @@ fn landed_cost(documents: &TradeDocuments, options: &LandedCostOptions, day: Day
 }
 
 /// The validity of a certificate on this ledger when the goods were declared, and now.
-fn certificate(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<Option<CaseCertificate>, UserError> {
+fn certificate(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<Option<CaseCertificate>> {
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };
@@ -356,7 +342,7 @@ fn certificate(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<
 }
 
 /// The packed lots and their origins, each with its production record.
-pub(super) fn origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>, UserError> {
+pub(super) fn origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>> {
     let mut found: BTreeMap<Subject, usize> = BTreeMap::new();
     for lot in cargo.goods.iter().flat_map(|line| &line.lots) {
         let next = found.len();

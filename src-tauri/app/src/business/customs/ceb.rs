@@ -10,7 +10,7 @@ use crate::api::{CebExport, GeneratedFile};
 use crate::business::pdf_data::subject_number;
 use crate::core::convert::in_language;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{Result, UserError};
 use crate::i18n::Language;
 use serde_json::json;
 use systems::customs::checks::{Finding, FindingLevel};
@@ -24,11 +24,7 @@ const PARTICULARS_KEY: &str = "ceb";
 const MAX_WAYBILL_DESCRIPTION_CHARS: usize = 200;
 
 /// Builds the messages. Given particulars are saved; without them the last ones are used.
-pub(crate) fn export(
-    workspace: &Workspace,
-    filing: &str,
-    entered: Option<Particulars>,
-) -> Result<CebExport, UserError> {
+pub(crate) fn export(workspace: &Workspace, filing: &str, entered: Option<Particulars>) -> Result<CebExport> {
     let (cargo, trade_documents) = trade_documents(workspace, &find_filing(workspace, filing)?, &[])?;
     let particulars = match entered {
         Some(entered) => {
@@ -62,7 +58,7 @@ pub(super) fn obstacles(
     workspace: &Workspace,
     cargo: &Cargo,
     trade_documents: &TradeDocuments,
-) -> Result<Vec<Finding>, UserError> {
+) -> Result<Vec<Finding>> {
     let regime = trade_documents
         .declaration
         .as_ref()
@@ -104,7 +100,7 @@ fn build_messages(
     cargo: &Cargo,
     mut trade_documents: TradeDocuments,
     particulars: &Particulars,
-) -> Result<BuiltMessages, UserError> {
+) -> Result<BuiltMessages> {
     let fob_errors = fob::convert(&mut trade_documents);
     let (mut found, mut measures) = (Vec::new(), Vec::new());
     if let Some(declared) = &mut trade_documents.declaration {
@@ -141,18 +137,14 @@ fn build_messages(
 }
 
 /// Saves the particulars as defaults for the next export.
-pub(crate) fn save_particulars(workspace: &Workspace, particulars: &Particulars) -> Result<(), UserError> {
+pub(crate) fn save_particulars(workspace: &Workspace, particulars: &Particulars) -> Result<()> {
     let mut common = particulars.clone();
     units::save(workspace, &common.units.take().unwrap_or_default())?;
     Ok(workspace.local_store.put(NAMESPACE, PARTICULARS_KEY, &json!(common))?)
 }
 
 /// The default particulars: the last ones used, updated from this consignment.
-fn default_particulars(
-    workspace: &Workspace,
-    cargo: &Cargo,
-    trade_documents: &TradeDocuments,
-) -> Result<Particulars, UserError> {
+fn default_particulars(workspace: &Workspace, cargo: &Cargo, trade_documents: &TradeDocuments) -> Result<Particulars> {
     let us = party_details(workspace, &PartyRef::Party(workspace.party()), BorderSide::China)?;
     let saved = workspace.local_store.get(NAMESPACE, PARTICULARS_KEY)?;
     let saved: Option<Particulars> = saved.and_then(|saved| serde_json::from_value(saved).ok());
@@ -210,8 +202,8 @@ fn model(goods: &Goods) -> String {
 
 /// Adapts the trade documents for these messages: article numbers instead of subjects, unit prices, and the waybill's
 /// goods description.
-fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<TradeDocuments, UserError> {
-    let own = |item: &mut Option<String>| -> Result<(), UserError> {
+fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<TradeDocuments> {
+    let own = |item: &mut Option<String>| -> Result<()> {
         *item = item.as_deref().map(subject_number).transpose()?;
         Ok(())
     };

@@ -8,7 +8,7 @@ use super::trade_documents::{self, BorderSide, Cargo, party_details};
 use crate::api::{ExportModes, FilingDraft, PrefilledCell};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{Result, UserError};
 use crate::query::{names, timeline, views};
 use crate::records::private::read_private_field;
 use ledger::{Hash, Party, Subject};
@@ -47,7 +47,7 @@ struct DraftBuilder<'a> {
 }
 
 /// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
-pub(crate) fn draft(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft, UserError> {
+pub(crate) fn draft(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft> {
     let us = workspace.party();
     let side = match regime {
         Some(regime) => BorderSide::from_regime(regime),
@@ -96,7 +96,7 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &str, regime: Option<Regime
 }
 
 /// The border at which a party declares or decides: China's for a party based there, otherwise Europe's.
-fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide, UserError> {
+fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide> {
     let country = names::row(workspace, &Subject::party(party))?.country;
     Ok(match country.as_deref() {
         Some("CN") => BorderSide::China,
@@ -106,7 +106,7 @@ fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide, UserErr
 
 /// No record marks a consumer. A buyer is taken for one only if it has no business identifier and no other role, and its order grants
 /// a right of withdrawal. In doubt H1 is proposed, which fits any import.
-fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool, UserError> {
+fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     for order in &cargo.shipment_orders {
         let buyer = views::party_view(workspace, &names::subject_of(&order.buyer))?;
         let private =
@@ -154,7 +154,7 @@ fn export_modes(cargo: &Cargo, day: Day) -> Vec<ExportModes> {
 }
 
 /// Members of the alliance that decide as authorities at that border.
-fn authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>, UserError> {
+fn authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>> {
     let query = RowQuery {
         type_filter: vec!["alliance".to_owned()],
         chip: "authority".to_owned(),
@@ -188,7 +188,7 @@ impl DraftBuilder<'_> {
     }
 
     /// The persons entered in our earlier filings, newest first.
-    fn previous_persons(&self, us: &Party) -> Result<Vec<Persons>, UserError> {
+    fn previous_persons(&self, us: &Party) -> Result<Vec<Persons>> {
         let own_filings = newest_filings(self.workspace, &us.to_string())?;
         let same = own_filings
             .iter()
@@ -205,7 +205,7 @@ impl DraftBuilder<'_> {
         Ok(found)
     }
 
-    fn persons(&mut self, previous: &[Persons]) -> Result<Persons, UserError> {
+    fn persons(&mut self, previous: &[Persons]) -> Result<Persons> {
         let (consignor, consignee) = (
             self.cargo.shipment.consignor.clone(),
             self.cargo.shipment.consignee.clone(),

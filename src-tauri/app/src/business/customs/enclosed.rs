@@ -4,7 +4,7 @@
 
 use super::trade_documents::{parse_record_id, shipment_orders};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::records::compose::PrivateValues;
 use crate::records::private::{self, ENCLOSED, read_private_field};
 use ledger::Hash;
@@ -19,7 +19,7 @@ use systems::view::FilingView;
 const MAX_OPENINGS: usize = 48;
 
 /// Derives the private field of a declaration to an authority; empty if the prices are not disclosed to the declarant.
-pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
     let shipment = match payload {
         Payload::FilingMade(record) if record.declaration.authority.is_some() => Some(record.shipment.clone()),
         Payload::FilingAmended(record) if record.declaration.authority.is_some() => {
@@ -59,7 +59,7 @@ pub(super) struct EnclosedFields(BTreeMap<Hash, PrivateValues>);
 
 impl EnclosedFields {
     /// Loads them from all versions of a filing, since an amendment does not revoke a disclosure.
-    pub(super) fn for_filing(workspace: &Workspace, filing: &FilingView) -> Result<Self, UserError> {
+    pub(super) fn for_filing(workspace: &Workspace, filing: &FilingView) -> Result<Self> {
         let mut all = Self::default();
         for record in filing
             .versions
@@ -81,7 +81,7 @@ impl EnclosedFields {
         workspace: &Workspace,
         record: &Hash,
         name: &str,
-    ) -> Result<Option<T>, UserError> {
+    ) -> Result<Option<T>> {
         match self.0.get(record).and_then(|fields| fields.get(name)) {
             Some(value) => Ok(T::deserialize(value).ok()),
             None => read_private_field(workspace, record, name),

@@ -3,14 +3,14 @@
 use super::case;
 use super::filings::find_filing;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use systems::customs::formats::eu;
 
 /// The data elements of a declaration to the EU as a file with its name; docs/customs.md describes them.
-pub(crate) fn eu_data_elements(workspace: &Workspace, filing: &str) -> Result<(String, Vec<u8>), UserError> {
+pub(crate) fn eu_data_elements(workspace: &Workspace, filing: &str) -> Result<(String, Vec<u8>)> {
     let view = find_filing(workspace, filing)?;
     let (_, documents) = case::trade_documents(workspace, &view, &[])?;
-    let bad = |error: serde_json::Error| UserError::new(ErrorCode::BadReply).with("what", error);
+    let bad = |error: serde_json::Error| ErrorCode::BadReply.with("what", error);
     let content = serde_json::to_vec_pretty(&eu::write(&documents)?).map_err(bad)?;
     Ok((format!("{}.json", view.number), content))
 }

@@ -5,7 +5,7 @@ use crate::api::View;
 use crate::business::pdf_data::subject_number;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::views;
 use ledger::{Party, Subject};
 use node::RowQuery;
@@ -30,7 +30,7 @@ const FINAL_STATUSES: [FilingStatus; 3] = [FilingStatus::Released, FilingStatus:
 const MAX_CASES_PER_STATUS: usize = 100;
 
 /// A page of filings, sorted by last change.
-fn page(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>, UserError> {
+fn page(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>> {
     let query = RowQuery {
         type_filter: vec!["filing".to_owned()],
         sort: "at".to_owned(),
@@ -42,7 +42,7 @@ fn page(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>, UserErro
     rows.iter().map(|row| parse_subject(&row.subject)).collect()
 }
 
-fn filing(workspace: &Workspace, subject: &Subject) -> Result<Option<FilingView>, UserError> {
+fn filing(workspace: &Workspace, subject: &Subject) -> Result<Option<FilingView>> {
     Ok(match views::view(workspace, subject)? {
         Some(View::Filing(view)) => Some(*view),
         _ => None,
@@ -50,7 +50,7 @@ fn filing(workspace: &Workspace, subject: &Subject) -> Result<Option<FilingView>
 }
 
 /// The newest filings of a party (did:key), or of all where it is empty.
-pub(super) fn newest_filings(workspace: &Workspace, by: &str) -> Result<Vec<FilingView>, UserError> {
+pub(super) fn newest_filings(workspace: &Workspace, by: &str) -> Result<Vec<FilingView>> {
     let newest = RowQuery {
         by: by.to_owned(),
         descending: true,
@@ -64,7 +64,7 @@ pub(super) fn newest_filings(workspace: &Workspace, by: &str) -> Result<Vec<Fili
 }
 
 /// Filings that await an authority, least recently changed first, so that none is starved by newer activity.
-pub(super) fn undecided(workspace: &Workspace, authority: &Party) -> Result<Vec<FilingView>, UserError> {
+pub(super) fn undecided(workspace: &Workspace, authority: &Party) -> Result<Vec<FilingView>> {
     let mut found = Vec::new();
     for status in OPEN_STATUSES.into_iter().chain(FINAL_STATUSES) {
         let ended = FINAL_STATUSES.contains(&status);
@@ -106,7 +106,7 @@ pub(super) fn earlier_declarations(
     newest: &[FilingView],
     declarant: &str,
     until: Option<&str>,
-) -> Result<Vec<EarlierDeclaration>, UserError> {
+) -> Result<Vec<EarlierDeclaration>> {
     let is_relevant = |filing: &&FilingView| {
         let ended = matches!(filing.status, FilingStatus::Withdrawn | FilingStatus::Refused);
         let before = filing
@@ -147,7 +147,7 @@ pub(super) fn earlier_declarations(
 }
 
 /// The newest filings under a transport document, however many others were made since.
-fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<FilingView>, UserError> {
+fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<FilingView>> {
     let query = RowQuery {
         text: document.to_owned(),
         descending: true,
@@ -164,11 +164,7 @@ fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<Fi
 }
 
 /// A filing by its subject.
-pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView, UserError> {
+pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView> {
     let subject = parse_subject(filing)?;
-    self::filing(workspace, &subject)?.ok_or_else(|| {
-        UserError::new(ErrorCode::UnknownSubject)
-            .at("filing")
-            .with("value", &subject)
-    })
+    self::filing(workspace, &subject)?.ok_or_else(|| ErrorCode::UnknownSubject.at("filing").with("value", &subject))
 }

@@ -15,7 +15,7 @@ pub(super) fn convert(documents: &mut TradeDocuments) -> Vec<UserError> {
     else {
         return Vec::new();
     };
-    let incomplete = |field: &str| UserError::new(ErrorCode::FobIncomplete).at(field);
+    let incomplete = |field: &str| ErrorCode::FobIncomplete.at(field);
     let Some(valuation) = Valuation::from_declared(declared) else {
         let unknown = declared.incoterm.is_none();
         return Vec::from_iter(unknown.then(|| incomplete("declaration.incoterm")));

@@ -3,7 +3,7 @@
 use crate::api::View;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::{timeline, views};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
@@ -46,7 +46,7 @@ pub(super) struct Goods {
 }
 
 /// The id of the record that created a subject.
-pub(super) fn creating_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>, UserError> {
+pub(super) fn creating_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>> {
     let first = workspace.node.history(subject, 0, 1)?;
     Ok(first.first().map(|stored| stored.record.id()))
 }
@@ -58,7 +58,7 @@ pub(super) fn country(place: &Place) -> Option<String> {
 }
 
 impl Product {
-    pub(super) fn find(workspace: &Workspace, subject: &str) -> Result<Option<Self>, UserError> {
+    pub(super) fn find(workspace: &Workspace, subject: &str) -> Result<Option<Self>> {
         let subject = parse_subject(subject)?;
         let Some(View::Product(view)) = views::view(workspace, &subject)? else {
             return Ok(None);
@@ -82,7 +82,7 @@ impl Product {
 }
 
 /// Loads a listing's current page, reading only the record that contains it.
-fn listing_page(workspace: &Workspace, listing: &Subject) -> Result<Option<(Hash, Page)>, UserError> {
+fn listing_page(workspace: &Workspace, listing: &Subject) -> Result<Option<(Hash, Page)>> {
     let state = workspace.try_state(listing)?;
     let Some(State::Listing(state)) = state.as_deref() else {
         return Ok(None);
@@ -115,7 +115,7 @@ fn add_quantities(one: &Quantity, other: &Quantity) -> Quantity {
 }
 
 /// The product and origin of a lot or item; `None` for any other subject.
-fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>, UserError> {
+fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>> {
     Ok(match views::view(workspace, goods)? {
         Some(View::Lot(lot)) => Some(LineKey {
             // Processed goods originate where they were processed.
@@ -128,7 +128,7 @@ fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>, U
 }
 
 /// Builds the declaration lines from the contents of packages.
-pub(super) fn lines_from_packages(workspace: &Workspace, packages: &[Package]) -> Result<Vec<Goods>, UserError> {
+pub(super) fn lines_from_packages(workspace: &Workspace, packages: &[Package]) -> Result<Vec<Goods>> {
     let mut keys_by_subject: BTreeMap<&Subject, Option<LineKey>> = BTreeMap::new();
     let mut lines: Vec<Goods> = Vec::new();
     for package in packages {
@@ -157,7 +157,7 @@ pub(super) fn lines_from_packages(workspace: &Workspace, packages: &[Package]) -
 }
 
 /// Builds the lines from the orders when nothing is packed yet, taking the origin from each product's page.
-pub(super) fn lines_from_orders(workspace: &Workspace, orders: &[OrderView]) -> Result<Vec<Goods>, UserError> {
+pub(super) fn lines_from_orders(workspace: &Workspace, orders: &[OrderView]) -> Result<Vec<Goods>> {
     let mut lines = Vec::new();
     for line in orders.iter().flat_map(|order| &order.lines) {
         let key = LineKey {
@@ -176,12 +176,7 @@ pub(super) fn lines_from_orders(workspace: &Workspace, orders: &[OrderView]) -> 
 }
 
 /// The index of the line for these goods, appending one if needed; `None` if the subject is not a product.
-fn find_or_add_line(
-    workspace: &Workspace,
-    lines: &mut Vec<Goods>,
-    key: LineKey,
-    unit: Unit,
-) -> Result<Option<usize>, UserError> {
+fn find_or_add_line(workspace: &Workspace, lines: &mut Vec<Goods>, key: LineKey, unit: Unit) -> Result<Option<usize>> {
     let same = |line: &Goods| line.product.view.subject == key.product && line.origin == key.origin;
     if let Some(at) = lines.iter().position(same) {
         return Ok(Some(at));

@@ -25,7 +25,7 @@ use super::pdf_data::PdfData;
 use super::system::{AvailableAction, BusinessSystem, PendingAction, Signing, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::records::compose::PrivateValues;
 use systems::Payload;
 
@@ -47,7 +47,7 @@ impl BusinessSystem for Customs {
         }
     }
 
-    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         enclosed::derived_private_fields(workspace, payload)
     }
 
@@ -58,11 +58,11 @@ impl BusinessSystem for Customs {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 
-    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData, UserError>> {
+    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {
         match (kind, view) {
             (PdfKind::CustomsCase, View::Filing(view)) => Some(pdf::case_pdf(workspace, view)),
             _ => None,

@@ -7,7 +7,7 @@ use crate::api::View;
 use crate::business::pdf_data::{PdfData, letterhead, subject_number};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::pdf::{CustomsCase, Origin, PdfContent};
 use crate::query::{names, timeline, views};
 use crate::records::private::read_private_field;
@@ -16,11 +16,9 @@ use systems::customs::view::FilingView;
 use systems::shared::goods::{LocalText, PartyRef};
 
 /// Builds the PDF content for a declaration and its processing history.
-pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData, UserError> {
+pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData> {
     let subject = parse_subject(&view.subject)?;
-    let owner = subject
-        .owner()
-        .ok_or_else(|| UserError::new(ErrorCode::PaperOfAnother))?;
+    let owner = subject.owner().ok_or(ErrorCode::PaperOfAnother)?;
     let owner_filings = newest_filings(workspace, &view.owner)?;
     let (consignment, documents) = trade_documents(workspace, view, &owner_filings)?;
     let newest = view
@@ -85,7 +83,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
 }
 
 /// The manufacturer of a lot: its owner, unless the lot names another.
-fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText, UserError> {
+fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText> {
     let lot = parse_subject(lot)?;
     let other = match views::view(workspace, &lot)? {
         Some(View::Lot(view)) => view.maker,

@@ -5,13 +5,13 @@ use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
 use crate::business::system::Signing;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Subject;
 use systems::Payload;
 use systems::customs::records::{CustomsDecided, Decision};
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
     match signing.payload {
         Payload::CustomsDecided(record) => decision_effects(signing.workspace, record),
         other => Ok(Vec::from_iter(contradiction_warning(
@@ -22,7 +22,7 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserE
     }
 }
 
-fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Vec<SigningEffect>, UserError> {
+fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Vec<SigningEffect>> {
     let decision = match record.decision {
         Decision::Release => "consequence.goods-released",
         Decision::Refuse => "consequence.goods-refused",
@@ -54,7 +54,7 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
 }
 
 /// The subscribers of a filing's shipment: its orders and all its filings.
-fn shipment_subscribers(workspace: &Workspace, filing: &Subject) -> Result<Vec<Subject>, UserError> {
+fn shipment_subscribers(workspace: &Workspace, filing: &Subject) -> Result<Vec<Subject>> {
     let filing = workspace.node.pending_entry(filing)?;
     let shipment = filing.and_then(|entry| Some(entry.state.filing()?.shipment.clone()));
     let shipment = shipment

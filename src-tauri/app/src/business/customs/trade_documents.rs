@@ -6,7 +6,7 @@ use super::goods::{self, Goods, country, creating_record_id};
 use crate::api::View;
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
 use crate::query::{names, timeline, views};
 use crate::records::private::read_private_field;
@@ -78,7 +78,7 @@ fn money_decimal(amount: i64, currency: &str) -> Decimal {
 }
 
 /// A firm's name, number and address as the documents of `side` state them.
-pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<NamedParty, UserError> {
+pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
     let Some(party) = views::party_view(workspace, &names::subject_of(who))? else {
         return Ok(NamedParty::default());
     };
@@ -101,12 +101,10 @@ impl Cargo {
         shipment: &str,
         side: BorderSide,
         enclosed: &EnclosedFields,
-    ) -> Result<Self, UserError> {
+    ) -> Result<Self> {
         let subject = parse_subject(shipment)?;
         let Some(View::Shipment(shipment)) = views::view(workspace, &subject)? else {
-            return Err(UserError::new(ErrorCode::UnknownSubject)
-                .at("shipment")
-                .with("value", subject));
+            return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
         };
         let (orders, mut documents) = (shipment_orders(workspace, &subject)?, TradeDocuments::default());
         for order in &orders {
@@ -142,7 +140,7 @@ impl Cargo {
         &self,
         workspace: &Workspace,
         mut declared: DeclarationDocument,
-    ) -> Result<TradeDocuments, UserError> {
+    ) -> Result<TradeDocuments> {
         let mut documents = self.documents.clone();
         if let [order] = documents.orders.as_slice() {
             declared.order.clone_from(&order.number);
@@ -169,7 +167,7 @@ impl Cargo {
 }
 
 /// The orders whose goods a shipment carries.
-pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Result<Vec<OrderView>, UserError> {
+pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Result<Vec<OrderView>> {
     let (state, mut orders) = (workspace.state(shipment), Vec::new());
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
@@ -186,7 +184,7 @@ fn order_document(
     order: &OrderView,
     side: BorderSide,
     enclosed: &EnclosedFields,
-) -> Result<Order, UserError> {
+) -> Result<Order> {
     let record = order.prices.as_deref().and_then(parse_record_id);
     let prices: Option<Prices> = record
         .map(|record| enclosed.read(workspace, &record, "prices"))
@@ -237,7 +235,7 @@ fn payment_documents(
     order: &OrderView,
     side: BorderSide,
     enclosed: &EnclosedFields,
-) -> Result<Vec<Payment>, UserError> {
+) -> Result<Vec<Payment>> {
     let mut found = Vec::new();
     let reported = order.invoices.iter().flat_map(|invoice| &invoice.payments);
     for record in reported.filter_map(|payment| parse_record_id(payment.record.as_deref()?)) {
@@ -261,7 +259,7 @@ fn waybill_document(
     shipment: &ShipmentView,
     orders: &[OrderView],
     side: BorderSide,
-) -> Result<Waybill, UserError> {
+) -> Result<Waybill> {
     let packages = &shipment.packages;
     let weighed: Option<i64> = packages.iter().map(|package| package.gross_grams).sum();
     let kind = packages.first().map(|package| &package.kind);
@@ -299,7 +297,7 @@ fn packed_line(line: &Goods) -> PackedGoods {
 
 /// Certificates of the goods. A lot's certificate covers its product only if every other lot has one for the same
 /// standard.
-fn goods_certificates(workspace: &Workspace, goods: &[Goods]) -> Result<Vec<Certificate>, UserError> {
+fn goods_certificates(workspace: &Workspace, goods: &[Goods]) -> Result<Vec<Certificate>> {
     let (today, mut found) = (Day::from_time(workspace.clock.now()), Vec::<Certificate>::new());
     let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
     for product in products {
@@ -331,7 +329,7 @@ fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product
 
 /// Adds revoked or expired certificates of single lots. They count, although a valid one would not cover the other
 /// lots.
-fn add_lapsed(workspace: &Workspace, goods: &[Goods], day: Day, found: &mut Vec<Certificate>) -> Result<(), UserError> {
+fn add_lapsed(workspace: &Workspace, goods: &[Goods], day: Day, found: &mut Vec<Certificate>) -> Result<()> {
     for line in goods {
         for lot in &line.lots {
             let all = certificates(workspace, lot)?;
@@ -361,7 +359,7 @@ fn shared_by_all_lots(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<It
 }
 
 /// The certificates of a product or lot, read from its history.
-fn certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificate>, UserError> {
+fn certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificate>> {
     let mut found = Vec::new();
     let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
         found.push(Certificate {
@@ -407,7 +405,7 @@ fn certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificat
 }
 
 /// Loads a certificate that does not belong to the packed goods.
-fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Certificate>, UserError> {
+fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Certificate>> {
     let subject = parse_subject(subject)?;
     let Some(View::Certificate(view)) = views::view(workspace, &subject)? else {
         return Ok(None);
@@ -424,10 +422,7 @@ fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Cert
 }
 
 /// Builds a filing's declaration, including the private fields disclosed to us.
-pub(super) fn declaration_document(
-    workspace: &Workspace,
-    filing: &FilingView,
-) -> Result<DeclarationDocument, UserError> {
+pub(super) fn declaration_document(workspace: &Workspace, filing: &FilingView) -> Result<DeclarationDocument> {
     let newest = filing.versions.last();
     let record = newest.and_then(|version| parse_record_id(&version.record));
     let declaration = DeclarationDocument::from(&filing.declaration);

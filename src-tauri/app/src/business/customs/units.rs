@@ -1,7 +1,7 @@
 //! Saves the statutory units of products in the local store, so the user enters them only once.
 
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{Result, UserError};
 use serde_json::json;
 use systems::customs::formats::ceb::StatutoryUnits;
 use systems::customs::trade_documents::{DeclarationDocument, TradeDocuments};
@@ -9,7 +9,7 @@ use systems::customs::trade_documents::{DeclarationDocument, TradeDocuments};
 const STORE_NAMESPACE: &str = "customs-units";
 
 /// Saves the units. A blank entry does not overwrite a saved one.
-pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<(), UserError> {
+pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<()> {
     let named = units.iter().filter(|units| !units.first.code.is_empty());
     Ok(workspace
         .local_store
@@ -17,7 +17,7 @@ pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<()
 }
 
 /// Loads one entry per product of a declaration; blank if no units were saved.
-pub(super) fn load(workspace: &Workspace, documents: &TradeDocuments) -> Result<Vec<StatutoryUnits>, UserError> {
+pub(super) fn load(workspace: &Workspace, documents: &TradeDocuments) -> Result<Vec<StatutoryUnits>> {
     let mut found: Vec<StatutoryUnits> = Vec::new();
     for line in documents.declaration.iter().flat_map(|declared| &declared.lines) {
         let blank = StatutoryUnits::blank(line);

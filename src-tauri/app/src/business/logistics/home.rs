@@ -4,7 +4,7 @@ use crate::api::{Home, HomeEntry, View};
 use crate::business::home_entries::{MAX_ROWS, entry, entry_with_party, open_rows};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::names;
 use crate::query::pending::PendingView;
 use ledger::Time;
@@ -14,7 +14,7 @@ use systems::view::{Row, ShipmentView, Stage};
 /// How long after the last record a shortage found at delivery, which cannot be resolved, is shown: 30 days.
 const SHORTAGE_VISIBLE_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
 
-pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
     let we = PartyRef::Party(workspace.party());
     let pending = PendingView::new(workspace);
     for row in open_rows(workspace, &["shipment"], MAX_ROWS, home)? {

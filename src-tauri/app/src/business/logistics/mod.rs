@@ -10,7 +10,7 @@ mod tests;
 use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{Result, UserError};
 use ledger::Record;
 use systems::Payload;
 
@@ -25,12 +25,7 @@ impl BusinessSystem for Logistics {
         }
     }
 
-    fn check(
-        &self,
-        workspace: &Workspace,
-        payload: &Payload,
-        earlier: &[Record],
-    ) -> Result<Option<UserError>, UserError> {
+    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         match payload {
             Payload::Packed(packed) => package_marks::find_duplicate(workspace, packed, earlier),
             _ => Ok(None),
@@ -48,7 +43,7 @@ impl BusinessSystem for Logistics {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 }

@@ -4,14 +4,14 @@
 //! are therefore compared here, before signing.
 
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline;
 use ledger::{Record, Subject};
 use std::collections::BTreeSet;
 use systems::logistics::records::Packed;
 use systems::{KindId, Payload};
 
-fn parse_packing(record: &Record) -> Result<Option<Packed>, UserError> {
+fn parse_packing(record: &Record) -> Result<Option<Packed>> {
     if record.kind().as_str() != KindId::Packed.text() {
         return Ok(None);
     }
@@ -22,7 +22,7 @@ fn parse_packing(record: &Record) -> Result<Option<Packed>, UserError> {
 }
 
 /// The marks in a shipment: confirmed, waiting in the outbox, or in `earlier`.
-fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<BTreeSet<String>, UserError> {
+fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<BTreeSet<String>> {
     let (history, outbox) = (timeline::history(workspace, shipment)?, workspace.node.outbox()?);
     let records = history
         .iter()
@@ -41,16 +41,12 @@ fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Resul
 
 /// The error for a packing record that reuses a mark of its shipment. `earlier` are the records signed together with
 /// it.
-pub(crate) fn find_duplicate(
-    workspace: &Workspace,
-    packed: &Packed,
-    earlier: &[Record],
-) -> Result<Option<UserError>, UserError> {
+pub(crate) fn find_duplicate(workspace: &Workspace, packed: &Packed, earlier: &[Record]) -> Result<Option<UserError>> {
     let known = marks(workspace, &packed.shipment, earlier)?;
     let mut packages = packed.packages.iter().enumerate();
     let repeated = packages.find(|(_, package)| known.contains(&package.mark));
     Ok(repeated.map(|(index, package)| {
-        UserError::new(ErrorCode::LogisticsMarkTwice)
+        ErrorCode::LogisticsMarkTwice
             .at(&format!("packages.{index}.mark"))
             .with("mark", &package.mark)
     }))

@@ -4,7 +4,7 @@
 use crate::business::system::{AvailableAction, PendingAction};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::rows::newest_created_by;
 use ledger::{Party, Subject};
 use systems::KindId;
@@ -236,7 +236,7 @@ pub(crate) fn listing_actions(workspace: &Workspace, view: &ListingView, us: &Pa
 }
 
 /// Whether `us` has confirmed receipt of the listed product.
-fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool, UserError> {
+fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool> {
     for row in newest_created_by(workspace, "order", us)? {
         let entry = workspace.node.entry(&parse_subject(&row.subject)?)?;
         let received = entry

@@ -4,7 +4,7 @@
 use crate::api::View;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::views;
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -23,10 +23,7 @@ pub(crate) struct GoodsKind {
 }
 
 /// The contents of the packages, each with its product and origin.
-pub(crate) fn contents<'a>(
-    workspace: &Workspace,
-    packages: &'a [Package],
-) -> Result<Vec<(&'a Content, GoodsKind)>, UserError> {
+pub(crate) fn contents<'a>(workspace: &Workspace, packages: &'a [Package]) -> Result<Vec<(&'a Content, GoodsKind)>> {
     let mut known: BTreeMap<&Subject, GoodsKind> = BTreeMap::new();
     let mut found = Vec::new();
     for content in packages.iter().flat_map(|package| &package.contents) {
@@ -40,7 +37,7 @@ pub(crate) fn contents<'a>(
     Ok(found)
 }
 
-fn kind_of(workspace: &Workspace, goods: &Subject) -> Result<GoodsKind, UserError> {
+fn kind_of(workspace: &Workspace, goods: &Subject) -> Result<GoodsKind> {
     let Some(entry) = workspace.node.entry(goods)? else {
         return Ok(GoodsKind::default());
     };
@@ -56,7 +53,7 @@ fn kind_of(workspace: &Workspace, goods: &Subject) -> Result<GoodsKind, UserErro
 }
 
 /// Sets, for each shipment of an order, the packed quantity of each order line.
-pub(crate) fn fill_packed_quantities(workspace: &Workspace, order: &mut OrderView) -> Result<(), UserError> {
+pub(crate) fn fill_packed_quantities(workspace: &Workspace, order: &mut OrderView) -> Result<()> {
     for order_shipment in &mut order.shipments {
         let Some(View::Shipment(shipment)) = views::view(workspace, &parse_subject(&order_shipment.subject)?)? else {
             continue;

@@ -4,7 +4,7 @@ use crate::api::HomeEntry;
 use crate::business::home_entries::entry;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::rows::{MAX_ROWS_SCANNED, newest_created_by};
 use ledger::{Subject, Time};
 use node::RowQuery;
@@ -16,7 +16,7 @@ const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
 
 /// Home entries for certificates of our goods that expire soon or just expired, and for our listings with claims that
 /// their evidence no longer supports.
-pub(crate) fn warnings(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry>, UserError> {
+pub(crate) fn warnings(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry>> {
     let us = workspace.party();
     let [from, to] = [-EXPIRY_WARNING_MILLIS, EXPIRY_WARNING_MILLIS].map(|millis| now.plus_millis(millis).to_string());
     let mut found = Vec::new();

@@ -13,7 +13,7 @@ use super::pdf_data::PdfData;
 use super::system::{AvailableAction, BusinessSystem, PendingAction, Signing, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Record;
 use systems::Payload;
 
@@ -21,7 +21,7 @@ use systems::Payload;
 pub(super) struct Marketplace;
 
 impl BusinessSystem for Marketplace {
-    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<(), UserError> {
+    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
         match view {
             View::Order(order) => cargo::fill_packed_quantities(workspace, order),
             _ => Ok(()),
@@ -49,7 +49,7 @@ impl BusinessSystem for Marketplace {
         }
     }
 
-    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+    fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
         sign_preview::agreed_amount(workspace, payload)
     }
 
@@ -64,11 +64,11 @@ impl BusinessSystem for Marketplace {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 
-    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData, UserError>> {
+    fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {
         Some(match (kind, view) {
             (PdfKind::Quotation, View::Order(order)) => pdf::quotation(workspace, order),
             (PdfKind::OrderConfirmation, View::Order(order)) => pdf::confirmation(workspace, order),

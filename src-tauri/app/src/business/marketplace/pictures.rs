@@ -4,23 +4,23 @@
 use crate::api::{PictureReply, StoredPicture};
 use crate::core::convert::{decode_base64, encode_base64};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use ledger::{Hash, Party};
 use node::{BlobStore, picture_type};
 
 /// Stores a picture for a page that is being edited.
-pub(crate) fn store(workspace: &Workspace, file: &str) -> Result<StoredPicture, UserError> {
+pub(crate) fn store(workspace: &Workspace, file: &str) -> Result<StoredPicture> {
     let bytes = decode_base64(file, "file")?;
     if picture_type(&bytes).is_none() {
-        return Err(UserError::new(ErrorCode::NotAPicture).at("file"));
+        return Err(ErrorCode::NotAPicture.at("file"));
     }
     let hash = BlobStore::at(&workspace.path).put(&bytes)?;
     Ok(StoredPicture { hash: hash.to_string() })
 }
 
 /// Loads a seller's picture, downloading and caching it if it is not stored locally.
-pub(crate) fn load(workspace: &Workspace, hash: &str, seller: &str) -> Result<PictureReply, UserError> {
-    let bad = |what: &str| UserError::new(ErrorCode::BadCall).with("what", what);
+pub(crate) fn load(workspace: &Workspace, hash: &str, seller: &str) -> Result<PictureReply> {
+    let bad = |what: &str| ErrorCode::BadCall.with("what", what);
     let hash: Hash = hash.parse().map_err(|_| bad("hash"))?;
     let seller: Party = seller.parse().map_err(|_| bad("seller"))?;
     let blob_store = BlobStore::at(&workspace.path);

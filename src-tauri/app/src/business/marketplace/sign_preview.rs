@@ -9,7 +9,7 @@ use crate::business::system::Signing;
 use crate::business::unread_amount::prices_record;
 use crate::core::convert::parse_party;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::pdf::values;
 use crate::query::{names, views};
 use crate::records::compose::PrivateValues;
@@ -21,7 +21,7 @@ use systems::marketplace::records::{Change, InvoiceAnswered, Ordered};
 use systems::shared::goods::PartyRef;
 
 /// The record with the private amount that one of our kinds binds its author to.
-pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>, UserError> {
+pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
     Ok(match payload {
         Payload::Ordered(record) => record.quotation.and_then(|id| find_record(workspace, &id)),
         Payload::OrderAccepted(record) => prices_record(workspace, &record.order)?,
@@ -35,7 +35,7 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
 }
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
     let Signing {
         workspace,
         us,
@@ -58,7 +58,7 @@ fn preview_order(
     us: &Party,
     record: &Ordered,
     private: Option<&PrivateValues>,
-) -> Result<Vec<SigningEffect>, UserError> {
+) -> Result<Vec<SigningEffect>> {
     let amount = match (entered_prices(private), Subject::owned("order", us, &record.number)) {
         (Some(prices), _) => Some(prices_total(prices)),
         (None, Ok(subject)) => order_total_by_subject(workspace, &subject)?,
@@ -73,7 +73,7 @@ fn preview_order(
     Ok(binds.into_iter().chain(late).collect())
 }
 
-fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>, UserError> {
+fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>> {
     let Some(order) = load_order(workspace, subject)? else {
         return Ok(Vec::new());
     };
@@ -92,10 +92,7 @@ fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<Si
     Ok(delivers.into_iter().chain(earns).chain(late).collect())
 }
 
-fn preview_invoice_acknowledgement(
-    workspace: &Workspace,
-    record: &InvoiceAnswered,
-) -> Result<Vec<SigningEffect>, UserError> {
+fn preview_invoice_acknowledgement(workspace: &Workspace, record: &InvoiceAnswered) -> Result<Vec<SigningEffect>> {
     let Some(View::Invoice(invoice)) = views::view_with_pending(workspace, &record.invoice)? else {
         return Ok(Vec::new());
     };

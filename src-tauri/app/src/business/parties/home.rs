@@ -5,12 +5,12 @@ use crate::api::{Home, KeyAuthority};
 use crate::business::home_entries::entry;
 use crate::core::keys;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Time;
 use systems::parties::state::Mandate;
 
 /// Warns of mandates that expire soon or just expired. This is no lockout, since the grantor can renew them.
-pub(crate) fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+pub(crate) fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
     let Some(state) = keys::party_state(workspace, &workspace.party())? else {
         return Ok(());
     };
@@ -36,7 +36,7 @@ pub(crate) fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Hom
 }
 
 /// Warns if the local key has no mandate, and reminds the root key's holder of open recovery kit tasks.
-pub(crate) fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<(), UserError> {
+pub(crate) fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let identity = workspace.identity();
     if let Some(own) = mandates::own_key(workspace)?.filter(|_| !workspace.is_sample()) {
         let code = match own.standing {

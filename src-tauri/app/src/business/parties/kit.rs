@@ -6,7 +6,7 @@ use crate::api::{CreatedKit, GeneratedFile, KeysPage, KitLine, KitTestResult};
 use crate::core::files::{self, write_new_file};
 use crate::core::keys::{self, DECRYPTION_KEY, NODE_KEY, VOTE_KEY};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::i18n::Language;
 use ledger::{Hash, PublicKey, SecretKey, Time};
 use node::Keystore;
@@ -44,7 +44,7 @@ pub(crate) struct KitInfo {
 pub(crate) type Kits = BTreeMap<PublicKey, KitInfo>;
 
 /// Loads the metadata of all kits.
-pub(crate) fn load_all(workspace: &Workspace) -> Result<Kits, UserError> {
+pub(crate) fn load_all(workspace: &Workspace) -> Result<Kits> {
     let mut kits = Kits::new();
     for (key, value, _) in workspace.local_store.list(KITS_NAMESPACE)? {
         if let (Ok(key), Ok(info)) = (key.parse(), serde_json::from_value(value)) {
@@ -54,7 +54,7 @@ pub(crate) fn load_all(workspace: &Workspace) -> Result<Kits, UserError> {
     Ok(kits)
 }
 
-fn save(workspace: &Workspace, key: &PublicKey, info: &KitInfo) -> Result<(), UserError> {
+fn save(workspace: &Workspace, key: &PublicKey, info: &KitInfo) -> Result<()> {
     Ok(workspace
         .local_store
         .put(KITS_NAMESPACE, &key.to_string(), &json!(info))?)
@@ -96,16 +96,16 @@ pub(crate) fn sheet_is_on_disk(state: &PartyState, kits: &Kits) -> bool {
 }
 
 /// A locally created kit must be tested before it is registered, since that revokes the previous one.
-pub(crate) fn require_tested(workspace: &Workspace, key: &PublicKey) -> Result<(), UserError> {
+pub(crate) fn require_tested(workspace: &Workspace, key: &PublicKey) -> Result<()> {
     let kits = load_all(workspace)?;
     if kits.contains_key(key) && !is_tested(&kits, key) {
-        return Err(UserError::new(ErrorCode::KeysKitUntried).at("key"));
+        return Err(ErrorCode::KeysKitUntried.at("key"));
     }
     Ok(())
 }
 
 /// Escrows the irreplaceable keys under a kit. A desktop's node key is skipped, since its peers can be given a new one.
-fn escrow_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<(), UserError> {
+fn escrow_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<()> {
     let keys = workspace.keys();
     let Some(keys) = keys.as_ref() else { return Ok(()) };
     for (namespace, name, domain) in ESCROWED_KEYS {
@@ -118,7 +118,7 @@ fn escrow_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Resul
 }
 
 /// Marks kits that lack an escrowed key as untested; entering the phrase again escrows the missing keys.
-pub(crate) fn require_retest(workspace: &Workspace) -> Result<(), UserError> {
+pub(crate) fn require_retest(workspace: &Workspace) -> Result<()> {
     for (key, info) in load_all(workspace)? {
         let mut lacks = false;
         for (namespace, ..) in ESCROWED_KEYS {
@@ -132,7 +132,7 @@ pub(crate) fn require_retest(workspace: &Workspace) -> Result<(), UserError> {
 }
 
 /// Deletes the escrowed keys of all kits except the given ones.
-fn prune_escrow(workspace: &Workspace, retained: &[Option<PublicKey>]) -> Result<(), UserError> {
+fn prune_escrow(workspace: &Workspace, retained: &[Option<PublicKey>]) -> Result<()> {
     let retained: Vec<String> = retained.iter().flatten().map(PublicKey::to_string).collect();
     for (namespace, ..) in ESCROWED_KEYS {
         for (key, _, _) in workspace.local_store.list(namespace)? {
@@ -150,7 +150,7 @@ pub(crate) fn is_tested(kits: &Kits, key: &PublicKey) -> bool {
 }
 
 /// The output path: a file in the given folder, or the given file path. An existing file is never overwritten.
-fn output_path(workspace: &Workspace, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, UserError> {
+fn output_path(workspace: &Workspace, to: Option<&str>, key: &PublicKey) -> Result<PathBuf> {
     let place = files::destination(workspace, to)?;
     if place.is_dir() {
         let name = fingerprint(key).replace(' ', "-");
@@ -161,7 +161,7 @@ fn output_path(workspace: &Workspace, to: Option<&str>, key: &PublicKey) -> Resu
 
 /// Creates a kit and writes its recovery sheet. That file is the only copy of the secret, which is neither stored nor
 /// returned.
-pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language) -> Result<CreatedKit, UserError> {
+pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language) -> Result<CreatedKit> {
     let state = require_root(workspace)?;
     let seed = Zeroizing::new(node::random::<32>()?);
     let key = SecretKey::from_seed(&seed).public();
@@ -206,11 +206,7 @@ pub(crate) struct EscrowedKey {
 }
 
 /// The escrowed keys of a kit that its seed can decrypt.
-pub(crate) fn escrowed_keys(
-    workspace: &Workspace,
-    key: &PublicKey,
-    seed: &[u8; 32],
-) -> Result<Vec<EscrowedKey>, UserError> {
+pub(crate) fn escrowed_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<Vec<EscrowedKey>> {
     let mut escrowed = Vec::new();
     for (namespace, name, domain) in ESCROWED_KEYS {
         let secret = escrow_secret(domain, seed);
@@ -224,7 +220,7 @@ pub(crate) fn escrowed_keys(
 }
 
 /// Tests whether a phrase matches the current kit or the newest one created here. Only a tested kit counts as usable.
-pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestResult, UserError> {
+pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestResult> {
     let entered = phrase::parse(text)?;
     let key = SecretKey::from_seed(&entered.seed).public();
     let state = keys::party_state(workspace, &workspace.party())?;
@@ -233,7 +229,7 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
     let new = unregistered(state.as_ref(), &kits).map(|(key, _)| key);
     if current != Some(&key) && new != Some(key) {
         let expected: Vec<String> = current.into_iter().chain(&new).map(fingerprint).collect();
-        return Err(UserError::new(ErrorCode::KeysKitOther)
+        return Err(ErrorCode::KeysKitOther
             .at("words")
             .with("value", fingerprint(&key))
             .with(
@@ -262,7 +258,7 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
 }
 
 /// Deletes the recovery sheet files of all kits.
-pub(crate) fn delete_sheets(workspace: &Workspace) -> Result<KeysPage, UserError> {
+pub(crate) fn delete_sheets(workspace: &Workspace) -> Result<KeysPage> {
     for (key, mut info) in load_all(workspace)? {
         let Some(file) = info.file.take() else { continue };
         match std::fs::remove_file(&file) {

@@ -6,7 +6,7 @@ use crate::core::convert::{saturating_u32, short_hash};
 use crate::core::files;
 use crate::core::keys::{ROOT, local_keys, party_state};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::timeline;
 use ledger::{Party, PublicKey, Subject, Time};
 use std::collections::BTreeMap;
@@ -41,7 +41,7 @@ pub(crate) fn key_authority(state: Option<&PartyState>, key: &PublicKey, time: T
 }
 
 /// The key this installation signs with, and its status.
-pub(crate) fn own_key(workspace: &Workspace) -> Result<Option<OwnKey>, UserError> {
+pub(crate) fn own_key(workspace: &Workspace) -> Result<Option<OwnKey>> {
     let identity = workspace.identity();
     let Some(key) = workspace.public_key(&identity.key) else {
         return Ok(None);
@@ -62,16 +62,16 @@ pub(crate) fn own_key(workspace: &Workspace) -> Result<Option<OwnKey>, UserError
 
 /// Checks that we hold the root key, which alone can name a kit or a new root key, before doing work that would be
 /// rejected.
-pub(crate) fn require_root(workspace: &Workspace) -> Result<PartyState, UserError> {
+pub(crate) fn require_root(workspace: &Workspace) -> Result<PartyState> {
     if workspace.is_locked() {
-        return Err(UserError::new(ErrorCode::Locked));
+        return Err(ErrorCode::Locked.into());
     }
     let identity = workspace.identity();
-    let state = party_state(workspace, &identity.party)?.ok_or_else(|| UserError::new(ErrorCode::KeysPartyUnseen))?;
+    let state = party_state(workspace, &identity.party)?.ok_or(ErrorCode::KeysPartyUnseen)?;
     if state.root_key() == workspace.public_key(&identity.key).as_ref() {
         Ok(state)
     } else {
-        Err(UserError::new(ErrorCode::PartiesRootOnly))
+        Err(ErrorCode::PartiesRootOnly.into())
     }
 }
 
@@ -85,7 +85,7 @@ struct KeyHistory {
 }
 
 impl KeyHistory {
-    fn load(workspace: &Workspace, party: &Party, state: Option<&PartyState>) -> Result<Self, UserError> {
+    fn load(workspace: &Workspace, party: &Party, state: Option<&PartyState>) -> Result<Self> {
         let history = timeline::history(workspace, &Subject::party(party))?;
         let times = history
             .iter()
@@ -123,7 +123,7 @@ fn mandate_status(mandate: &Mandate, now: Time) -> MandateStatus {
 }
 
 /// The keys of our firm.
-pub(crate) fn page(workspace: &Workspace) -> Result<KeysPage, UserError> {
+pub(crate) fn page(workspace: &Workspace) -> Result<KeysPage> {
     let identity = workspace.identity();
     let (now, local) = (workspace.clock.now(), local_keys(workspace));
     let state = party_state(workspace, &identity.party)?;
@@ -174,7 +174,7 @@ fn current_kit(state: Option<&PartyState>, history: &KeyHistory, kits: &kit::Kit
     })
 }
 
-pub(crate) fn pending(workspace: &Workspace, party: &Party) -> Result<Vec<PendingKey>, UserError> {
+pub(crate) fn pending(workspace: &Workspace, party: &Party) -> Result<Vec<PendingKey>> {
     let mut pending = Vec::new();
     for record in workspace.node.outbox()? {
         if record.party() != party {
@@ -198,9 +198,9 @@ pub(crate) fn pending(workspace: &Workspace, party: &Party) -> Result<Vec<Pendin
 
 /// Returns a local key that the firm has never used, to become the root key. It is generated and stored if there is
 /// none.
-pub(crate) fn next_root_key(workspace: &Workspace) -> Result<NextKey, UserError> {
+pub(crate) fn next_root_key(workspace: &Workspace) -> Result<NextKey> {
     if workspace.is_sample() {
-        return Err(UserError::new(ErrorCode::NotInTheSample));
+        return Err(ErrorCode::NotInTheSample.into());
     }
     let key = unused_root_key(workspace, &require_root(workspace)?)?;
     Ok(NextKey {
@@ -210,9 +210,9 @@ pub(crate) fn next_root_key(workspace: &Workspace) -> Result<NextKey, UserError>
 }
 
 /// The first of our numbered root keys that the firm has never used; see [`next_root_key`].
-pub(crate) fn unused_root_key(workspace: &Workspace, state: &PartyState) -> Result<PublicKey, UserError> {
+pub(crate) fn unused_root_key(workspace: &Workspace, state: &PartyState) -> Result<PublicKey> {
     let mut keys = workspace.keys();
-    let keys = keys.as_mut().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    let keys = keys.as_mut().ok_or(ErrorCode::Locked)?;
     let used = |key: &PublicKey| state.keys.iter().any(|mandate| mandate.key == *key);
     let mut name = ROOT.to_owned();
     let mut number = 1_u32;

@@ -13,7 +13,7 @@ mod tests;
 use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use systems::Payload;
 
 /// The parties system.
@@ -24,7 +24,7 @@ impl BusinessSystem for Parties {
         actions::available(view, viewer)
     }
 
-    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<(), UserError> {
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         match payload {
             Payload::RecoveryNamed(named) => kit::require_tested(workspace, &named.key),
             _ => Ok(()),
@@ -40,7 +40,7 @@ impl BusinessSystem for Parties {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 }

@@ -1,7 +1,7 @@
 //! Encodes and parses a recovery kit's secret: 24 English words (BIP-39, 256 bits of entropy, checksum in the last
 //! word), or the QR code's text, which also names the network and the firm.
 
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use bip39::{Error, Language, Mnemonic};
 use ledger::{Hash, Party};
 use zeroize::Zeroizing;
@@ -23,9 +23,8 @@ pub struct RecoveryPhrase {
 type KitOwner = Option<(Hash, Party)>;
 
 /// The mnemonic of a seed.
-pub(crate) fn to_mnemonic(seed: &[u8; 32]) -> Result<Vec<&'static str>, UserError> {
-    let mnemonic =
-        Mnemonic::from_entropy(seed).map_err(|error| UserError::new(ErrorCode::ProgramFault).with("what", error))?;
+pub(crate) fn to_mnemonic(seed: &[u8; 32]) -> Result<Vec<&'static str>> {
+    let mnemonic = Mnemonic::from_entropy(seed).map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
     Ok(mnemonic.words().collect())
 }
 
@@ -35,7 +34,7 @@ pub(crate) fn qr_text(network: &Hash, party: &Party, words: &[&str]) -> Zeroizin
 }
 
 /// Parses a typed, pasted or scanned phrase, ignoring the printed numbers before the words.
-pub fn parse(text: &str) -> Result<RecoveryPhrase, UserError> {
+pub fn parse(text: &str) -> Result<RecoveryPhrase> {
     let lower = Zeroizing::new(text.trim().to_owned());
     let (owner, rest) = match lower.strip_prefix(QR_PREFIX) {
         Some(rest) => parse_owner(rest)?,
@@ -46,27 +45,25 @@ pub fn parse(text: &str) -> Result<RecoveryPhrase, UserError> {
     let words: Vec<&str> = words.into_iter().filter(is_number).collect();
     let typed = Zeroizing::new(words.join(" ").to_lowercase());
     if let Some((position, word)) = first_unknown_word(&typed) {
-        return Err(UserError::new(ErrorCode::KeysWordUnknown)
+        return Err(ErrorCode::KeysWordUnknown
             .at("words")
             .with("position", position)
             .with("value", word));
     }
     if words.len() != WORD_COUNT {
-        return Err(UserError::new(ErrorCode::KeysWordsCount)
+        return Err(ErrorCode::KeysWordsCount
             .at("words")
             .with("value", words.len())
             .with("expected", WORD_COUNT));
     }
     let mnemonic = Mnemonic::parse_in_normalized(Language::English, &typed).map_err(|error| match error {
-        Error::UnknownWord(place) => UserError::new(ErrorCode::KeysWordUnknown)
-            .with("position", place + 1)
-            .with("value", ""),
+        Error::UnknownWord(place) => ErrorCode::KeysWordUnknown.with("position", place + 1).with("value", ""),
         _ => UserError::new(ErrorCode::KeysWordsChecksum),
     });
     let (entropy, length) = mnemonic.map_err(|error| error.at("words"))?.to_entropy_array();
     let entropy = Zeroizing::new(entropy);
     let seed = entropy.get(..length).and_then(|seed| <[u8; 32]>::try_from(seed).ok());
-    let seed = seed.ok_or_else(|| UserError::new(ErrorCode::KeysWordsChecksum).at("words"))?;
+    let seed = seed.ok_or_else(|| ErrorCode::KeysWordsChecksum.at("words"))?;
     Ok(RecoveryPhrase {
         seed: Zeroizing::new(seed),
         owner,
@@ -81,8 +78,8 @@ fn first_unknown_word(typed: &str) -> Option<(usize, &str)> {
 }
 
 /// Parses the network and firm, and returns the remaining text.
-fn parse_owner(rest: &str) -> Result<(KitOwner, &str), UserError> {
-    let bad = || UserError::new(ErrorCode::KeysCodeUnreadable).at("words");
+fn parse_owner(rest: &str) -> Result<(KitOwner, &str)> {
+    let bad = || ErrorCode::KeysCodeUnreadable.at("words");
     let (network, rest) = rest.trim_start().split_once(' ').ok_or_else(bad)?;
     let (party, rest) = rest.trim_start().split_once(' ').ok_or_else(bad)?;
     let network = network.parse().map_err(|_| bad())?;

@@ -4,7 +4,7 @@ use super::mandates::fingerprint;
 use super::phrase;
 use crate::core::convert::in_language;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::{Language, translate};
 use crate::query::names;
 use ledger::{PublicKey, Subject};
@@ -33,7 +33,7 @@ pub(super) fn render(
     seed: &[u8; 32],
     key: &PublicKey,
     language: Language,
-) -> Result<Zeroizing<String>, UserError> {
+) -> Result<Zeroizing<String>> {
     let party = workspace.party();
     let network = workspace.node.network();
     let words = phrase::to_mnemonic(seed)?;
@@ -105,8 +105,8 @@ fn escape_html(text: &str) -> String {
 }
 
 /// The QR code as one SVG path, with error correction M because the sheet gets creased.
-fn qr_svg(text: &str, label: &str) -> Result<Zeroizing<String>, UserError> {
-    let failed = |error| UserError::new(ErrorCode::ProgramFault).with("what", error);
+fn qr_svg(text: &str, label: &str) -> Result<Zeroizing<String>> {
+    let failed = |error| ErrorCode::ProgramFault.with("what", error);
     let code = QrCode::with_error_correction_level(text, EcLevel::M).map_err(failed)?;
     let (width, colors) = (code.width(), code.to_colors());
     let mut path = Zeroizing::new(String::with_capacity(colors.len() * 16));

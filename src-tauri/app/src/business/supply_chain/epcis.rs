@@ -1,7 +1,7 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::DecodedRecord;
 use crate::reference::gs1::escape;
 use ledger::{Subject, SubjectParts};
@@ -20,7 +20,7 @@ const MAX_DOCUMENT_BYTES: usize = 64 * 1024 * 1024;
 const PACKAGES_PER_EVENT: usize = 50;
 
 /// Builds a capture document from the records that map to events, and validates it by parsing it back.
-pub(crate) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String, UserError> {
+pub(crate) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String> {
     let mut events = Vec::new();
     for decoded in records {
         match &decoded.payload {
@@ -29,7 +29,7 @@ pub(crate) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Resu
         }
     }
     if events.is_empty() {
-        return Err(UserError::new(ErrorCode::ExportNoEvents));
+        return Err(ErrorCode::ExportNoEvents.into());
     }
     let mut document = json!({
         "@context": [CONTEXT, { "sealroad": "urn:sealroad:" }],
@@ -48,13 +48,13 @@ pub(crate) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Resu
                 .first()
                 .map(|error| format!("{} {}", error.path, error.value))
                 .unwrap_or_default();
-            Err(UserError::new(ErrorCode::ExportInvalid).with("what", first))
+            Err(ErrorCode::ExportInvalid.with("what", first))
         }
     }
 }
 
 /// The EPCIS events for a record; empty if EPCIS has no equivalent.
-fn events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>, UserError> {
+fn events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>> {
     let record = decoded.stored.record.id().to_string();
     let party = decoded.stored.record.party();
     let own = |kind: &str, number: &str| {
@@ -126,7 +126,7 @@ fn serial_event(decoded: &DecodedRecord, made: &SerialMade) -> Value {
 }
 
 /// The event of an inspection.
-fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Result<Value, UserError> {
+fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Result<Value> {
     let goods = if one.about.as_str().starts_with("item:") {
         json!({ "epcList": [epc(workspace, &one.about)?] })
     } else {
@@ -192,7 +192,7 @@ fn shipment_event(record: &str, shipment: &Subject, step: &str, at: &EventTime, 
 }
 
 /// Goods go into packages, and those into the shipment, which is what later events observe.
-fn packing_events(workspace: &Workspace, record: &str, packed: &Packed) -> Result<Vec<Value>, UserError> {
+fn packing_events(workspace: &Workspace, record: &str, packed: &Packed) -> Result<Vec<Value>> {
     let mut events = Vec::new();
     for package in &packed.packages {
         events.push(aggregation_event(workspace, record, package, packed)?);
@@ -219,12 +219,7 @@ fn package_id(package: &Package, shipment: &Subject) -> String {
         .unwrap_or_else(|| format!("urn:sealroad:package:{shipment}:{mark}"))
 }
 
-fn aggregation_event(
-    workspace: &Workspace,
-    record: &str,
-    package: &Package,
-    packed: &Packed,
-) -> Result<Value, UserError> {
+fn aggregation_event(workspace: &Workspace, record: &str, package: &Package, packed: &Packed) -> Result<Value> {
     let parent = package_id(package, &packed.shipment);
     let (mut children, mut quantities) = (Vec::new(), Vec::new());
     for content in &package.contents {
@@ -249,7 +244,7 @@ fn aggregation_event(
 }
 
 /// The EPC of an item, using its public code if it has one.
-fn epc(workspace: &Workspace, item: &Subject) -> Result<String, UserError> {
+fn epc(workspace: &Workspace, item: &Subject) -> Result<String> {
     let entry = workspace.node.entry(item)?;
     let links = entry.map(|entry| entry.state.links()).unwrap_or_default();
     Ok(identifier(
@@ -261,7 +256,7 @@ fn epc(workspace: &Workspace, item: &Subject) -> Result<String, UserError> {
 }
 
 /// A lot by GTIN and lot number where its product has a GTIN, a product by its GTIN.
-fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String, UserError> {
+fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
     let state = |subject: &Subject| workspace.try_state(subject);
     let product = match state(goods)?.as_deref() {
         Some(State::Lot(lot)) => lot

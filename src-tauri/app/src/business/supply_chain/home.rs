@@ -4,7 +4,7 @@ use crate::api::{Home, HomeEntry, View};
 use crate::business::home_entries::{MAX_OPEN_SUBJECTS, MAX_ROWS, entry};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::rows::{self, open};
 use crate::query::{names, recalls, timeline, views};
 use ledger::{Subject, Time};
@@ -21,7 +21,7 @@ const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
 const MAX_RECALLED: u32 = 500;
 
 /// Adds the entries about goods.
-pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
     let lots = rows::newest(workspace, &["lot"], "all", MAX_ROWS)?;
     add_recalls(workspace, &lots, home)?;
     for row in lots {
@@ -41,7 +41,7 @@ pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> 
 }
 
 /// Adds our recalled goods, and our lots made from recalled goods.
-fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(), UserError> {
+fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<()> {
     let direct = rows::newest(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
     let derived = rows::newest(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
     if direct.len().max(derived.len()) >= MAX_RECALLED as usize {
@@ -93,7 +93,7 @@ fn recall_entry(code: &str, row: Row, recalls: &[RecallView]) -> HomeEntry {
 }
 
 /// Whether we made the goods or were involved in shipping them. Needed because a full node holds every firm's goods.
-fn handled_goods(workspace: &Workspace, goods: &Subject) -> Result<bool, UserError> {
+fn handled_goods(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     let us = workspace.party();
     if goods.owner() == Some(us) {
         return Ok(true);
@@ -140,7 +140,7 @@ fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> bool {
 }
 
 /// Whether a product is on one of our orders, or we handled one of these lots of it.
-fn handled_product(workspace: &Workspace, product: &Subject, lots: &[Row]) -> Result<bool, UserError> {
+fn handled_product(workspace: &Workspace, product: &Subject, lots: &[Row]) -> Result<bool> {
     if !product.as_str().starts_with("product:") {
         return Ok(false);
     }

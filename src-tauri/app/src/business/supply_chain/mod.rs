@@ -9,7 +9,7 @@ mod tests;
 
 use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
 use crate::api::{SigningEffect, View};
-use crate::error::UserError;
+use crate::error::Result;
 use systems::Payload;
 
 /// The supply chain system.
@@ -31,7 +31,7 @@ impl BusinessSystem for SupplyChain {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>, UserError> {
+    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::effects(signing)
     }
 }

@@ -3,7 +3,7 @@
 use super::DisclosureScan;
 use crate::api::{ExportReply, PdfKind};
 use crate::business;
-use crate::business::pdf_data::{PdfData, too_early_error};
+use crate::business::pdf_data::PdfData;
 use crate::core::convert::{parse_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
@@ -77,7 +77,7 @@ fn source_list(
     pdf_data: &PdfData,
     findings: &mut DisclosureScan,
 ) -> Result<DocumentSource, UserError> {
-    let head = workspace.node.head().ok_or_else(too_early_error)?;
+    let head = workspace.node.head().ok_or(ErrorCode::PaperTooEarly)?;
     let mut records = Vec::new();
     for (record, _) in &pdf_data.source_records {
         if let Some(stored) = workspace.node.record(record)? {

@@ -4,12 +4,12 @@ use super::search::search;
 use super::{entry_of, zones};
 use crate::api::{PlaceList, PlaceLocation, PlaceMatch, PlaceQuery};
 use crate::core::convert::check_limit;
-use crate::error::UserError;
+use crate::error::Result;
 use chrono::Utc;
 use chrono_tz::Tz;
 use systems::shared::goods::Place;
 
-pub(crate) fn places(query: &PlaceQuery) -> Result<Vec<PlaceMatch>, UserError> {
+pub(crate) fn places(query: &PlaceQuery) -> Result<Vec<PlaceMatch>> {
     let limit = check_limit(query.limit, 100)? as usize;
     let found = search(&query.text).into_iter().take(limit).map(|entry| PlaceMatch {
         place: entry.place(),

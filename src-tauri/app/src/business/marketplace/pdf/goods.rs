@@ -5,7 +5,7 @@ use crate::api::View;
 use crate::business::pdf_data::subject_number;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::pdf::{Goods, Package, PackedGoods};
 use crate::query::views;
 use ledger::Time;
@@ -17,7 +17,7 @@ use systems::view::OrderView;
 
 const MILLION: i128 = 1_000_000;
 
-fn product_at(workspace: &Workspace, subject: &str, issued: Option<Time>) -> Result<Option<ProductView>, UserError> {
+fn product_at(workspace: &Workspace, subject: &str, issued: Option<Time>) -> Result<Option<ProductView>> {
     Ok(
         match crate::query::amendment::view_at(workspace, &parse_subject(subject)?, issued)? {
             Some(View::Product(product)) => Some(product),
@@ -34,7 +34,7 @@ fn net_grams(product: &ProductView, quantity: &Quantity) -> Option<i64> {
 }
 
 /// The countries of origin of an order's packed goods, by product.
-fn packed_origins(workspace: &Workspace, order: &OrderView) -> Result<BTreeMap<String, BTreeSet<String>>, UserError> {
+fn packed_origins(workspace: &Workspace, order: &OrderView) -> Result<BTreeMap<String, BTreeSet<String>>> {
     let mut origins: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for order_shipment in &order.shipments {
         if let Some(View::Shipment(shipment)) = views::view(workspace, &parse_subject(&order_shipment.subject)?)? {
@@ -49,7 +49,7 @@ fn packed_origins(workspace: &Workspace, order: &OrderView) -> Result<BTreeMap<S
 }
 
 /// The origin on the seller's listing, used before anything is packed.
-fn listed_origin(workspace: &Workspace, product: &ProductView) -> Result<Option<String>, UserError> {
+fn listed_origin(workspace: &Workspace, product: &ProductView) -> Result<Option<String>> {
     let Some(listing) = &product.listing else {
         return Ok(None);
     };
@@ -65,14 +65,12 @@ pub(super) fn order_lines(
     order: &OrderView,
     lines: &[(&str, &Quantity)],
     issued: Time,
-) -> Result<Vec<Goods>, UserError> {
+) -> Result<Vec<Goods>> {
     let origins = packed_origins(workspace, order)?;
     let mut goods = Vec::with_capacity(lines.len());
     for (subject, quantity) in lines {
         let Some(product) = product_at(workspace, subject, Some(issued))? else {
-            return Err(UserError::new(ErrorCode::UnknownSubject)
-                .at("subject")
-                .with("value", subject));
+            return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
         };
         let origin = match origins.get(*subject) {
             // Goods of mixed origin get no single origin.
@@ -101,7 +99,7 @@ fn merge_item(line: &mut PackedGoods, piece: PackedGoods) {
 }
 
 /// Builds the contents of each package.
-pub(super) fn package_lines(workspace: &Workspace, packages: &[records::Package]) -> Result<Vec<Package>, UserError> {
+pub(super) fn package_lines(workspace: &Workspace, packages: &[records::Package]) -> Result<Vec<Package>> {
     let mut known: BTreeMap<String, Option<ProductView>> = BTreeMap::new();
     let mut list = Vec::with_capacity(packages.len());
     for package in packages {

@@ -4,10 +4,10 @@
 mod goods;
 
 use crate::api::View;
-use crate::business::pdf_data::{PdfData, ShownFields, letterhead, letterhead_at, subject_number, too_early_error};
+use crate::business::pdf_data::{PdfData, ShownFields, letterhead, letterhead_at, subject_number};
 use crate::core::convert::{parse_party, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::{ErrorCode, Result};
 use crate::pdf::{Deal, Invoice, Letterhead, OrderConfirmation, PackingList, PdfContent, Quotation, Transport};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::views;
@@ -30,13 +30,13 @@ fn with_notes(fields: &[&'static str]) -> Vec<&'static str> {
 }
 
 /// Builds the PDF content of the seller's latest quotation.
-pub(crate) fn quotation(workspace: &Workspace, order: &OrderView) -> Result<PdfData, UserError> {
+pub(crate) fn quotation(workspace: &Workspace, order: &OrderView) -> Result<PdfData> {
     let history = order_history(workspace, order)?;
     let quoted = history.iter().rev().find_map(|history| match &history.payload {
         Payload::Quoted(quoted) => Some((&history.stored, quoted)),
         _ => None,
     });
-    let (stored, quoted) = quoted.ok_or_else(too_early_error)?;
+    let (stored, quoted) = quoted.ok_or(ErrorCode::PaperTooEarly)?;
     let record = stored.record.id();
     let lines = quoted.lines.iter().map(|line| (line.product.as_str(), &line.quantity));
     let mut deal = build_deal(
@@ -76,7 +76,7 @@ struct Agreement {
 
 impl Agreement {
     /// Derives the agreement from an order's history.
-    fn from_history(order: &OrderView, history: &[DecodedRecord]) -> Result<Self, UserError> {
+    fn from_history(order: &OrderView, history: &[DecodedRecord]) -> Result<Self> {
         let prices: Option<Hash> = order.prices.as_ref().and_then(|record| record.parse().ok());
         let (mut ordered, mut accepted, mut records) = (None, None, Vec::new());
         let mut issued = Time::MIN;
@@ -93,7 +93,7 @@ impl Agreement {
             issued = time;
         }
         Ok(Self {
-            ordered: ordered.ok_or_else(too_early_error)?,
+            ordered: ordered.ok_or(ErrorCode::PaperTooEarly)?,
             accepted,
             records,
             prices,
@@ -113,30 +113,26 @@ impl Agreement {
     }
 }
 
-fn order_history(workspace: &Workspace, order: &OrderView) -> Result<Vec<DecodedRecord>, UserError> {
+fn order_history(workspace: &Workspace, order: &OrderView) -> Result<Vec<DecodedRecord>> {
     timeline::history(workspace, &parse_subject(&order.subject)?)
 }
 
 /// An order's agreed terms and history as of record `last`, so that a reprinted invoice is identical. Transport data
 /// stays current, because the invoice travels with the goods.
-fn order_as_of(
-    workspace: &Workspace,
-    order: OrderView,
-    last: &Hash,
-) -> Result<(OrderView, Vec<DecodedRecord>), UserError> {
+fn order_as_of(workspace: &Workspace, order: OrderView, last: &Hash) -> Result<(OrderView, Vec<DecodedRecord>)> {
     let (subject, mut history) = (parse_subject(&order.subject)?, order_history(workspace, &order)?);
     let index = history.iter().position(|history| history.stored.record.id() == *last);
-    history.truncate(index.ok_or_else(too_early_error)? + 1);
+    history.truncate(index.ok_or(ErrorCode::PaperTooEarly)? + 1);
     let mut state: Option<State> = None;
     for history in &history {
         state = Some(history.state_after(workspace, &subject, state.as_ref())?);
     }
     let then = Entry {
-        state: Arc::new(state.ok_or_else(too_early_error)?),
-        ..workspace.node.entry(&subject)?.ok_or_else(too_early_error)?
+        state: Arc::new(state.ok_or(ErrorCode::PaperTooEarly)?),
+        ..workspace.node.entry(&subject)?.ok_or(ErrorCode::PaperTooEarly)?
     };
     let committed: Vec<_> = history.iter().map(DecodedRecord::as_committed).collect();
-    let then = view::order(&subject, &then, &committed, workspace.clock.now()).ok_or_else(too_early_error)?;
+    let then = view::order(&subject, &then, &committed, workspace.clock.now()).ok_or(ErrorCode::PaperTooEarly)?;
     let order = OrderView {
         lines: then.lines,
         delivery: then.delivery,
@@ -148,8 +144,8 @@ fn order_as_of(
 }
 
 /// The terms of an order, with all agreed changes.
-fn agreed_deal(workspace: &Workspace, order: &OrderView, agreement: &Agreement) -> Result<Deal, UserError> {
-    let delivery = order.delivery.as_ref().ok_or_else(too_early_error)?;
+fn agreed_deal(workspace: &Workspace, order: &OrderView, agreement: &Agreement) -> Result<Deal> {
+    let delivery = order.delivery.as_ref().ok_or(ErrorCode::PaperTooEarly)?;
     let lines = order.lines.iter().map(|line| (line.product.as_str(), &line.ordered));
     build_deal(
         workspace,
@@ -162,10 +158,7 @@ fn agreed_deal(workspace: &Workspace, order: &OrderView, agreement: &Agreement) 
 }
 
 /// The agreed terms and their source records, for PDFs of subjects that depend on the order.
-pub(crate) fn agreed_deal_with_sources(
-    workspace: &Workspace,
-    order: &OrderView,
-) -> Result<(Deal, ShownFields), UserError> {
+pub(crate) fn agreed_deal_with_sources(workspace: &Workspace, order: &OrderView) -> Result<(Deal, ShownFields)> {
     let agreement = Agreement::from_history(order, &order_history(workspace, order)?)?;
     Ok((
         agreed_deal(workspace, order, &agreement)?,
@@ -180,7 +173,7 @@ fn build_deal(
     delivery: &Delivery,
     priced: Option<&Hash>,
     issued: Time,
-) -> Result<Deal, UserError> {
+) -> Result<Deal> {
     let prices = priced.map(|record| read_private_field::<Prices>(workspace, record, "prices"));
     // Ignore prices whose count does not match the lines.
     let prices = prices.transpose()?.flatten();
@@ -198,9 +191,9 @@ fn build_deal(
 }
 
 /// Builds the PDF content of an order confirmation.
-pub(crate) fn confirmation(workspace: &Workspace, order: &OrderView) -> Result<PdfData, UserError> {
+pub(crate) fn confirmation(workspace: &Workspace, order: &OrderView) -> Result<PdfData> {
     if order.stage != OrderStage::Agreed {
-        return Err(too_early_error());
+        return Err(ErrorCode::PaperTooEarly.into());
     }
     let agreement = Agreement::from_history(order, &order_history(workspace, order)?)?;
     let mut deal = agreed_deal(workspace, order, &agreement)?;
@@ -217,16 +210,16 @@ pub(crate) fn confirmation(workspace: &Workspace, order: &OrderView) -> Result<P
 }
 
 /// Builds the PDF content of a commercial invoice, with the details that both customs authorities require.
-pub(crate) fn invoice(workspace: &Workspace, invoice: &InvoiceView) -> Result<PdfData, UserError> {
+pub(crate) fn invoice(workspace: &Workspace, invoice: &InvoiceView) -> Result<PdfData> {
     let Some(View::Order(order)) = views::view(workspace, &parse_subject(&invoice.order)?)? else {
-        return Err(too_early_error());
+        return Err(ErrorCode::PaperTooEarly.into());
     };
     let (Ok(record), Ok(at), Ok(due)) = (
         invoice.record.parse::<Hash>(),
         invoice.made.parse::<Time>(),
         invoice.due.parse::<Time>(),
     ) else {
-        return Err(too_early_error());
+        return Err(ErrorCode::PaperTooEarly.into());
     };
     let (order, history) = order_as_of(workspace, order, &record)?;
     let agreement = Agreement {
@@ -277,7 +270,7 @@ fn invoice_amount(
     invoice: &InvoiceView,
     record: &Hash,
     source_records: &mut ShownFields,
-) -> Result<Option<Money>, UserError> {
+) -> Result<Option<Money>> {
     source_records.push((*record, with_notes(&["amount"])));
     let amount = read_private_field(workspace, record, "amount")?;
     let Some(finance) = invoice.pledged.as_ref().filter(|_| amount.is_none()) else {
@@ -301,7 +294,7 @@ fn deductions(
     prices: &Prices,
     (invoiced, issued): (&Money, Time),
     source_records: &mut ShownFields,
-) -> Result<Vec<(LocalText, i64)>, UserError> {
+) -> Result<Vec<(LocalText, i64)>> {
     let contract = order.contract.as_deref().map(parse_subject).transpose()?;
     let Some(contract) = contract else {
         return Ok(Vec::new());
@@ -343,7 +336,7 @@ fn pledge_payee(
     workspace: &Workspace,
     invoice: &InvoiceView,
     source_records: &mut ShownFields,
-) -> Result<Option<Letterhead>, UserError> {
+) -> Result<Option<Letterhead>> {
     let lender = invoice.lender.as_deref().and_then(parse_party);
     let Some(lender) = lender.filter(|_| invoice.standing != InvoiceStatus::Settled) else {
         return Ok(None);
@@ -356,7 +349,7 @@ fn pledge_payee(
 }
 
 /// The order's shipment, if it has exactly one: an invoice does not record which of several it covers.
-fn only_shipment(workspace: &Workspace, order: &OrderView) -> Result<Option<ShipmentView>, UserError> {
+fn only_shipment(workspace: &Workspace, order: &OrderView) -> Result<Option<ShipmentView>> {
     let [only] = order.shipments.as_slice() else {
         return Ok(None);
     };
@@ -366,9 +359,9 @@ fn only_shipment(workspace: &Workspace, order: &OrderView) -> Result<Option<Ship
     })
 }
 
-fn transport_details(workspace: &Workspace, shipment: &ShipmentView) -> Result<Transport, UserError> {
+fn transport_details(workspace: &Workspace, shipment: &ShipmentView) -> Result<Transport> {
     let (Some(first), Some(last)) = (shipment.legs.first(), shipment.legs.last()) else {
-        return Err(too_early_error());
+        return Err(ErrorCode::PaperTooEarly.into());
     };
     let history = timeline::history(workspace, &parse_subject(&shipment.subject)?)?;
     let sealed = history.iter().rev().find_map(|history| match &history.payload {
@@ -394,9 +387,9 @@ fn transport_details(workspace: &Workspace, shipment: &ShipmentView) -> Result<T
 }
 
 /// Builds the PDF content of a packing list.
-pub(crate) fn packing_list(workspace: &Workspace, shipment: &ShipmentView) -> Result<PdfData, UserError> {
+pub(crate) fn packing_list(workspace: &Workspace, shipment: &ShipmentView) -> Result<PdfData> {
     let mut packed = shipment.movements.iter().filter(|one| one.event == "packed");
-    let packed = packed.next_back().ok_or_else(too_early_error)?.at.time;
+    let packed = packed.next_back().ok_or(ErrorCode::PaperTooEarly)?.at.time;
     let (mut source_records, mut orders, mut invoices) = (Vec::new(), Vec::new(), Vec::new());
     for decoded in timeline::history(workspace, &parse_subject(&shipment.subject)?)? {
         match &decoded.payload {
