@@ -288,6 +288,12 @@ impl UserError {
         Self::new(code).with("path", path.display()).with("what", error)
     }
 
+    /// A value that could not be converted to or from JSON.
+    #[must_use]
+    pub fn bad_reply(error: impl ToString) -> Self {
+        Self::new(ErrorCode::BadReply).with("what", error)
+    }
+
     /// The localised message.
     #[must_use]
     pub fn message(&self, language: crate::i18n::Language) -> String {

@@ -1,11 +1,9 @@
 //! The CLI's client for a ledger: it calls the application in process, or over HTTP if a running instance has the
 //! folder open.
 
-use super::CliContext;
-use crate::output::errln;
+use super::{CliContext, file_error};
 use app::business::alliance::connect;
-use app::{App, Options};
-use app::{ErrorCode, UserError};
+use app::{App, ErrorCode, Options, UserError};
 use node::{DataFolder, Invitation, KeyLock};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -58,42 +56,55 @@ impl Client {
     }
 
     /// Makes one call and deserialises the reply.
-    pub(super) fn call<T: DeserializeOwned>(&self, request: Value) -> Result<T, UserError> {
+    pub(super) fn call(&self, request: Value) -> Result<Value, UserError> {
         let reply = match self {
             Self::Local(app) => app.call(request),
             Self::Remote { url, token } => call_remote(url, token, &request, None)?,
         };
-        let bad = |error: serde_json::Error| UserError::new(ErrorCode::BadReply).with("what", error);
-        match reply {
-            Ok(reply) => serde_json::from_value(reply).map_err(bad),
-            Err(error) => Err(serde_json::from_value(error).map_err(bad)?),
-        }
+        reply.map_err(|error| serde_json::from_value(error).unwrap_or_else(UserError::bad_reply))
     }
 
     /// Unlocks the ledger, or creates it if there is none and `create` is set. Returns true if it was created with a
     /// generated passphrase stored in the folder.
     pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool, UserError> {
-        let session: Value = self.call(json!({ "call": "session" }))?;
+        let session = self.request("session")?;
         let folder = context.folder()?;
-        match session.get("stage").and_then(Value::as_str) {
+        match session["stage"].as_str() {
             Some("first-run") if create => self.create_ledger(context, &folder),
             Some("first-run") => Err(UserError::new(ErrorCode::FirstRun)),
             Some("locked") => {
                 let passphrase = obtain_passphrase(context, &folder)?;
-                self.call::<Value>(json!({ "call": "unlock", "passphrase": passphrase }))
+                self.call(json!({ "call": "unlock", "passphrase": passphrase }))
                     .map(|_| false)
             }
             _ => Ok(false),
         }
     }
 
-    /// Makes sure that there is a ledger to read; its keys may stay locked.
-    pub(super) fn ensure_readable(&self) -> Result<(), UserError> {
-        let session: Value = self.call(json!({ "call": "session" }))?;
-        if session.get("stage").and_then(Value::as_str) == Some("first-run") {
+    /// Opens a client for commands that only read: there must be a ledger, but its keys may stay locked.
+    pub(super) fn open_readable(context: &CliContext) -> Result<Self, UserError> {
+        let client = Self::open(context)?;
+        if client.request("session")?["stage"] == "first-run" {
             return Err(UserError::new(ErrorCode::FirstRun));
         }
-        Ok(())
+        Ok(client)
+    }
+
+    /// Opens a client for commands that sign: there must be a ledger, and its keys are unlocked.
+    pub(super) fn open_unlocked(context: &CliContext) -> Result<Self, UserError> {
+        let client = Self::open(context)?;
+        client.ensure_ready(context, false)?;
+        Ok(client)
+    }
+
+    /// Makes a call that has no arguments.
+    pub(super) fn request(&self, name: &str) -> Result<Value, UserError> {
+        self.call(json!({ "call": name }))
+    }
+
+    /// Makes a call and deserialises the reply.
+    pub(super) fn call_as<T: DeserializeOwned>(&self, request: Value) -> Result<T, UserError> {
+        serde_json::from_value(self.call(request)?).map_err(UserError::bad_reply)
     }
 
     /// Creates a ledger with a placeholder profile, which can be changed later.
@@ -107,7 +118,7 @@ impl Client {
             "identifiers": [],
             "roles": ["exporter"],
         });
-        self.call::<Value>(json!({ "call": "set-up", "profile": profile, "passphrase": passphrase }))
+        self.call(json!({ "call": "set-up", "profile": profile, "passphrase": passphrase }))
             .map(|_| is_generated)
     }
 }
@@ -116,7 +127,7 @@ impl Client {
 pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<(), UserError> {
     let known = known_passphrase(context, app.folder().path())?;
     let session = app.call(json!({ "call": "session" })).unwrap_or_default();
-    if let (Some(passphrase), Some("locked")) = (known, session.get("stage").and_then(Value::as_str)) {
+    if let (Some(passphrase), Some("locked")) = (known, session["stage"].as_str()) {
         let unlocked = app.call(json!({ "call": "unlock", "passphrase": passphrase }));
         unlocked
             .map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::Locked)))?;
@@ -145,7 +156,7 @@ pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<(), UserError
     }
     let lock = known_passphrase(context, &path)?.map(KeyLock::Passphrase);
     if connect::recreate_lost_ledger(&folder, &node::LocalStore::open(&folder)?, lock.as_ref())? {
-        errln!("{}", context.translate("terminal.refounded", &[]));
+        context.eprint("terminal.refounded", &[]);
     }
     Ok(())
 }
@@ -174,7 +185,7 @@ pub(super) fn new_passphrase(context: &CliContext, folder: &Path) -> Result<Stri
     let passphrase = load_or_generate_passphrase(&path)?;
     if is_new {
         let path = path.display().to_string();
-        errln!("{}", context.translate("terminal.passphrase-kept", &[("path", &path)]));
+        context.eprint("terminal.passphrase-kept", &[("path", &path)]);
     }
     Ok(passphrase)
 }
@@ -192,11 +203,7 @@ fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String, User
     }
     // Read the input even if the prompt cannot be shown.
     let _ignored = write!(std::io::stderr(), "{} ", context.translate("terminal.passphrase", &[]));
-    let failed = |error: std::io::Error| {
-        UserError::new(ErrorCode::FileError)
-            .with("path", "stdin")
-            .with("what", error)
-    };
+    let failed = |error: std::io::Error| file_error("stdin", error);
     std::io::stderr().flush().map_err(failed)?;
     let mut line = String::new();
     std::io::stdin().read_line(&mut line).map_err(failed)?;

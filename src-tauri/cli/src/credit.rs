@@ -1,7 +1,7 @@
 //! `sealroad credit score | rank`: prints a firm's credit score, or ranks parties by their mutual ratings.
 
 use super::{CliContext, maintenance, print_json, read_file};
-use crate::output::{errln, outln};
+use crate::output::outln;
 use app::api::{CreditPage, CreditReport, CreditRole};
 use app::core::convert::in_language;
 use app::{ErrorCode, UserError};
@@ -40,11 +40,10 @@ pub(super) fn run(context: &CliContext, command: &CreditCommand) -> Result<u8, U
 
 fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let page: CreditPage = client.call(json!({ "call": "credit", "about": party.to_string() }))?;
+    let page: CreditPage = client.call_as(json!({ "call": "credit", "about": party.to_string() }))?;
     if page.missing > 0 {
         let count = page.missing.to_string();
-        errln!("{}", context.translate("terminal.credit-missing", &[("count", &count)]));
+        context.eprint("terminal.credit-missing", &[("count", &count)]);
     }
     if as_json {
         return print_json(&stable_json(context, &page.report)).map(|()| 0);
@@ -53,7 +52,7 @@ fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8,
     print_role(context, "terminal.credit-buyer", &page.report.buyer);
     let height = page.report.height.to_string();
     let values = [("height", height.as_str()), ("time", page.report.time.as_str())];
-    outln!("{}", context.translate("terminal.credit-as-of", &values));
+    context.print("terminal.credit-as-of", &values);
     Ok(0)
 }
 
@@ -72,10 +71,7 @@ fn stable_json(context: &CliContext, report: &CreditReport) -> Value {
 }
 
 fn print_role(context: &CliContext, code: &str, role: &CreditRole) {
-    outln!(
-        "{}",
-        context.translate(code, &[("points", &role.score.score.to_string())])
-    );
+    context.print(code, &[("points", &role.score.score.to_string())]);
     for part in &role.score.parts {
         let reason = in_language(&part.reason, context.language);
         outln!("  {:>5}  {reason}", part.points);

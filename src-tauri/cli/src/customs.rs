@@ -2,11 +2,11 @@
 //! codes, and writes China Customs messages.
 
 use super::governance::{list, text};
-use super::{CliContext, maintenance, print_json, read_file, write_file};
+use super::{CliContext, file_error, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
+use app::UserError;
 use app::core::convert::{decode_base64, in_language};
 use app::reference::tariff;
-use app::{ErrorCode, UserError};
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -99,7 +99,7 @@ fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u
             outln!("{}  {}: {}", found.of, found.field, found.reason);
         }
         if findings.is_empty() {
-            outln!("{}", context.translate("terminal.customs-clean", &[]));
+            context.print("terminal.customs-clean", &[]);
         }
     }
     Ok(u8::from(!findings.is_empty()))
@@ -108,8 +108,7 @@ fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u
 /// The inconsistencies between a declaration and the ledger, as the officer's screen shows them.
 fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let cases: Vec<Value> = client.call(json!({ "call": "customs-check", "typed": null, "filing": id }))?;
+    let cases: Vec<Value> = client.call_as(json!({ "call": "customs-check", "typed": null, "filing": id }))?;
     let findings = cases.iter().flat_map(|case| list(case, "findings"));
     let found = findings.map(|finding| FindingOutput {
         check: text(finding, "check"),
@@ -118,10 +117,7 @@ fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>, Us
             .filter_map(Value::as_str)
             .map(str::to_owned)
             .collect(),
-        reason: finding
-            .get("reason")
-            .map(|reason| text(reason, context.language.tag()))
-            .unwrap_or_default(),
+        reason: text(&finding["reason"], context.language.tag()),
         of: id.to_owned(),
     });
     Ok(found.collect())
@@ -191,7 +187,7 @@ fn look_up_tariff(context: &CliContext, query: &str, as_json: bool) -> Result<u8
             outln!("{}  {heading}{}", line.code, inside.unwrap_or_default());
         }
         if lines.is_empty() {
-            outln!("{}", context.translate("terminal.tariff-none", &[]));
+            context.print("terminal.tariff-none", &[]);
         }
     }
     Ok(u8::from(lines.is_empty()))
@@ -202,17 +198,10 @@ pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8, 
     let CebCommand::Export(export) = command;
     let provided = export.particulars.as_deref().map(read_particulars).transpose()?;
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
     let call = json!({ "call": "ceb-export", "filing": export.id, "particulars": provided });
-    let exported: Value = client.call(call)?;
+    let exported = client.call(call)?;
     std::fs::create_dir_all(&export.out).map_err(|error| UserError::file(&export.out, &error))?;
-    let put = |name: &str, content: &[u8]| {
-        let path = export.out.join(name);
-        write_file(&path, content)?;
-        let path = path.display().to_string();
-        outln!("{}", context.translate("terminal.written", &[("path", &path)]));
-        Ok::<(), UserError>(())
-    };
+    let put = |name: &str, content: &[u8]| context.save(&export.out.join(name), content);
     for file in list(&exported, "files") {
         put(&text(file, "name"), &decode_base64(&text(file, "content"), "content")?)?;
     }
@@ -221,28 +210,19 @@ pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8, 
         return Ok(0);
     }
     for problem in problems {
-        let problem: UserError = serde_json::from_value(problem.clone()).map_err(bad_reply_error)?;
+        let problem: UserError = serde_json::from_value(problem.clone()).map_err(UserError::bad_reply)?;
         let field = problem.field.as_deref().unwrap_or_default();
         errln!("{field}: {}", problem.message(context.language));
     }
     if provided.is_none() {
         // Write a template prefilled with the known values.
-        let known = serde_json::to_vec_pretty(&exported.get("particulars")).map_err(bad_reply_error)?;
+        let known = serde_json::to_vec_pretty(&exported.get("particulars")).map_err(UserError::bad_reply)?;
         put("particulars.json", &known)?;
-        errln!("{}", context.translate("terminal.ceb-particulars", &[]));
+        context.eprint("terminal.ceb-particulars", &[]);
     }
     Ok(1)
 }
 
 fn read_particulars(path: &Path) -> Result<Value, UserError> {
-    let bad = |error: serde_json::Error| {
-        UserError::new(ErrorCode::FileError)
-            .with("path", path.display())
-            .with("what", error)
-    };
-    serde_json::from_slice(&read_file(path)?).map_err(bad)
-}
-
-fn bad_reply_error(error: serde_json::Error) -> UserError {
-    UserError::new(ErrorCode::BadReply).with("what", error)
+    serde_json::from_slice(&read_file(path)?).map_err(|error| file_error(path.display(), error))
 }

@@ -6,8 +6,7 @@ use app::core::convert::any_language;
 use app::features::sample;
 use app::query::names;
 use app::records::subjects::written_subjects;
-use app::{App, Options};
-use app::{ErrorCode, UserError};
+use app::{App, ErrorCode, Options, UserError};
 use ledger::{Subject, Trust, Verdict};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -37,12 +36,9 @@ pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8, Us
     write_file(&out.join("anchor.json"), &anchor.to_bytes())?;
     let report = ledger::verify(&evidence, &Trust::Expect(anchor), None);
     let files = out.display().to_string();
-    outln!(
-        "{}",
-        context.translate(
-            "terminal.demo-written",
-            &[("folder", &files), ("subject", item.as_str())]
-        )
+    context.print(
+        "terminal.demo-written",
+        &[("folder", &files), ("subject", item.as_str())],
     );
     if play {
         verify::print_report(context, &report, Some(item.as_str()));

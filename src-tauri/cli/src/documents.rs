@@ -3,9 +3,9 @@
 use super::client::{self, Client};
 use super::governance::{list, text};
 use super::network::AsJson;
-use super::{CliContext, maintenance, print_json};
+use super::{CliContext, absolute_path, maintenance, print_json};
 use crate::output::outln;
-use app::{ErrorCode, UserError};
+use app::UserError;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -44,8 +44,7 @@ pub(super) fn run(context: &CliContext, command: &DocumentsCommand) -> Result<u8
 
 fn print_list(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let page: Value = client.call(json!({ "call": "documents" }))?;
+    let page = client.request("documents")?;
     if as_json {
         return print_json(&page).map(|()| 0);
     }
@@ -62,35 +61,26 @@ fn print_list(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
         outln!("{record} {place}  {name}  {}  {status}", number(line, "size"));
     }
     if !any {
-        outln!("{}", context.translate("terminal.documents-none", &[]));
+        context.print("terminal.documents-none", &[]);
     }
     Ok(0)
 }
 
 fn number(line: &Value, name: &str) -> String {
-    line.get(name).and_then(Value::as_u64).unwrap_or_default().to_string()
+    line[name].as_u64().unwrap_or_default().to_string()
 }
 
 fn save_copy(context: &CliContext, save: &SaveArgs) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
     if let Client::Local(app) = &client {
         client::unlock_if_known(context, app)?;
     }
-    let out = save.out.as_deref().map(std::path::absolute).transpose();
-    let out = out.map_err(|error| {
-        UserError::new(ErrorCode::FileError)
-            .with("path", "")
-            .with("what", error)
-    })?;
+    let out = absolute_path(save.out.as_deref())?;
     let call = json!({ "call": "document-save", "record": save.record, "place": save.place, "to": out });
-    let saved: Value = client.call(call)?;
+    let saved = client.call(call)?;
     if save.json {
         return print_json(&saved).map(|()| 0);
     }
-    outln!(
-        "{}",
-        context.translate("terminal.written", &[("path", &text(&saved, "path"))])
-    );
+    context.print("terminal.written", &[("path", &text(&saved, "path"))]);
     Ok(0)
 }

@@ -1,7 +1,7 @@
 //! `sealroad status` and the governance commands: votes on members, validators and rule sets.
 
 use super::client::Client;
-use super::{CliContext, maintenance, print_json, read_file};
+use super::{CliContext, maintenance, print_json, print_output, read_file};
 use crate::output::outln;
 use app::business::alliance::local_state::parse_validator_file;
 use app::{ErrorCode, UserError};
@@ -56,8 +56,7 @@ pub(super) struct ValidatorChangeArgs {
 /// Prints our own party.
 pub(super) fn print_party(context: &CliContext) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let session: Value = client.call(json!({ "call": "session" }))?;
+    let session = client.request("session")?;
     outln!("{}", text(&session, "party"));
     Ok(0)
 }
@@ -65,21 +64,14 @@ pub(super) fn print_party(context: &CliContext) -> Result<u8, UserError> {
 /// Prints the ledger's height, its validators and which of them are reachable.
 pub(super) fn status(context: &CliContext, json: bool) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let page: Value = client.call(json!({ "call": "network" }))?;
-    if json {
-        print_json(&page)?;
-    } else {
-        print_status(context, &page);
-    }
-    Ok(0)
+    let page = client.request("network")?;
+    print_output(&page, json, |page| print_status(context, page))
 }
 
 /// Approves the newest rule set for our validator and prints the upgrade's progress.
 pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8, UserError> {
-    let client = Client::open(context)?;
-    client.ensure_ready(context, false)?;
-    let page: Value = client.call(json!({ "call": "approve-rules" }))?;
+    let client = Client::open_unlocked(context)?;
+    let page = client.request("approve-rules")?;
     match json {
         true => print_json(&page["rules"])?,
         false => print_rules(context, &page),
@@ -96,10 +88,7 @@ fn print_rules(context: &CliContext, page: &Value) {
         (false, true) => "terminal.rules-approved",
         (false, false) => "terminal.rules-available",
     };
-    outln!(
-        "{}",
-        context.translate(code, &[("current", &current), ("newest", &newest)])
-    );
+    context.print(code, &[("current", &current), ("newest", &newest)]);
 }
 
 pub(super) fn text(value: &Value, name: &str) -> String {
@@ -111,25 +100,20 @@ pub(super) fn text(value: &Value, name: &str) -> String {
 }
 
 pub(super) fn list<'a>(value: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> {
-    value.get(name).and_then(Value::as_array).into_iter().flatten()
+    value[name].as_array().into_iter().flatten()
 }
 
 /// A name in the CLI's language, falling back to any other.
 fn localized_name(context: &CliContext, value: &Value) -> String {
-    let names = value.get("name");
-    let in_language = |language: &str| names.and_then(|names| names.get(language)).and_then(Value::as_str);
-    let preferred = match context.language {
-        app::Language::En => "en",
-        app::Language::Zh => "zh",
-        app::Language::De => "de",
-    };
-    let mut known = [preferred, "en", "zh", "de"].into_iter().filter_map(in_language);
-    known.next().unwrap_or_default().to_owned()
+    let languages = [context.language.tag(), "en", "zh", "de"];
+    let name = languages
+        .into_iter()
+        .find_map(|language| value["name"][language].as_str());
+    name.unwrap_or_default().to_owned()
 }
 
 fn print_status(context: &CliContext, page: &Value) {
-    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
-    print_message(
+    context.print(
         "terminal.status",
         &[
             ("name", &text(page, "name")),
@@ -139,18 +123,18 @@ fn print_status(context: &CliContext, page: &Value) {
         ],
     );
     match page.get("catching_up") {
-        Some(of) => print_message(
+        Some(of) => context.print(
             "terminal.status-catching-up",
             &[("height", &text(page, "height")), ("of", &of.to_string())],
         ),
-        None if page.get("height") == Some(&json!(0)) => print_message("terminal.status-no-block", &[]),
+        None if page.get("height") == Some(&json!(0)) => context.print("terminal.status-no-block", &[]),
         None => {}
     }
-    if let Some(halt) = page.get("halted").and_then(Value::as_str) {
-        outln!("{}", context.translate(halt, &[]));
+    if let Some(halt) = page["halted"].as_str() {
+        context.print(halt, &[]);
     }
-    let quorum = page.get("quorum").cloned().unwrap_or_default();
-    print_message(
+    let quorum = page["quorum"].clone();
+    context.print(
         "terminal.status-quorum",
         &[
             ("weight", &text(&quorum, "weight")),
@@ -159,7 +143,7 @@ fn print_status(context: &CliContext, page: &Value) {
         ],
     );
     for validator in list(page, "validators") {
-        let agreed = validator.get("agreed").and_then(Value::as_bool).unwrap_or(false);
+        let agreed = validator["agreed"] == true;
         outln!(
             "  {} {}  {}  {}",
             if agreed { "✓" } else { "–" },
@@ -176,7 +160,7 @@ fn print_status(context: &CliContext, page: &Value) {
             ("yes", &yes),
             ("no", &no),
         ];
-        print_message("terminal.status-proposal", &values);
+        context.print("terminal.status-proposal", &values);
     }
     print_rules(context, page);
     print_members(context, page);
@@ -186,9 +170,9 @@ fn print_status(context: &CliContext, page: &Value) {
 }
 
 fn print_members(context: &CliContext, page: &Value) {
-    if let Some(pending) = page.get("pending").and_then(Value::as_array) {
+    if let Some(pending) = page["pending"].as_array() {
         let count = pending.len().to_string();
-        outln!("{}", context.translate("terminal.status-pending", &[("count", &count)]));
+        context.print("terminal.status-pending", &[("count", &count)]);
     }
     for member in list(page, "members") {
         let code = match text(member, "standing").as_str() {
@@ -207,12 +191,12 @@ fn print_members(context: &CliContext, page: &Value) {
 }
 
 fn print_peer(context: &CliContext, peer: &Value) {
-    let seen = peer.get("seen").and_then(Value::as_u64);
+    let seen = peer["seen"].as_u64();
     let seen = seen.map_or_else(
         || context.translate("terminal.peer-unseen", &[]),
         |seconds| context.translate("terminal.peer-seen", &[("seconds", &seconds.to_string())]),
     );
-    let refusals = ["refused_by_us", "refused_by_them"].map(|side| match peer.get(side).and_then(Value::as_object) {
+    let refusals = ["refused_by_us", "refused_by_them"].map(|side| match peer[side].as_object() {
         Some(codes) if !codes.is_empty() => format!("  {side}: {}", format_counts(codes)),
         _ => String::new(),
     });
@@ -231,31 +215,26 @@ fn format_counts(codes: &Map<String, Value>) -> String {
 
 /// Votes on a party's membership and prints the vote's status.
 pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, membership: &str) -> Result<u8, UserError> {
-    let client = Client::open(context)?;
-    client.ensure_ready(context, false)?;
+    let client = Client::open_unlocked(context)?;
     let body = json!({ "party": member.party, "standing": membership, "reason": member.reason });
     let receipt = submit(&client, json!({ "kind": "alliance.member-voted.1", "body": body }))?;
-    if member.json {
-        print_json(&receipt)?;
-    } else {
-        print_receipt(context, &receipt);
-    }
-    Ok(0)
+    print_receipt(context, &receipt, member.json)
 }
 
-pub(super) fn print_receipt(context: &CliContext, receipt: &Value) {
+pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8, UserError> {
     let code = if text(receipt, "status") == "confirmed" {
         "terminal.vote-confirmed"
     } else {
         "terminal.vote-signed"
     };
-    outln!("{}", context.translate(code, &[("record", &text(receipt, "record"))]));
+    print_output(receipt, as_json, |receipt| {
+        context.print(code, &[("record", &text(receipt, "record"))])
+    })
 }
 
 /// Proposes a validator set change, or votes on a proposal.
 pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeArgs) -> Result<u8, UserError> {
-    let client = Client::open(context)?;
-    client.ensure_ready(context, false)?;
+    let client = Client::open_unlocked(context)?;
     let payload = match change.vote.as_slice() {
         [proposal, choice] => {
             let approve = match choice.as_str() {
@@ -275,16 +254,11 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
         }
     };
     let receipt = submit(&client, payload)?;
-    if change.json {
-        print_json(&receipt)?;
-    } else {
-        print_receipt(context, &receipt);
-    }
-    Ok(0)
+    print_receipt(context, &receipt, change.json)
 }
 
 fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Value>, UserError> {
-    let page: Value = client.call(json!({ "call": "network" }))?;
+    let page = client.request("network")?;
     let operator = |key: &str| -> Result<Value, UserError> {
         let found = list(&page, "validators").find(|validator| text(validator, "key") == key);
         let party = found.and_then(|validator| validator.get("party")).cloned();
@@ -321,37 +295,26 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
 pub(super) fn submit(client: &Client, payload: Value) -> Result<Value, UserError> {
     let until = Instant::now() + DECISION_TIMEOUT;
     // An operator registers automatically when its validator first joins the others; it cannot vote before that.
-    while Instant::now() < until && client.call::<Value>(json!({ "call": "session" }))?["party_view"].is_null() {
+    while Instant::now() < until && client.request("session")?["party_view"].is_null() {
         std::thread::sleep(POLL_INTERVAL);
     }
-    let review: Value = client.call(json!({ "call": "review", "payloads": [payload] }))?;
+    let review = client.call(json!({ "call": "review", "payloads": [payload] }))?;
     sign_review(client, &review)
 }
 
 /// Signs a review unless it has problems, and waits briefly for confirmation.
 pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value, UserError> {
     if let Some(problem) = list(review, "problems").next() {
-        let problem = serde_json::from_value(problem.clone());
-        return Err(problem.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?);
+        return Err(serde_json::from_value(problem.clone()).unwrap_or_else(UserError::bad_reply));
     }
-    let signed: Value = client.call(json!({ "call": "sign", "review": text(review, "review"), "draft": null }))?;
-    let first = |place: &str| {
-        signed
-            .pointer(place)
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-            .to_owned()
-    };
-    let (record, mut status) = (first("/records/0/0"), first("/records/0/1"));
+    let signed = client.call(json!({ "call": "sign", "review": text(review, "review"), "draft": null }))?;
+    let first = |place: usize| signed["records"][0][place].as_str().unwrap_or_default().to_owned();
+    let (record, mut status) = (first(0), first(1));
     let until = Instant::now() + DECISION_TIMEOUT;
     while status != "confirmed" && Instant::now() < until {
         std::thread::sleep(POLL_INTERVAL);
-        let detail: Value = client.call(json!({ "call": "record", "id": record }))?;
-        status = detail
-            .pointer("/entry/status")
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-            .to_owned();
+        let detail = client.call(json!({ "call": "record", "id": record }))?;
+        status = text(&detail["entry"], "status");
     }
     Ok(json!({ "record": record, "status": status }))
 }

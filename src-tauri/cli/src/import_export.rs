@@ -1,8 +1,9 @@
 //! `sealroad import | template | export`: imports and exports files.
 
 use super::client::Client;
-use super::{CliContext, TempFolder, print_json, read_file, write_file};
-use crate::output::{errln, outln};
+use super::governance::{list, text};
+use super::{CliContext, TempFolder, print_json, read_file};
+use crate::output::outln;
 use app::api::ImportOptions;
 use app::core::convert::{decode_base64, encode_base64};
 use app::lifecycle::storage;
@@ -93,12 +94,11 @@ pub(super) struct TemplateArgs {
 
 /// Writes an empty workbook to fill in and import; needs no ledger.
 pub(super) fn template(context: &CliContext, template: &TemplateArgs) -> Result<u8, UserError> {
-    write_file(
+    context.save(
         &template.out,
         &app::features::import::template::bytes(&template.kind, context.language)?,
     )?;
-    let path = template.out.display().to_string();
-    outln!("{}", context.translate("terminal.written", &[("path", &path)]));
+
     Ok(0)
 }
 
@@ -150,14 +150,14 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     let client = Client::open(context)?;
     if client.ensure_ready(context, true)? && is_permanent {
         let folder = context.folder()?.display().to_string();
-        errln!("{}", context.translate("terminal.founded", &[("folder", &folder)]));
+        context.eprint("terminal.founded", &[("folder", &folder)]);
     }
     let name = import
         .file
         .file_name()
         .map(|name| name.to_string_lossy().into_owned())
         .unwrap_or_default();
-    let preview: Value = client.call(json!({
+    let preview = client.call(json!({
         "call": "import-preview",
         "name": name,
         "file": encode_base64(&bytes),
@@ -165,9 +165,9 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
         "mapping": mapping,
         "options": import.options(),
     }))?;
-    let mut report = preview.get("report").cloned().unwrap_or_default();
+    let mut report = preview["report"].clone();
     if !import.dry_run {
-        let id = preview.get("import").and_then(Value::as_str).unwrap_or_default();
+        let id = preview["import"].as_str().unwrap_or_default();
         report = run_import(&client, id)?;
     }
     if import.json {
@@ -178,83 +178,60 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     if !import.dry_run {
         ensure_not_halted(&client)?;
     }
-    let refused = report.get("refused").and_then(Value::as_array).map_or(0, Vec::len);
-    let accepted = report.get("accepted").and_then(Value::as_u64).unwrap_or_default();
+    let refused = list(&report, "refused").count();
+    let accepted = report["accepted"].as_u64().unwrap_or_default();
     Ok(match (refused, accepted) {
         (0, _) => 0,
-        (_, 0) if document_unreadable(&report) => 2,
+        // Row 0 stands for the file as a whole, which could not be read.
+        (_, 0) if list(&report, "refused").all(|problem| problem["row"] == 0) => 2,
         _ => 1,
     })
 }
 
 /// Fails if the ledger is halted, because the signed records are then still in the outbox.
 fn ensure_not_halted(client: &Client) -> Result<(), UserError> {
-    let session: Value = client.call(json!({ "call": "session" }))?;
-    match session.get("halted").and_then(Value::as_str) {
+    let session = client.request("session")?;
+    match session["halted"].as_str() {
         Some(halt) => Err(UserError::new(ErrorCode::ImportUnconfirmed).with("halt", halt)),
         None => Ok(()),
     }
 }
 
-/// The file itself is at fault, not its rows.
-fn document_unreadable(report: &Value) -> bool {
-    let refused = report.get("refused").and_then(Value::as_array);
-    refused.is_some_and(|list| {
-        list.iter()
-            .all(|problem| problem.get("row").and_then(Value::as_u64) == Some(0))
-    })
-}
-
 fn run_import(client: &Client, id: &str) -> Result<Value, UserError> {
-    client.call::<Value>(json!({ "call": "import-start", "import": id, "mapping": null, "mended": [] }))?;
+    client.call(json!({ "call": "import-start", "import": id, "mapping": null, "mended": [] }))?;
     loop {
-        let progress: Value = client.call(json!({ "call": "import-progress", "import": id }))?;
-        match progress.get("state").and_then(Value::as_str) {
+        let progress = client.call(json!({ "call": "import-progress", "import": id }))?;
+        match progress["state"].as_str() {
             Some("running") => std::thread::sleep(POLL_INTERVAL),
             Some("failed") => {
-                let error = progress.get("error").cloned().unwrap_or_default();
+                let error = progress["error"].clone();
                 return Err(serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::ImportFailed)));
             }
-            _ => return Ok(progress.get("report").cloned().unwrap_or_default()),
+            _ => return Ok(progress["report"].clone()),
         }
     }
 }
 
 fn print_report(context: &CliContext, report: &Value) {
-    let number = |name: &str| report.get(name).map(ToString::to_string).unwrap_or_default();
-    if let Some(when) = report.get("already_imported").and_then(Value::as_str) {
-        outln!("{}", context.translate("terminal.already-imported", &[("time", when)]));
+    if let Some(when) = report["already_imported"].as_str() {
+        context.print("terminal.already-imported", &[("time", when)]);
     }
-    let count = |name: &str| {
-        report
-            .get(name)
-            .and_then(Value::as_array)
-            .map_or(0, Vec::len)
-            .to_string()
-    };
-    let values = [
-        ("rows", number("rows")),
-        ("accepted", number("accepted")),
-        ("refused", count("refused")),
-        ("doubtful", count("doubtful")),
-    ];
-    let values: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
-    outln!("{}", context.translate("terminal.imported", &values));
-    for note in report.get("notes").and_then(Value::as_array).into_iter().flatten() {
-        outln!("{}", note.get("reason").and_then(Value::as_str).unwrap_or_default());
+    let count = |name: &str| list(report, name).count().to_string();
+    context.print(
+        "terminal.imported",
+        &[
+            ("rows", &text(report, "rows")),
+            ("accepted", &text(report, "accepted")),
+            ("refused", &count("refused")),
+            ("doubtful", &count("doubtful")),
+        ],
+    );
+    for note in list(report, "notes") {
+        outln!("{}", text(note, "reason"));
     }
-    for list in ["refused", "doubtful"] {
-        for problem in report.get(list).and_then(Value::as_array).into_iter().flatten() {
-            let text = |name: &str| problem.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
-            let row = problem.get("row").map(ToString::to_string).unwrap_or_default();
-            outln!(
-                "  {row}\t{}\t{}\t{}\t{}",
-                text("id"),
-                text("field"),
-                text("value"),
-                text("reason")
-            );
-        }
+    for problem in list(report, "refused").chain(list(report, "doubtful")) {
+        let columns = ["row", "id", "field", "value", "reason"].map(|name| text(problem, name));
+        outln!("  {}", columns.join("\t"));
     }
 }
 
@@ -277,19 +254,15 @@ pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8, Us
         return Err(UserError::new(ErrorCode::FolderMissing).with("path", folder.display()));
     }
     let (client, _copy) = super::maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let exported: Value = client.call(json!({
+    let exported = client.call(json!({
         "call": "export",
         "subject": export.subject,
         "record": export.record,
         "as": kind,
     }))?;
-    let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
-    write_file(&export.out, &decode_base64(content, "content")?)?;
-    outln!(
-        "{}",
-        context.translate("terminal.written", &[("path", &export.out.display().to_string())])
-    );
+    let content = exported["content"].as_str().unwrap_or_default();
+    context.save(&export.out, &decode_base64(content, "content")?)?;
+
     Ok(0)
 }
 

@@ -3,8 +3,7 @@
 use super::client::{self, Client};
 use super::governance::{self, text};
 use super::network::AsJson;
-use super::{CliContext, keys_output as told, maintenance, print_json, read_file};
-use crate::output::errln;
+use super::{CliContext, absolute_path, file_error, keys_output, maintenance, print_output, read_file};
 use app::business::parties::phrase;
 use app::core::convert::encode_base64;
 use app::{ErrorCode, UserError};
@@ -155,8 +154,8 @@ pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8, User
             why.json,
         ),
         KeysCommand::ReplaceRoot(why) => {
-            let client = open_unlocked(context)?;
-            let next: Value = client.call(json!({ "call": "next-root" }))?;
+            let client = Client::open_unlocked(context)?;
+            let next = client.request("next-root")?;
             let body = revocation_body(&text(&next, "key"), &why);
             drop(client);
             submit(context, "parties.root-replaced.1", body, why.json)
@@ -176,88 +175,56 @@ fn revocation_body(key: &str, why: &RevocationArgs) -> Value {
     with_optional_member(body, "suspected_since", why.suspected_since.as_deref())
 }
 
-fn open_unlocked(context: &CliContext) -> Result<Client, UserError> {
-    let client = Client::open(context)?;
-    client.ensure_ready(context, false)?;
-    Ok(client)
-}
-
 fn submit(context: &CliContext, kind: &str, body: Value, as_json: bool) -> Result<u8, UserError> {
-    let client = open_unlocked(context)?;
+    let client = Client::open_unlocked(context)?;
     let receipt = governance::submit(&client, json!({ "kind": kind, "body": body }))?;
-    print_receipt(context, &receipt, as_json)
-}
-
-fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8, UserError> {
-    if as_json {
-        print_json(receipt)?;
-    } else {
-        governance::print_receipt(context, receipt);
-    }
-    Ok(0)
-}
-
-fn print_output(value: &Value, as_json: bool, print_text: impl FnOnce(&Value)) -> Result<u8, UserError> {
-    if as_json {
-        print_json(value)?;
-    } else {
-        print_text(value);
-    }
-    Ok(0)
+    governance::print_receipt(context, &receipt, as_json)
 }
 
 fn show(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
     if let Client::Local(app) = &client {
         client::unlock_if_known(context, app)?;
     }
-    let page: Value = client.call(json!({ "call": "keys" }))?;
-    print_output(&page, as_json, |page| told::print_keys(context, page))
+    let page = client.request("keys")?;
+    print_output(&page, as_json, |page| keys_output::print_keys(context, page))
 }
 
 fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> {
-    let client = open_unlocked(context)?;
+    let client = Client::open_unlocked(context)?;
     match command {
         KitCommand::Make { out, json } => {
-            let out = out.as_deref().map(std::path::absolute).transpose();
-            let out = out.map_err(|error| {
-                UserError::new(ErrorCode::FileError)
-                    .with("path", "")
-                    .with("what", error)
-            })?;
+            let out = absolute_path(out.as_deref())?;
             let language = context.language.tag();
-            let created: Value = client.call(json!({ "call": "kit-make", "to": out, "language": language }))?;
-            print_output(&created, *json, |created| told::print_kit_created(context, created))
+            let created = client.call(json!({ "call": "kit-make", "to": out, "language": language }))?;
+            print_output(&created, *json, |created| {
+                keys_output::print_kit_created(context, created)
+            })
         }
         KitCommand::Try(AsJson { json }) => {
             let recovery_phrase = read_phrase(context)?;
-            let tried: Value = client.call(json!({ "call": "kit-try", "words": *recovery_phrase }))?;
-            print_output(&tried, *json, |tried| told::print_kit_verified(context, tried))
+            let tried = client.call(json!({ "call": "kit-try", "words": *recovery_phrase }))?;
+            print_output(&tried, *json, |tried| keys_output::print_kit_verified(context, tried))
         }
         KitCommand::Name(AsJson { json }) => {
-            let page: Value = client.call(json!({ "call": "keys" }))?;
+            let page = client.request("keys")?;
             let key = page
                 .pointer("/new_kit/key")
                 .ok_or_else(|| UserError::new(ErrorCode::KeysNoNewKit))?;
             let body = json!({ "key": key });
             let receipt = governance::submit(&client, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
-            print_receipt(context, &receipt, *json)
+            governance::print_receipt(context, &receipt, *json)
         }
         KitCommand::Forget(AsJson { json }) => {
-            let page: Value = client.call(json!({ "call": "kit-forget" }))?;
-            print_output(&page, *json, |page| told::print_keys(context, page))
+            let page = client.request("kit-forget")?;
+            print_output(&page, *json, |page| keys_output::print_keys(context, page))
         }
     }
 }
 
 /// Reads the recovery phrase from standard input, over any number of lines.
 fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
-    let failed = |error: std::io::Error| {
-        UserError::new(ErrorCode::FileError)
-            .with("path", "stdin")
-            .with("what", error)
-    };
+    let failed = |error: std::io::Error| file_error("stdin", error);
     let mut typed = Zeroizing::new(String::with_capacity(MAX_PHRASE_BYTES as usize));
     let stdin = std::io::stdin();
     if !stdin.is_terminal() {
@@ -268,7 +235,7 @@ fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
             .map_err(failed)?;
         return Ok(typed);
     }
-    errln!("{}", context.translate("terminal.kit-type", &[]));
+    context.eprint("terminal.kit-type", &[]);
     while typed.split_whitespace().count() < phrase::WORD_COUNT && (typed.len() as u64) < MAX_PHRASE_BYTES {
         let before = typed.len();
         stdin.lock().read_line(&mut typed).map_err(failed)?;
@@ -282,8 +249,8 @@ fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
 fn join(context: &CliContext, file: &std::path::Path, party: &str, as_json: bool) -> Result<u8, UserError> {
     let client = Client::open(context)?;
     join_with_invitation(context, &client, file, party)?;
-    let page: Value = client.call(json!({ "call": "keys" }))?;
-    print_output(&page, as_json, |page| told::print_own_key_with_qr(context, page))
+    let page = client.request("keys")?;
+    print_output(&page, as_json, |page| keys_output::print_own_key_with_qr(context, page))
 }
 
 fn join_with_invitation(
@@ -295,9 +262,7 @@ fn join_with_invitation(
     let folder = context.folder()?;
     let passphrase = client::new_passphrase(context, &folder)?;
     let invitation = encode_base64(&read_file(file)?);
-    client.call::<Value>(
-        json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase }),
-    )?;
+    client.call(json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase }))?;
     Ok(())
 }
 
@@ -305,7 +270,7 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8, UserEr
     let recovery_phrase = read_phrase(context)?;
     let read = phrase::parse(&recovery_phrase)?;
     let client = Client::open(context)?;
-    let session: Value = client.call(json!({ "call": "session" }))?;
+    let session = client.request("session")?;
     if text(&session, "stage") == "first-run" {
         let file = recover
             .invitation
@@ -327,17 +292,17 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8, UserEr
     }
     // A light node must first sync its own firm's records.
     let until = Instant::now() + governance::DECISION_TIMEOUT;
-    while Instant::now() < until && client.call::<Value>(json!({ "call": "keys" }))?["root"].is_null() {
+    while Instant::now() < until && client.request("keys")?["root"].is_null() {
         std::thread::sleep(governance::POLL_INTERVAL);
     }
     let passphrase = client::new_passphrase(context, &context.folder()?)?;
-    let review: Value = client.call(json!({
+    let review = client.call(json!({
         "call": "recover", "words": *recovery_phrase, "reason": recover.why.reason,
         "suspected_since": recover.why.suspected_since, "passphrase": passphrase,
     }))?;
     if recover.nothing_later {
-        client.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
+        client.request("confirm-votes-lost")?;
     }
     let receipt = governance::sign_review(&client, &review)?;
-    print_receipt(context, &receipt, recover.why.json)
+    governance::print_receipt(context, &receipt, recover.why.json)
 }

@@ -9,9 +9,8 @@ use serde_json::Value;
 
 /// Prints all keys of the firm.
 pub(super) fn print_keys(context: &CliContext, page: &Value) {
-    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     match page.get("root").filter(|root| !root.is_null()) {
-        Some(root) => print_message(
+        Some(root) => context.print(
             "terminal.keys-root",
             &[
                 ("fingerprint", &text(root, "fingerprint")),
@@ -19,7 +18,7 @@ pub(super) fn print_keys(context: &CliContext, page: &Value) {
                 ("key", &text(root, "key")),
             ],
         ),
-        None => print_message("keys.party-unseen", &[]),
+        None => context.print("keys.party-unseen", &[]),
     }
     print_kits(context, page);
     for key in list(page, "keys") {
@@ -40,33 +39,27 @@ pub(super) fn print_keys(context: &CliContext, page: &Value) {
         );
         let since = text(key, "suspected_since");
         if !since.is_empty() {
-            print_message("terminal.keys-suspected", &[("since", &since)]);
+            context.print("terminal.keys-suspected", &[("since", &since)]);
         }
-        if is_doubtful(key) {
-            print_message("terminal.keys-doubtful", &[("key", &text(key, "key"))]);
+        if key["doubtful"] == true {
+            context.print("terminal.keys-doubtful", &[("key", &text(key, "key"))]);
         }
     }
     for pending in list(page, "pending") {
         let values = [("kind", &*text(pending, "kind")), ("record", &text(pending, "record"))];
-        print_message("terminal.keys-pending", &values);
+        context.print("terminal.keys-pending", &values);
     }
     print_own_key(context, page);
 }
 
-/// Whether it may have been issued with a stolen root key.
-fn is_doubtful(line: &Value) -> bool {
-    line.get("doubtful").and_then(Value::as_bool).unwrap_or(false)
-}
-
 fn print_kits(context: &CliContext, page: &Value) {
-    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     for (place, untried, tried) in [
         ("kit", "terminal.kit-untried", "terminal.kit-stands"),
         ("new_kit", "terminal.kit-new-untried", "terminal.kit-new"),
     ] {
         let Some(kit) = page.get(place).filter(|kit| !kit.is_null()) else {
             if place == "kit" {
-                print_message("terminal.kit-none", &[]);
+                context.print("terminal.kit-none", &[]);
             }
             continue;
         };
@@ -77,13 +70,13 @@ fn print_kits(context: &CliContext, page: &Value) {
             ("named", &text(kit, "named")),
             ("tried", &when),
         ];
-        print_message(code, &values);
-        if is_doubtful(kit) {
-            print_message("terminal.kit-doubtful", &[]);
+        context.print(code, &values);
+        if kit["doubtful"] == true {
+            context.print("terminal.kit-doubtful", &[]);
         }
         let file = text(kit, "file");
         if !file.is_empty() {
-            print_message("terminal.kit-file", &[("path", &file)]);
+            context.print("terminal.kit-file", &[("path", &file)]);
         }
     }
 }
@@ -102,12 +95,12 @@ fn print_own_key(context: &CliContext, page: &Value) {
         ("fingerprint", &*text(own_key, "fingerprint")),
         ("key", &text(own_key, "key")),
     ];
-    outln!("{}", context.translate(code, &values));
+    context.print(code, &values);
 }
 
 /// Prints this installation's key as text and as a QR code, for the person who grants its mandate.
 pub(super) fn print_own_key_with_qr(context: &CliContext, page: &Value) {
-    let key = page.get("ours").map(|own_key| text(own_key, "key")).unwrap_or_default();
+    let key = text(&page["ours"], "key");
     if let Ok(code) = QrCode::new(&key) {
         outln!("{}", code.render::<unicode::Dense1x2>().build());
     }
@@ -116,21 +109,18 @@ pub(super) fn print_own_key_with_qr(context: &CliContext, page: &Value) {
 
 /// Prints the file and fingerprint of a new kit.
 pub(super) fn print_kit_created(context: &CliContext, created: &Value) {
-    let path = created.get("file").map(|file| text(file, "path")).unwrap_or_default();
+    let path = text(&created["file"], "path");
     let values = [("path", &*path), ("fingerprint", &text(created, "fingerprint"))];
-    outln!("{}", context.translate("terminal.kit-made", &values));
+    context.print("terminal.kit-made", &values);
 }
 
 /// Prints that the recovery phrase is correct.
 pub(super) fn print_kit_verified(context: &CliContext, tried: &Value) {
-    let named = tried.get("named").and_then(Value::as_bool).unwrap_or(false);
+    let named = tried["named"] == true;
     let code = if named {
         "terminal.kit-good"
     } else {
         "terminal.kit-good-new"
     };
-    outln!(
-        "{}",
-        context.translate(code, &[("fingerprint", &text(tried, "fingerprint"))])
-    );
+    context.print(code, &[("fingerprint", &text(tried, "fingerprint"))]);
 }

@@ -30,7 +30,7 @@ use app::i18n::{self, Language};
 use app::{ErrorCode, UserError};
 use clap::{Parser, Subcommand};
 use serde::Serialize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// Origin, tracking and proof for trade between China and Europe.
@@ -227,6 +227,23 @@ impl CliContext {
         i18n::translate(self.language, code, values)
     }
 
+    /// Prints a translated message to standard output.
+    pub(crate) fn print(&self, code: &str, values: &[(&str, &str)]) {
+        outln!("{}", self.translate(code, values));
+    }
+
+    /// Prints a translated message to standard error.
+    pub(crate) fn eprint(&self, code: &str, values: &[(&str, &str)]) {
+        errln!("{}", self.translate(code, values));
+    }
+
+    /// Writes a file and prints its path.
+    pub(crate) fn save(&self, path: &Path, content: &[u8]) -> Result<(), UserError> {
+        write_file(path, content)?;
+        self.print("terminal.written", &[("path", &path.display().to_string())]);
+        Ok(())
+    }
+
     /// The data folder.
     pub(crate) fn folder(&self) -> Result<PathBuf, UserError> {
         self.data.clone().map_or_else(app::default_folder, Ok)
@@ -326,4 +343,27 @@ fn print_report(report: &impl Serialize, one_line: bool) -> Result<(), UserError
     }
     outln!("{:#}", serde_json::to_value(report).unwrap_or_default());
     Ok(())
+}
+
+/// Prints a reply as JSON or as text. Returns the exit code for success.
+fn print_output<T: Serialize>(value: &T, as_json: bool, print_text: impl FnOnce(&T)) -> Result<u8, UserError> {
+    if as_json {
+        print_json(value)?;
+    } else {
+        print_text(value);
+    }
+    Ok(0)
+}
+
+fn file_error(path: impl ToString, error: impl ToString) -> UserError {
+    UserError::new(ErrorCode::FileError)
+        .with("path", path)
+        .with("what", error)
+}
+
+/// Resolves `--out` here, as the instance that writes the file may have another working directory.
+fn absolute_path(out: Option<&Path>) -> Result<Option<PathBuf>, UserError> {
+    out.map(std::path::absolute)
+        .transpose()
+        .map_err(|error| file_error("", error))
 }

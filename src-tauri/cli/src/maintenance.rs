@@ -1,13 +1,14 @@
 //! `sealroad fsck | network id | backup | restore`: ledger maintenance commands.
 
 use super::client::{self, Client};
+use super::governance::{list, text};
 use super::{CliContext, print_json, read_file};
-use crate::output::{errln, outln};
+use crate::output::outln;
 use app::features::sample;
 use app::lifecycle::storage;
 use app::{ErrorCode, UserError};
 use node::{DataFolder, Invitation};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
@@ -27,7 +28,7 @@ const FSCK_ADVICE: [(&str, &str); 6] = [
 pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
     let folder = context.folder()?;
     let report = if DataFolder::running_instance(&folder).is_some() {
-        Client::open(context)?.call::<Value>(json!({ "call": "fsck" }))
+        Client::open(context)?.request("fsck")
     } else {
         fsck_closed(context, &folder)
     };
@@ -38,7 +39,7 @@ pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
             error
         }
     })?;
-    let clean = report.get("clean").and_then(Value::as_bool).unwrap_or(false);
+    let clean = report["clean"] == true;
     if json {
         print_json(&report)?;
     } else {
@@ -76,7 +77,7 @@ pub(super) fn open_existing(context: &CliContext) -> Result<(Client, Option<Fold
     let folder = context.folder()?;
     ensure_ledger_exists(&folder)?;
     if !is_read_only(&folder) {
-        return Ok((Client::open(context)?, None));
+        return Ok((Client::open_readable(context)?, None));
     }
     let copy = FolderCopy::create(context, &folder)?;
     let data = Some(copy.0.clone());
@@ -85,7 +86,7 @@ pub(super) fn open_existing(context: &CliContext) -> Result<(Client, Option<Fold
         data,
         passphrase_file: context.passphrase_file.clone(),
     };
-    Ok((Client::open(&copy_context)?, Some(copy)))
+    Ok((Client::open_readable(&copy_context)?, Some(copy)))
 }
 
 fn ensure_ledger_exists(folder: &Path) -> Result<(), UserError> {
@@ -126,10 +127,7 @@ impl FolderCopy {
         builder
             .create(&copy.0)
             .map_err(|error| UserError::file(&copy.0, &error))?;
-        errln!(
-            "{}",
-            context.translate("terminal.read-only", &[("folder", &folder.display().to_string())])
-        );
+        context.eprint("terminal.read-only", &[("folder", &folder.display().to_string())]);
         copy_all(folder, &copy.0)?;
         Ok(copy)
     }
@@ -168,22 +166,14 @@ fn copy_all(from: &Path, to: &Path) -> Result<(), UserError> {
 }
 
 fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
-    let text = |value: &Value, name: &str| match value.get(name) {
-        Some(Value::String(text)) => text.clone(),
-        Some(Value::Null) | None => String::new(),
-        Some(other) => other.to_string(),
-    };
     let height = text(report, "height");
     let code = if clean {
         "terminal.fsck-clean"
     } else {
         "terminal.fsck-faults"
     };
-    outln!(
-        "{}",
-        context.translate(code, &[("height", &height), ("root", &text(report, "root"))])
-    );
-    for fault in report.get("faults").and_then(Value::as_array).into_iter().flatten() {
+    context.print(code, &[("height", &height), ("root", &text(report, "root"))]);
+    for fault in list(report, "faults") {
         outln!(
             "  {} {} {} {}",
             text(fault, "file"),
@@ -193,13 +183,8 @@ fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
         );
     }
     for (file, advice) in FSCK_ADVICE {
-        let is_of = |fault: &Value| fault.get("file").and_then(Value::as_str) == Some(file);
-        if report
-            .get("faults")
-            .and_then(Value::as_array)
-            .is_some_and(|faults| faults.iter().any(is_of))
-        {
-            outln!("{}", context.translate(advice, &[]));
+        if list(report, "faults").any(|fault| fault["file"] == file) {
+            context.print(advice, &[]);
         }
     }
 }
@@ -211,8 +196,7 @@ pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Res
         return Ok(0);
     }
     let (client, _copy) = open_existing(context)?;
-    client.ensure_readable()?;
-    let session: Value = client.call(json!({ "call": "session" }))?;
+    let session = client.request("session")?;
     let id = session
         .pointer("/network/network")
         .and_then(Value::as_str)
@@ -224,12 +208,10 @@ pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Res
 /// Writes a backup.
 pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8, UserError> {
     ensure_ledger_exists(&context.folder()?)?;
-    let client = Client::open(context)?;
-    client.ensure_readable()?;
-    let written: Value = client.call(json!({ "call": "backup" }))?;
-    let path = written
-        .get("path")
-        .and_then(Value::as_str)
+    let client = Client::open_readable(context)?;
+    let written = client.request("backup")?;
+    let path = written["path"]
+        .as_str()
         .ok_or_else(|| UserError::new(ErrorCode::BadReply))?;
     let path = match out {
         Some(out) => {
@@ -238,7 +220,7 @@ pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8, Use
         }
         None => path.to_owned(),
     };
-    outln!("{}", context.translate("terminal.backup-written", &[("path", &path)]));
+    context.print("terminal.backup-written", &[("path", &path)]);
     Ok(0)
 }
 
@@ -264,13 +246,9 @@ pub(super) fn restore(context: &CliContext, file: &Path, nothing_later: bool) ->
     node::restore(file, held.path(), None)?;
     drop(held);
     if nothing_later {
-        let client = Client::open(context)?;
-        client.ensure_ready(context, false)?;
-        client.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
+        let client = Client::open_unlocked(context)?;
+        client.request("confirm-votes-lost")?;
     }
-    outln!(
-        "{}",
-        context.translate("terminal.restored", &[("folder", &folder.display().to_string())])
-    );
+    context.print("terminal.restored", &[("folder", &folder.display().to_string())]);
     Ok(0)
 }

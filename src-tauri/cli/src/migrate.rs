@@ -1,6 +1,7 @@
 //! `sealroad network bring`: migrates products and lots from a solo ledger to an alliance.
 
 use super::client::Client;
+use super::governance::list;
 use super::{CliContext, print_json};
 use crate::output::outln;
 use app::{ErrorCode, UserError};
@@ -27,9 +28,8 @@ pub(super) struct MigrateArgs {
 /// Runs the migration: exit 0, or 1 if anything was refused.
 pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8, UserError> {
     let from = std::path::absolute(&args.from).map_err(|error| UserError::file(&args.from, &error))?;
-    let client = Client::open(context)?;
-    client.ensure_ready(context, false)?;
-    let page: Value = client.call(json!({ "call": "bring-look", "folder": from }))?;
+    let client = Client::open_unlocked(context)?;
+    let page = client.call(json!({ "call": "bring-look", "folder": from }))?;
     if args.list {
         if args.json {
             print_json(&page)?;
@@ -40,29 +40,22 @@ pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8, UserEr
     }
     let subjects = args.subject.iter().map(|text| matching_subjects(&page, text));
     let subjects = subjects.collect::<Result<Vec<_>, _>>()?.concat();
-    let done: Value = client.call(json!({ "call": "bring", "folder": from, "subjects": subjects }))?;
-    let refused = done
-        .get("refused")
-        .and_then(Value::as_array)
-        .map_or(&[][..], Vec::as_slice);
+    let done = client.call(json!({ "call": "bring", "folder": from, "subjects": subjects }))?;
+    let refused = done["refused"].as_array().map_or(&[][..], Vec::as_slice);
     if args.json {
         print_json(&done)?;
     } else {
         let count = done.get("records").map(Value::to_string).unwrap_or_default();
-        outln!("{}", context.translate("terminal.brought", &[("count", &count)]));
+        context.print("terminal.brought", &[("count", &count)]);
         for one in refused {
-            let why = one.get("why").cloned().unwrap_or_default();
+            let why = one["why"].clone();
             let why: UserError = serde_json::from_value(why).map_err(|_| UserError::new(ErrorCode::BadReply))?;
-            let number = one.get("number").and_then(Value::as_str).unwrap_or_default();
+            let number = one["number"].as_str().unwrap_or_default();
             outln!("  {number}  {}", why.message(context.language));
         }
         print_page(context, done.get("page").unwrap_or(&Value::Null));
     }
     Ok(u8::from(!refused.is_empty()))
-}
-
-fn lines(page: &Value) -> impl Iterator<Item = &Value> {
-    page.get("lines").and_then(Value::as_array).into_iter().flatten()
 }
 
 fn text<'a>(line: &'a Value, pointer: &str) -> &'a str {
@@ -71,7 +64,8 @@ fn text<'a>(line: &'a Value, pointer: &str) -> &'a str {
 
 /// The subjects whose id or number equals a command-line argument.
 fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>, UserError> {
-    let named = lines(page).filter(|line| [text(line, "/row/subject"), text(line, "/row/number")].contains(&argument));
+    let named =
+        list(page, "lines").filter(|line| [text(line, "/row/subject"), text(line, "/row/number")].contains(&argument));
     let subjects: Vec<String> = named.map(|line| text(line, "/row/subject").to_owned()).collect();
     if subjects.is_empty() {
         return Err(UserError::new(ErrorCode::UnknownSubject)
@@ -82,7 +76,7 @@ fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>, UserEr
 }
 
 fn print_page(context: &CliContext, page: &Value) {
-    for line in lines(page) {
+    for line in list(page, "lines") {
         let state = match text(line, "/state") {
             "ready" => "terminal.bring-ready",
             "here" => "terminal.bring-here",

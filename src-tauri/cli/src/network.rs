@@ -220,12 +220,9 @@ fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8, User
         print_json(&json!({ "network": network, "invitation": file, "validators": created }))?;
     } else {
         let path = file.display().to_string();
-        outln!(
-            "{}",
-            context.translate("terminal.network-founded", &[("network", &network), ("path", &path)])
-        );
+        context.print("terminal.network-founded", &[("network", &network), ("path", &path)]);
         for validator in &created {
-            let text = |name: &str| validator.get(name).and_then(Value::as_str).unwrap_or_default();
+            let text = |name: &str| validator[name].as_str().unwrap_or_default();
             outln!("  {}  {}  {}", text("folder"), text("address"), text("party"));
         }
     }
@@ -309,19 +306,17 @@ pub(super) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>, UserErr
 }
 
 fn open_to_others(context: &CliContext, address: &str) -> Result<u8, UserError> {
-    let client = Client::open(context)?;
-    client.ensure_ready(context, false)?;
-    client.call::<Value>(json!({ "call": "open-to-others", "address": address }))?;
-    outln!("{}", context.translate("terminal.opened", &[("address", address)]));
+    let client = Client::open_unlocked(context)?;
+    client.call(json!({ "call": "open-to-others", "address": address }))?;
+    context.print("terminal.opened", &[("address", address)]);
     Ok(0)
 }
 
 /// Creates the validator file for an existing ledger, whether or not an instance has it open.
 fn validator_file_from_ledger(context: &CliContext, args: &ValidatorFileArgs) -> Result<String, UserError> {
-    let client = Client::open(context)?;
-    client.ensure_ready(context, false)?;
-    let exported: Value = client.call(json!({ "call": "seat-make", "name": args.name, "address": args.address }))?;
-    let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
+    let client = Client::open_unlocked(context)?;
+    let exported = client.call(json!({ "call": "seat-make", "name": args.name, "address": args.address }))?;
+    let content = exported["content"].as_str().unwrap_or_default();
     let text = String::from_utf8(decode_base64(content, "seat")?);
     text.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
@@ -336,13 +331,7 @@ fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Resul
         setup::descriptor_json(&setup::create_validator(&folder, &lock, &args.name, &args.address)?)?
     };
     match &args.out {
-        Some(out) => {
-            write_file(out, text.as_bytes())?;
-            outln!(
-                "{}",
-                context.translate("terminal.written", &[("path", &out.display().to_string())])
-            );
-        }
+        Some(out) => context.save(out, text.as_bytes())?,
         None => outln!("{text}"),
     }
     Ok(0)
@@ -352,7 +341,7 @@ fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8, UserE
     let descriptor = parse_validator_file(&read_file(path)?)?;
     let name = descriptor.name.clone();
     save_validator(&context.folder()?, descriptor)?;
-    outln!("{}", context.translate("terminal.seat-noted", &[("name", &name)]));
+    context.print("terminal.seat-noted", &[("name", &name)]);
     Ok(0)
 }
 
@@ -368,45 +357,37 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8, UserError> 
         print_json(&json!({ "party": party, "network": network, "folder": folder.path() }))?;
     } else {
         let name = invitation.genesis.name();
-        outln!(
-            "{}",
-            context.translate("terminal.joined", &[("network", name), ("party", &party)])
-        );
+        context.print("terminal.joined", &[("network", name), ("party", &party)]);
     }
     Ok(0)
 }
 
 fn trust(context: &CliContext, file: &Path) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
     let invitation = encode_base64(&read_file(file)?);
-    let page: Value = client.call(json!({ "call": "trust", "invitation": invitation }))?;
+    let page = client.call(json!({ "call": "trust", "invitation": invitation }))?;
     let height = page.get("height").map(Value::to_string).unwrap_or_default();
-    outln!("{}", context.translate("terminal.trusted", &[("height", &height)]));
+    context.print("terminal.trusted", &[("height", &height)]);
     Ok(0)
 }
 
 fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let invited: Value = client.call(json!({ "call": "invite" }))?;
+    let invited = client.request("invite")?;
     let content = invited.pointer("/file/content").and_then(Value::as_str);
     let content = content.ok_or_else(|| UserError::new(ErrorCode::BadReply))?;
     write_file(out, &decode_base64(content, "invitation")?)?;
-    let qr = invited.get("qr").and_then(Value::as_str);
+    let qr = invited["qr"].as_str();
     if json {
         return print_json(&json!({ "path": out, "qr": qr })).map(|()| 0);
     }
     match qr {
         Some(qr) => {
-            let until = invited.get("qr_until").and_then(Value::as_str).unwrap_or_default();
+            let until = invited["qr_until"].as_str().unwrap_or_default();
             outln!("{qr}\n{}", context.translate("terminal.qr-until", &[("until", until)]));
         }
-        None => outln!("{}", context.translate("terminal.no-qr", &[])),
+        None => context.print("terminal.no-qr", &[]),
     }
-    outln!(
-        "{}",
-        context.translate("terminal.written", &[("path", &out.display().to_string())])
-    );
+    context.print("terminal.written", &[("path", &out.display().to_string())]);
     Ok(0)
 }

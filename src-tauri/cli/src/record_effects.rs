@@ -20,8 +20,7 @@ pub(super) struct EffectsArgs {
 /// Runs `sealroad moved`.
 pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8, UserError> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    client.ensure_readable()?;
-    let seen: Value = client.call(json!({ "call": "consequences", "record": args.record }))?;
+    let seen = client.call(json!({ "call": "consequences", "record": args.record }))?;
     if args.json {
         print_json(&seen)?;
         return Ok(0);
@@ -29,10 +28,7 @@ pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8, UserEr
     print_effects(context, &seen);
     for answer in list(&seen, "followed") {
         let record = answer.get("record").unwrap_or(answer);
-        let kind = record
-            .get("payload")
-            .map(|payload| text(payload, "kind"))
-            .unwrap_or_default();
+        let kind = text(&record["payload"], "kind");
         let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
         outln!(
             "{}  {}",

@@ -1,7 +1,7 @@
 //! `sealroad repair`: repairs a damaged ledger and prints the report.
 
 use super::{CliContext, print_json};
-use crate::output::{errln, outln};
+use crate::output::outln;
 use app::business::alliance::local_state::is_full_node;
 use app::lifecycle::storage;
 use app::{ErrorCode, UserError};
@@ -30,7 +30,7 @@ pub(super) fn run(context: &CliContext, json: bool) -> Result<u8, UserError> {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {
             last = Instant::now();
             let values = [("height", &*height.to_string()), ("of", &*of.to_string())];
-            errln!("{}", context.translate("terminal.repair-block", &values));
+            context.eprint("terminal.repair-block", &values);
         }
     })?;
     let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
@@ -87,9 +87,8 @@ fn report_json(report: &RepairReport, descriptors: &[ValidatorDescriptor]) -> Va
 }
 
 fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[ValidatorDescriptor]) {
-    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     if !report.before.is_empty() {
-        print_message("terminal.repair-found", &[]);
+        context.print("terminal.repair-found", &[]);
     }
     for fault in &report.before {
         print_fault(fault);
@@ -99,13 +98,13 @@ fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[Vali
             ("height", &*repaired.height.to_string()),
             ("name", &*validator_name(descriptors, &repaired.from)),
         ];
-        print_message("terminal.repair-mended", &values);
+        context.print("terminal.repair-mended", &values);
         for record in &repaired.records {
             outln!("  {record}");
         }
     }
     for (key, blocks) in &report.blocks_by_peer {
-        print_message(
+        context.print(
             "terminal.repair-given",
             &[
                 ("name", &validator_name(descriptors, key)),
@@ -114,39 +113,38 @@ fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[Vali
         );
     }
     if report.light_reset {
-        print_message("terminal.repair-begun-again", &[]);
+        context.print("terminal.repair-begun-again", &[]);
     }
     if report.votes_reset {
-        print_message("terminal.repair-votes", &[]);
+        context.print("terminal.repair-votes", &[]);
     }
     if report.lost_records > 0 {
-        print_message("terminal.repair-lost", &[("count", &report.lost_records.to_string())]);
+        context.print("terminal.repair-lost", &[("count", &report.lost_records.to_string())]);
     }
     if let Some(why) = report.failure {
         let height = why.height().map(|height| height.to_string()).unwrap_or_default();
-        print_message(why.code(), &[("height", &height)]);
+        context.print(why.code(), &[("height", &height)]);
     }
     print_outcome(context, report);
 }
 
 fn print_outcome(context: &CliContext, report: &RepairReport) {
-    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     let (height, root) = (report.after.height.to_string(), report.after.root.to_string());
     match report.head_unchanged {
-        Some(true) => print_message("terminal.repair-same", &[("root", &root)]),
-        Some(false) => print_message("terminal.repair-other", &[]),
+        Some(true) => context.print("terminal.repair-same", &[("root", &root)]),
+        Some(false) => context.print("terminal.repair-other", &[]),
         None => {}
     }
     if report.after.clean {
-        print_message("terminal.fsck-clean", &[("height", &height), ("root", &root)]);
+        context.print("terminal.fsck-clean", &[("height", &height), ("root", &root)]);
     } else if report.failure.is_none() {
-        print_message("terminal.fsck-faults", &[("height", &height), ("root", &root)]);
+        context.print("terminal.fsck-faults", &[("height", &height), ("root", &root)]);
         for fault in &report.after.faults {
             print_fault(fault);
         }
     }
     if let Some(saved_folder) = &report.quarantine {
-        print_message(
+        context.print(
             "terminal.repair-aside",
             &[("folder", &saved_folder.display().to_string())],
         );

@@ -5,8 +5,7 @@
 
 use super::{CliContext, monitoring, print_json};
 use crate::output::errln;
-use app::{App, Options};
-use app::{ErrorCode, UserError};
+use app::{App, ErrorCode, Options, UserError};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::State;

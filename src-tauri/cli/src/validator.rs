@@ -1,11 +1,9 @@
 //! `sealroad validator`: runs a validator until it is terminated.
 
 use super::{CliContext, client, serve};
-use crate::output::errln;
 use app::business::alliance::connect::NodeOptions;
 use app::business::alliance::page;
-use app::{App, Options};
-use app::{ErrorCode, UserError};
+use app::{App, ErrorCode, Options, UserError};
 use node::Invitation;
 use serde_json::json;
 use std::sync::Arc;
@@ -41,7 +39,7 @@ pub(super) fn run(
     drop(node);
     let shown = page::network(&*app.workspace()?)?;
     if shown.seated && shown.listen.is_none() {
-        errln!("{}", context.translate("terminal.not-listening", &[]));
+        context.eprint("terminal.not-listening", &[]);
     }
     serve::serve_app(Arc::new(app), 0, metrics_port, |app, url, _| {
         let page = page::network(&*app.workspace()?)?;

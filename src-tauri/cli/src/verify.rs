@@ -51,10 +51,7 @@ pub(super) fn run(
 /// Prints recalls of any goods in the file. They come first, because the holder must act on them.
 fn print_recalls(context: &CliContext, evidence: &Evidence) {
     for (recall, goods) in recalls(evidence) {
-        outln!(
-            "{}",
-            context.translate("verify.recalled", &[("goods", &goods.join(", "))])
-        );
+        context.print("verify.recalled", &[("goods", &goods.join(", "))]);
         let hazard = match recall.hazard {
             Hazard::Serious => "verify.hazard.serious",
             Hazard::Other => "verify.hazard.other",
@@ -81,19 +78,13 @@ pub(super) fn print_report(context: &CliContext, report: &Report, about: Option<
         Verdict::Refused => "verify.refused",
         Verdict::Unreadable => "verify.unreadable",
     };
-    outln!(
-        "{}",
-        context.translate(verdict, &[("network", report.network().unwrap_or_default())])
-    );
+    context.print(verdict, &[("network", report.network().unwrap_or_default())]);
     if let Some(about) = about {
-        outln!("{}", context.translate("verify.about", &[("subject", about)]));
+        context.print("verify.about", &[("subject", about)]);
     }
     if let Some(as_of) = report.as_of() {
         let (height, time) = (as_of.height.to_string(), as_of.time.to_string());
-        outln!(
-            "{}",
-            context.translate("verify.as-of", &[("height", &height), ("time", &time)])
-        );
+        context.print("verify.as-of", &[("height", &height), ("time", &time)]);
     }
     for check in report.checks() {
         let name = context.translate(&format!("verify.check.{}", check.name.replace(' ', "-")), &[]);

@@ -98,7 +98,7 @@ pub(super) fn run(context: &CliContext, out: Option<&Path>, json: bool) -> Resul
         } else {
             "terminal.story-bad"
         };
-        outln!("{}", context.translate(code, &[("owed", &owed)]));
+        context.print(code, &[("owed", &owed)]);
     }
     Ok(u8::from(!report.good))
 }
