@@ -55,7 +55,7 @@ impl Client {
         }
     }
 
-    /// Makes one call and deserialises the reply.
+    /// Makes one call.
     pub(super) fn call(&self, request: Value) -> Result<Value, UserError> {
         let reply = match self {
             Self::Local(app) => app.call(request),

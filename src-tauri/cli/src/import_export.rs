@@ -98,7 +98,6 @@ pub(super) fn template(context: &CliContext, template: &TemplateArgs) -> Result<
         &template.out,
         &app::features::import::template::bytes(&template.kind, context.language)?,
     )?;
-
     Ok(0)
 }
 
@@ -262,7 +261,6 @@ pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8, Us
     }))?;
     let content = exported["content"].as_str().unwrap_or_default();
     context.save(&export.out, &decode_base64(content, "content")?)?;
-
     Ok(0)
 }
 

@@ -41,6 +41,7 @@ pub(super) fn print_keys(context: &CliContext, page: &Value) {
         if !since.is_empty() {
             context.print("terminal.keys-suspected", &[("since", &since)]);
         }
+        // It may have been issued with a stolen root key.
         if key["doubtful"] == true {
             context.print("terminal.keys-doubtful", &[("key", &text(key, "key"))]);
         }

@@ -6,7 +6,7 @@ use systems::parties::view::PartyView;
 use ts_rs::TS;
 
 /// The data of the status line and the first-run state.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct Session {
     /// `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
     pub stage: String,

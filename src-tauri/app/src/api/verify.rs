@@ -5,7 +5,7 @@ use serde::Serialize;
 use ts_rs::TS;
 
 /// The outcome of a check of evidence.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct Verdict {
     /// As `sealroad verify --json` prints it.
     #[ts(type = "VerifyReport")]

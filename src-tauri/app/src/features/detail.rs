@@ -41,8 +41,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail, UserE
     business::complete_view(workspace, &mut view)?;
     let mut timeline = timeline::entries(workspace, records.get(..confirmed).unwrap_or_default())?;
     timeline.extend(timeline::pending_entries(workspace, pending.outbox()?, &subject)?);
-    let json = |value: Result<serde_json::Value, serde_json::Error>| value.unwrap_or_default();
-    let mentioned = [json(serde_json::to_value(&view)), json(serde_json::to_value(&timeline))];
+    let mentioned = [serde_json::to_value(&view), serde_json::to_value(&timeline)].map(Result::unwrap_or_default);
     let mut row = names::row(workspace, &subject)?;
     let mut names = names::mentioned_rows(workspace, &mentioned)?;
     let product = match &*entry.state {
@@ -92,7 +91,7 @@ fn resolve_code(workspace: &Workspace, subject: Subject) -> Result<Subject, User
 
 /// The actions that the state allows our party; the rules decide when the form is validated.
 fn actions(workspace: &Workspace, subject: &Subject, view: &View, state: &State) -> Vec<Action> {
-    let us = workspace.identity().party;
+    let us = workspace.party();
     let viewer = Viewer {
         workspace,
         us,

@@ -18,7 +18,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
 use systems::view::ContractView;
-use systems::{CommittedRecord, Entry, Payload};
+use systems::{CommittedRecord, Entry, Payload, State};
 
 /// Verifies a file against the given anchor, or else against the locally trusted networks.
 pub(crate) fn verify(
@@ -93,13 +93,8 @@ pub(crate) fn verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> R
     let report = ledger::verify(bytes, trust, not_before);
     let mut verdict = Verdict {
         report: report_json(&report)?,
-        about: None,
-        name: None,
-        maker: None,
-        journey: None,
         named: refused_record(&report, bytes),
-        timeline: Vec::new(),
-        recalls: Vec::new(),
+        ..Verdict::default()
     };
     if let Some(evidence) = verified_evidence(&report, bytes) {
         fill_verdict(&evidence, &mut verdict)?;
@@ -122,13 +117,8 @@ fn refused_record(report: &Report, bytes: &[u8]) -> Option<(String, String)> {
 
 /// Returns the goods, route, shipper and consignee, if the file is about a shipment.
 fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<Journey> {
-    let shown = evidence.subjects.iter().find(|shown| shown.subject == evidence.about)?;
-    let systems::State::Shipment(state) = systems::State::parse(shown.present.as_ref()?.1.bytes()).ok()? else {
+    let State::Shipment(state) = subject_state(evidence, &evidence.about)? else {
         return None;
-    };
-    let who = |who: &PartyRef| match who {
-        PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
-        PartyRef::Partner(partner) => name_of(evidence, partner),
     };
     let own = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(&evidence.about));
     let ends = own.filter_map(|(_, payload)| {
@@ -150,8 +140,8 @@ fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<J
     Some(Journey {
         goods,
         ends,
-        consignor: who(&state.consignor),
-        consignee: who(&state.consignee),
+        consignor: ref_name(evidence, names, &state.consignor),
+        consignee: ref_name(evidence, names, &state.consignee),
     })
 }
 
@@ -237,10 +227,7 @@ fn timeline_entry(
     let mut entry = timeline::base_entry(&shown.record, payload, name);
     for who in on_behalf {
         entry.on_behalf = Some(names::id_of(&who));
-        entry.on_behalf_name = match &who {
-            PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
-            PartyRef::Partner(partner) => name_of(evidence, partner),
-        };
+        entry.on_behalf_name = ref_name(evidence, names, &who);
     }
     entry.witnessed = witnessed_time(evidence, shown).map(|time| time.to_string());
     entry.height = Some(saturating_u32(shown.height));
@@ -285,25 +272,25 @@ fn party_names(evidence: &Evidence) -> BTreeMap<String, LocalText> {
 }
 
 /// Returns a subject's state from the file.
-fn subject_state(evidence: &Evidence, subject: &Subject) -> Option<systems::State> {
+pub fn subject_state(evidence: &Evidence, subject: &Subject) -> Option<State> {
     let shown = evidence.subjects.iter().find(|shown| shown.subject == *subject)?;
     let (_, state) = shown.present.as_ref()?;
-    systems::State::parse(state.bytes()).ok()
+    State::parse(state.bytes()).ok()
 }
 
 /// Returns a subject's name, or that of its product.
 fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
     let direct = subject_state(evidence, subject)?;
     let product = match &direct {
-        systems::State::Product(product) => return Some(product.name.clone()),
-        systems::State::Party(party) => return Some(party.name.clone()),
-        systems::State::Partner(partner) => return Some(partner.name.clone()),
-        systems::State::Lot(lot) => lot.links.iter().find(|link| link.as_str().starts_with("product:")),
-        systems::State::Serial(item) => item.links.iter().find(|link| link.as_str().starts_with("product:")),
+        State::Product(product) => return Some(product.name.clone()),
+        State::Party(party) => return Some(party.name.clone()),
+        State::Partner(partner) => return Some(partner.name.clone()),
+        State::Lot(lot) => lot.links.iter().find(|link| link.as_str().starts_with("product:")),
+        State::Serial(item) => item.links.iter().find(|link| link.as_str().starts_with("product:")),
         _ => None,
     }?;
     match subject_state(evidence, product)? {
-        systems::State::Product(product) => Some(product.name),
+        State::Product(product) => Some(product.name),
         _ => None,
     }
 }
@@ -351,5 +338,12 @@ fn recall_view(evidence: &Evidence, id: &str, open: &Value) -> RecallView {
             .and_then(|shown| witnessed_time(evidence, shown))
             .map(|time| time.to_string())
             .unwrap_or_default(),
+    }
+}
+
+fn ref_name(evidence: &Evidence, names: &BTreeMap<String, LocalText>, who: &PartyRef) -> Option<LocalText> {
+    match who {
+        PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
+        PartyRef::Partner(partner) => name_of(evidence, partner),
     }
 }

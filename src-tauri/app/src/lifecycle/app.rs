@@ -115,6 +115,11 @@ impl App {
         &self.folder
     }
 
+    /// Opens the data folder anew, as at start.
+    pub(super) fn stage_on_disk(&self) -> Result<Stage, UserError> {
+        startup::initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options)
+    }
+
     /// The anchors that Verify trusts.
     pub(crate) fn trust_store(&self) -> TrustStore<'_> {
         TrustStore {

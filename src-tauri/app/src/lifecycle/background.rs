@@ -84,7 +84,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
 
 /// Ticks to wait before reporting a double vote, by our position in the validator set.
 fn report_delay_ticks(workspace: &Workspace) -> Result<usize, UserError> {
-    let party = workspace.identity().party;
+    let party = workspace.party();
     let set = validators::current_validators(&workspace.node)?;
     let validators = set.validators();
     let position = validators.iter().position(|validator| validator.party == party);
@@ -97,7 +97,7 @@ fn register(workspace: &Workspace) -> Result<bool, UserError> {
     let Some(profile) = workspace.local_store.get(NAMESPACE, PROFILE)? else {
         return Ok(true);
     };
-    let party = workspace.identity().party;
+    let party = workspace.party();
     if workspace.node.entry(&Subject::party(&party))?.is_some() {
         workspace.local_store.delete(NAMESPACE, PROFILE)?;
         workspace.listeners.session_changed();
@@ -201,7 +201,7 @@ mod tests {
         .unwrap();
         call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
         let workspace = app.workspace().unwrap();
-        let party = Subject::party(&workspace.identity().party);
+        let party = Subject::party(&workspace.party());
         let started = Instant::now();
         while workspace.node.entry(&party).unwrap().is_none() {
             assert!(started.elapsed().as_secs() < 60, "it registers by itself");

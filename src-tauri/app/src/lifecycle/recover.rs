@@ -39,7 +39,7 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, Us
         return Err(UserError::new(ErrorCode::NotInTheSample));
     }
     let key = SecretKey::from_seed(&entered.seed);
-    let party = workspace.identity().party;
+    let party = workspace.party();
     if let Some((network, owner)) = entered.owner {
         if network != workspace.node.network() {
             return Err(UserError::new(ErrorCode::KeysKitOfAnotherNetwork)
@@ -101,7 +101,7 @@ fn reopen_with_new_keystore(
 ) -> Result<Arc<Workspace>, UserError> {
     let lock = session::key_lock(passphrase)?;
     let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
-    let party = locked.identity().party;
+    let party = locked.party();
     let current = validators::current_validators(&locked.node)?;
     let validators = current.validators().iter();
     let others = validators.filter(|one| one.party != party);

@@ -1,8 +1,8 @@
 //! Repairs the open ledger from the UI, as `sealroad repair` does from the CLI, and restarts it after a fork.
 
 use super::app::{App, Stage};
-use super::startup::initial_stage;
-use crate::api::{Fault, RepairResult};
+use super::storage::fault_reply;
+use crate::api::RepairResult;
 use crate::business::alliance::local_state;
 use crate::core::convert::saturating_u32;
 use crate::core::logging::logged;
@@ -45,10 +45,7 @@ fn while_closed<T>(
         // Not every OS can replace files that are still open.
         drop(std::mem::replace(&mut *stage, Stage::FirstRun));
         let result = logged(operation, work);
-        *stage = match initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options) {
-            Ok(opened) => opened,
-            Err(error) => Stage::Damaged(error),
-        };
+        *stage = app.stage_on_disk().unwrap_or_else(Stage::Damaged);
         result
     };
     app.listeners.session_changed();
@@ -72,17 +69,11 @@ fn run_repair(app: &App) -> Result<RepairResult, UserError> {
 }
 
 fn to_reply(report: &RepairReport) -> RepairResult {
-    let remaining = report.after.faults.iter().map(|fault| Fault {
-        file: fault.file.to_owned(),
-        height: fault.height.map(saturating_u32),
-        record: fault.record.map(|record| record.to_string()),
-        what: fault.description.clone(),
-    });
     RepairResult {
         clean: report.after.clean,
         height: saturating_u32(report.after.height),
         found: saturating_u32(report.before.len() as u64),
-        left: remaining.collect(),
+        left: report.after.faults.iter().map(fault_reply).collect(),
         given: saturating_u32(report.blocks_by_peer.values().sum()),
         begun_again: report.light_reset,
         votes_anew: report.votes_reset,

@@ -1,7 +1,7 @@
 //! Manages the session: first run, restoring, unlocking, the sample company, and the state shown in the status bar.
 
 use super::app::{App, Stage};
-use super::startup::{self, NewLedger, SAMPLE, initial_stage};
+use super::startup::{self, NewLedger, SAMPLE};
 use crate::api::{PinnedNetwork, Session};
 use crate::business::alliance::setup::{self, JoinAs};
 use crate::business::alliance::validators;
@@ -11,11 +11,12 @@ use crate::core::keys::ROOT;
 use crate::core::workspace::{Identity, LedgerFolder, Workspace};
 use crate::core::{drafts, settings};
 use crate::error::{ErrorCode, UserError};
-use crate::features::{sample, sign};
+use crate::features::{import, sample, sign};
 use crate::query::views;
 use crate::records::compose;
 use ledger::{Party, Subject};
 use node::{DataFolder, Invitation, KeyLock, KeyState, Keystore};
+use parking_lot::RwLockWriteGuard;
 use std::path::Path;
 use std::sync::Arc;
 use systems::Payload;
@@ -70,10 +71,7 @@ pub(crate) fn join_firm(
     let known = party.trim().parse();
     let party = known.map_err(|_| UserError::new(ErrorCode::KeysNotAFirm).at("party").with("value", party))?;
     {
-        let mut stage = app.stage.write();
-        if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new(ErrorCode::AlreadyFounded));
-        }
+        let mut stage = lock_first_run(app)?;
         join_by_invitation(app, &mut stage, lock, invitation, JoinAs::Existing(party))?;
     }
     notify_session_changed(app)
@@ -88,13 +86,10 @@ pub(crate) fn restore(app: &App, folder: &str) -> Result<Session, UserError> {
             .with("value", folder));
     }
     {
-        let mut stage = app.stage.write();
-        if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new(ErrorCode::AlreadyFounded));
-        }
+        let mut stage = lock_first_run(app)?;
         node::restore(backup, app.folder.path(), Some(&app.local_store))
             .map_err(|error| UserError::from(error).at("folder"))?;
-        *stage = initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options)?;
+        *stage = app.stage_on_disk()?;
     }
     notify_session_changed(app)
 }
@@ -109,10 +104,7 @@ pub(crate) fn set_up(
     let lock = key_lock(passphrase)?;
     let name = any_language(&profile.name).to_owned();
     {
-        let mut stage = app.stage.write();
-        if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new(ErrorCode::AlreadyFounded));
-        }
+        let mut stage = lock_first_run(app)?;
         compose::check_profile(&profile)?;
         if let Some(invitation) = invitation {
             join_by_invitation(app, &mut stage, lock, invitation, JoinAs::New(&profile))?;
@@ -172,7 +164,7 @@ pub(crate) fn reopen(
     workspace: Arc<Workspace>,
     work: impl FnOnce(&Workspace) -> Result<(), UserError>,
 ) -> Result<(), UserError> {
-    crate::features::import::stop_all(&workspace);
+    import::stop_all(&workspace);
     let keys = workspace
         .keys()
         .take()
@@ -195,8 +187,7 @@ pub(crate) fn reopen(
             done
         }
         Err(error) => {
-            *stage = initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options)
-                .unwrap_or_else(Stage::Damaged);
+            *stage = app.stage_on_disk().unwrap_or_else(Stage::Damaged);
             Err(error)
         }
     }
@@ -211,10 +202,7 @@ pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session, UserError> {
 /// Creates the sample company's ledger and replays its story up to today.
 pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
     {
-        let mut stage = app.stage.write();
-        if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new(ErrorCode::AlreadyFounded));
-        }
+        let mut stage = lock_first_run(app)?;
         let path = app.folder.path().join(SAMPLE);
         // Anything already there is left from an interrupted load.
         remove_folder(&path)?;
@@ -240,7 +228,7 @@ pub(crate) fn leave_sample(app: &App) -> Result<Session, UserError> {
             .sample_path()
             .ok_or_else(|| UserError::new(ErrorCode::NotTheSample))?
             .to_path_buf();
-        crate::features::import::stop_all(workspace);
+        import::stop_all(workspace);
         let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };
@@ -296,26 +284,9 @@ fn notify_session_changed(app: &App) -> Result<Session, UserError> {
 pub(crate) fn session(app: &App) -> Result<Session, UserError> {
     let settings = settings::read(&app.local_store)?;
     let mut session = Session {
-        stage: String::new(),
-        locked: false,
-        sample: false,
-        party: None,
-        party_view: None,
-        key_label: String::new(),
-        key: None,
-        key_standing: None,
-        shoes: Vec::new(),
-        network: None,
-        height: 0,
-        time: None,
-        validators: (0, 0),
-        shared: false,
-        unsent: 0,
-        drafts: 0,
-        simulated_clock: false,
         key_store: key_store(&app.folder).to_owned(),
         language: settings.language,
-        halted: None,
+        ..Session::default()
     };
     let workspace = match &*app.stage.read() {
         Stage::FirstRun => {
@@ -378,5 +349,14 @@ fn key_store(folder: &DataFolder) -> &'static str {
         KeyState::None => "none",
         KeyState::Locked => "file",
         KeyState::Keychain => "keychain",
+    }
+}
+
+/// Locks the stage for writing, provided that there is no ledger yet.
+fn lock_first_run(app: &App) -> Result<RwLockWriteGuard<'_, Stage>, UserError> {
+    let stage = app.stage.write();
+    match *stage {
+        Stage::FirstRun => Ok(stage),
+        _ => Err(UserError::new(ErrorCode::AlreadyFounded)),
     }
 }

@@ -32,31 +32,23 @@ pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck, User
 /// Finds the ledger's folder: the data folder itself, else the sample's. A folder with only leftover files of a ledger
 /// also counts.
 pub fn find_ledger_folder(data: &Path) -> Option<PathBuf> {
-    let holds = |folder: &PathBuf, names: &[&str]| names.iter().any(|name| folder.join(name).exists());
-    let (own, sample) = (data.to_path_buf(), data.join(startup::SAMPLE));
-    let folders = [own.clone(), sample.clone(), own, sample];
-    let traces: &[&str] = &["votes.db", "views.db", "keys.sealed"];
-    let names: [&[&str]; 4] = [&["ledger.db"], &["ledger.db"], traces, traces];
-    let found = folders
-        .into_iter()
-        .zip(names)
-        .find(|(folder, names)| holds(folder, names));
-    found.map(|(folder, _)| folder)
+    let folders = [data.to_path_buf(), data.join(startup::SAMPLE)];
+    let holding = |names: &[&str]| {
+        let found = folders
+            .iter()
+            .find(|folder| names.iter().any(|name| folder.join(name).exists()));
+        found.cloned()
+    };
+    holding(&["ledger.db"]).or_else(|| holding(&["votes.db", "views.db", "keys.sealed"]))
 }
 
 /// Builds the report that the API and `sealroad fsck --json` return.
 fn fsck_report(checked: node::FsckReport, key_faults: Vec<node::FsckFault>) -> Fsck {
-    let fault = |fault: node::FsckFault| Fault {
-        file: fault.file.to_owned(),
-        height: fault.height.map(saturating_u32),
-        record: fault.record.map(|record| record.to_string()),
-        what: fault.description,
-    };
     Fsck {
         clean: checked.clean && key_faults.is_empty(),
         height: saturating_u32(checked.height),
         root: checked.root.to_string(),
-        faults: checked.faults.into_iter().chain(key_faults).map(fault).collect(),
+        faults: checked.faults.iter().chain(&key_faults).map(fault_reply).collect(),
     }
 }
 
@@ -93,4 +85,13 @@ fn modified_time(data: &Metadata) -> Option<String> {
     data.modified()
         .ok()
         .map(|time| chrono::DateTime::<chrono::Utc>::from(time).to_rfc3339())
+}
+
+pub(super) fn fault_reply(fault: &node::FsckFault) -> Fault {
+    Fault {
+        file: fault.file.to_owned(),
+        height: fault.height.map(saturating_u32),
+        record: fault.record.map(|record| record.to_string()),
+        what: fault.description.clone(),
+    }
 }

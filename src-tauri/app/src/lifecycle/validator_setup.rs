@@ -40,7 +40,7 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<(), UserError> {
             return Err(UserError::new(ErrorCode::OpenAlready));
         }
         ensure_not_halted(&workspace)?;
-        let party = workspace.identity().party;
+        let party = workspace.party();
         app.local_store.put(NAMESPACE, PARTY, &json!(party.to_string()))?;
         let descriptor = create_descriptor(&workspace, workspace.node.genesis().name(), at)?;
         ensure_port_free(listen_address(&descriptor, app.node_options.port)?)?;

@@ -1,5 +1,6 @@
 //! The final checks of the story: on every validator, in the evidence, and in the files on disk.
 
+use app::features::verify::subject_state;
 use app::{ErrorCode, UserError};
 use ledger::{Evidence, Subject, Time, Trust, Verdict};
 use node::Node;
@@ -65,7 +66,9 @@ pub(super) fn check_penalty<'a>(
         let (owed, bytes) = evaluate_clauses(&entry.state, time).ok_or_else(|| unknown_subject_error(contract))?;
         if at == 0 {
             let report = ledger::verify(evidence, &Trust::Expect(node.anchor()), None);
-            let shown = state_in_evidence(evidence, contract).and_then(|state| evaluate_clauses(&state, time));
+            let shown = Evidence::parse(evidence)
+                .ok()
+                .and_then(|file| evaluate_clauses(&subject_state(&file, contract)?, time));
             checks.evidence = report.verdict() == Verdict::Accepted && shown == Some((owed.clone(), bytes.clone()));
             checks.owed = owed;
         }
@@ -73,13 +76,6 @@ pub(super) fn check_penalty<'a>(
     }
     checks.equal = found.len() == 1;
     Ok(())
-}
-
-/// The state of a subject as an evidence file shows it.
-fn state_in_evidence(file: &[u8], subject: &Subject) -> Option<State> {
-    let evidence = Evidence::parse(file).ok()?;
-    let shown = evidence.subjects.iter().find(|shown| shown.subject == *subject)?;
-    State::parse(shown.present.as_ref()?.1.bytes()).ok()
 }
 
 /// Replays all records and compares the resulting states with the stored ones.

@@ -10,7 +10,7 @@ use systems::{Payload, logistics, marketplace, supply_chain};
 
 /// The confirming payload for each outbox record that awaits our confirmation.
 pub(crate) fn pending_confirmations(workspace: &Workspace) -> Result<BTreeMap<Hash, Payload>, UserError> {
-    let us = workspace.identity().party;
+    let us = workspace.party();
     let awaited = workspace.node.awaited_confirmations()?.into_iter();
     let ours = awaited.filter(|(_, awaited)| awaited.party == us);
     let confirmed = ours.map(|(record, awaited)| (record, confirmation_payload(record, awaited)));

@@ -98,7 +98,7 @@ pub(crate) fn add_contact(workspace: &Workspace, card: &str) -> Result<(), UserE
             .at("card")
             .with("expected", workspace.node.genesis().name()));
     }
-    if card.party == workspace.identity().party || card.node == *network.key() {
+    if card.party == workspace.party() || card.node == *network.key() {
         return Err(UserError::new(ErrorCode::DeskOwnCard).at("card"));
     }
     let known = contact_cards(workspace)?;
@@ -231,7 +231,7 @@ fn own_card(workspace: &Workspace) -> Result<Option<ContactCard>, UserError> {
     let Some(network) = workspace.network() else {
         return Ok(None);
     };
-    let party = workspace.identity().party;
+    let party = workspace.party();
     Ok(Some(ContactCard {
         addresses: public_address(workspace).map(Address::from).into_iter().collect(),
         form: CardVersion::One,
@@ -265,7 +265,7 @@ impl<'a> PageContext<'a> {
         let refused = exchanges.into_values().flat_map(|exchange| exchange.refused);
         let pending = PendingView::new(workspace);
         Ok(Self {
-            own_party: workspace.identity().party,
+            own_party: workspace.party(),
             contact_cards: contact_cards(workspace)?,
             held: workspace.node.peer_copies()?,
             outbox: pending.outbox()?.to_vec(),

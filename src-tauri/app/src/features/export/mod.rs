@@ -10,11 +10,13 @@ pub(crate) use disclosure::DisclosureScan;
 
 use crate::api::{ExportReply, GeneratedFile};
 use crate::business::customs;
+use crate::business::supply_chain::epcis;
 use crate::core::convert::{encode_base64, parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, UserError};
 use crate::query::evidence::{build, verify_subject};
 use crate::query::timeline::{self, DecodedRecord};
+use crate::query::trace;
 use crate::records::private;
 use crate::records::subjects::display_subject;
 use ledger::{Hash, Opening, Subject};
@@ -104,13 +106,11 @@ fn build_file(
         ("epcis", Some(subject), None) => {
             let subject = parse_subject(&subject)?;
             verify_subject(workspace, &subject)?;
-            let text =
-                crate::business::supply_chain::epcis::document(workspace, &related_records(workspace, &subject)?)?;
+            let text = epcis::document(workspace, &related_records(workspace, &subject)?)?;
             (file_name(&subject, "epcis.json"), text.into_bytes())
         }
         ("epcis", None, Some(record)) => {
-            let text =
-                crate::business::supply_chain::epcis::document(workspace, &[verified_record(workspace, &record)?])?;
+            let text = epcis::document(workspace, &[verified_record(workspace, &record)?])?;
             (short_name(&record, "epcis.json"), text.into_bytes())
         }
         ("credential", None, Some(record)) => {
@@ -205,9 +205,9 @@ fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserEr
 
 /// The records of a subject, its source goods and its shipments, oldest first and deduplicated.
 fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>, UserError> {
-    let mut subjects = crate::query::trace::origins(workspace, subject)?;
+    let mut subjects = trace::origins(workspace, subject)?;
     subjects.push(subject.clone());
-    subjects.extend(crate::query::trace::shipments(workspace, subject)?);
+    subjects.extend(trace::shipments(workspace, subject)?);
     let mut seen = BTreeSet::new();
     let mut records = Vec::new();
     for subject in subjects {

@@ -101,7 +101,7 @@ fn source_list(
     records.sort_by_key(|entry| entry.at);
     let genesis = workspace.node.genesis();
     Ok(DocumentSource {
-        by: names::party_name(workspace, &workspace.identity().party)?,
+        by: names::party_name(workspace, &workspace.party())?,
         subject: subject.clone(),
         record: pdf_data.record,
         network: genesis.name().to_owned(),

@@ -65,7 +65,7 @@ pub(super) fn read(bytes: &[u8]) -> ParsedDocument {
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has
 /// the same hash as the event it retracts.
 pub(super) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>) -> Result<Vec<ValidRow>, UserError> {
-    let (party, pending) = (workspace.identity().party, PendingView::new(workspace));
+    let (party, pending) = (workspace.party(), PendingView::new(workspace));
     let is_declaration =
         |payload: &Payload| matches!(payload, Payload::EventCaptured(event) if captured::declares_error(event));
     // Whether each event seen so far is still unretracted.

@@ -44,7 +44,7 @@ pub(super) fn reconcile(
     language: Language,
     report: &mut ImportReport,
 ) -> Result<(Vec<ValidRow>, Vec<ExistingRow>), UserError> {
-    let (party, pending) = (workspace.identity().party, PendingView::new(workspace));
+    let (party, pending) = (workspace.party(), PendingView::new(workspace));
     let directory = match rows.iter().any(|row| !row.partners.is_empty()) {
         true => PartnerDirectory::load(workspace, language)?,
         false => PartnerDirectory::default(),
@@ -155,7 +155,7 @@ impl Reconciler<'_> {
             row.warnings.retain(|warning| warning.field != "mode");
             // A conflict may have left the stored firm in place.
             let firms = plan_of(&amendment).map(|plan| [&plan.consignor, &plan.consignee]);
-            let party = self.workspace.identity().party;
+            let party = self.workspace.party();
             row.partners.retain(|partner| {
                 let who = Subject::owned("partner", &party, &partner.number).map(PartyRef::Partner);
                 who.is_ok_and(|who| firms.is_some_and(|firms| firms.contains(&&who)))

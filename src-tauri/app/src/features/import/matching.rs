@@ -33,7 +33,7 @@ pub(super) struct PartnerDirectory {
 
 impl PartnerDirectory {
     pub(super) fn load(workspace: &Workspace, language: Language) -> Result<Self, UserError> {
-        let us = workspace.identity().party;
+        let us = workspace.party();
         let query = RowQuery {
             type_filter: vec!["party".to_owned(), "partner".to_owned()],
             limit: u32::MAX,

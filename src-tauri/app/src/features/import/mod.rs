@@ -435,7 +435,7 @@ fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>, UserE
 
 /// The importing party, which must be registered, and today's date.
 fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
-    let party = workspace.identity().party;
+    let party = workspace.party();
     let view = views::party_view(workspace, &Subject::party(&party))?;
     view.ok_or_else(|| UserError::new(ErrorCode::SharedNotRegistered))?;
     let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();

@@ -65,7 +65,7 @@ pub(super) fn values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportV
 
 /// Gives each firm its name and country: as stored, or as this import will store them.
 fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [ImportRow]) -> Result<(), UserError> {
-    let party = workspace.identity().party;
+    let party = workspace.party();
     let mut known: BTreeMap<String, (LocalText, String)> = BTreeMap::new();
     for partner in plan.partners.iter().filter_map(systems::Payload::partner) {
         if let Ok(subject) = Subject::owned("partner", &party, &partner.number) {

@@ -40,7 +40,7 @@ pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPr
 }
 
 fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview, UserError> {
-    let us = workspace.identity().party;
+    let us = workspace.party();
     let mut lines = Vec::with_capacity(source.rows.len());
     for row in &source.rows {
         let old = parse_subject(&row.subject)?;
