@@ -10,7 +10,7 @@ use crate::core::convert::{check_limit, decode_base64, parse_language, parse_tim
 use crate::core::logging::logged;
 use crate::core::workspace::Workspace;
 use crate::core::{backup, drafts, settings};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::export::{self, pdf};
 use crate::features::{
     detail, direct_exchange, home, import, ledger_pages, migrate, record_effects, review, search, trusted_networks,
@@ -36,11 +36,11 @@ impl App {
 }
 
 /// Logs only the tag and the error code: arguments, replies and error values may hold secrets.
-fn parse_and_dispatch(app: &App, request: Value) -> Result<Value, UserError> {
+fn parse_and_dispatch(app: &App, request: Value) -> Result<Value> {
     let tag = request["call"].as_str().unwrap_or_default().to_owned();
     let call: Call = serde_json::from_value(request).map_err(|error| {
         tracing::warn!("malformed call");
-        UserError::new(ErrorCode::BadCall).with("what", error)
+        ErrorCode::BadCall.with("what", error)
     })?;
     let started = Instant::now();
     let reply = dispatch(app, call);
@@ -52,22 +52,19 @@ fn parse_and_dispatch(app: &App, request: Value) -> Result<Value, UserError> {
     reply
 }
 
-fn json(reply: impl Serialize) -> Result<Value, UserError> {
-    serde_json::to_value(reply).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
+fn json(reply: impl Serialize) -> Result<Value> {
+    serde_json::to_value(reply).map_err(UserError::bad_reply)
 }
 
 /// Changes something on the direct exchange page and returns the new page.
-fn update_direct_exchange(
-    app: &App,
-    change: impl FnOnce(&Workspace) -> Result<(), UserError>,
-) -> Result<Value, UserError> {
+fn update_direct_exchange(app: &App, change: impl FnOnce(&Workspace) -> Result<()>) -> Result<Value> {
     let workspace = app.workspace()?;
     change(&workspace)?;
     json(direct_exchange::page(&workspace)?)
 }
 
 #[expect(clippy::too_many_lines, reason = "one exhaustive match, an arm a call")]
-fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
+fn dispatch(app: &App, call: Call) -> Result<Value> {
     let workspace = || app.workspace();
     match call {
         Call::Session {} => json(session::session(app)?),

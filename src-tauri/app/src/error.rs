@@ -291,7 +291,7 @@ impl UserError {
     /// A value that could not be converted to or from JSON.
     #[must_use]
     pub fn bad_reply(error: impl ToString) -> Self {
-        Self::new(ErrorCode::BadReply).with("what", error)
+        ErrorCode::BadReply.with("what", error)
     }
 
     /// The localised message.

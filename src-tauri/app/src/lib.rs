@@ -27,6 +27,6 @@ mod testing;
 mod tests;
 
 pub use crate::core::listeners::Listener;
-pub use error::{ErrorCode, UserError};
+pub use error::{ErrorCode, Result, UserError};
 pub use i18n::Language;
 pub use lifecycle::app::{App, Options, default_folder};

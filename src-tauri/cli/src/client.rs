@@ -3,7 +3,7 @@
 
 use super::{CliContext, file_error};
 use app::business::alliance::connect;
-use app::{App, ErrorCode, Options, UserError};
+use app::{App, ErrorCode, Options, Result, UserError};
 use node::{DataFolder, Invitation, KeyLock};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -36,7 +36,7 @@ pub(super) enum Client {
 
 impl Client {
     /// Opens the folder, or finds the instance that uses it.
-    pub(super) fn open(context: &CliContext) -> Result<Self, UserError> {
+    pub(super) fn open(context: &CliContext) -> Result<Self> {
         let folder = context.folder()?;
         match App::open(Options {
             data: Some(folder.clone()),
@@ -56,7 +56,7 @@ impl Client {
     }
 
     /// Makes one call.
-    pub(super) fn call(&self, request: Value) -> Result<Value, UserError> {
+    pub(super) fn call(&self, request: Value) -> Result<Value> {
         let reply = match self {
             Self::Local(app) => app.call(request),
             Self::Remote { url, token } => call_remote(url, token, &request, None)?,
@@ -66,7 +66,7 @@ impl Client {
 
     /// Unlocks the ledger, or creates it if there is none and `create` is set. Returns true if it was created with a
     /// generated passphrase stored in the folder.
-    pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool, UserError> {
+    pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool> {
         let session = self.request("session")?;
         let folder = context.folder()?;
         match session["stage"].as_str() {
@@ -82,7 +82,7 @@ impl Client {
     }
 
     /// Opens a client for commands that only read: there must be a ledger, but its keys may stay locked.
-    pub(super) fn open_readable(context: &CliContext) -> Result<Self, UserError> {
+    pub(super) fn open_readable(context: &CliContext) -> Result<Self> {
         let client = Self::open(context)?;
         if client.request("session")?["stage"] == "first-run" {
             return Err(UserError::new(ErrorCode::FirstRun));
@@ -91,24 +91,24 @@ impl Client {
     }
 
     /// Opens a client for commands that sign: there must be a ledger, and its keys are unlocked.
-    pub(super) fn open_unlocked(context: &CliContext) -> Result<Self, UserError> {
+    pub(super) fn open_unlocked(context: &CliContext) -> Result<Self> {
         let client = Self::open(context)?;
         client.ensure_ready(context, false)?;
         Ok(client)
     }
 
     /// Makes a call that has no arguments.
-    pub(super) fn request(&self, name: &str) -> Result<Value, UserError> {
+    pub(super) fn request(&self, name: &str) -> Result<Value> {
         self.call(json!({ "call": name }))
     }
 
     /// Makes a call and deserialises the reply.
-    pub(super) fn call_as<T: DeserializeOwned>(&self, request: Value) -> Result<T, UserError> {
+    pub(super) fn call_as<T: DeserializeOwned>(&self, request: Value) -> Result<T> {
         serde_json::from_value(self.call(request)?).map_err(UserError::bad_reply)
     }
 
     /// Creates a ledger with a placeholder profile, which can be changed later.
-    fn create_ledger(&self, context: &CliContext, folder: &Path) -> Result<bool, UserError> {
+    fn create_ledger(&self, context: &CliContext, folder: &Path) -> Result<bool> {
         let supplied = supplied_passphrase(context)?;
         let is_generated = supplied.is_none();
         let passphrase = supplied.map_or_else(|| load_or_generate_passphrase(&folder.join(PASSPHRASE_FILE)), Ok)?;
@@ -124,7 +124,7 @@ impl Client {
 }
 
 /// Unlocks without prompting, if the passphrase is available.
-pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<(), UserError> {
+pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<()> {
     let known = known_passphrase(context, app.folder().path())?;
     let session = app.call(json!({ "call": "session" })).unwrap_or_default();
     if let (Some(passphrase), Some("locked")) = (known, session["stage"].as_str()) {
@@ -136,7 +136,7 @@ pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<(), Use
 }
 
 /// The passphrase, if it was supplied or is stored in the folder.
-fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String>, UserError> {
+fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String>> {
     let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
     Ok(supplied_passphrase(context)?
         .or_else(stored)
@@ -144,7 +144,7 @@ fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String
 }
 
 /// Recreates a lost ledger from its remaining invitation and keys, so that it can sync from the other nodes.
-pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<(), UserError> {
+pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<()> {
     let path = context.folder()?;
     if path.join("ledger.db").exists() || !path.exists() {
         return Ok(());
@@ -162,7 +162,7 @@ pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<(), UserError
 }
 
 /// The passphrase from `--passphrase-file`, else from the environment.
-pub(super) fn supplied_passphrase(context: &CliContext) -> Result<Option<String>, UserError> {
+pub(super) fn supplied_passphrase(context: &CliContext) -> Result<Option<String>> {
     let Some(path) = &context.passphrase_file else {
         return Ok(std::env::var(PASSPHRASE_ENV).ok());
     };
@@ -171,12 +171,12 @@ pub(super) fn supplied_passphrase(context: &CliContext) -> Result<Option<String>
 }
 
 /// The lock for new keys in a folder: the supplied passphrase, else one stored next to them.
-pub(super) fn new_key_lock(context: &CliContext, folder: &Path) -> Result<KeyLock, UserError> {
+pub(super) fn new_key_lock(context: &CliContext, folder: &Path) -> Result<KeyLock> {
     Ok(KeyLock::Passphrase(new_passphrase(context, folder)?))
 }
 
 /// Like [`new_key_lock`], but returns the passphrase. Prints the location of a newly generated one.
-pub(super) fn new_passphrase(context: &CliContext, folder: &Path) -> Result<String, UserError> {
+pub(super) fn new_passphrase(context: &CliContext, folder: &Path) -> Result<String> {
     if let Some(passphrase) = supplied_passphrase(context)? {
         return Ok(passphrase);
     }
@@ -191,7 +191,7 @@ pub(super) fn new_passphrase(context: &CliContext, folder: &Path) -> Result<Stri
 }
 
 /// The passphrase as supplied, else from the CLI's passphrase file, else from a prompt.
-fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String, UserError> {
+fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String> {
     if let Some(passphrase) = supplied_passphrase(context)? {
         return Ok(passphrase);
     }
@@ -211,7 +211,7 @@ fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String, User
 }
 
 /// Reads the passphrase file left by an interrupted set-up, or generates and stores a new passphrase.
-fn load_or_generate_passphrase(path: &Path) -> Result<String, UserError> {
+fn load_or_generate_passphrase(path: &Path) -> Result<String> {
     let failed = |error: std::io::Error| UserError::file(path, &error);
     match std::fs::read_to_string(path) {
         Ok(stored) if stored.trim().chars().count() >= MIN_PASSPHRASE_CHARS => return Ok(stored.trim().to_owned()),
@@ -237,17 +237,12 @@ fn load_or_generate_passphrase(path: &Path) -> Result<String, UserError> {
 }
 
 /// Sends a call to a running instance over its loopback address.
-fn call_remote(
-    url: &str,
-    token: &str,
-    request: &Value,
-    timeout: Option<Duration>,
-) -> Result<Result<Value, Value>, UserError> {
-    let failed = |error: reqwest::Error| UserError::new(ErrorCode::InstanceSilent).with("what", error);
+fn call_remote(url: &str, token: &str, request: &Value, timeout: Option<Duration>) -> Result<Result<Value, Value>> {
+    let failed = |error: reqwest::Error| ErrorCode::InstanceSilent.with("what", error);
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
-        .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
+        .map_err(|error| ErrorCode::NoThread.with("what", error))?;
     runtime.block_on(async {
         // Building a client needs the node's crypto provider, even without TLS.
         node::transport::install_crypto_provider();

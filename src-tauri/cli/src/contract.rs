@@ -3,7 +3,7 @@
 use super::governance::{list, text};
 use super::{CliContext, maintenance, print_json};
 use crate::output::outln;
-use app::UserError;
+use app::Result;
 use clap::Subcommand;
 use serde_json::{Value, json};
 
@@ -25,7 +25,7 @@ pub(super) enum ContractCommand {
 }
 
 /// Runs a contract subcommand.
-pub(super) fn run(context: &CliContext, command: &ContractCommand) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, command: &ContractCommand) -> Result<u8> {
     let ContractCommand::Replay { id, height, json } = command;
     let (client, _copy) = maintenance::open_existing(context)?;
     let replay = client.call(json!({ "call": "contract-replay", "contract": id, "height": height }))?;

@@ -4,7 +4,7 @@ use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::outln;
 use app::api::{CreditPage, CreditReport, CreditRole};
 use app::core::convert::in_language;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result};
 use clap::Subcommand;
 use ledger::Party;
 use serde_json::{Value, json};
@@ -31,14 +31,14 @@ pub(super) enum CreditCommand {
 }
 
 /// Runs a credit subcommand.
-pub(super) fn run(context: &CliContext, command: &CreditCommand) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, command: &CreditCommand) -> Result<u8> {
     match command {
         CreditCommand::Score { party, json } => print_score(context, party, *json),
         CreditCommand::Rank { file } => print_ranking(file),
     }
 }
 
-fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8, UserError> {
+fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let page: CreditPage = client.call_as(json!({ "call": "credit", "about": party.to_string() }))?;
     if page.missing > 0 {
@@ -80,10 +80,10 @@ fn print_role(context: &CliContext, code: &str, role: &CreditRole) {
 
 /// The output has a header row: scripts that read by name need it, and those that read by position see only an extra
 /// party called `party`.
-fn print_ranking(file: &Path) -> Result<u8, UserError> {
+fn print_ranking(file: &Path) -> Result<u8> {
     let bytes = read_file(file)?;
     let text = String::from_utf8_lossy(&bytes);
-    let ratings = rank::read(&text).map_err(|bad| UserError::new(ErrorCode::RatingsLine).with("line", bad.line))?;
+    let ratings = rank::read(&text).map_err(|bad| ErrorCode::RatingsLine.with("line", bad.line))?;
     let mut table = "party,score".to_owned();
     for (party, score) in rank::rank(&ratings) {
         let (sign, size) = (if score < 0 { "-" } else { "" }, score.unsigned_abs());

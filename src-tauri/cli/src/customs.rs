@@ -4,9 +4,9 @@
 use super::governance::{list, text};
 use super::{CliContext, file_error, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
-use app::UserError;
 use app::core::convert::{decode_base64, in_language};
 use app::reference::tariff;
+use app::{Result, UserError};
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -73,7 +73,7 @@ struct FindingOutput {
 }
 
 /// Runs a customs subcommand.
-pub(super) fn run(context: &CliContext, command: &CustomsCommand) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, command: &CustomsCommand) -> Result<u8> {
     match command {
         CustomsCommand::Check {
             papers: documents,
@@ -83,7 +83,7 @@ pub(super) fn run(context: &CliContext, command: &CustomsCommand) -> Result<u8, 
     }
 }
 
-fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u8, UserError> {
+fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u8> {
     let filing = match documents {
         [one] => one.to_str().filter(|id| id.starts_with("filing:")),
         _ => None,
@@ -106,7 +106,7 @@ fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u
 }
 
 /// The inconsistencies between a declaration and the ledger, as the officer's screen shows them.
-fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>, UserError> {
+fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let cases: Vec<Value> = client.call_as(json!({ "call": "customs-check", "typed": null, "filing": id }))?;
     let findings = cases.iter().flat_map(|case| list(case, "findings"));
@@ -123,11 +123,11 @@ fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>, Us
     Ok(found.collect())
 }
 
-fn check_files(context: &CliContext, paths: &[PathBuf]) -> Result<Vec<FindingOutput>, UserError> {
+fn check_files(context: &CliContext, paths: &[PathBuf]) -> Result<Vec<FindingOutput>> {
     let files = paths
         .iter()
         .map(|path| Ok((path.display().to_string(), read_file(path)?)));
-    let files = files.collect::<Result<Vec<(String, Vec<u8>)>, UserError>>()?;
+    let files = files.collect::<Result<Vec<(String, Vec<u8>)>>>()?;
     let named: Vec<(&str, &[u8])> = files
         .iter()
         .map(|(name, bytes)| (name.as_str(), bytes.as_slice()))
@@ -175,7 +175,7 @@ fn format_finding(context: &CliContext, deviation: FormatError) -> FindingOutput
     }
 }
 
-fn look_up_tariff(context: &CliContext, query: &str, as_json: bool) -> Result<u8, UserError> {
+fn look_up_tariff(context: &CliContext, query: &str, as_json: bool) -> Result<u8> {
     let lines = tariff::search(query, context.language, MAX_TARIFF_LINES);
     if as_json {
         print_json(&lines)?;
@@ -194,7 +194,7 @@ fn look_up_tariff(context: &CliContext, query: &str, as_json: bool) -> Result<u8
 }
 
 /// Runs `sealroad ceb export`.
-pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8, UserError> {
+pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8> {
     let CebCommand::Export(export) = command;
     let provided = export.particulars.as_deref().map(read_particulars).transpose()?;
     let (client, _copy) = maintenance::open_existing(context)?;
@@ -223,6 +223,6 @@ pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8, 
     Ok(1)
 }
 
-fn read_particulars(path: &Path) -> Result<Value, UserError> {
+fn read_particulars(path: &Path) -> Result<Value> {
     serde_json::from_slice(&read_file(path)?).map_err(|error| file_error(path.display(), error))
 }

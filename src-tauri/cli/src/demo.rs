@@ -6,14 +6,14 @@ use app::core::convert::any_language;
 use app::features::sample;
 use app::query::names;
 use app::records::subjects::written_subjects;
-use app::{App, ErrorCode, Options, UserError};
+use app::{App, ErrorCode, Options, Result, UserError};
 use ledger::{Subject, Trust, Verdict};
 use serde_json::{Value, json};
 use std::path::Path;
 use systems::Payload;
 
 /// Plays the journey and writes `evidence.json` and `anchor.json`.
-pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8> {
     std::fs::create_dir_all(out).map_err(|error| UserError::file(out, &error))?;
     let (folder, _temporary) = match &context.data {
         Some(folder) => (folder.clone(), None),
@@ -46,13 +46,13 @@ pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8, Us
     Ok(if report.verdict() == Verdict::Accepted { 0 } else { 1 })
 }
 
-fn call(app: &App, request: Value) -> Result<Value, UserError> {
+fn call(app: &App, request: Value) -> Result<Value> {
     app.call(request)
         .map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::BadReply)))
 }
 
 /// Prints the records before today, one per line.
-fn print_history(context: &CliContext, app: &App) -> Result<(), UserError> {
+fn print_history(context: &CliContext, app: &App) -> Result<()> {
     let firm = app.workspace()?;
     let (mut stored, _) = firm.node.records_between(None, None, None, 0, 500)?;
     stored.reverse();
@@ -95,7 +95,7 @@ pub(super) fn subject_number(subject: &Subject) -> String {
 
 /// Runs the sample's guided tour up to delivery, reviewing and signing each step as its party. `sealroad story` covers
 /// the later steps.
-fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<(), UserError> {
+fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<()> {
     let mut delivered = false;
     while let Some(next) = sample::next_step(&*app.workspace()?)?.filter(|_| !delivered) {
         delivered = matches!(next.payload, Payload::Delivered(_));

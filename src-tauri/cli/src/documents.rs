@@ -5,7 +5,7 @@ use super::governance::{list, text};
 use super::network::AsJson;
 use super::{CliContext, absolute_path, maintenance, print_json};
 use crate::output::outln;
-use app::UserError;
+use app::Result;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -35,14 +35,14 @@ pub(super) struct SaveArgs {
 }
 
 /// Runs a document subcommand.
-pub(super) fn run(context: &CliContext, command: &DocumentsCommand) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, command: &DocumentsCommand) -> Result<u8> {
     match command {
         DocumentsCommand::List(AsJson { json }) => print_list(context, *json),
         DocumentsCommand::Save(save) => save_copy(context, save),
     }
 }
 
-fn print_list(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
+fn print_list(context: &CliContext, as_json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let page = client.request("documents")?;
     if as_json {
@@ -70,7 +70,7 @@ fn number(line: &Value, name: &str) -> String {
     line[name].as_u64().unwrap_or_default().to_string()
 }
 
-fn save_copy(context: &CliContext, save: &SaveArgs) -> Result<u8, UserError> {
+fn save_copy(context: &CliContext, save: &SaveArgs) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     if let Client::Local(app) = &client {
         client::unlock_if_known(context, app)?;

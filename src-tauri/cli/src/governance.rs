@@ -4,7 +4,7 @@ use super::client::Client;
 use super::{CliContext, maintenance, print_json, print_output, read_file};
 use crate::output::outln;
 use app::business::alliance::local_state::parse_validator_file;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use clap::Args;
 use serde_json::{Map, Value, json};
 use std::path::PathBuf;
@@ -54,7 +54,7 @@ pub(super) struct ValidatorChangeArgs {
 }
 
 /// Prints our own party.
-pub(super) fn print_party(context: &CliContext) -> Result<u8, UserError> {
+pub(super) fn print_party(context: &CliContext) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let session = client.request("session")?;
     outln!("{}", text(&session, "party"));
@@ -62,14 +62,14 @@ pub(super) fn print_party(context: &CliContext) -> Result<u8, UserError> {
 }
 
 /// Prints the ledger's height, its validators and which of them are reachable.
-pub(super) fn status(context: &CliContext, json: bool) -> Result<u8, UserError> {
+pub(super) fn status(context: &CliContext, json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let page = client.request("network")?;
     print_output(&page, json, |page| print_status(context, page))
 }
 
 /// Approves the newest rule set for our validator and prints the upgrade's progress.
-pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8, UserError> {
+pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let page = client.request("approve-rules")?;
     match json {
@@ -214,14 +214,14 @@ fn format_counts(codes: &Map<String, Value>) -> String {
 }
 
 /// Votes on a party's membership and prints the vote's status.
-pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, membership: &str) -> Result<u8, UserError> {
+pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, membership: &str) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let body = json!({ "party": member.party, "standing": membership, "reason": member.reason });
     let receipt = submit(&client, json!({ "kind": "alliance.member-voted.1", "body": body }))?;
     print_receipt(context, &receipt, member.json)
 }
 
-pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8, UserError> {
+pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8> {
     let code = if text(receipt, "status") == "confirmed" {
         "terminal.vote-confirmed"
     } else {
@@ -233,7 +233,7 @@ pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool
 }
 
 /// Proposes a validator set change, or votes on a proposal.
-pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeArgs) -> Result<u8, UserError> {
+pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeArgs) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let payload = match change.vote.as_slice() {
         [proposal, choice] => {
@@ -241,7 +241,7 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
                 "yes" => true,
                 "no" => false,
                 _ => {
-                    return Err(UserError::new(ErrorCode::UnknownChoice)
+                    return Err(ErrorCode::UnknownChoice
                         .with("value", choice)
                         .with("expected", "yes, no"));
                 }
@@ -257,14 +257,14 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
     print_receipt(context, &receipt, change.json)
 }
 
-fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Value>, UserError> {
+fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Value>> {
     let page = client.request("network")?;
-    let operator = |key: &str| -> Result<Value, UserError> {
+    let operator = |key: &str| -> Result<Value> {
         let found = list(&page, "validators").find(|validator| text(validator, "key") == key);
         let party = found.and_then(|validator| validator.get("party")).cloned();
-        party.ok_or_else(|| UserError::new(ErrorCode::AllianceValidatorUnknown).with("value", key))
+        party.ok_or_else(|| ErrorCode::AllianceValidatorUnknown.with("value", key))
     };
-    let bad = |text: &str| UserError::new(ErrorCode::BadWeight).with("value", text);
+    let bad = |text: &str| ErrorCode::BadWeight.with("value", text);
     let number = |text: &str| text.parse::<u64>().map_err(|_| bad(text));
     let mut changes = Vec::new();
     let mut added = 1;
@@ -292,7 +292,7 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
 }
 
 /// Reviews and signs a payload and waits briefly for confirmation. Returns the record id and its status.
-pub(super) fn submit(client: &Client, payload: Value) -> Result<Value, UserError> {
+pub(super) fn submit(client: &Client, payload: Value) -> Result<Value> {
     let until = Instant::now() + DECISION_TIMEOUT;
     // An operator registers automatically when its validator first joins the others; it cannot vote before that.
     while Instant::now() < until && client.request("session")?["party_view"].is_null() {
@@ -303,7 +303,7 @@ pub(super) fn submit(client: &Client, payload: Value) -> Result<Value, UserError
 }
 
 /// Signs a review unless it has problems, and waits briefly for confirmation.
-pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value, UserError> {
+pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value> {
     if let Some(problem) = list(review, "problems").next() {
         return Err(serde_json::from_value(problem.clone()).unwrap_or_else(UserError::bad_reply));
     }

@@ -7,7 +7,7 @@ use crate::output::outln;
 use app::api::ImportOptions;
 use app::core::convert::{decode_base64, encode_base64};
 use app::lifecycle::storage;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use clap::Args;
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -93,7 +93,7 @@ pub(super) struct TemplateArgs {
 }
 
 /// Writes an empty workbook to fill in and import; needs no ledger.
-pub(super) fn template(context: &CliContext, template: &TemplateArgs) -> Result<u8, UserError> {
+pub(super) fn template(context: &CliContext, template: &TemplateArgs) -> Result<u8> {
     context.save(
         &template.out,
         &app::features::import::template::bytes(&template.kind, context.language)?,
@@ -124,7 +124,7 @@ pub(super) struct ExportArgs {
 }
 
 /// Imports a file. A dry run in a folder without a ledger uses a temporary one and creates none.
-pub(super) fn import(context: &CliContext, import: &ImportArgs) -> Result<u8, UserError> {
+pub(super) fn import(context: &CliContext, import: &ImportArgs) -> Result<u8> {
     if !import.dry_run || storage::find_ledger_folder(&context.folder()?).is_some() {
         return import_into(context, import, true);
     }
@@ -137,11 +137,11 @@ pub(super) fn import(context: &CliContext, import: &ImportArgs) -> Result<u8, Us
     import_into(&temp_context, import, false)
 }
 
-fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) -> Result<u8, UserError> {
+fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) -> Result<u8> {
     let bytes = read_file(&import.file)?;
     let mapping: Option<Value> = match &import.mapping {
         Some(path) => {
-            let bad = |error: serde_json::Error| UserError::new(ErrorCode::ImportBadMapping).with("what", error);
+            let bad = |error: serde_json::Error| ErrorCode::ImportBadMapping.with("what", error);
             Some(serde_json::from_slice(&read_file(path)?).map_err(bad)?)
         }
         None => None,
@@ -188,15 +188,15 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
 }
 
 /// Fails if the ledger is halted, because the signed records are then still in the outbox.
-fn ensure_not_halted(client: &Client) -> Result<(), UserError> {
+fn ensure_not_halted(client: &Client) -> Result<()> {
     let session = client.request("session")?;
     match session["halted"].as_str() {
-        Some(halt) => Err(UserError::new(ErrorCode::ImportUnconfirmed).with("halt", halt)),
+        Some(halt) => Err(ErrorCode::ImportUnconfirmed.with("halt", halt)),
         None => Ok(()),
     }
 }
 
-fn run_import(client: &Client, id: &str) -> Result<Value, UserError> {
+fn run_import(client: &Client, id: &str) -> Result<Value> {
     client.call(json!({ "call": "import-start", "import": id, "mapping": null, "mended": [] }))?;
     loop {
         let progress = client.call(json!({ "call": "import-progress", "import": id }))?;
@@ -235,22 +235,22 @@ fn print_report(context: &CliContext, report: &Value) {
 }
 
 /// Resolves the export format from the arguments, rejecting contradictory ones.
-fn export_format(export: &ExportArgs) -> Result<&str, UserError> {
+fn export_format(export: &ExportArgs) -> Result<&str> {
     let about = export.subject.is_some() || export.record.is_some();
     match (export.kind.as_deref(), export.anchor) {
         (None | Some("anchor"), true) | (Some("anchor"), false) if !about => Ok("anchor"),
         (_, true) | (Some("anchor"), false) => Err(UserError::new(ErrorCode::ExportAnchorAlone)),
-        (..) if !about => Err(UserError::new(ErrorCode::ExportOne).at("subject")),
+        (..) if !about => Err(ErrorCode::ExportOne.at("subject")),
         (kind, false) => Ok(kind.unwrap_or("evidence")),
     }
 }
 
 /// Exports a subject, a record or the anchor to a file.
-pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8, UserError> {
+pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
     let kind = export_format(export)?;
     let folder = export.out.parent().filter(|folder| !folder.as_os_str().is_empty());
     if let Some(folder) = folder.filter(|folder| !folder.is_dir()) {
-        return Err(UserError::new(ErrorCode::FolderMissing).with("path", folder.display()));
+        return Err(ErrorCode::FolderMissing.with("path", folder.display()));
     }
     let (client, _copy) = super::maintenance::open_existing(context)?;
     let exported = client.call(json!({

@@ -6,7 +6,7 @@ use super::network::AsJson;
 use super::{CliContext, absolute_path, file_error, keys_output, maintenance, print_output, read_file};
 use app::business::parties::phrase;
 use app::core::convert::encode_base64;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
@@ -128,7 +128,7 @@ pub(super) struct GrantArgs {
 }
 
 /// Runs a key subcommand.
-pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8> {
     match command {
         KeysCommand::Show(AsJson { json }) => show(context, json),
         KeysCommand::Kit { command } => run_kit(context, &command),
@@ -175,13 +175,13 @@ fn revocation_body(key: &str, why: &RevocationArgs) -> Value {
     with_optional_member(body, "suspected_since", why.suspected_since.as_deref())
 }
 
-fn submit(context: &CliContext, kind: &str, body: Value, as_json: bool) -> Result<u8, UserError> {
+fn submit(context: &CliContext, kind: &str, body: Value, as_json: bool) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let receipt = governance::submit(&client, json!({ "kind": kind, "body": body }))?;
     governance::print_receipt(context, &receipt, as_json)
 }
 
-fn show(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
+fn show(context: &CliContext, as_json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     if let Client::Local(app) = &client {
         client::unlock_if_known(context, app)?;
@@ -190,7 +190,7 @@ fn show(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
     print_output(&page, as_json, |page| keys_output::print_keys(context, page))
 }
 
-fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> {
+fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     match command {
         KitCommand::Make { out, json } => {
@@ -208,9 +208,7 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> 
         }
         KitCommand::Name(AsJson { json }) => {
             let page = client.request("keys")?;
-            let key = page
-                .pointer("/new_kit/key")
-                .ok_or_else(|| UserError::new(ErrorCode::KeysNoNewKit))?;
+            let key = page.pointer("/new_kit/key").ok_or(ErrorCode::KeysNoNewKit)?;
             let body = json!({ "key": key });
             let receipt = governance::submit(&client, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
             governance::print_receipt(context, &receipt, *json)
@@ -223,7 +221,7 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> 
 }
 
 /// Reads the recovery phrase from standard input, over any number of lines.
-fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
+fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>> {
     let failed = |error: std::io::Error| file_error("stdin", error);
     let mut typed = Zeroizing::new(String::with_capacity(MAX_PHRASE_BYTES as usize));
     let stdin = std::io::stdin();
@@ -246,19 +244,14 @@ fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
     Ok(typed)
 }
 
-fn join(context: &CliContext, file: &std::path::Path, party: &str, as_json: bool) -> Result<u8, UserError> {
+fn join(context: &CliContext, file: &std::path::Path, party: &str, as_json: bool) -> Result<u8> {
     let client = Client::open(context)?;
     join_with_invitation(context, &client, file, party)?;
     let page = client.request("keys")?;
     print_output(&page, as_json, |page| keys_output::print_own_key_with_qr(context, page))
 }
 
-fn join_with_invitation(
-    context: &CliContext,
-    client: &Client,
-    file: &std::path::Path,
-    party: &str,
-) -> Result<(), UserError> {
+fn join_with_invitation(context: &CliContext, client: &Client, file: &std::path::Path, party: &str) -> Result<()> {
     let folder = context.folder()?;
     let passphrase = client::new_passphrase(context, &folder)?;
     let invitation = encode_base64(&read_file(file)?);
@@ -266,22 +259,15 @@ fn join_with_invitation(
     Ok(())
 }
 
-fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8, UserError> {
+fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
     let recovery_phrase = read_phrase(context)?;
     let read = phrase::parse(&recovery_phrase)?;
     let client = Client::open(context)?;
     let session = client.request("session")?;
     if text(&session, "stage") == "first-run" {
-        let file = recover
-            .invitation
-            .as_ref()
-            .ok_or_else(|| UserError::new(ErrorCode::FirstRun))?;
+        let file = recover.invitation.as_ref().ok_or(ErrorCode::FirstRun)?;
         let of = read.owner.map(|(_, party)| party.to_string());
-        let party = recover
-            .party
-            .clone()
-            .or(of)
-            .ok_or_else(|| UserError::new(ErrorCode::KeysWhichFirm))?;
+        let party = recover.party.clone().or(of).ok_or(ErrorCode::KeysWhichFirm)?;
         join_with_invitation(context, &client, file, &party)?;
     } else if let Client::Local(app) = &client {
         match client::unlock_if_known(context, app) {

@@ -27,7 +27,7 @@ use app::business::alliance::connect::NodeOptions;
 use app::core::files::{TempFolder, read_file, read_up_to, write_file};
 use app::core::log_file::{self, LevelFilter};
 use app::i18n::{self, Language};
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use clap::{Parser, Subcommand};
 use serde::Serialize;
 use std::path::{Path, PathBuf};
@@ -238,14 +238,14 @@ impl CliContext {
     }
 
     /// Writes a file and prints its path.
-    pub(crate) fn save(&self, path: &Path, content: &[u8]) -> Result<(), UserError> {
+    pub(crate) fn save(&self, path: &Path, content: &[u8]) -> Result<()> {
         write_file(path, content)?;
         self.print("terminal.written", &[("path", &path.display().to_string())]);
         Ok(())
     }
 
     /// The data folder.
-    pub(crate) fn folder(&self) -> Result<PathBuf, UserError> {
+    pub(crate) fn folder(&self) -> Result<PathBuf> {
         self.data.clone().map_or_else(app::default_folder, Ok)
     }
 }
@@ -282,7 +282,7 @@ pub fn run() -> ExitCode {
 }
 
 /// Runs one command and returns its exit code.
-fn execute(context: &CliContext, command: Command) -> Result<u8, UserError> {
+fn execute(context: &CliContext, command: Command) -> Result<u8> {
     match command {
         Command::Demo { out, play } => demo::run(context, &out, play),
         Command::Serve { port } => serve::serve(context, port),
@@ -324,20 +324,20 @@ fn execute(context: &CliContext, command: Command) -> Result<u8, UserError> {
 }
 
 /// Prints a value as one line of JSON.
-pub(crate) fn print_json(value: &impl Serialize) -> Result<(), UserError> {
-    let text = serde_json::to_string(value).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+pub(crate) fn print_json(value: &impl Serialize) -> Result<()> {
+    let text = serde_json::to_string(value).map_err(UserError::bad_reply)?;
     outln!("{text}");
     Ok(())
 }
 
-fn run_sim(args: &sim::SimArgs) -> Result<u8, UserError> {
+fn run_sim(args: &sim::SimArgs) -> Result<u8> {
     let report = sim::run(&args.plan())?;
     print_report(&report, args.json)?;
     Ok(u8::from(!report.ok))
 }
 
 /// Prints a report as JSON, on one line or indented.
-fn print_report(report: &impl Serialize, one_line: bool) -> Result<(), UserError> {
+fn print_report(report: &impl Serialize, one_line: bool) -> Result<()> {
     if one_line {
         return print_json(report);
     }
@@ -346,7 +346,7 @@ fn print_report(report: &impl Serialize, one_line: bool) -> Result<(), UserError
 }
 
 /// Prints a reply as JSON or as text. Returns the exit code for success.
-fn print_output<T: Serialize>(value: &T, as_json: bool, print_text: impl FnOnce(&T)) -> Result<u8, UserError> {
+fn print_output<T: Serialize>(value: &T, as_json: bool, print_text: impl FnOnce(&T)) -> Result<u8> {
     if as_json {
         print_json(value)?;
     } else {
@@ -356,13 +356,11 @@ fn print_output<T: Serialize>(value: &T, as_json: bool, print_text: impl FnOnce(
 }
 
 fn file_error(path: impl ToString, error: impl ToString) -> UserError {
-    UserError::new(ErrorCode::FileError)
-        .with("path", path)
-        .with("what", error)
+    ErrorCode::FileError.with("path", path).with("what", error)
 }
 
 /// Resolves `--out` here, as the instance that writes the file may have another working directory.
-fn absolute_path(out: Option<&Path>) -> Result<Option<PathBuf>, UserError> {
+fn absolute_path(out: Option<&Path>) -> Result<Option<PathBuf>> {
     out.map(std::path::absolute)
         .transpose()
         .map_err(|error| file_error("", error))

@@ -6,7 +6,7 @@ use super::{CliContext, print_json, read_file};
 use crate::output::outln;
 use app::features::sample;
 use app::lifecycle::storage;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use node::{DataFolder, Invitation};
 use serde_json::Value;
 use std::io::ErrorKind;
@@ -25,7 +25,7 @@ const FSCK_ADVICE: [(&str, &str); 6] = [
 ];
 
 /// Checks all stored data, even if parts are damaged or missing.
-pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
+pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8> {
     let folder = context.folder()?;
     let report = if DataFolder::running_instance(&folder).is_some() {
         Client::open(context)?.request("fsck")
@@ -49,10 +49,10 @@ pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
 }
 
 fn no_ledger_error(folder: &Path) -> UserError {
-    UserError::new(ErrorCode::NodeNoLedger).with("folder", folder.display())
+    ErrorCode::NodeNoLedger.with("folder", folder.display())
 }
 
-fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value, UserError> {
+fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value> {
     let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
     let passphrase = if place == folder {
         let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
@@ -69,11 +69,11 @@ fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value, UserError> 
         let _lock = DataFolder::open(folder)?;
         storage::fsck_closed(&place, passphrase)
     };
-    serde_json::to_value(report?).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
+    serde_json::to_value(report?).map_err(UserError::bad_reply)
 }
 
 /// Opens a client for an existing ledger, without creating one. A read-only folder is opened through a temporary copy.
-pub(super) fn open_existing(context: &CliContext) -> Result<(Client, Option<FolderCopy>), UserError> {
+pub(super) fn open_existing(context: &CliContext) -> Result<(Client, Option<FolderCopy>)> {
     let folder = context.folder()?;
     ensure_ledger_exists(&folder)?;
     if !is_read_only(&folder) {
@@ -89,12 +89,12 @@ pub(super) fn open_existing(context: &CliContext) -> Result<(Client, Option<Fold
     Ok((Client::open_readable(&copy_context)?, Some(copy)))
 }
 
-fn ensure_ledger_exists(folder: &Path) -> Result<(), UserError> {
+fn ensure_ledger_exists(folder: &Path) -> Result<()> {
     let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
     if place.join("ledger.db").exists() {
         Ok(())
     } else {
-        Err(UserError::new(ErrorCode::LedgerMissing).with("folder", place.display()))
+        Err(ErrorCode::LedgerMissing.with("folder", place.display()))
     }
 }
 
@@ -118,7 +118,7 @@ fn is_read_only(folder: &Path) -> bool {
 pub(super) struct FolderCopy(PathBuf);
 
 impl FolderCopy {
-    fn create(context: &CliContext, folder: &Path) -> Result<Self, UserError> {
+    fn create(context: &CliContext, folder: &Path) -> Result<Self> {
         let name = format!("sealroad-{}", hex::encode(node::random::<8>()?));
         let copy = Self(std::env::temp_dir().join(name));
         let mut builder = std::fs::DirBuilder::new();
@@ -141,7 +141,7 @@ impl Drop for FolderCopy {
 }
 
 /// Recursively copies the files needed to read a ledger.
-fn copy_all(from: &Path, to: &Path) -> Result<(), UserError> {
+fn copy_all(from: &Path, to: &Path) -> Result<()> {
     let failed = |error: std::io::Error| UserError::file(from, &error);
     for entry in std::fs::read_dir(from).map_err(failed)? {
         let entry = entry.map_err(failed)?;
@@ -190,7 +190,7 @@ fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
 }
 
 /// Prints the network id of the ledger, or of an invitation so that it can be compared before joining.
-pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Result<u8, UserError> {
+pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Result<u8> {
     if let Some(file) = invitation {
         outln!("{}", Invitation::parse(&read_file(file)?)?.genesis.network());
         return Ok(0);
@@ -200,19 +200,17 @@ pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Res
     let id = session
         .pointer("/network/network")
         .and_then(Value::as_str)
-        .ok_or_else(|| UserError::new(ErrorCode::FirstRun))?;
+        .ok_or(ErrorCode::FirstRun)?;
     outln!("{id}");
     Ok(0)
 }
 
 /// Writes a backup.
-pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8, UserError> {
+pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8> {
     ensure_ledger_exists(&context.folder()?)?;
     let client = Client::open_readable(context)?;
     let written = client.request("backup")?;
-    let path = written["path"]
-        .as_str()
-        .ok_or_else(|| UserError::new(ErrorCode::BadReply))?;
+    let path = written["path"].as_str().ok_or(ErrorCode::BadReply)?;
     let path = match out {
         Some(out) => {
             move_folder(Path::new(path), out)?;
@@ -225,7 +223,7 @@ pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8, Use
 }
 
 /// Moves a folder of files; across disks by copying.
-fn move_folder(from: &Path, to: &Path) -> Result<(), UserError> {
+fn move_folder(from: &Path, to: &Path) -> Result<()> {
     if std::fs::rename(from, to).is_ok() {
         return Ok(());
     }
@@ -240,7 +238,7 @@ fn move_folder(from: &Path, to: &Path) -> Result<(), UserError> {
 
 /// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
 /// later was signed.
-pub(super) fn restore(context: &CliContext, file: &Path, nothing_later: bool) -> Result<u8, UserError> {
+pub(super) fn restore(context: &CliContext, file: &Path, nothing_later: bool) -> Result<u8> {
     let folder = context.folder()?;
     let held = DataFolder::open_for_restore(&folder)?;
     node::restore(file, held.path(), None)?;

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::governance::list;
 use super::{CliContext, print_json};
 use crate::output::outln;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use clap::Args;
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -26,7 +26,7 @@ pub(super) struct MigrateArgs {
 }
 
 /// Runs the migration: exit 0, or 1 if anything was refused.
-pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8> {
     let from = std::path::absolute(&args.from).map_err(|error| UserError::file(&args.from, &error))?;
     let client = Client::open_unlocked(context)?;
     let page = client.call(json!({ "call": "bring-look", "folder": from }))?;
@@ -63,14 +63,12 @@ fn text<'a>(line: &'a Value, pointer: &str) -> &'a str {
 }
 
 /// The subjects whose id or number equals a command-line argument.
-fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>, UserError> {
+fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>> {
     let named =
         list(page, "lines").filter(|line| [text(line, "/row/subject"), text(line, "/row/number")].contains(&argument));
     let subjects: Vec<String> = named.map(|line| text(line, "/row/subject").to_owned()).collect();
     if subjects.is_empty() {
-        return Err(UserError::new(ErrorCode::UnknownSubject)
-            .at("subject")
-            .with("value", argument));
+        return Err(ErrorCode::UnknownSubject.at("subject").with("value", argument));
     }
     Ok(subjects)
 }

@@ -7,7 +7,7 @@ use app::business::alliance::local_state::{parse_validator_file, save_validator}
 use app::business::alliance::setup;
 use app::business::alliance::setup::JoinAs;
 use app::core::convert::{decode_base64, encode_base64};
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use clap::{Args, Subcommand, ValueEnum};
 use node::{DataFolder, Invitation, ValidatorDescriptor};
 use serde_json::{Value, json};
@@ -181,7 +181,7 @@ impl From<RoleArg> for Role {
 }
 
 /// Runs a network subcommand.
-pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
     match command {
         NetworkCommand::Id { invitation } => maintenance::network_id(context, invitation.as_deref()),
         NetworkCommand::Party => governance::print_party(context),
@@ -203,7 +203,7 @@ pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8, U
     }
 }
 
-fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8, UserError> {
+fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8> {
     let file = new.dir.join("invitation.json");
     let created = match new.validators {
         Some(count) => create_local_validators(context, new, count, &file)?,
@@ -231,12 +231,7 @@ fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8, User
 
 /// Creates all validators on this machine, each with its own operator: for a trial alliance, or for one firm that will
 /// move them to several computers.
-fn create_local_validators(
-    context: &CliContext,
-    new: &NewNetworkArgs,
-    count: u16,
-    file: &Path,
-) -> Result<Vec<Value>, UserError> {
+fn create_local_validators(context: &CliContext, new: &NewNetworkArgs, count: u16, file: &Path) -> Result<Vec<Value>> {
     let role = Role::Warehouse;
     let mut folders = Vec::new();
     let mut descriptors: Vec<ValidatorDescriptor> = Vec::new();
@@ -273,12 +268,8 @@ fn create_local_validators(
 }
 
 /// Ports for validators on this machine: consecutive from `first`, or currently free ones if `first` is 0.
-pub(super) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>, UserError> {
-    let failed = |error: std::io::Error| {
-        UserError::new(ErrorCode::NoPort)
-            .with("port", first)
-            .with("what", error)
-    };
+pub(super) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>> {
+    let failed = |error: std::io::Error| ErrorCode::NoPort.with("port", first).with("what", error);
     if first != 0 {
         let last = first.checked_add(count - 1).ok_or_else(|| {
             let what = format!("{first} + {count} > {}", u16::MAX);
@@ -305,7 +296,7 @@ pub(super) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>, UserErr
         .collect()
 }
 
-fn open_to_others(context: &CliContext, address: &str) -> Result<u8, UserError> {
+fn open_to_others(context: &CliContext, address: &str) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     client.call(json!({ "call": "open-to-others", "address": address }))?;
     context.print("terminal.opened", &[("address", address)]);
@@ -313,15 +304,15 @@ fn open_to_others(context: &CliContext, address: &str) -> Result<u8, UserError> 
 }
 
 /// Creates the validator file for an existing ledger, whether or not an instance has it open.
-fn validator_file_from_ledger(context: &CliContext, args: &ValidatorFileArgs) -> Result<String, UserError> {
+fn validator_file_from_ledger(context: &CliContext, args: &ValidatorFileArgs) -> Result<String> {
     let client = Client::open_unlocked(context)?;
     let exported = client.call(json!({ "call": "seat-make", "name": args.name, "address": args.address }))?;
     let content = exported["content"].as_str().unwrap_or_default();
     let text = String::from_utf8(decode_base64(content, "seat")?);
-    text.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
+    text.map_err(UserError::bad_reply)
 }
 
-fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Result<u8, UserError> {
+fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Result<u8> {
     let data = context.folder()?;
     let text = if data.join("ledger.db").exists() {
         validator_file_from_ledger(context, args)?
@@ -337,7 +328,7 @@ fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Resul
     Ok(0)
 }
 
-fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8, UserError> {
+fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8> {
     let descriptor = parse_validator_file(&read_file(path)?)?;
     let name = descriptor.name.clone();
     save_validator(&context.folder()?, descriptor)?;
@@ -345,7 +336,7 @@ fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8, UserE
     Ok(0)
 }
 
-fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8, UserError> {
+fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
     let invitation = Invitation::parse(&read_file(&join.file)?)?;
     let profile: Profile = setup::minimal_profile(&join.name, &join.country, join.role.into());
     let folder = DataFolder::open(context.folder()?)?;
@@ -362,7 +353,7 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8, UserError> 
     Ok(0)
 }
 
-fn trust(context: &CliContext, file: &Path) -> Result<u8, UserError> {
+fn trust(context: &CliContext, file: &Path) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let invitation = encode_base64(&read_file(file)?);
     let page = client.call(json!({ "call": "trust", "invitation": invitation }))?;
@@ -371,11 +362,11 @@ fn trust(context: &CliContext, file: &Path) -> Result<u8, UserError> {
     Ok(0)
 }
 
-fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8, UserError> {
+fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let invited = client.request("invite")?;
     let content = invited.pointer("/file/content").and_then(Value::as_str);
-    let content = content.ok_or_else(|| UserError::new(ErrorCode::BadReply))?;
+    let content = content.ok_or(ErrorCode::BadReply)?;
     write_file(out, &decode_base64(content, "invitation")?)?;
     let qr = invited["qr"].as_str();
     if json {

@@ -1,6 +1,6 @@
 //! Writes CLI output. Unlike `println!`, it does not panic on a closed pipe.
 
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result};
 use std::fmt::Arguments;
 use std::io::{ErrorKind, Write, stderr, stdout};
 use std::sync::Mutex;
@@ -40,9 +40,9 @@ fn record_write_error(reason: String) {
 }
 
 /// Fails if part of the output could not be written.
-pub(crate) fn check_written() -> Result<(), UserError> {
+pub(crate) fn check_written() -> Result<()> {
     match WRITE_ERROR.lock().ok().and_then(|mut lost| lost.take()) {
-        Some(reason) => Err(UserError::new(ErrorCode::OutputLost).with("what", reason)),
+        Some(reason) => Err(ErrorCode::OutputLost.with("what", reason)),
         None => Ok(()),
     }
 }

@@ -3,7 +3,7 @@
 use super::governance::{list, text};
 use super::{CliContext, maintenance, print_json};
 use crate::output::outln;
-use app::UserError;
+use app::Result;
 use clap::Args;
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ pub(super) struct EffectsArgs {
 }
 
 /// Runs `sealroad moved`.
-pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let seen = client.call(json!({ "call": "consequences", "record": args.record }))?;
     if args.json {

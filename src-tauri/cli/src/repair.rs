@@ -4,7 +4,7 @@ use super::{CliContext, print_json};
 use crate::output::outln;
 use app::business::alliance::local_state::is_full_node;
 use app::lifecycle::storage;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result};
 use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
@@ -13,14 +13,14 @@ use std::time::{Duration, Instant};
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Repairs the ledger in the data folder, or the sample's inside it. It must not be in use.
-pub(super) fn run(context: &CliContext, json: bool) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, json: bool) -> Result<u8> {
     let data = context.folder()?;
     let invitation = Invitation::load(&data)?;
     let place = match invitation {
         Some(_) => Some(data.clone()),
         None => storage::find_ledger_folder(&data),
     };
-    let place = place.ok_or_else(|| UserError::new(ErrorCode::NodeNoLedger).with("folder", data.display()))?;
+    let place = place.ok_or_else(|| ErrorCode::NodeNoLedger.with("folder", data.display()))?;
     let folder = DataFolder::open(&place)?;
     let mut last = Instant::now();
     // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.

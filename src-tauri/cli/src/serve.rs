@@ -5,7 +5,7 @@
 
 use super::{CliContext, monitoring, print_json};
 use crate::output::errln;
-use app::{App, ErrorCode, Options, UserError};
+use app::{App, ErrorCode, Options, Result, UserError};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::State;
@@ -70,7 +70,7 @@ struct ServerState {
 }
 
 /// Serves until terminated.
-pub(super) fn serve(context: &CliContext, port: u16) -> Result<u8, UserError> {
+pub(super) fn serve(context: &CliContext, port: u16) -> Result<u8> {
     super::client::recreate_lost_ledger(context)?;
     let app = Arc::new(App::open_repairable(Options {
         data: Some(context.folder()?),
@@ -82,20 +82,15 @@ pub(super) fn serve(context: &CliContext, port: u16) -> Result<u8, UserError> {
 }
 
 /// Builds the line printed once the server is ready, from its address and token.
-type ReadyLine = fn(&App, &str, &str) -> Result<Value, UserError>;
+type ReadyLine = fn(&App, &str, &str) -> Result<Value>;
 
 /// Serves `app` on the loopback address until terminated.
-pub(super) fn serve_app(
-    app: Arc<App>,
-    port: u16,
-    metrics_port: Option<u16>,
-    ready: ReadyLine,
-) -> Result<u8, UserError> {
+pub(super) fn serve_app(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLine) -> Result<u8> {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
         .build()
-        .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
+        .map_err(|error| ErrorCode::NoThread.with("what", error))?;
     let ended = runtime.block_on(run(Arc::clone(&app), port, metrics_port, ready));
     // Let running calls finish before closing the ledger, which joins its own threads.
     drop(runtime);
@@ -103,7 +98,7 @@ pub(super) fn serve_app(
     ended
 }
 
-async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLine) -> Result<u8, UserError> {
+async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLine) -> Result<u8> {
     let (listener, address) = bind_loopback(port).await?;
     let token: Arc<str> = hex::encode(node::random::<32>()?).into();
     let (events, _) = broadcast::channel(256);
@@ -146,14 +141,14 @@ async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLi
     Ok(0)
 }
 
-async fn bind_loopback(port: u16) -> Result<(tokio::net::TcpListener, SocketAddr), UserError> {
+async fn bind_loopback(port: u16) -> Result<(tokio::net::TcpListener, SocketAddr)> {
     let bound = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
     let bound = bound.and_then(|listener| listener.local_addr().map(|address| (listener, address)));
     bound.map_err(|error| port_error(port, &error))
 }
 
 fn port_error(port: u16, error: &std::io::Error) -> UserError {
-    UserError::new(ErrorCode::NoPort).with("port", port).with("what", error)
+    ErrorCode::NoPort.with("port", port).with("what", error)
 }
 
 /// Accepts connections forever, serving each in its own task.
@@ -263,19 +258,18 @@ async fn call(State(state): State<ServerState>, request: axum::extract::Request)
     }
     let body = match tokio::time::timeout(BODY_TIMEOUT, to_bytes(request.into_body(), MAX_REQUEST_BYTES)).await {
         Ok(Ok(body)) => body,
-        Ok(Err(error)) => return payload_too_large(&UserError::new(ErrorCode::BadCall).with("what", error)),
-        Err(late) => return payload_too_large(&UserError::new(ErrorCode::BadCall).with("what", late)),
+        Ok(Err(error)) => return payload_too_large(&ErrorCode::BadCall.with("what", error)),
+        Err(late) => return payload_too_large(&ErrorCode::BadCall.with("what", late)),
     };
     let answered = tokio::task::spawn_blocking(move || {
-        let request = serde_json::from_slice(&body)
-            .map_err(|error| json!(UserError::new(ErrorCode::BadCall).with("what", error)))?;
+        let request = serde_json::from_slice(&body).map_err(|error| json!(ErrorCode::BadCall.with("what", error)))?;
         state.app.call(request)
     });
     match answered.await {
         Ok(Ok(reply)) => axum::Json(reply).into_response(),
         Ok(Err(error)) => (StatusCode::UNPROCESSABLE_ENTITY, axum::Json(error)).into_response(),
         Err(stop) => {
-            let error = UserError::new(ErrorCode::ProgramFault).with("what", stop);
+            let error = ErrorCode::ProgramFault.with("what", stop);
             (StatusCode::INTERNAL_SERVER_ERROR, axum::Json(json!(error))).into_response()
         }
     }

@@ -3,7 +3,7 @@
 use super::{CliContext, client, serve};
 use app::business::alliance::connect::NodeOptions;
 use app::business::alliance::page;
-use app::{App, ErrorCode, Options, UserError};
+use app::{App, ErrorCode, Options, Result, UserError};
 use node::Invitation;
 use serde_json::json;
 use std::sync::Arc;
@@ -14,14 +14,14 @@ pub(super) fn run(
     node_options: NodeOptions,
     nothing_later: bool,
     metrics_port: Option<u16>,
-) -> Result<u8, UserError> {
+) -> Result<u8> {
     let folder = context.folder()?;
     client::recreate_lost_ledger(context)?;
     if !folder.join("ledger.db").exists() {
         if Invitation::load(&folder)?.is_some_and(|invitation| invitation.is_sole_local_validator(&folder)) {
             return Err(UserError::new(ErrorCode::OnlyABackup));
         }
-        return Err(UserError::new(ErrorCode::NodeNoLedger).with("folder", folder.display()));
+        return Err(ErrorCode::NodeNoLedger.with("folder", folder.display()));
     }
     let app = App::open_with(Options { data: Some(folder) }, node_options)?;
     client::unlock_if_known(context, &app)?;

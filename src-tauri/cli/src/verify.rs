@@ -3,7 +3,7 @@
 use super::contract::print_clauses;
 use super::{CliContext, print_json, read_file, read_up_to};
 use crate::output::{errln, outln};
-use app::UserError;
+use app::Result;
 use app::core::convert::{in_language, parse_anchor};
 use app::features::verify::{contract, recalls, report_json, verified_evidence};
 use ledger::{Evidence, Report, Trust, Verdict};
@@ -18,7 +18,7 @@ pub(super) fn run(
     anchor: Option<&Path>,
     not_before: Option<u64>,
     json: bool,
-) -> Result<u8, UserError> {
+) -> Result<u8> {
     let trust = match anchor {
         Some(path) => Trust::Expect(parse_anchor(&read_file(path)?)?),
         None => Trust::Nothing,

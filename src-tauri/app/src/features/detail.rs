@@ -6,7 +6,7 @@ use crate::business;
 use crate::business::system::{AvailableAction, PendingAction, Viewer};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::pending::{PendingSubject, PendingView};
 use crate::query::views::build_view;
 use crate::query::{names, recalls, timeline};
@@ -17,14 +17,10 @@ use systems::shared::state_parts::PendingConfirmation;
 use systems::{KindId, RuleSet, State};
 
 /// The detail page of a subject.
-pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail, UserError> {
+pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     let subject = parse_subject(subject)?;
     let subject = resolve_code(workspace, subject)?;
-    let unknown = || {
-        UserError::new(ErrorCode::UnknownSubject)
-            .at("subject")
-            .with("value", &subject)
-    };
+    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
     let pending = PendingView::new(workspace);
     let Some(found) = pending.find_with_outbox(&subject)? else {
         // Request it, so that a user who was referred to it, such as a contract's guarantor, sees it once the
@@ -81,7 +77,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail, UserE
 }
 
 /// Resolves a public code to the subject that claimed it first; that subject's view shows duplicate claims.
-fn resolve_code(workspace: &Workspace, subject: Subject) -> Result<Subject, UserError> {
+fn resolve_code(workspace: &Workspace, subject: Subject) -> Result<Subject> {
     let entry = workspace.node.entry(&subject)?;
     Ok(match entry.as_ref().map(|entry| &*entry.state) {
         Some(State::Code(code)) => code.claims.first().map_or(subject, |claim| claim.subject.clone()),

@@ -8,7 +8,7 @@ use crate::business::{self, logistics, marketplace, parties, supply_chain};
 use crate::core::convert::parse_subject;
 use crate::core::drafts;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::names;
 use crate::query::pending::PendingView;
 use ledger::Subject;
@@ -19,7 +19,7 @@ use systems::shared::goods::PartyRef;
 const MAX_DRAFTS: usize = 20;
 
 /// Builds the three columns of the home page.
-pub(crate) fn home(workspace: &Workspace) -> Result<Home, UserError> {
+pub(crate) fn home(workspace: &Workspace) -> Result<Home> {
     let mut home = Home {
         now: Vec::new(),
         waiting: Vec::new(),
@@ -62,7 +62,7 @@ const ANSWERABLE_TYPES: [&str; 7] = [
 ];
 
 /// Adds the answers that we owe or await, and the systems' other notes, for at most `limit` open subjects.
-pub(crate) fn add_answers(workspace: &Workspace, limit: u32, home: &mut Home) -> Result<(), UserError> {
+pub(crate) fn add_answers(workspace: &Workspace, limit: u32, home: &mut Home) -> Result<()> {
     let party = workspace.party();
     let us = PartyRef::Party(party);
     let pending = PendingView::new(workspace);
@@ -102,7 +102,7 @@ pub(crate) fn add_answers(workspace: &Workspace, limit: u32, home: &mut Home) ->
     Ok(())
 }
 
-fn tour_entry(workspace: &Workspace) -> Result<Option<HomeEntry>, UserError> {
+fn tour_entry(workspace: &Workspace) -> Result<Option<HomeEntry>> {
     let Some(next) = sample::next_step(workspace)? else {
         return Ok(None);
     };

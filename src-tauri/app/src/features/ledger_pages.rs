@@ -4,7 +4,7 @@ use crate::api::{BlockRow, Blocks, ProofStep, RecordDetail, Records};
 use crate::attachments;
 use crate::core::convert::{check_limit, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::names;
 use crate::query::timeline::{self, decode};
 use crate::records::subjects::display_subject;
@@ -29,8 +29,8 @@ pub(crate) struct RecordQuery {
 }
 
 /// Parses an RFC 3339 time and normalises it to UTC with millisecond precision.
-pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time, UserError> {
-    let bad = || UserError::new(ErrorCode::BadTime).at(field).with("value", text);
+pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time> {
+    let bad = || ErrorCode::BadTime.at(field).with("value", text);
     if let Ok(time) = text.parse() {
         return Ok(time);
     }
@@ -39,9 +39,9 @@ pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time, UserError> {
 }
 
 /// Blocks, newest first.
-pub(crate) fn blocks(workspace: &Workspace, below: Option<u32>, limit: u32) -> Result<Blocks, UserError> {
+pub(crate) fn blocks(workspace: &Workspace, below: Option<u32>, limit: u32) -> Result<Blocks> {
     let stored = workspace.node.blocks(below.map(u64::from), check_limit(limit, 200)?)?;
-    let row = |block: node::StoredBlock| -> Result<BlockRow, UserError> {
+    let row = |block: node::StoredBlock| -> Result<BlockRow> {
         let of = workspace.node.validators_of(block.header.height)?.validators().len();
         let certificate = block.certificate.as_ref();
         let signers = certificate.map_or(0, |certificate| certificate.signatures.len());
@@ -61,7 +61,7 @@ pub(crate) fn blocks(workspace: &Workspace, below: Option<u32>, limit: u32) -> R
 }
 
 /// Records by witnessed time, newest first.
-pub(crate) fn records(workspace: &Workspace, query: RecordQuery) -> Result<Records, UserError> {
+pub(crate) fn records(workspace: &Workspace, query: RecordQuery) -> Result<Records> {
     let bound = |text: &Option<String>, field| text.as_deref().map(|text| parse_time(text, field)).transpose();
     let (from, to) = (bound(&query.from, "from")?, bound(&query.to, "to")?);
     let limit = check_limit(query.limit, 500)?;
@@ -80,8 +80,8 @@ pub(crate) fn records(workspace: &Workspace, query: RecordQuery) -> Result<Recor
 }
 
 /// A record with its proof.
-pub(crate) fn record(workspace: &Workspace, id: &str) -> Result<RecordDetail, UserError> {
-    let unknown = || UserError::new(ErrorCode::UnknownRecord).at("id").with("value", id);
+pub(crate) fn record(workspace: &Workspace, id: &str) -> Result<RecordDetail> {
+    let unknown = || ErrorCode::UnknownRecord.at("id").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
     // A record may be confirmed or rejected between the two look-ups, so a miss is retried once.
     let found = match find(workspace, &hash)? {
@@ -134,7 +134,7 @@ enum LocatedRecord {
     Unconfirmed(Record),
 }
 
-fn find(workspace: &Workspace, id: &Hash) -> Result<Option<LocatedRecord>, UserError> {
+fn find(workspace: &Workspace, id: &Hash) -> Result<Option<LocatedRecord>> {
     Ok(match workspace.node.record(id)? {
         Some(stored) => Some(LocatedRecord::Confirmed(Box::new(stored))),
         None => find_unconfirmed(workspace, id)?.map(LocatedRecord::Unconfirmed),
@@ -142,7 +142,7 @@ fn find(workspace: &Workspace, id: &Hash) -> Result<Option<LocatedRecord>, UserE
 }
 
 /// Finds a pending, conflicting or rejected record.
-fn find_unconfirmed(workspace: &Workspace, id: &Hash) -> Result<Option<Record>, UserError> {
+fn find_unconfirmed(workspace: &Workspace, id: &Hash) -> Result<Option<Record>> {
     let conflicting = workspace
         .node
         .conflicting_records()?
@@ -187,7 +187,7 @@ fn signature_step(record: &Record) -> ProofStep {
 }
 
 /// Verifies each step from the record to the validators' signatures.
-fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<ProofStep>, UserError> {
+fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<ProofStep>> {
     let record = &stored.record;
     let mut steps = vec![signature_step(record)];
     let party = Subject::party(record.party());
@@ -243,11 +243,7 @@ fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<Proof
 }
 
 /// Verifies that a quorum of the block's validators signed it.
-fn quorum_step(
-    workspace: &Workspace,
-    header: &Header,
-    certificate: &CommitCertificate,
-) -> Result<ProofStep, UserError> {
+fn quorum_step(workspace: &Workspace, header: &Header, certificate: &CommitCertificate) -> Result<ProofStep> {
     let set = workspace.node.validators_of(header.height)?;
     let values = [
         ("signers", certificate.signatures.len().to_string()),
@@ -260,7 +256,7 @@ fn quorum_step(
 }
 
 /// Verifies that the subject's history is complete, by building and checking its evidence.
-fn completeness_step(workspace: &Workspace, subject: &Subject) -> Result<ProofStep, UserError> {
+fn completeness_step(workspace: &Workspace, subject: &Subject) -> Result<ProofStep> {
     let evidence = workspace.node.evidence(subject, Vec::new())?;
     let report = ledger::verify(&evidence, &Trust::Expect(workspace.node.anchor()), None);
     let entry = workspace.node.entry(subject)?;

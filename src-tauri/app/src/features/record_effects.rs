@@ -5,7 +5,7 @@
 
 use crate::api::{RecordEffects, ResponseRecord, RowFieldChange, SubjectEffect, SubjectEffectKind};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::names;
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Hash, Subject};
@@ -44,12 +44,10 @@ struct Transition {
 type Transitions = BTreeMap<(Hash, Subject), Transition>;
 
 /// The effects of a record, and its responses with their effects.
-pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEffects, UserError> {
-    let id: Hash = record.parse().map_err(|_| {
-        UserError::new(ErrorCode::UnknownRecord)
-            .at("record")
-            .with("value", record)
-    })?;
+pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEffects> {
+    let id: Hash = record
+        .parse()
+        .map_err(|_| ErrorCode::UnknownRecord.at("record").with("value", record))?;
     // An unconfirmed record has no effects yet.
     let Some(stored) = workspace.node.record(&id)? else {
         return Ok(RecordEffects::default());
@@ -75,7 +73,7 @@ pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEf
 }
 
 /// Collects the record and its responses breadth first; the flag is true if the list was truncated.
-fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec<ResponseNode>, bool), UserError> {
+fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec<ResponseNode>, bool)> {
     let mut known = BTreeSet::from([stored.record.id()]);
     let mut queue = VecDeque::from([ResponseNode {
         record: timeline::decode(stored)?,
@@ -104,7 +102,7 @@ fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec
 }
 
 /// The position of a confirmed record in a subject's history, by binary search.
-fn position_in_history(workspace: &Workspace, subject: &Subject, stored: &StoredRecord) -> Result<u64, UserError> {
+fn position_in_history(workspace: &Workspace, subject: &Subject, stored: &StoredRecord) -> Result<u64> {
     let (mut low, mut high) = (0, workspace.node.entry(subject)?.map_or(0, |entry| entry.count));
     while low < high {
         let middle = u64::midpoint(low, high);
@@ -119,7 +117,7 @@ fn position_in_history(workspace: &Workspace, subject: &Subject, stored: &Stored
 
 /// The responses to a record, oldest first. A response shares a subject with it, so subjects that are only notified are
 /// not searched.
-fn responses_to(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<DecodedRecord>, UserError> {
+fn responses_to(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<DecodedRecord>> {
     let record = &decoded.stored.record;
     let id = record.id();
     let mut found = BTreeMap::new();
@@ -139,7 +137,7 @@ fn responses_to(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<De
 }
 
 /// Replays each subject of these records once and collects the transition at each record.
-fn replay(workspace: &Workspace, nodes: &[ResponseNode]) -> Result<Transitions, UserError> {
+fn replay(workspace: &Workspace, nodes: &[ResponseNode]) -> Result<Transitions> {
     let mut wanted: BTreeMap<Subject, BTreeSet<Hash>> = BTreeMap::new();
     for record in nodes.iter().map(|node| &node.record.stored.record) {
         for subject in record.subjects() {
@@ -168,7 +166,7 @@ fn fold(
     count: u64,
     wanted: &BTreeSet<Hash>,
     transitions: &mut Transitions,
-) -> Result<(), UserError> {
+) -> Result<()> {
     let mut state: Option<Arc<State>> = None;
     for at in (0..count).step_by(PAGE_SIZE as usize) {
         let page = workspace.node.history(subject, at, PAGE_SIZE)?;
@@ -190,7 +188,7 @@ fn subject_effects(
     workspace: &Workspace,
     decoded: &DecodedRecord,
     transitions: &Transitions,
-) -> Result<Vec<SubjectEffect>, UserError> {
+) -> Result<Vec<SubjectEffect>> {
     let stored = &decoded.stored;
     let id = stored.record.id();
     let transition = |subject: &Subject| transitions.get(&(id, subject.clone()));
@@ -237,7 +235,7 @@ fn subject_effects(
 }
 
 /// A record's subjects in propagation order: those it is about, then their subscribers, and so on.
-fn in_propagation_order(decoded: &DecodedRecord, lookup: &Lookup<'_>) -> Result<Vec<Subject>, UserError> {
+fn in_propagation_order(decoded: &DecodedRecord, lookup: &Lookup<'_>) -> Result<Vec<Subject>> {
     let record = &decoded.stored.record;
     let mut remaining: BTreeSet<Subject> = record.subjects().iter().cloned().collect();
     let mut queue = VecDeque::from_iter(decoded.payload.access_set(record.party())?.subjects());

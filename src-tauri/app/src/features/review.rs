@@ -7,7 +7,7 @@ use crate::business;
 use crate::core::contacts;
 use crate::core::convert::short_hash;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::query::names;
 use crate::records::compose::{self, PrivateValues, SaltedFields};
 use crate::records::private::{self, find_record, is_internal, values_of};
@@ -37,18 +37,18 @@ struct PreparedReview {
 }
 
 impl PreparedReview {
-    fn sign(&self, workspace: &Workspace) -> Result<Vec<Record>, UserError> {
+    fn sign(&self, workspace: &Workspace) -> Result<Vec<Record>> {
         let Some(kit) = &self.kit else {
             return sign_all(workspace, &self.identity, &self.drafts);
         };
         let signed = self.drafts.iter().map(|draft| draft.clone().sign(kit));
-        let bad = |error| UserError::new(ErrorCode::BadRecord).with("what", error);
+        let bad = |error| ErrorCode::BadRecord.with("what", error);
         signed.map(|record| record.map_err(bad)).collect()
     }
 }
 
 /// Validates a payload without submitting it.
-pub(crate) fn check(workspace: &Workspace, payload: Payload, private: PrivateValues) -> Result<CheckResult, UserError> {
+pub(crate) fn check(workspace: &Workspace, payload: Payload, private: PrivateValues) -> Result<CheckResult> {
     let identity = workspace.identity();
     // An incomplete form is reported as a field problem, not as a failed call.
     let (drafts, salted) = match compose_all(workspace, &identity, &[payload], &[private]) {
@@ -77,7 +77,7 @@ pub(crate) fn review(
     payloads: &[Payload],
     attached: Vec<String>,
     private: &[PrivateValues],
-) -> Result<Review, UserError> {
+) -> Result<Review> {
     for payload in payloads {
         business::check_before_review(workspace, payload)?;
     }
@@ -85,7 +85,7 @@ pub(crate) fn review(
 }
 
 /// Like [`review`], for a record signed with a recovery kit key.
-pub(crate) fn review_by_kit(workspace: &Workspace, kit: SecretKey, payload: &Payload) -> Result<Review, UserError> {
+pub(crate) fn review_by_kit(workspace: &Workspace, kit: SecretKey, payload: &Payload) -> Result<Review> {
     prepare(workspace, Some(kit), std::slice::from_ref(payload), Vec::new(), &[])
 }
 
@@ -95,7 +95,7 @@ fn prepare(
     payloads: &[Payload],
     attached: Vec<String>,
     private: &[PrivateValues],
-) -> Result<Review, UserError> {
+) -> Result<Review> {
     let identity = workspace.identity();
     let (mut drafts, salted) = compose_all(workspace, &identity, payloads, private)?;
     let attachments = attach::prepare_for_review(workspace, payloads, &mut drafts, attached)?;
@@ -138,7 +138,7 @@ fn review_record(
     record: &Record,
     attachments: Option<&ReviewAttachments>,
     salted: &SaltedFields,
-) -> Result<ReviewRecord, UserError> {
+) -> Result<ReviewRecord> {
     let payload = Payload::parse(record.kind(), record.body_json())?;
     let mut subjects = Vec::new();
     for subject in record.subjects() {
@@ -151,7 +151,7 @@ fn review_record(
             ledger::canonical::to_bytes(&value).ok()
         })
         .and_then(|bytes| String::from_utf8(bytes).ok())
-        .ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
+        .ok_or(ErrorCode::BadRecord)?;
     let private_fields = review_fields(workspace, record, salted)?;
     let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
     let consequences = business::sign_preview(workspace, record.party(), &payload, fields)?;
@@ -169,14 +169,12 @@ fn review_record(
 }
 
 /// Signs what was reviewed and submits it as one ordered batch.
-pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult, UserError> {
+pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult> {
     let prepared = {
         let reviews = workspace.extension::<Reviews>();
         let mut reviews = reviews.lock();
         let index = reviews.iter().position(|(id, _)| id == review);
-        reviews
-            .remove(index.ok_or_else(|| UserError::new(ErrorCode::ReviewGone))?)
-            .1
+        reviews.remove(index.ok_or(ErrorCode::ReviewGone)?).1
     };
     let records = prepared.sign(workspace)?;
     let problems = problems(workspace, &records)?;
@@ -206,11 +204,7 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
 }
 
 /// A record's private fields and their readers, for its review.
-fn review_fields(
-    workspace: &Workspace,
-    record: &Record,
-    salted: &SaltedFields,
-) -> Result<Option<ReviewPrivateFields>, UserError> {
+fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) -> Result<Option<ReviewPrivateFields>> {
     let openings = compose::openings(record.id(), salted.clone());
     if openings.is_empty() {
         return Ok(None);

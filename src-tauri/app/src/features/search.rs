@@ -3,7 +3,7 @@
 use crate::api::{Rows, SearchResults, Table};
 use crate::core::convert::{check_limit, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::codes::{self, normalize_query, parse_query};
 use crate::query::names;
 use crate::reference::gs1::{self, Label};
@@ -56,7 +56,7 @@ fn subject_types(table: Table) -> Vec<String> {
 }
 
 /// One page of a table.
-pub(crate) fn list(workspace: &Workspace, page: PageRequest) -> Result<Rows, UserError> {
+pub(crate) fn list(workspace: &Workspace, page: PageRequest) -> Result<Rows> {
     let query = RowQuery {
         type_filter: subject_types(page.table),
         text: page.text,
@@ -80,7 +80,7 @@ pub(crate) fn list(workspace: &Workspace, page: PageRequest) -> Result<Rows, Use
 }
 
 /// Searches by free text, number, code, scanned label or record id.
-pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults, UserError> {
+pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults> {
     let limit = check_limit(limit, 100)?;
     let query = parse_query(normalize_query(text));
     let text = gs1::without_symbology(normalize_query(text));

@@ -3,7 +3,7 @@
 use crate::api::SignResult;
 use crate::business;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::records::compose::{Composer, PrivateValues, SaltedFields};
 use crate::records::submit::{sign_all, signed_from_receipts};
 use ledger::{Record, RecordDraft};
@@ -18,14 +18,14 @@ pub(crate) fn compose_all(
     identity: &Identity,
     payloads: &[Payload],
     private: &[PrivateValues],
-) -> Result<(Vec<RecordDraft>, Vec<SaltedFields>), UserError> {
+) -> Result<(Vec<RecordDraft>, Vec<SaltedFields>)> {
     if payloads.is_empty() || payloads.len() > MAX_REVIEW_RECORDS {
-        return Err(UserError::new(ErrorCode::ReviewSize)
+        return Err(ErrorCode::ReviewSize
             .with("expected", MAX_REVIEW_RECORDS)
             .with("value", payloads.len()));
     }
     if private.len() > payloads.len() {
-        return Err(UserError::new(ErrorCode::BadCall).with("what", "private fields without a payload"));
+        return Err(ErrorCode::BadCall.with("what", "private fields without a payload"));
     }
     let (mut composer, none, now) = (Composer::new(workspace), PrivateValues::new(), workspace.clock.now());
     let private = private.iter().chain(std::iter::repeat(&none));
@@ -39,7 +39,7 @@ pub(crate) fn compose_all(
 
 /// Validates records in order, each against the state left by the earlier ones. Includes the checks that
 /// the business systems add to the rules.
-pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>, UserError> {
+pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>> {
     let checked = workspace.node.check(records)?;
     let many = checked.len() > 1;
     let mut problems = Vec::new();
@@ -54,7 +54,7 @@ pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<
 }
 
 /// Signs payloads for submission in the given order.
-pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<Record>, UserError> {
+pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<Record>> {
     let identity = workspace.identity();
     sign_all(
         workspace,
@@ -64,7 +64,7 @@ pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Resu
 }
 
 /// Signs and submits without a review, for ledger creation and scripted stories.
-pub(crate) fn without_review(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult, UserError> {
+pub(crate) fn without_review(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult> {
     let signed = signed_from_receipts(workspace.node.submit(sign_payloads(workspace, &payloads)?)?)?;
     workspace.node.wait_for_views();
     Ok(signed)

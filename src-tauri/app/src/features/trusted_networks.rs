@@ -2,7 +2,7 @@
 
 use crate::api::PinnedNetwork;
 use crate::core::convert::{decode_base64, parse_anchor};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use ledger::Anchor;
 use node::LocalStore;
 use serde_json::Value;
@@ -18,7 +18,7 @@ pub(crate) struct TrustStore<'a> {
 }
 
 /// The anchors Verify trusts: those pinned and, when a ledger is open, its own.
-pub(crate) fn anchors(store: &TrustStore<'_>) -> Result<Vec<(Anchor, bool)>, UserError> {
+pub(crate) fn anchors(store: &TrustStore<'_>) -> Result<Vec<(Anchor, bool)>> {
     let mut anchors = Vec::from_iter(store.own.clone().map(|anchor| (anchor, true)));
     for (_, value, _) in store.local_store.list(PINNED_NAMESPACE)? {
         if let Some(anchor) = value.as_str().and_then(|text| Anchor::parse(text.as_bytes()).ok()) {
@@ -29,7 +29,7 @@ pub(crate) fn anchors(store: &TrustStore<'_>) -> Result<Vec<(Anchor, bool)>, Use
 }
 
 /// The list of trusted networks.
-pub(crate) fn list(store: &TrustStore<'_>) -> Result<Vec<PinnedNetwork>, UserError> {
+pub(crate) fn list(store: &TrustStore<'_>) -> Result<Vec<PinnedNetwork>> {
     let mut list: Vec<PinnedNetwork> = Vec::new();
     for (anchor, own) in anchors(store)? {
         let network = anchor.network().to_string();
@@ -45,10 +45,10 @@ pub(crate) fn list(store: &TrustStore<'_>) -> Result<Vec<PinnedNetwork>, UserErr
 }
 
 /// Pins the network of an anchor file.
-pub(crate) fn pin(store: &TrustStore<'_>, anchor: &str) -> Result<Vec<PinnedNetwork>, UserError> {
+pub(crate) fn pin(store: &TrustStore<'_>, anchor: &str) -> Result<Vec<PinnedNetwork>> {
     let bytes = decode_base64(anchor, "anchor")?;
     let anchor = parse_anchor(&bytes)?;
-    let text = String::from_utf8(bytes).map_err(|_| UserError::new(ErrorCode::NotAnAnchor).at("anchor"))?;
+    let text = String::from_utf8(bytes).map_err(|_| ErrorCode::NotAnAnchor.at("anchor"))?;
     store
         .local_store
         .put(PINNED_NAMESPACE, &anchor.network().to_string(), &Value::String(text))?;
@@ -56,7 +56,7 @@ pub(crate) fn pin(store: &TrustStore<'_>, anchor: &str) -> Result<Vec<PinnedNetw
 }
 
 /// Removes a network from the trusted list.
-pub(crate) fn unpin(store: &TrustStore<'_>, network: &str) -> Result<Vec<PinnedNetwork>, UserError> {
+pub(crate) fn unpin(store: &TrustStore<'_>, network: &str) -> Result<Vec<PinnedNetwork>> {
     store.local_store.delete(PINNED_NAMESPACE, network)?;
     list(store)
 }

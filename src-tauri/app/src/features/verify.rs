@@ -4,7 +4,7 @@ use super::trusted_networks::{self, TrustStore};
 use crate::api::{Journey, TimelineEntry, Verdict};
 use crate::core::convert::{decode_base64, parse_anchor, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::{self, Backlinks};
 use crate::query::{codes, names};
 use crate::records::private;
@@ -26,7 +26,7 @@ pub(crate) fn verify(
     file: &str,
     anchor: Option<&str>,
     not_before: Option<u32>,
-) -> Result<Verdict, UserError> {
+) -> Result<Verdict> {
     let bytes = decode_base64(file, "file")?;
     let trust = match anchor {
         Some(anchor) => Trust::Expect(parse_anchor(&decode_base64(anchor, "anchor")?)?),
@@ -35,7 +35,7 @@ pub(crate) fn verify(
     verdict(&bytes, &trust, not_before.map(u64::from))
 }
 
-fn pinned_trust(store: &TrustStore<'_>) -> Result<Trust, UserError> {
+fn pinned_trust(store: &TrustStore<'_>) -> Result<Trust> {
     let anchors: Vec<Anchor> = trusted_networks::anchors(store)?
         .into_iter()
         .map(|(anchor, _)| anchor)
@@ -48,8 +48,8 @@ fn pinned_trust(store: &TrustStore<'_>) -> Result<Trust, UserError> {
 }
 
 /// Verifies a code against the local ledger by exporting evidence and checking it as a third party would.
-pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict, UserError> {
-    let unknown = || UserError::new(ErrorCode::UnknownCode).at("code").with("value", code);
+pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> {
+    let unknown = || ErrorCode::UnknownCode.at("code").with("value", code);
     let mut resolved = codes::resolve(workspace, code)?;
     if resolved.known.is_empty() {
         resolved.known.extend(find_by_number(workspace, code)?);
@@ -78,7 +78,7 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict, 
 }
 
 /// Returns the item, lot or shipment with this number, if there is exactly one.
-fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>, UserError> {
+fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> {
     let code = gs1::without_symbology(code.trim());
     let rows = workspace.node.search(code, 20)?;
     let mut same = rows
@@ -89,7 +89,7 @@ fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>, 
 }
 
 /// Verifies the bytes and returns the report, with the file's contents unless it was refused.
-pub(crate) fn verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Result<Verdict, UserError> {
+pub(crate) fn verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Result<Verdict> {
     let report = ledger::verify(bytes, trust, not_before);
     let mut verdict = Verdict {
         report: report_json(&report)?,
@@ -179,12 +179,12 @@ pub fn verified_evidence(report: &Report, bytes: &[u8]) -> Option<Evidence> {
 }
 
 /// The report as `sealroad verify --json` prints it.
-pub fn report_json(report: &Report) -> Result<Value, UserError> {
-    serde_json::to_value(report).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
+pub fn report_json(report: &Report) -> Result<Value> {
+    serde_json::to_value(report).map_err(UserError::bad_reply)
 }
 
 /// Fills the verdict with the contents of evidence that has passed every check.
-fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<(), UserError> {
+fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<()> {
     let names = party_names(evidence);
     verdict.about = Some(evidence.about.to_string());
     verdict.name = name_of(evidence, &evidence.about);

@@ -5,7 +5,7 @@ use crate::business::alliance::connect::NodeOptions;
 use crate::core::listeners::{Listener, Listeners};
 use crate::core::logging::logged;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::trusted_networks::TrustStore;
 use node::{DataFolder, LocalStore};
 use parking_lot::RwLock;
@@ -54,7 +54,7 @@ impl App {
     ///
     /// # Errors
     /// The folder is in use by a running instance, cannot be written, or what is in it is damaged.
-    pub fn open(options: Options) -> Result<Self, UserError> {
+    pub fn open(options: Options) -> Result<Self> {
         Self::open_with(options, NodeOptions::default())
     }
 
@@ -63,7 +63,7 @@ impl App {
     ///
     /// # Errors
     /// As for [`App::open`], except for a damaged ledger.
-    pub fn open_repairable(options: Options) -> Result<Self, UserError> {
+    pub fn open_repairable(options: Options) -> Result<Self> {
         Self::open_or(options, NodeOptions::default(), |error| {
             if error.code == ErrorCode::NodeDamaged {
                 Ok(Stage::Damaged(error))
@@ -74,15 +74,15 @@ impl App {
     }
 
     /// Like [`App::open`], with node options for an alliance ledger.
-    pub fn open_with(options: Options, node_options: NodeOptions) -> Result<Self, UserError> {
+    pub fn open_with(options: Options, node_options: NodeOptions) -> Result<Self> {
         Self::open_or(options, node_options, Err)
     }
 
     fn open_or(
         options: Options,
         node_options: NodeOptions,
-        on_error: impl FnOnce(UserError) -> Result<Stage, UserError>,
-    ) -> Result<Self, UserError> {
+        on_error: impl FnOnce(UserError) -> Result<Stage>,
+    ) -> Result<Self> {
         let path = match options.data {
             Some(path) => path,
             None => default_folder()?,
@@ -116,7 +116,7 @@ impl App {
     }
 
     /// Opens the data folder anew, as at start.
-    pub(super) fn stage_on_disk(&self) -> Result<Stage, UserError> {
+    pub(super) fn stage_on_disk(&self) -> Result<Stage> {
         startup::initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options)
     }
 
@@ -129,7 +129,7 @@ impl App {
     }
 
     /// The open workspace.
-    pub fn workspace(&self) -> Result<Arc<Workspace>, UserError> {
+    pub fn workspace(&self) -> Result<Arc<Workspace>> {
         match &*self.stage.read() {
             Stage::Ready(workspace) => {
                 workspace.sync_clock();
@@ -146,7 +146,7 @@ impl App {
 ///
 /// # Errors
 /// The user has no home folder.
-pub fn default_folder() -> Result<PathBuf, UserError> {
+pub fn default_folder() -> Result<PathBuf> {
     dirs::data_dir()
         .map(|base| base.join("Sealroad"))
         .ok_or_else(|| UserError::new(ErrorCode::NoHome))

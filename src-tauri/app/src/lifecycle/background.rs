@@ -8,7 +8,7 @@ use crate::business::alliance::{validator_watch, validators};
 use crate::core::background::BackgroundTask;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::sign;
 use crate::records::submit;
 use ledger::{DoubleVote, Subject};
@@ -30,7 +30,7 @@ const EVIDENCE_REFRESH_TICKS: usize = 20;
 const MAX_QUEUED_OFFENCES: usize = 64;
 
 /// Starts the thread.
-pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<BackgroundTask, UserError> {
+pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<BackgroundTask> {
     BackgroundTask::spawn("alliance", move |shutdown| run(&workspace, node_options, shutdown))
 }
 
@@ -83,7 +83,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
 }
 
 /// Ticks to wait before reporting a double vote, by our position in the validator set.
-fn report_delay_ticks(workspace: &Workspace) -> Result<usize, UserError> {
+fn report_delay_ticks(workspace: &Workspace) -> Result<usize> {
     let party = workspace.party();
     let set = validators::current_validators(&workspace.node)?;
     let validators = set.validators();
@@ -93,7 +93,7 @@ fn report_delay_ticks(workspace: &Workspace) -> Result<usize, UserError> {
 
 /// Registers the firm with the profile given when it joined, as soon as it is admitted. Returns true once it is
 /// registered.
-fn register(workspace: &Workspace) -> Result<bool, UserError> {
+fn register(workspace: &Workspace) -> Result<bool> {
     let Some(profile) = workspace.local_store.get(NAMESPACE, PROFILE)? else {
         return Ok(true);
     };
@@ -107,15 +107,14 @@ fn register(workspace: &Workspace) -> Result<bool, UserError> {
     if !validators::is_synced(workspace)? {
         return Ok(false);
     }
-    let profile: Profile =
-        serde_json::from_value(profile).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    let profile: Profile = serde_json::from_value(profile).map_err(UserError::bad_reply)?;
     submit_once(workspace, Payload::Registered(Registered { profile }))?;
     // Done only once the record is confirmed.
     Ok(false)
 }
 
 /// Reports a double vote. Returns true once it is recorded or can no longer be recorded.
-fn report_double_vote(workspace: &Workspace, proof: &DoubleVote) -> Result<bool, UserError> {
+fn report_double_vote(workspace: &Workspace, proof: &DoubleVote) -> Result<bool> {
     let listed = workspace.node.entry(&Subject::validator(proof.key()))?.is_some();
     match submit_once(workspace, Payload::DoubleVoted(DoubleVoted { proof: proof.clone() })) {
         Err(error)
@@ -129,7 +128,7 @@ fn report_double_vote(workspace: &Workspace, proof: &DoubleVote) -> Result<bool,
 }
 
 /// Submits the payload unless a record of the same kind is already pending.
-fn submit_once(workspace: &Workspace, payload: Payload) -> Result<(), UserError> {
+fn submit_once(workspace: &Workspace, payload: Payload) -> Result<()> {
     let kind = payload.kind();
     let is_pending = workspace.node.outbox()?.iter().any(|record| *record.kind() == kind);
     if is_pending {

@@ -1,7 +1,7 @@
 //! Chooses the subjects whose evidence a light node caches, so that they can be shown and agreed on offline.
 
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::rows::newest;
 use ledger::Subject;
 
@@ -13,7 +13,7 @@ const MAX_LOTS: u32 = 96;
 const MAX_PRODUCTS: u32 = 64;
 
 /// Updates the set of subjects whose evidence is cached.
-pub(crate) fn refresh(workspace: &Workspace) -> Result<(), UserError> {
+pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
     if !workspace.node.is_light()? {
         // A full node builds evidence on demand.
         return Ok(());
@@ -38,11 +38,7 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<(), UserError> {
 
 /// Adds a subject and, transitively, its subscribers. A record on the subject is also written to them, so validating it
 /// needs their states.
-fn add_with_subscribers(
-    workspace: &Workspace,
-    subject: Option<Subject>,
-    subjects: &mut Vec<Subject>,
-) -> Result<(), UserError> {
+fn add_with_subscribers(workspace: &Workspace, subject: Option<Subject>, subjects: &mut Vec<Subject>) -> Result<()> {
     let mut queue: Vec<Subject> = subject.into_iter().collect();
     while let Some(next) = queue.pop() {
         if subjects.contains(&next) {

@@ -9,7 +9,7 @@ use crate::business::parties::{kit, phrase};
 use crate::core::keys::{self, NODE_KEY, ROOT, VOTE_KEY};
 use crate::core::logging::logged;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::review;
 use ledger::{SecretKey, Time};
 use node::Keystore;
@@ -32,7 +32,7 @@ pub(crate) struct RecoveryRequest {
 
 /// Generates a new root key and returns for review the record in which the kit names it. A keystore that cannot be
 /// unlocked is renamed and replaced.
-pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, UserError> {
+pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review> {
     let entered = phrase::parse(&recovery.phrase)?;
     let workspace = app.workspace()?;
     if workspace.is_sample() {
@@ -42,14 +42,10 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, Us
     let party = workspace.party();
     if let Some((network, owner)) = entered.owner {
         if network != workspace.node.network() {
-            return Err(UserError::new(ErrorCode::KeysKitOfAnotherNetwork)
-                .at("words")
-                .with("value", network));
+            return Err(ErrorCode::KeysKitOfAnotherNetwork.at("words").with("value", network));
         }
         if owner != party {
-            return Err(UserError::new(ErrorCode::KeysKitOfAnotherFirm)
-                .at("words")
-                .with("value", owner));
+            return Err(ErrorCode::KeysKitOfAnotherFirm.at("words").with("value", owner));
         }
     }
     let mut unseen = UserError::new(ErrorCode::KeysPartyUnseen);
@@ -72,7 +68,7 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, Us
 }
 
 /// Checks that this is the firm's current kit.
-fn require_current_kit(state: &PartyState, key: &SecretKey) -> Result<(), UserError> {
+fn require_current_kit(state: &PartyState, key: &SecretKey) -> Result<()> {
     let public = key.public();
     if state.kit_key() == Some(&public) {
         return Ok(());
@@ -98,7 +94,7 @@ fn reopen_with_new_keystore(
     entered: &phrase::RecoveryPhrase,
     key: &SecretKey,
     passphrase: Option<String>,
-) -> Result<Arc<Workspace>, UserError> {
+) -> Result<Arc<Workspace>> {
     let lock = session::key_lock(passphrase)?;
     let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
     let party = locked.party();

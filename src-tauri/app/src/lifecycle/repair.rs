@@ -6,7 +6,7 @@ use crate::api::RepairResult;
 use crate::business::alliance::local_state;
 use crate::core::convert::saturating_u32;
 use crate::core::logging::logged;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::import;
 use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
 use serde_json::json;
@@ -15,12 +15,12 @@ use serde_json::json;
 const PROGRESS_EVENT: &str = "repair";
 
 /// Closes the ledger, repairs it and reopens it. Other calls block meanwhile.
-pub(crate) fn repair(app: &App) -> Result<RepairResult, UserError> {
+pub(crate) fn repair(app: &App) -> Result<RepairResult> {
     while_closed(app, "repair", || run_repair(app))
 }
 
 /// Restarts from the newly stored invitation after the network has forked.
-fn restart_after_fork(app: &App) -> Result<(), UserError> {
+fn restart_after_fork(app: &App) -> Result<()> {
     let party = local_state::stored_party(&app.local_store)?;
     while_closed(app, "restart after fork", || {
         node::reset_after_fork(&app.folder, party.as_ref())?;
@@ -28,11 +28,7 @@ fn restart_after_fork(app: &App) -> Result<(), UserError> {
     })
 }
 
-fn while_closed<T>(
-    app: &App,
-    operation: &'static str,
-    work: impl FnOnce() -> Result<T, UserError>,
-) -> Result<T, UserError> {
+fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     let result = {
         let mut stage = app.stage.write();
         if let Stage::Ready(workspace) = &*stage {
@@ -52,7 +48,7 @@ fn while_closed<T>(
     result
 }
 
-fn run_repair(app: &App) -> Result<RepairResult, UserError> {
+fn run_repair(app: &App) -> Result<RepairResult> {
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
     let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
     let report = node::repair(&app.folder, light, &mut |height, of| {
@@ -87,7 +83,7 @@ fn to_reply(report: &RepairReport) -> RepairResult {
 }
 
 /// Trusts the checkpoint of a new invitation; the validators it lists are contacted shortly after.
-pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<(), UserError> {
+pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<()> {
     let invitation = Invitation::parse(invitation)?;
     {
         let workspace = app.workspace()?;

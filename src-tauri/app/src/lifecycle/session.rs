@@ -10,7 +10,7 @@ use crate::core::convert::{any_language, decode_base64, saturating_u32};
 use crate::core::keys::ROOT;
 use crate::core::workspace::{Identity, LedgerFolder, Workspace};
 use crate::core::{drafts, settings};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::{import, sample, sign};
 use crate::query::views;
 use crate::records::compose;
@@ -28,9 +28,9 @@ const MIN_PASSPHRASE_CHARS: usize = 8;
 
 /// Chooses how new keys are sealed: with the passphrase, which must be long enough, or without one by the system
 /// keychain.
-pub(crate) fn key_lock(passphrase: Option<String>) -> Result<KeyLock, UserError> {
+pub(crate) fn key_lock(passphrase: Option<String>) -> Result<KeyLock> {
     match passphrase {
-        Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(UserError::new(ErrorCode::PassphraseShort)
+        Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(ErrorCode::PassphraseShort
             .at("passphrase")
             .with("expected", MIN_PASSPHRASE_CHARS)),
         Some(text) => Ok(KeyLock::Passphrase(text)),
@@ -45,7 +45,7 @@ fn join_by_invitation(
     lock: KeyLock,
     invitation: &str,
     join_as: JoinAs<'_>,
-) -> Result<(), UserError> {
+) -> Result<()> {
     let invitation = Invitation::parse(&decode_base64(invitation, "invitation")?)?;
     setup::join(&app.folder, &app.local_store, &lock, &invitation, join_as)?;
     let (folder, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
@@ -61,15 +61,10 @@ fn join_by_invitation(
 }
 
 /// Joins an existing firm on a network with a new key that has no mandate yet.
-pub(crate) fn join_firm(
-    app: &App,
-    invitation: &str,
-    party: &str,
-    passphrase: Option<String>,
-) -> Result<Session, UserError> {
+pub(crate) fn join_firm(app: &App, invitation: &str, party: &str, passphrase: Option<String>) -> Result<Session> {
     let lock = key_lock(passphrase)?;
     let known = party.trim().parse();
-    let party = known.map_err(|_| UserError::new(ErrorCode::KeysNotAFirm).at("party").with("value", party))?;
+    let party = known.map_err(|_| ErrorCode::KeysNotAFirm.at("party").with("value", party))?;
     {
         let mut stage = lock_first_run(app)?;
         join_by_invitation(app, &mut stage, lock, invitation, JoinAs::Existing(party))?;
@@ -78,12 +73,10 @@ pub(crate) fn join_firm(
 }
 
 /// Restores a backup and opens its ledger, read-only until its keys are unlocked or replaced.
-pub(crate) fn restore(app: &App, folder: &str) -> Result<Session, UserError> {
+pub(crate) fn restore(app: &App, folder: &str) -> Result<Session> {
     let backup = Path::new(folder.trim());
     if !backup.is_absolute() {
-        return Err(UserError::new(ErrorCode::KeysPathRelative)
-            .at("folder")
-            .with("value", folder));
+        return Err(ErrorCode::KeysPathRelative.at("folder").with("value", folder));
     }
     {
         let mut stage = lock_first_run(app)?;
@@ -100,7 +93,7 @@ pub(crate) fn set_up(
     profile: Profile,
     passphrase: Option<String>,
     invitation: Option<&str>,
-) -> Result<Session, UserError> {
+) -> Result<Session> {
     let lock = key_lock(passphrase)?;
     let name = any_language(&profile.name).to_owned();
     {
@@ -129,7 +122,7 @@ pub(crate) fn set_up(
 }
 
 /// Unlocks the keystore and reopens our ledger with its keys.
-pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session, UserError> {
+pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
     {
         let mut stage = app.stage.write();
         let locked = match &*stage {
@@ -146,7 +139,7 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session, UserError
 }
 
 /// Opens our closed ledger with its keys. If that fails, it is opened read-only and the error is returned.
-pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>, UserError> {
+pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>> {
     let (folder, local_store) = (LedgerFolder::Own(&app.folder), || Arc::clone(&app.local_store));
     let opened = startup::open(folder, local_store(), &app.listeners, lock, &[ROOT], app.node_options);
     *stage = Stage::Ready(match &opened {
@@ -162,13 +155,10 @@ pub(crate) fn reopen(
     app: &App,
     stage: &mut Stage,
     workspace: Arc<Workspace>,
-    work: impl FnOnce(&Workspace) -> Result<(), UserError>,
-) -> Result<(), UserError> {
+    work: impl FnOnce(&Workspace) -> Result<()>,
+) -> Result<()> {
     import::stop_all(&workspace);
-    let keys = workspace
-        .keys()
-        .take()
-        .ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    let keys = workspace.keys().take().ok_or(ErrorCode::Locked)?;
     workspace.close();
     let done = work(&workspace);
     // Some operating systems cannot replace open files.
@@ -194,13 +184,13 @@ pub(crate) fn reopen(
 }
 
 /// Records the user's confirmation that no later blocks exist, so that a restored ledger produces blocks again.
-pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session, UserError> {
+pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session> {
     app.workspace()?.node.confirm_votes_lost()?;
     notify_session_changed(app)
 }
 
 /// Creates the sample company's ledger and replays its story up to today.
-pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
+pub(crate) fn load_sample(app: &App) -> Result<Session> {
     {
         let mut stage = lock_first_run(app)?;
         let path = app.folder.path().join(SAMPLE);
@@ -218,16 +208,13 @@ pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
 }
 
 /// Deletes the sample's ledger and goes back to the first run.
-pub(crate) fn leave_sample(app: &App) -> Result<Session, UserError> {
+pub(crate) fn leave_sample(app: &App) -> Result<Session> {
     {
         let mut stage = app.stage.write();
         let Stage::Ready(workspace) = &*stage else {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };
-        let path = workspace
-            .sample_path()
-            .ok_or_else(|| UserError::new(ErrorCode::NotTheSample))?
-            .to_path_buf();
+        let path = workspace.sample_path().ok_or(ErrorCode::NotTheSample)?.to_path_buf();
         import::stop_all(workspace);
         let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
             return Err(UserError::new(ErrorCode::NotTheSample));
@@ -240,7 +227,7 @@ pub(crate) fn leave_sample(app: &App) -> Result<Session, UserError> {
     notify_session_changed(app)
 }
 
-fn remove_folder(path: &Path) -> Result<(), UserError> {
+fn remove_folder(path: &Path) -> Result<()> {
     match std::fs::remove_dir_all(path) {
         Ok(()) => Ok(()),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(()),
@@ -249,7 +236,7 @@ fn remove_folder(path: &Path) -> Result<(), UserError> {
 }
 
 /// Acts as another party of the sample.
-pub(crate) fn switch_sample_party(app: &App, party: &str) -> Result<Session, UserError> {
+pub(crate) fn switch_sample_party(app: &App, party: &str) -> Result<Session> {
     let workspace = app.workspace()?;
     if !workspace.is_sample() {
         return Err(UserError::new(ErrorCode::NotTheSample));
@@ -257,8 +244,7 @@ pub(crate) fn switch_sample_party(app: &App, party: &str) -> Result<Session, Use
     let found = sample_identities(&workspace)
         .into_iter()
         .find(|identity| identity.party.to_string() == party);
-    workspace
-        .switch_identity(found.ok_or_else(|| UserError::new(ErrorCode::NoSuchParty).at("party").with("value", party))?);
+    workspace.switch_identity(found.ok_or_else(|| ErrorCode::NoSuchParty.at("party").with("value", party))?);
     notify_session_changed(app)
 }
 
@@ -275,13 +261,13 @@ fn sample_identities(workspace: &Workspace) -> Vec<Identity> {
         .collect()
 }
 
-fn notify_session_changed(app: &App) -> Result<Session, UserError> {
+fn notify_session_changed(app: &App) -> Result<Session> {
     app.listeners.session_changed();
     session(app)
 }
 
 /// The session state shown in the status bar.
-pub(crate) fn session(app: &App) -> Result<Session, UserError> {
+pub(crate) fn session(app: &App) -> Result<Session> {
     let settings = settings::read(&app.local_store)?;
     let mut session = Session {
         key_store: key_store(&app.folder).to_owned(),
@@ -302,7 +288,7 @@ pub(crate) fn session(app: &App) -> Result<Session, UserError> {
     Ok(session)
 }
 
-fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(), UserError> {
+fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<()> {
     let identity = workspace.identity();
     let genesis = workspace.node.genesis();
     session.sample = workspace.is_sample();
@@ -340,7 +326,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     Ok(())
 }
 
-fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>, UserError> {
+fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>> {
     views::party_view(workspace, &Subject::party(party))
 }
 
@@ -353,7 +339,7 @@ fn key_store(folder: &DataFolder) -> &'static str {
 }
 
 /// Locks the stage for writing, provided that there is no ledger yet.
-fn lock_first_run(app: &App) -> Result<RwLockWriteGuard<'_, Stage>, UserError> {
+fn lock_first_run(app: &App) -> Result<RwLockWriteGuard<'_, Stage>> {
     let stage = app.stage.write();
     match *stage {
         Stage::FirstRun => Ok(stage),

@@ -9,7 +9,7 @@ use crate::business::alliance::{local_state, upgrade};
 use crate::core::keys::{ROOT, VOTE_KEY};
 use crate::core::listeners::Listeners;
 use crate::core::workspace::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::{direct_exchange, sample};
 use ledger::validators::{Clock as GenesisClock, Profile};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
@@ -28,7 +28,7 @@ pub(crate) fn initial_stage(
     local_store: &Arc<LocalStore>,
     listeners: &Listeners,
     node_options: NodeOptions,
-) -> Result<Stage, UserError> {
+) -> Result<Stage> {
     connect::recreate_lost_ledger(folder, local_store, None)?;
     if folder.has_ledger() {
         let read_only = || {
@@ -91,7 +91,7 @@ pub(crate) fn create(
     local_store: Arc<LocalStore>,
     listeners: &Listeners,
     params: NewLedger<'_>,
-) -> Result<Arc<Workspace>, UserError> {
+) -> Result<Arc<Workspace>> {
     let mut keys = Keystore::create(folder.folder(), &params.lock)?;
     let mut first = None;
     for root in params.roots {
@@ -101,7 +101,7 @@ pub(crate) fn create(
             key: (*root).to_owned(),
         });
     }
-    let identity = first.ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+    let identity = first.ok_or(ErrorCode::NoKey)?;
     keys.get_or_create(VOTE_KEY)?;
     let vote = vote_key(&mut keys)?;
     let validators = ValidatorSet::new(vec![Validator {
@@ -109,7 +109,7 @@ pub(crate) fn create(
         party: identity.party,
         weight: 1,
     }])
-    .map_err(|error| UserError::new(ErrorCode::BadFounding).with("what", error))?;
+    .map_err(|error| ErrorCode::BadFounding.with("what", error))?;
     let mode = match &folder {
         LedgerFolder::Own(_) => GenesisClock::System,
         LedgerFolder::Sample(..) => GenesisClock::Simulated,
@@ -123,7 +123,7 @@ pub(crate) fn create(
         node::random()?,
         validators,
     )
-    .map_err(|error| UserError::new(ErrorCode::BadFounding).with("what", error))?;
+    .map_err(|error| ErrorCode::BadFounding.with("what", error))?;
     let node = Node::create(folder.folder(), &genesis, vote, Arc::clone(&clock))?;
     let opened = OpenedLedger {
         node: Arc::new(node),
@@ -142,7 +142,7 @@ pub(crate) fn open(
     lock: KeyLock,
     roots: &[&str],
     node_options: NodeOptions,
-) -> Result<Arc<Workspace>, UserError> {
+) -> Result<Arc<Workspace>> {
     let keys = Keystore::open(folder.folder(), &lock)?;
     open_with(folder, local_store, listeners, keys, roots, node_options)
 }
@@ -155,12 +155,12 @@ pub(crate) fn open_with(
     mut keys: Keystore,
     roots: &[&str],
     node_options: NodeOptions,
-) -> Result<Arc<Workspace>, UserError> {
+) -> Result<Arc<Workspace>> {
     let key = roots
         .iter()
         .find(|root| keys.get(root).is_some())
-        .ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
-    let secret = keys.get(key).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+        .ok_or(ErrorCode::NoKey)?;
+    let secret = keys.get(key).ok_or(ErrorCode::NoKey)?;
     let mut identity = Identity {
         party: Party::of(secret.public()),
         key: (*key).to_owned(),
@@ -217,7 +217,7 @@ pub(crate) fn open_read_only(
     listeners: &Listeners,
     root: &str,
     node_options: NodeOptions,
-) -> Result<Arc<Workspace>, UserError> {
+) -> Result<Arc<Workspace>> {
     let clock = LedgerFolder::Own(folder).clock();
     let is_alliance = Invitation::load(folder.path())?.is_some();
     let node = connect::open_read_only(folder, is_alliance, &clock, node_options)?;
@@ -227,7 +227,7 @@ pub(crate) fn open_read_only(
         founder(&node)
     };
     let identity = Identity {
-        party: own_party.ok_or_else(|| UserError::new(ErrorCode::NoKey))?,
+        party: own_party.ok_or(ErrorCode::NoKey)?,
         key: root.to_owned(),
     };
     let alliance = match is_alliance {
@@ -268,7 +268,7 @@ fn assemble(
 }
 
 /// Creates the sample ledger in an empty folder and replays the story up to yesterday.
-pub(crate) fn create_sample(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Workspace>, UserError> {
+pub(crate) fn create_sample(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Workspace>> {
     let story = sample::story()?;
     let today = sample::midnight(SystemClock.now());
     let local_store = Arc::new(LocalStore::open(&folder)?);
@@ -284,17 +284,13 @@ pub(crate) fn create_sample(folder: DataFolder, listeners: &Listeners) -> Result
 }
 
 /// Opens the attachment index of an alliance member and deletes files orphaned by forms and reviews.
-fn open_attachments(
-    folder: &DataFolder,
-    local_store: &Arc<LocalStore>,
-    us: Party,
-) -> Result<Arc<AttachmentIndex>, UserError> {
+fn open_attachments(folder: &DataFolder, local_store: &Arc<LocalStore>, us: Party) -> Result<Arc<AttachmentIndex>> {
     let attachments = AttachmentIndex::open(us, BlobStore::for_folder(folder), Arc::clone(local_store))?;
     attach::delete_orphans(local_store, &attachments)?;
     Ok(Arc::new(attachments))
 }
 
 /// The validator's key.
-fn vote_key(keys: &mut Keystore) -> Result<SecretKey, UserError> {
+fn vote_key(keys: &mut Keystore) -> Result<SecretKey> {
     keys.take(VOTE_KEY).ok_or_else(|| UserError::new(ErrorCode::NoKey))
 }

@@ -5,7 +5,7 @@ use super::startup;
 use crate::api::{About, Fault, Fsck};
 use crate::core::backup::{BACKUPS, list_folder};
 use crate::core::convert::saturating_u32;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::features::sample;
 use std::collections::BTreeMap;
 use std::fs::Metadata;
@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 const MAX_SAFE_INTEGER: u64 = 9_007_199_254_740_991;
 
 /// Checks the integrity of the open ledger and its keys.
-pub(crate) fn fsck(app: &App) -> Result<Fsck, UserError> {
+pub(crate) fn fsck(app: &App) -> Result<Fsck> {
     let workspace = app.workspace()?;
     let (folder, passphrase) = match workspace.sample_path() {
         Some(folder) => (folder, Some(sample::PASSPHRASE)),
@@ -25,7 +25,7 @@ pub(crate) fn fsck(app: &App) -> Result<Fsck, UserError> {
 }
 
 /// Checks the integrity of a ledger that is not open.
-pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck, UserError> {
+pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck> {
     Ok(fsck_report(node::fsck(folder)?, node::fsck_keys(folder, passphrase)))
 }
 
@@ -53,7 +53,7 @@ fn fsck_report(checked: node::FsckReport, key_faults: Vec<node::FsckFault>) -> F
 }
 
 /// Version, folder and sizes.
-pub(crate) fn about(app: &App) -> Result<About, UserError> {
+pub(crate) fn about(app: &App) -> Result<About> {
     let mut folder = app.folder.path().to_path_buf();
     if let Stage::Ready(workspace) = &*app.stage.read() {
         folder = workspace.sample_path().map_or(folder, Path::to_path_buf);

@@ -12,7 +12,7 @@ use crate::business::parties::kit;
 use crate::core::convert::{encode_base64, saturating_u32};
 use crate::core::settings;
 use crate::core::workspace::{Workspace, founder};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::features::sign;
 use crate::i18n;
 use ledger::{Evidence, Subject};
@@ -32,7 +32,7 @@ use systems::alliance::records::{ValidatorChange, ValidatorEndpoint, ValidatorsP
 /// validator record must be confirmed before peers can connect, since anyone may write to a ledger whose validators
 /// were never voted on. The ledger is then closed so that its latest block gets its vote, which no alliance peer would
 /// give it. The invitation is written last, because it is what makes the ledger open as an alliance.
-pub(crate) fn open_to_others(app: &App, at: &str) -> Result<(), UserError> {
+pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
     let at = parse_address(at)?;
     {
         let (mut stage, workspace) = lock_workspace(app)?;
@@ -57,7 +57,7 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<(), UserError> {
 
 /// Creates our validator file for an alliance ledger, to be sent to one of its operators. The node becomes a full node,
 /// so it can vote as soon as it joins the set. For a validator already in the set, this changes its address.
-pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<GeneratedFile, UserError> {
+pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<GeneratedFile> {
     let at = parse_address(at)?;
     {
         // This queries peers, so it runs without the lock that blocks other calls.
@@ -85,7 +85,7 @@ pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<G
 }
 
 /// Returns the unlocked workspace with a write lock that stops other calls from reopening it.
-fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>), UserError> {
+fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>)> {
     let stage = app.stage.write();
     let workspace = match &*stage {
         Stage::Ready(workspace) if workspace.is_sample() => return Err(UserError::new(ErrorCode::NotInTheSample)),
@@ -97,7 +97,7 @@ fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspa
     Ok((stage, workspace))
 }
 
-fn ensure_not_halted(workspace: &Workspace) -> Result<(), UserError> {
+fn ensure_not_halted(workspace: &Workspace) -> Result<()> {
     match workspace.node.halted() {
         Some(halt) => Err(NodeError::Halted(halt).into()),
         None => Ok(()),
@@ -106,7 +106,7 @@ fn ensure_not_halted(workspace: &Workspace) -> Result<(), UserError> {
 
 /// Checks that this light node can become a full node. Converting would discard the proof that halted it, and blocks
 /// under an unknown rule set could never be validated here.
-fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
+fn ensure_can_become_full_node(workspace: &Workspace) -> Result<()> {
     if !workspace.is_alliance() {
         return Err(UserError::new(ErrorCode::NotInAnAlliance));
     }
@@ -117,8 +117,7 @@ fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
     };
     // The founder's first record is in one of the first blocks.
     let evidence = workspace.node.evidence(&Subject::party(&founder), Vec::new())?;
-    let evidence =
-        Evidence::parse(&evidence).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    let evidence = Evidence::parse(&evidence).map_err(UserError::bad_reply)?;
     let mut headers = evidence
         .blocks
         .iter()
@@ -130,16 +129,16 @@ fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
     }
 }
 
-fn create_descriptor(workspace: &Workspace, name: &str, at: Address) -> Result<ValidatorDescriptor, UserError> {
+fn create_descriptor(workspace: &Workspace, name: &str, at: Address) -> Result<ValidatorDescriptor> {
     let mut keys = workspace.keys();
-    let keys = keys.as_mut().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+    let keys = keys.as_mut().ok_or(ErrorCode::Locked)?;
     setup::create_validator_with(&workspace.path, &workspace.local_store, keys, name, vec![at])
 }
 
 /// Checks that the port is free; otherwise the ledger could not be opened afterwards.
-fn ensure_port_free(at: SocketAddr) -> Result<(), UserError> {
+fn ensure_port_free(at: SocketAddr) -> Result<()> {
     TcpListener::bind(at).map(drop).map_err(|error| {
-        UserError::new(ErrorCode::NoPort)
+        ErrorCode::NoPort
             .at("address")
             .with("port", at.port())
             .with("what", error)
@@ -148,11 +147,7 @@ fn ensure_port_free(at: SocketAddr) -> Result<(), UserError> {
 
 /// Records our validator's address without changing the set. This first validator record enables the membership check
 /// from the next block on.
-fn enable_membership_check(
-    app: &App,
-    workspace: &Workspace,
-    descriptor: &ValidatorDescriptor,
-) -> Result<(), UserError> {
+fn enable_membership_check(app: &App, workspace: &Workspace, descriptor: &ValidatorDescriptor) -> Result<()> {
     if workspace.node.entry(&Subject::validators())?.is_some() {
         return Ok(());
     }

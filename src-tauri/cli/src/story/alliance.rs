@@ -1,7 +1,7 @@
 //! Runs the story's validators in this process, each with its own folder, connected over local HTTPS.
 
 use crate::network::allocate_ports;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::transport::{Address, Limits};
 use node::{
@@ -32,14 +32,14 @@ pub(super) struct LocalAlliance {
 }
 
 fn founding_error(what: impl ToString) -> UserError {
-    UserError::new(ErrorCode::BadFounding).with("what", what)
+    ErrorCode::BadFounding.with("what", what)
 }
 
-fn random_key() -> Result<SecretKey, UserError> {
+fn random_key() -> Result<SecretKey> {
     Ok(SecretKey::from_seed(&node::random()?))
 }
 
-fn poll_until<T>(poll: impl Fn() -> Result<Option<T>, UserError>) -> Result<T, UserError> {
+fn poll_until<T>(poll: impl Fn() -> Result<Option<T>>) -> Result<T> {
     let started = Instant::now();
     loop {
         if let Some(found) = poll()? {
@@ -54,7 +54,7 @@ fn poll_until<T>(poll: impl Fn() -> Result<Option<T>, UserError>) -> Result<T, U
 
 impl LocalAlliance {
     /// Creates an alliance in a folder, with a validator for each operator.
-    pub(super) fn start(path: &Path, operators: &[Party], clock: Arc<SimulatedClock>) -> Result<Self, UserError> {
+    pub(super) fn start(path: &Path, operators: &[Party], clock: Arc<SimulatedClock>) -> Result<Self> {
         let ports = allocate_ports(0, u16::try_from(operators.len()).map_err(founding_error)?)?;
         let (mut keys, mut descriptors, mut set) = (Vec::new(), Vec::new(), Vec::new());
         for (party, port) in operators.iter().zip(ports) {
@@ -108,12 +108,12 @@ impl LocalAlliance {
     }
 
     /// The validator to which records are submitted.
-    pub(super) fn first(&self) -> Result<&Node, UserError> {
+    pub(super) fn first(&self) -> Result<&Node> {
         self.nodes().next().ok_or_else(|| founding_error("no validator"))
     }
 
     /// Submits records and waits until they are confirmed; the height of the last.
-    pub(super) fn confirm(&self, records: Vec<Record>) -> Result<u64, UserError> {
+    pub(super) fn confirm(&self, records: Vec<Record>) -> Result<u64> {
         let node = self.first()?;
         let mut last = 0;
         for receipt in node.submit(records)? {
@@ -128,7 +128,7 @@ impl LocalAlliance {
     }
 
     /// Opens an offline copy of the current ledger, as a disconnected desktop would have it.
-    pub(super) fn offline_copy(&self, path: &Path) -> Result<Node, UserError> {
+    pub(super) fn offline_copy(&self, path: &Path) -> Result<Node> {
         self.first()?.backup(path)?;
         let clock: Arc<dyn Clock> = Arc::<SimulatedClock>::clone(&self.clock);
         let options = Options {
@@ -139,7 +139,7 @@ impl LocalAlliance {
     }
 
     /// Waits until all have the newest block.
-    pub(super) fn wait_until_synced(&self) -> Result<(), UserError> {
+    pub(super) fn wait_until_synced(&self) -> Result<()> {
         poll_until(|| {
             let heights = self.nodes().map(|node| node.head().map(|head| head.height));
             let heights: BTreeSet<Option<u64>> = heights.collect();

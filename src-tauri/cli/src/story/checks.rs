@@ -1,7 +1,7 @@
 //! The final checks of the story: on every validator, in the evidence, and in the files on disk.
 
 use app::features::verify::subject_state;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result, UserError};
 use ledger::{Evidence, Subject, Time, Trust, Verdict};
 use node::Node;
 use serde::Serialize;
@@ -40,7 +40,7 @@ impl StoryChecks {
 }
 
 fn unknown_subject_error(subject: &Subject) -> UserError {
-    UserError::new(ErrorCode::UnknownSubject).with("value", subject)
+    ErrorCode::UnknownSubject.with("value", subject)
 }
 
 /// Evaluates a contract's clauses. Returns their shares and the serialised calculation.
@@ -59,7 +59,7 @@ pub(super) fn check_penalty<'a>(
     evidence: &[u8],
     time: Time,
     checks: &mut StoryChecks,
-) -> Result<(), UserError> {
+) -> Result<()> {
     let mut found = BTreeSet::new();
     for (at, node) in nodes.enumerate() {
         let entry = node.entry(contract)?.ok_or_else(|| unknown_subject_error(contract))?;
@@ -79,7 +79,7 @@ pub(super) fn check_penalty<'a>(
 }
 
 /// Replays all records and compares the resulting states with the stored ones.
-pub(super) fn replay_matches(node: &Node) -> Result<bool, UserError> {
+pub(super) fn replay_matches(node: &Node) -> Result<bool> {
     let mut states: BTreeMap<Subject, State> = BTreeMap::new();
     for height in 1..=node.head().map_or(0, |head| head.height) {
         let Some(block) = node.block(height)? else {
@@ -115,7 +115,7 @@ pub(super) fn replay_matches(node: &Node) -> Result<bool, UserError> {
 }
 
 /// The contradictions between a declaration in force and what was packed.
-pub(super) fn contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'static str>, UserError> {
+pub(super) fn contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'static str>> {
     let entry = node.entry(filing)?.ok_or_else(|| unknown_subject_error(filing))?;
     let State::Filing(state) = entry.state.as_ref() else {
         return Err(unknown_subject_error(filing));
@@ -184,7 +184,7 @@ pub(super) fn collect_secrets(value: &Value, found: &mut BTreeSet<String>) {
 }
 
 /// The texts that occur in any file of a folder.
-pub(super) fn search_files(folder: &Path, texts: &BTreeSet<String>) -> Result<BTreeSet<String>, UserError> {
+pub(super) fn search_files(folder: &Path, texts: &BTreeSet<String>) -> Result<BTreeSet<String>> {
     // A two-byte prefix table skips most positions.
     let mut begins = vec![false; 1 << 16];
     let place = |pair: &[u8]| usize::from(pair[0]) << 8 | usize::from(pair[1]);
@@ -200,7 +200,7 @@ pub(super) fn search_files(folder: &Path, texts: &BTreeSet<String>) -> Result<BT
     Ok(found)
 }
 
-fn list_files(folder: &Path) -> Result<Vec<PathBuf>, UserError> {
+fn list_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let failed = |error: std::io::Error| UserError::file(folder, &error);
     let mut found = Vec::new();
     for entry in std::fs::read_dir(folder).map_err(failed)? {

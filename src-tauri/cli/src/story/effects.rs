@@ -1,6 +1,6 @@
 //! Determines a record's effects by comparing its subjects before and after.
 
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result};
 use ledger::{Hash, Record, Subject, Time};
 use node::Node;
 use serde::Serialize;
@@ -39,12 +39,12 @@ impl<'a> Snapshots<'a> {
     }
 
     /// Snapshots of subjects as of a time; null for one that does not exist yet.
-    pub(super) fn take_all(&mut self, subjects: &[Subject], time: Time) -> Result<Vec<Value>, UserError> {
+    pub(super) fn take_all(&mut self, subjects: &[Subject], time: Time) -> Result<Vec<Value>> {
         subjects.iter().map(|subject| self.take_one(subject, time)).collect()
     }
 
     /// A subject's state plus derived values: a contract's clause results, or a credit file's facts.
-    fn take_one(&mut self, subject: &Subject, time: Time) -> Result<Value, UserError> {
+    fn take_one(&mut self, subject: &Subject, time: Time) -> Result<Value> {
         let Some(entry) = self.node.entry(subject)? else {
             return Ok(Value::Null);
         };
@@ -64,7 +64,7 @@ impl<'a> Snapshots<'a> {
     }
 
     /// A party's credit facts as a seller and as a buyer.
-    pub(super) fn facts(&mut self, credit: &Subject, time: Time) -> Result<Value, UserError> {
+    pub(super) fn facts(&mut self, credit: &Subject, time: Time) -> Result<Value> {
         let node = self.node;
         let Some(party) = credit.owner() else {
             return Ok(Value::Null);
@@ -82,7 +82,7 @@ impl<'a> Snapshots<'a> {
                 };
                 profile
                     .add(&committed, find)
-                    .map_err(|missing| UserError::new(ErrorCode::BadRecord).with("what", missing))?;
+                    .map_err(|missing| ErrorCode::BadRecord.with("what", missing))?;
             }
             *read += 1;
         }

@@ -17,7 +17,7 @@ use app::features::sample::{self, MINUTE, ScriptResolver, Step};
 use app::i18n;
 use app::records::compose::{Composer, PrivateValues};
 use app::records::subjects::written_subjects;
-use app::{ErrorCode, UserError};
+use app::{ErrorCode, Result};
 use checks::StoryChecks;
 use effects::{ChangedSubject, Snapshots};
 use ledger::{Hash, Party, Record, SecretKey, Subject};
@@ -77,7 +77,7 @@ struct StoryReport {
 }
 
 /// Runs the story: exit 0 if every record had its expected effects.
-pub(super) fn run(context: &CliContext, out: Option<&Path>, json: bool) -> Result<u8, UserError> {
+pub(super) fn run(context: &CliContext, out: Option<&Path>, json: bool) -> Result<u8> {
     let folder = TempFolder::create()?;
     let report = run_story(out.unwrap_or(&folder.0), |report| {
         if !json {
@@ -121,14 +121,12 @@ fn print_step(context: &CliContext, report: &StepReport) {
     }
 }
 
-fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport, UserError> {
+fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> {
     let (story, today) = (sample::story()?, sample::midnight(SystemClock.now()));
     let clock = Arc::new(SimulatedClock::new(story.start_time(today)?));
-    let key = |name| -> Result<_, UserError> { Ok((name, SecretKey::from_seed(&node::random()?))) };
-    let keys: BTreeMap<&'static str, SecretKey> = sample::root_key_names()
-        .into_iter()
-        .map(key)
-        .collect::<Result<_, UserError>>()?;
+    let key = |name| -> Result<_> { Ok((name, SecretKey::from_seed(&node::random()?))) };
+    let keys: BTreeMap<&'static str, SecretKey> =
+        sample::root_key_names().into_iter().map(key).collect::<Result<_>>()?;
     let parties: BTreeMap<&'static str, Party> = keys
         .iter()
         .map(|(name, key)| (*name, Party::of(key.public())))
@@ -187,7 +185,7 @@ fn run_final_checks(
     path: &Path,
     contract: Option<&Subject>,
     secrets: &BTreeSet<String>,
-) -> Result<StoryChecks, UserError> {
+) -> Result<StoryChecks> {
     alliance.wait_until_synced()?;
     let mut checks = StoryChecks::default();
     let node = alliance.first()?;
@@ -229,7 +227,7 @@ struct StoryRunner<'a> {
 
 impl StoryRunner<'_> {
     /// Runs a batch of steps and reports those with expected effects.
-    fn run_steps(&mut self, steps: &[Step]) -> Result<Vec<StepReport>, UserError> {
+    fn run_steps(&mut self, steps: &[Step]) -> Result<Vec<StepReport>> {
         let alliance = self.alliance;
         if !steps.iter().any(|step| step.apart) {
             let signed = self.sign_all(alliance.first()?, steps)?;
@@ -244,7 +242,7 @@ impl StoryRunner<'_> {
     }
 
     /// Signs the steps against the ledger of `node`.
-    fn sign_all<'s>(&mut self, node: &Node, steps: &'s [Step]) -> Result<Vec<SignedStep<'s>>, UserError> {
+    fn sign_all<'s>(&mut self, node: &Node, steps: &'s [Step]) -> Result<Vec<SignedStep<'s>>> {
         let alliance = self.alliance;
         let mut composer = Composer::for_node(node, &*alliance.clock);
         let mut signed = Vec::with_capacity(steps.len());
@@ -268,7 +266,7 @@ impl StoryRunner<'_> {
     }
 
     /// Submits the records: as one batch if none has expected effects, else one by one.
-    fn submit(&mut self, signed: Vec<SignedStep<'_>>) -> Result<Vec<StepReport>, UserError> {
+    fn submit(&mut self, signed: Vec<SignedStep<'_>>) -> Result<Vec<StepReport>> {
         if signed.iter().all(|(step, ..)| step.moves.is_empty()) {
             let records = signed.into_iter().map(|(.., record)| record).collect();
             return self.alliance.confirm(records).map(|_| Vec::new());
@@ -280,7 +278,7 @@ impl StoryRunner<'_> {
     }
 
     /// Submits a record and compares its subjects before and after.
-    fn submit_and_compare(&mut self, (step, payload, record): SignedStep<'_>) -> Result<StepReport, UserError> {
+    fn submit_and_compare(&mut self, (step, payload, record): SignedStep<'_>) -> Result<StepReport> {
         let now = self.alliance.clock.now();
         let before = self.snapshots.take_all(record.subjects(), now)?;
         let height = self.alliance.confirm(vec![record.clone()])?;
@@ -309,16 +307,16 @@ impl StoryRunner<'_> {
         name: &str,
         payload: &Payload,
         private: &PrivateValues,
-    ) -> Result<Record, UserError> {
-        let key = self.keys.get(name).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+    ) -> Result<Record> {
+        let key = self.keys.get(name).ok_or(ErrorCode::NoKey)?;
         let now = self.alliance.clock.now();
         let (draft, _) = composer.draft_with_private(&self.resolver.party(name)?, payload, private, now)?;
         let signed = draft.sign(key);
-        signed.map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))
+        signed.map_err(|error| ErrorCode::BadRecord.with("what", error))
     }
 
     /// Collects what the final checks need, and fills in derived private fields.
-    fn observe_step(&mut self, step: &Step, payload: &Payload, private: &mut PrivateValues) -> Result<(), UserError> {
+    fn observe_step(&mut self, step: &Step, payload: &Payload, private: &mut PrivateValues) -> Result<()> {
         match payload {
             Payload::Registered(record) => {
                 self.names.insert(step.r#as.clone(), record.profile.name.clone());
@@ -348,7 +346,7 @@ impl StoryRunner<'_> {
     }
 
     /// The extra votes an alliance needs: to admit a new party before it registers, or to appoint an authority.
-    fn required_votes(&self, step: &Step, payload: &Payload) -> Result<Vec<(&'static str, Payload)>, UserError> {
+    fn required_votes(&self, step: &Step, payload: &Payload) -> Result<Vec<(&'static str, Payload)>> {
         let (voters, vote) = match payload {
             Payload::Registered(_) if !self.operators.contains(&step.r#as.as_str()) => {
                 let admitted = MemberVoted {
@@ -367,14 +365,14 @@ impl StoryRunner<'_> {
     }
 
     /// The contradictions that customs would find in a new declaration.
-    fn contradictions(&self, payload: &Payload, record: &Record) -> Result<Vec<&'static str>, UserError> {
+    fn contradictions(&self, payload: &Payload, record: &Record) -> Result<Vec<&'static str>> {
         if !matches!(payload, Payload::FilingMade(_) | Payload::FilingAmended(_)) {
             return Ok(Vec::new());
         }
         let mut subjects = record.subjects().iter();
         let filing = subjects
             .find(|subject| subject.owner() == Some(*record.party()) && subject.as_str().starts_with("filing:"));
-        let filing = filing.ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
+        let filing = filing.ok_or(ErrorCode::BadRecord)?;
         checks::contradictions(self.alliance.first()?, filing)
     }
 }

@@ -1,7 +1,7 @@
 //! Builds the confirmations of records that others entered on our behalf.
 
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Hash;
 use node::AwaitedConfirmation;
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ use systems::shared::goods::PartyRef;
 use systems::{Payload, logistics, marketplace, supply_chain};
 
 /// The confirming payload for each outbox record that awaits our confirmation.
-pub(crate) fn pending_confirmations(workspace: &Workspace) -> Result<BTreeMap<Hash, Payload>, UserError> {
+pub(crate) fn pending_confirmations(workspace: &Workspace) -> Result<BTreeMap<Hash, Payload>> {
     let us = workspace.party();
     let awaited = workspace.node.awaited_confirmations()?.into_iter();
     let ours = awaited.filter(|(_, awaited)| awaited.party == us);

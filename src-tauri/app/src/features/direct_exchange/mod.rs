@@ -11,7 +11,7 @@ use crate::core::contacts::{CONTACTS_NAMESPACE, CardVersion, ContactCard, contac
 use crate::core::convert::{any_language, saturating_u32};
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names::{self, contact_name};
 use crate::query::pending::PendingView;
 use crate::records::private;
@@ -36,7 +36,7 @@ const PORT: &str = "port";
 const MAX_CONTACTS: usize = 200;
 
 /// Restores the contacts and the listening port after the ledger is opened. If binding fails, the user can retry.
-pub(crate) fn open(workspace: &Workspace) -> Result<(), UserError> {
+pub(crate) fn open(workspace: &Workspace) -> Result<()> {
     let Some(network) = workspace.network() else {
         return Ok(());
     };
@@ -60,20 +60,18 @@ pub(crate) fn open(workspace: &Workspace) -> Result<(), UserError> {
 }
 
 /// Listens on a port (0 for any), or stops listening.
-pub(crate) fn listen(workspace: &Workspace, port: Option<u16>) -> Result<(), UserError> {
-    let network = workspace
-        .network()
-        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
+pub(crate) fn listen(workspace: &Workspace, port: Option<u16>) -> Result<()> {
+    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
     if descriptors.iter().any(|descriptor| descriptor.node == *network.key()) {
         // Peers expect the validator on its advertised port.
-        return Err(UserError::new(ErrorCode::DeskValidatorListens).at("port"));
+        return Err(ErrorCode::DeskValidatorListens.at("port"));
     }
     let at = port.map(|port| SocketAddr::from((Ipv4Addr::UNSPECIFIED, port)));
     network.listen(at).map_err(|error| {
         let what = error.to_string();
         let value = port.map_or_else(String::new, |port| port.to_string());
-        UserError::new(ErrorCode::DeskCannotListen)
+        ErrorCode::DeskCannotListen
             .at("port")
             .with("value", value)
             .with("what", what)
@@ -88,24 +86,22 @@ pub(crate) fn listen(workspace: &Workspace, port: Option<u16>) -> Result<(), Use
 }
 
 /// Adds a contact from its card.
-pub(crate) fn add_contact(workspace: &Workspace, card: &str) -> Result<(), UserError> {
-    let network = workspace
-        .network()
-        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
+pub(crate) fn add_contact(workspace: &Workspace, card: &str) -> Result<()> {
+    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
     let card = ContactCard::parse(card)?;
     if card.network != workspace.node.network() {
-        return Err(UserError::new(ErrorCode::DeskOtherNetwork)
+        return Err(ErrorCode::DeskOtherNetwork
             .at("card")
             .with("expected", workspace.node.genesis().name()));
     }
     if card.party == workspace.party() || card.node == *network.key() {
-        return Err(UserError::new(ErrorCode::DeskOwnCard).at("card"));
+        return Err(ErrorCode::DeskOwnCard.at("card"));
     }
     let known = contact_cards(workspace)?;
     if known.len() >= MAX_CONTACTS && known.iter().all(|one| one.node != card.node) {
-        return Err(UserError::new(ErrorCode::DeskTooMany).with("expected", MAX_CONTACTS));
+        return Err(ErrorCode::DeskTooMany.with("expected", MAX_CONTACTS));
     }
-    let value = serde_json::to_value(&card).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    let value = serde_json::to_value(&card).map_err(UserError::bad_reply)?;
     workspace
         .local_store
         .put(CONTACTS_NAMESPACE, &card.node.to_string(), &value)?;
@@ -113,14 +109,14 @@ pub(crate) fn add_contact(workspace: &Workspace, card: &str) -> Result<(), UserE
 }
 
 /// Removes a contact.
-pub(crate) fn remove_contact(workspace: &Workspace, node: &str) -> Result<(), UserError> {
+pub(crate) fn remove_contact(workspace: &Workspace, node: &str) -> Result<()> {
     workspace.local_store.delete(CONTACTS_NAMESPACE, node)?;
     open(workspace)?;
     Ok(workspace.private.remove_peer(node)?)
 }
 
 /// Resolves a conflict between our record and a peer's.
-pub(crate) fn resolve_conflict(workspace: &Workspace, conflicting: &str, accept_theirs: bool) -> Result<(), UserError> {
+pub(crate) fn resolve_conflict(workspace: &Workspace, conflicting: &str, accept_theirs: bool) -> Result<()> {
     match workspace
         .node
         .resolve_conflict(parse_record_id(conflicting)?, accept_theirs)?
@@ -136,16 +132,16 @@ pub(crate) fn resolve_conflict(workspace: &Workspace, conflicting: &str, accept_
 }
 
 /// Dismisses a rejected record.
-pub(crate) fn dismiss_rejected(workspace: &Workspace, id: &str) -> Result<(), UserError> {
+pub(crate) fn dismiss_rejected(workspace: &Workspace, id: &str) -> Result<()> {
     match workspace.node.dismiss_rejected(parse_record_id(id)?)? {
         true => Ok(()),
         false => Err(UserError::new(ErrorCode::DeskSettled)),
     }
 }
 
-fn parse_record_id(text: &str) -> Result<Hash, UserError> {
+fn parse_record_id(text: &str) -> Result<Hash> {
     text.parse()
-        .map_err(|_| UserError::new(ErrorCode::BadRecord).at("id").with("value", text))
+        .map_err(|_| ErrorCode::BadRecord.at("id").with("value", text))
 }
 
 /// The data from which the direct exchange page is built.
@@ -162,7 +158,7 @@ struct PageContext<'a> {
 
 /// Counts of actions required, by home page code: custody offers, confirmations, conflicts and rejected records. Other
 /// pending answers have their own pages and Home entries.
-pub(crate) fn action_counts(workspace: &Workspace) -> Result<Vec<(&'static str, usize)>, UserError> {
+pub(crate) fn action_counts(workspace: &Workspace) -> Result<Vec<(&'static str, usize)>> {
     let context = PageContext::new(workspace)?;
     let offers = context.outbox.iter().filter(|record| {
         let payload = parse_payload(record);
@@ -178,7 +174,7 @@ pub(crate) fn action_counts(workspace: &Workspace) -> Result<Vec<(&'static str, 
 }
 
 /// Builds the direct exchange page.
-pub(crate) fn page(workspace: &Workspace) -> Result<DirectExchangeOverview, UserError> {
+pub(crate) fn page(workspace: &Workspace) -> Result<DirectExchangeOverview> {
     let exchanges = workspace
         .network()
         .map(node::Network::contact_statuses)
@@ -227,7 +223,7 @@ fn public_address(workspace: &Workspace) -> Option<SocketAddr> {
     })
 }
 
-fn own_card(workspace: &Workspace) -> Result<Option<ContactCard>, UserError> {
+fn own_card(workspace: &Workspace) -> Result<Option<ContactCard>> {
     let Some(network) = workspace.network() else {
         return Ok(None);
     };
@@ -257,7 +253,7 @@ fn is_acceptance(payload: &Payload) -> bool {
 }
 
 impl<'a> PageContext<'a> {
-    fn new(workspace: &'a Workspace) -> Result<Self, UserError> {
+    fn new(workspace: &'a Workspace) -> Result<Self> {
         let exchanges = workspace
             .network()
             .map(node::Network::contact_statuses)
@@ -276,7 +272,7 @@ impl<'a> PageContext<'a> {
         })
     }
 
-    fn name(&self, party: &Party) -> Result<LocalText, UserError> {
+    fn name(&self, party: &Party) -> Result<LocalText> {
         contact_name(self.workspace, &self.contact_cards, party)
     }
 
@@ -327,7 +323,7 @@ impl<'a> PageContext<'a> {
         }
     }
 
-    fn pending_line(&self, record: &Record) -> Result<PendingRecordLine, UserError> {
+    fn pending_line(&self, record: &Record) -> Result<PendingRecordLine> {
         let payload = Payload::parse(record.kind(), record.body_json())?;
         let id = record.id();
         let to_confirm = self.to_confirm.get(&id).cloned();
@@ -363,7 +359,7 @@ impl<'a> PageContext<'a> {
     }
 
     /// Whether this is the latest record on a subject, is by another firm, and awaits our answer.
-    fn awaits_our_answer(&self, record: &Record) -> Result<bool, UserError> {
+    fn awaits_our_answer(&self, record: &Record) -> Result<bool> {
         let about = main_subject(record)?;
         let last = self.outbox.iter().rfind(|one| one.subjects().contains(&about));
         if *record.party() == self.own_party || last.map(Record::id) != Some(record.id()) {
@@ -374,7 +370,7 @@ impl<'a> PageContext<'a> {
         Ok(owed.iter().any(|owed| owed.by == PartyRef::Party(self.own_party)))
     }
 
-    fn conflicts(&self) -> Result<Vec<ConflictLine>, UserError> {
+    fn conflicts(&self) -> Result<Vec<ConflictLine>> {
         let mut conflicts = Vec::new();
         for conflicting in self
             .workspace
@@ -393,7 +389,7 @@ impl<'a> PageContext<'a> {
         Ok(conflicts)
     }
 
-    fn rejected_lines(&self) -> Result<Vec<RejectedRecordLine>, UserError> {
+    fn rejected_lines(&self) -> Result<Vec<RejectedRecordLine>> {
         let mut lines = Vec::new();
         for one in self.workspace.node.rejected_records()? {
             let subject = names::row(self.workspace, &main_subject(&one.record)?)?;
@@ -417,7 +413,7 @@ impl<'a> PageContext<'a> {
 }
 
 /// The newest confirmed record about a subject.
-fn latest_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>, UserError> {
+fn latest_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>> {
     let count = workspace.node.entry(subject)?.map_or(0, |entry| entry.count);
     let last = workspace.node.history(subject, count.saturating_sub(1), 1)?.pop();
     Ok(last.map(|stored| stored.record.id()))

@@ -6,7 +6,7 @@
 use crate::core::convert::encode_base64;
 use crate::core::keys;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::{evidence, views};
 use crate::records::compose::Signer;
@@ -24,12 +24,8 @@ const CONTEXT: [&str; 2] = [
 const MAX_DEPTH: usize = 24;
 
 /// Issues a credential on a subject's state in our ledger.
-pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>, UserError> {
-    let unknown = || {
-        UserError::new(ErrorCode::UnknownSubject)
-            .at("subject")
-            .with("value", subject)
-    };
+pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>> {
+    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
     let view = views::view(workspace, subject)?.ok_or_else(unknown)?;
     let head = workspace.node.head().ok_or_else(unknown)?;
     let history = timeline::history(workspace, subject)?;
@@ -46,7 +42,7 @@ pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Ve
 }
 
 /// Issues a credential that a record is in our ledger. The record retains its author's signature.
-pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
+pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>> {
     let stored = &decoded.stored;
     let record: Value = serde_json::from_str(stored.record.text()).map_err(|_| UserError::new(ErrorCode::BadRecord))?;
     let claims = json!({
@@ -60,7 +56,7 @@ pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Resu
 }
 
 /// Evidence of the firm's keys, among which `key` must have a valid mandate.
-fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Result<Value, UserError> {
+fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Result<Value> {
     let now = workspace.clock.now();
     let mut mandates = keys::party_state(workspace, party)?
         .into_iter()
@@ -76,7 +72,7 @@ fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Re
     }))
 }
 
-fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>, UserError> {
+fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>> {
     let identity = workspace.identity();
     let issuer = Signer::new(workspace, &identity).key()?.public();
     let now = workspace.clock.now().to_string();
@@ -99,8 +95,7 @@ fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>, UserError> {
         "verificationMethod": format!("{issuer}#{}", issuer.multibase()),
     });
     let bytes = |value: &Value| {
-        canonical::to_bytes_within(value, MAX_DEPTH)
-            .map_err(|error| UserError::new(ErrorCode::BadText).with("what", error))
+        canonical::to_bytes_within(value, MAX_DEPTH).map_err(|error| ErrorCode::BadText.with("what", error))
     };
     let signed = [
         *Hash::of(&bytes(&proof)?).as_bytes(),

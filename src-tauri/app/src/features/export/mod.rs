@@ -13,7 +13,7 @@ use crate::business::customs;
 use crate::business::supply_chain::epcis;
 use crate::core::convert::{encode_base64, parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::evidence::{build, verify_subject};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::trace;
@@ -36,7 +36,7 @@ pub(crate) fn export(
     subject: Option<String>,
     record: Option<String>,
     kind: &str,
-) -> Result<ExportReply, UserError> {
+) -> Result<ExportReply> {
     let (name, content) = build_file(workspace, subject, record, kind)?;
     let mut findings = DisclosureScan::default();
     // The anchor is the network's public genesis document.
@@ -52,7 +52,7 @@ pub(crate) fn export_reply(
     name: String,
     content: &[u8],
     findings: DisclosureScan,
-) -> Result<ExportReply, UserError> {
+) -> Result<ExportReply> {
     Ok(ExportReply {
         file: GeneratedFile {
             name,
@@ -70,12 +70,12 @@ fn build_file(
     subject: Option<String>,
     record: Option<String>,
     kind: &str,
-) -> Result<(String, Vec<u8>), UserError> {
+) -> Result<(String, Vec<u8>)> {
     Ok(match (kind, subject, record) {
         ("anchor", None, None) => ("anchor.json".to_owned(), workspace.node.anchor().to_bytes()),
         ("anchor", ..) => return Err(UserError::new(ErrorCode::ExportAnchorAlone)),
         ("verifier", ..) => {
-            let page = VerifierAssets::get("verify.html").ok_or_else(|| UserError::new(ErrorCode::ExportNoVerifier))?;
+            let page = VerifierAssets::get("verify.html").ok_or(ErrorCode::ExportNoVerifier)?;
             ("verify.html".to_owned(), page.data.into_owned())
         }
         ("evidence", Some(subject), None) => {
@@ -89,7 +89,7 @@ fn build_file(
         ("evidence", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
             let subject = display_subject(&decoded.stored.record).cloned();
-            let subject = subject.ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
+            let subject = subject.ok_or(ErrorCode::BadRecord)?;
             let openings = openings(workspace, &decoded.stored.record.id())?;
             (
                 file_name(&subject, "evidence.json"),
@@ -135,7 +135,7 @@ fn build_file(
         }
         ("customs-data", filing, None) => customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
         ("evidence" | "first-evidence" | "epcis" | "credential" | "vc", ..) => {
-            return Err(UserError::new(ErrorCode::ExportOne).at("subject"));
+            return Err(ErrorCode::ExportOne.at("subject"));
         }
         _ => return Err(unknown_format(kind)),
     })
@@ -143,18 +143,15 @@ fn build_file(
 
 fn unknown_format(kind: &str) -> UserError {
     let expected = "evidence, first-evidence, epcis, credential, vc, customs-data, anchor, verifier";
-    let error = UserError::new(ErrorCode::UnknownChoice).at("as");
+    let error = ErrorCode::UnknownChoice.at("as");
     error.with("value", kind).with("expected", expected)
 }
 
 /// The evidence that was stored when a record was migrated from another ledger.
-fn migration_evidence(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
-    let provenance = decoded
-        .payload
-        .provenance()
-        .ok_or_else(|| UserError::new(ErrorCode::NotBrought))?;
+fn migration_evidence(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>> {
+    let provenance = decoded.payload.provenance().ok_or(ErrorCode::NotBrought)?;
     let stored = BlobStore::at(workspace.data_path()).get(&provenance.evidence)?;
-    stored.ok_or_else(|| UserError::new(ErrorCode::FirstEvidenceElsewhere).with("hash", provenance.evidence))
+    stored.ok_or_else(|| ErrorCode::FirstEvidenceElsewhere.with("hash", provenance.evidence))
 }
 
 /// A file name from the first digits of a RecordId, enough to be distinct.
@@ -178,21 +175,19 @@ pub(crate) fn file_name(subject: &Subject, extension: &str) -> String {
     format!("{plain}.{extension}")
 }
 
-fn verified_record(workspace: &Workspace, id: &str) -> Result<DecodedRecord, UserError> {
-    let unknown = || UserError::new(ErrorCode::UnknownRecord).at("record").with("value", id);
+fn verified_record(workspace: &Workspace, id: &str) -> Result<DecodedRecord> {
+    let unknown = || ErrorCode::UnknownRecord.at("record").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
     let stored = workspace.node.record(&hash)?.ok_or_else(unknown)?;
     if let Err(error) = stored.record.verify_signature() {
         let what = format!("record {id} in block {}: {error}", stored.height);
-        return Err(UserError::new(ErrorCode::ExportDoesNotHold)
-            .with("subject", id)
-            .with("what", what));
+        return Err(ErrorCode::ExportDoesNotHold.with("subject", id).with("what", what));
     }
     timeline::decode(stored)
 }
 
 /// The openings we hold for a record's private fields.
-fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserError> {
+fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     let mut openings = private::openings(workspace, record)?;
     let documents = workspace
         .attachments()
@@ -204,7 +199,7 @@ fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserEr
 }
 
 /// The records of a subject, its source goods and its shipments, oldest first and deduplicated.
-fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>, UserError> {
+fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>> {
     let mut subjects = trace::origins(workspace, subject)?;
     subjects.push(subject.clone());
     subjects.extend(trace::shipments(workspace, subject)?);

@@ -6,7 +6,7 @@ use crate::business;
 use crate::business::pdf_data::PdfData;
 use crate::core::convert::{parse_language, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::pdf::{self, DocumentSource, PdfDocument, SourceRecord};
 use crate::query::{evidence, names, timeline, views};
 use crate::records::private;
@@ -21,13 +21,9 @@ pub(crate) fn export_pdf(
     subject: &str,
     language: &str,
     embed: Option<bool>,
-) -> Result<ExportReply, UserError> {
+) -> Result<ExportReply> {
     let (subject, language) = (parse_subject(subject)?, parse_language(language)?);
-    let unknown = || {
-        UserError::new(ErrorCode::UnknownSubject)
-            .at("subject")
-            .with("value", &subject)
-    };
+    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
     let pdf_data = business::pdf(workspace, kind, &views::view(workspace, &subject)?.ok_or_else(unknown)?)?;
     let evidence = if embed == Some(true) {
         Some(build_evidence(workspace, &subject, &pdf_data)?)
@@ -49,7 +45,7 @@ pub(crate) fn export_pdf(
 }
 
 /// Builds a PDF's evidence, opening the private fields that the PDF shows.
-fn build_evidence(workspace: &Workspace, subject: &Subject, pdf_data: &PdfData) -> Result<Vec<u8>, UserError> {
+fn build_evidence(workspace: &Workspace, subject: &Subject, pdf_data: &PdfData) -> Result<Vec<u8>> {
     let mut openings = Vec::new();
     for (record, shown) in &pdf_data.source_records {
         let open = private::openings(workspace, record)?.into_iter();
@@ -76,7 +72,7 @@ fn source_list(
     subject: &Subject,
     pdf_data: &PdfData,
     findings: &mut DisclosureScan,
-) -> Result<DocumentSource, UserError> {
+) -> Result<DocumentSource> {
     let head = workspace.node.head().ok_or(ErrorCode::PaperTooEarly)?;
     let mut records = Vec::new();
     for (record, _) in &pdf_data.source_records {

@@ -2,7 +2,7 @@
 
 use super::fields::SheetKind;
 use super::table::{self, ReadOptions, Table};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use serde::Deserialize;
 
 /// The detected file type; a table is already parsed.
@@ -23,24 +23,23 @@ struct FormTag {
 ///
 /// # Errors
 /// The file is not of the chosen type, is a Sealroad file meant for verification, or cannot be read.
-pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Result<DetectedFile, UserError> {
+pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Result<DetectedFile> {
     let requested = choices.kind;
     let wanted = requested.filter(|requested| *requested != "epcis").map(|requested| {
-        SheetKind::from_name(requested)
-            .ok_or_else(|| UserError::new(ErrorCode::ImportKind).at("as").with("value", requested))
+        SheetKind::from_name(requested).ok_or_else(|| ErrorCode::ImportKind.at("as").with("value", requested))
     });
     let wanted = wanted.transpose()?;
     if matches!(first_byte(bytes), Some(b'{' | b'[')) {
         reject_sealroad_file(bytes)?;
         return if wanted.is_some() {
-            Err(UserError::new(ErrorCode::ImportIsEvents).at("as"))
+            Err(ErrorCode::ImportIsEvents.at("as"))
         } else {
             Ok(DetectedFile::Epcis)
         };
     }
     let other = table::is_binary(bytes) && !table::is_workbook(bytes);
     if other || bytes.starts_with(b"%PDF") {
-        return Err(UserError::new(ErrorCode::ImportKind).with("value", name));
+        return Err(ErrorCode::ImportKind.with("value", name));
     }
     if requested == Some("epcis") {
         let is_markup = first_byte(bytes) == Some(b'<');
@@ -60,7 +59,7 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
 ///
 /// # Errors
 /// Its headers cover the required fields of the other type but not those of the chosen one.
-pub(super) fn check_sheet_kind(sheet: SheetKind, headers: &[String]) -> Result<(), UserError> {
+pub(super) fn check_sheet_kind(sheet: SheetKind, headers: &[String]) -> Result<()> {
     let (other, code) = match sheet {
         SheetKind::Shipments => (SheetKind::Products, ErrorCode::ImportIsProducts),
         SheetKind::Products => (SheetKind::Shipments, ErrorCode::ImportIsShipments),
@@ -78,15 +77,15 @@ fn first_byte(bytes: &[u8]) -> Option<u8> {
 }
 
 /// Rejects evidence and anchors (protocol, sections 9 and 10), recognised by their `form`.
-fn reject_sealroad_file(bytes: &[u8]) -> Result<(), UserError> {
+fn reject_sealroad_file(bytes: &[u8]) -> Result<()> {
     let form = serde_json::from_slice::<FormTag>(bytes)
         .map(|tag| tag.form)
         .unwrap_or_default();
     if form.starts_with("sealroad-evidence.") {
-        return Err(UserError::new(ErrorCode::ImportIsEvidence).at("as"));
+        return Err(ErrorCode::ImportIsEvidence.at("as"));
     }
     if form.starts_with("sealroad-anchor.") {
-        return Err(UserError::new(ErrorCode::ImportIsAnchor).at("as"));
+        return Err(ErrorCode::ImportIsAnchor.at("as"));
     }
     Ok(())
 }

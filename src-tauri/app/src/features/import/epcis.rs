@@ -7,7 +7,7 @@ use super::rows::{Remark, ValidRow};
 use crate::api::ImportReport;
 use crate::core::convert::saturating_u32;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::i18n::Language;
 use crate::query::pending::PendingView;
 use crate::records::compose::PrivateValues;
@@ -64,7 +64,7 @@ pub(super) fn read(bytes: &[u8]) -> ParsedDocument {
 
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has
 /// the same hash as the event it retracts.
-pub(super) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>) -> Result<Vec<ValidRow>, UserError> {
+pub(super) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>) -> Result<Vec<ValidRow>> {
     let (party, pending) = (workspace.party(), PendingView::new(workspace));
     let is_declaration =
         |payload: &Payload| matches!(payload, Payload::EventCaptured(event) if captured::declares_error(event));

@@ -10,7 +10,7 @@ use super::rows::{Remark, ValidRow};
 use super::{ImportFile, amend, notes, row_problem};
 use crate::api::{ImportChange, ImportNote, ImportOptions, ImportReport, ImportValue};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::i18n::{self, Language};
 use crate::query::amendment;
 use crate::query::pending::{PendingSubject, PendingView};
@@ -43,7 +43,7 @@ pub(super) fn reconcile(
     rows: Vec<ValidRow>,
     language: Language,
     report: &mut ImportReport,
-) -> Result<(Vec<ValidRow>, Vec<ExistingRow>), UserError> {
+) -> Result<(Vec<ValidRow>, Vec<ExistingRow>)> {
     let (party, pending) = (workspace.party(), PendingView::new(workspace));
     let directory = match rows.iter().any(|row| !row.partners.is_empty()) {
         true => PartnerDirectory::load(workspace, language)?,
@@ -118,7 +118,7 @@ impl Reconciler<'_> {
         found: &PendingSubject,
         mut amendment: Payload,
         row: &mut ValidRow,
-    ) -> Result<bool, UserError> {
+    ) -> Result<bool> {
         let mut existing = ExistingRow {
             row: row.row,
             id: row.id.clone(),

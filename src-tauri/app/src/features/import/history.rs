@@ -4,7 +4,7 @@ use super::field_values::{self, FieldValues};
 use super::{legs, source};
 use crate::api::ImportValue;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::pending::PendingSubject;
 use crate::records::compose::PrivateValues;
 use crate::records::private;
@@ -24,7 +24,7 @@ pub(super) struct FieldHistory {
 
 impl FieldHistory {
     /// Loads the history. `current` holds the present details, including an ETA that an exception may have set.
-    pub(super) fn load(workspace: &Workspace, found: &PendingSubject, current: &Payload) -> Result<Self, UserError> {
+    pub(super) fn load(workspace: &Workspace, found: &PendingSubject, current: &Payload) -> Result<Self> {
         let mut history = Self::default();
         for record in &found.records {
             let is_plan = plan_of(&record.payload).is_some();

@@ -5,7 +5,7 @@ use super::preview;
 use crate::api::{ImportValue, RowProblem};
 use crate::core::convert::in_language;
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::i18n::{self, Language};
 
 const IMMUTABLE_RULE: &str = "shared.amendment-fixed";
@@ -17,7 +17,7 @@ pub(super) fn explain(
     existing: &[ExistingRow],
     language: Language,
     refused: &mut [RowProblem],
-) -> Result<(), UserError> {
+) -> Result<()> {
     for problem in refused.iter_mut().filter(|problem| problem.code == IMMUTABLE_RULE) {
         let row = existing.iter().find(|row| row.row == problem.row);
         let change = row.and_then(|row| row.changes.iter().find(|change| change.field == problem.field));
@@ -32,7 +32,7 @@ pub(super) fn explain(
 }
 
 /// Formats a value as cell text. Only firms, packages and units can be immutable.
-fn cell_text(workspace: &Workspace, value: Option<&ImportValue>, language: Language) -> Result<String, UserError> {
+fn cell_text(workspace: &Workspace, value: Option<&ImportValue>, language: Language) -> Result<String> {
     Ok(match value {
         Some(ImportValue::Number(number)) => number.clone(),
         Some(ImportValue::Unit(unit)) => {

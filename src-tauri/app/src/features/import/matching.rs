@@ -5,7 +5,7 @@ use super::rows::ValidRow;
 use crate::api::RowProblem;
 use crate::core::convert::{any_language, in_language, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::i18n::{self, Language};
 use crate::reference::spelling;
 use ledger::Subject;
@@ -32,7 +32,7 @@ pub(super) struct PartnerDirectory {
 }
 
 impl PartnerDirectory {
-    pub(super) fn load(workspace: &Workspace, language: Language) -> Result<Self, UserError> {
+    pub(super) fn load(workspace: &Workspace, language: Language) -> Result<Self> {
         let us = workspace.party();
         let query = RowQuery {
             type_filter: vec!["party".to_owned(), "partner".to_owned()],

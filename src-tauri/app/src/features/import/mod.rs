@@ -40,7 +40,7 @@ use crate::api::{
 use crate::core::convert::decode_base64;
 use crate::core::settings::language;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::{self, Language};
 use crate::query::timeline::DecodedRecord;
 use crate::query::views;
@@ -124,10 +124,10 @@ pub(crate) fn preview(
     kind: Option<&str>,
     mapping: Option<Mapping>,
     options: ImportOptions,
-) -> Result<ImportPreview, UserError> {
+) -> Result<ImportPreview> {
     let bytes = decode_base64(file, "file")?;
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(UserError::new(ErrorCode::ImportTooLarge).with("expected", MAX_FILE_BYTES));
+        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
     }
     questions::check(&options)?;
     let mapping = mapping.map(table::normalized);
@@ -168,9 +168,9 @@ pub(crate) fn preview(
 ///
 /// # Errors
 /// It cannot be imported.
-pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
+pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(UserError::new(ErrorCode::ImportTooLarge).with("expected", MAX_FILE_BYTES));
+        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
     }
     let (sheet, table) = match detect::detect("", bytes, &ReadOptions::default())? {
         DetectedFile::Table(sheet, table) => (sheet, table),
@@ -209,7 +209,7 @@ fn parse_file(
     bytes: Vec<u8>,
     choices: &ReadOptions<'_>,
     options: ImportOptions,
-) -> Result<ImportFile, UserError> {
+) -> Result<ImportFile> {
     let hash = Hash::of(&bytes);
     let (sheet, table) = match detect::detect(&name, &bytes, choices)? {
         DetectedFile::Table(sheet, table) => (sheet, table),
@@ -243,24 +243,18 @@ fn parse_file(
     })
 }
 
-fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<(), UserError> {
+fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<()> {
     let column = mapping.columns.keys().find(|column| !headers.contains(column));
     if let Some(column) = column {
-        return Err(UserError::new(ErrorCode::ImportNoSuchColumn)
-            .at("mapping")
-            .with("value", column));
+        return Err(ErrorCode::ImportNoSuchColumn.at("mapping").with("value", column));
     }
     let mut taken = BTreeSet::new();
     if let Some(field) = mapping.columns.values().find(|field| !taken.insert(*field)) {
-        return Err(UserError::new(ErrorCode::ImportFieldTwice)
-            .at("mapping")
-            .with("value", field));
+        return Err(ErrorCode::ImportFieldTwice.at("mapping").with("value", field));
     }
     let fields = mapping.columns.values().chain(mapping.defaults.keys());
     match fields.into_iter().find(|field| sheet.field(field).is_none()) {
-        Some(field) => Err(UserError::new(ErrorCode::ImportNoSuchField)
-            .at("mapping")
-            .with("value", field)),
+        Some(field) => Err(ErrorCode::ImportNoSuchField.at("mapping").with("value", field)),
         None => Ok(()),
     }
 }
@@ -272,7 +266,7 @@ fn sheet_key(sheet: SheetKind, headers: &[String]) -> String {
     format!("{}:{}", sheet.name(), Hash::of(sorted.join("\u{1f}").as_bytes()))
 }
 
-fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String]) -> Result<Option<Mapping>, UserError> {
+fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String]) -> Result<Option<Mapping>> {
     let stored = local_store.get(MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
     let stored: Option<Mapping> = stored.and_then(|value| serde_json::from_value(value).ok());
     let Some(mut stored) = stored.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
@@ -290,7 +284,7 @@ fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String])
 }
 
 /// Remembers that this file was imported, and how its columns were read.
-fn mark_imported(workspace: &Workspace, file: &ImportFile) -> Result<(), UserError> {
+fn mark_imported(workspace: &Workspace, file: &ImportFile) -> Result<()> {
     let when = workspace.clock.now();
     workspace.local_store.put(
         IMPORTED_NAMESPACE,
@@ -308,7 +302,7 @@ fn mark_imported(workspace: &Workspace, file: &ImportFile) -> Result<(), UserErr
 }
 
 /// Stores the source file of these records.
-fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<Item = Hash>) -> Result<(), UserError> {
+fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<Item = Hash>) -> Result<()> {
     let source = json!(SourceFile {
         name: file.name.clone(),
         hash: file.hash.to_string(),
@@ -320,7 +314,7 @@ fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<
 }
 
 /// The file a record was taken from.
-pub(crate) fn source(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>, UserError> {
+pub(crate) fn source(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>> {
     let Some(decoded) = decoded else { return Ok(None) };
     let stored = workspace
         .local_store
@@ -329,7 +323,7 @@ pub(crate) fn source(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> 
 }
 
 /// When this exact file was imported before.
-fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option<String>, UserError> {
+fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option<String>> {
     let stored = local_store.get(IMPORTED_NAMESPACE, &file.key())?;
     Ok(stored.and_then(|value| value.get("when")?.as_str().map(str::to_owned)))
 }
@@ -385,7 +379,7 @@ pub(crate) fn start(
     import: &str,
     mapping: Option<Mapping>,
     corrections: Vec<CorrectedCell>,
-) -> Result<ImportProgress, UserError> {
+) -> Result<ImportProgress> {
     let job = find_job(workspace, import)?;
     let mapping = mapping.map(table::normalized);
     if let (Some(mapping), Content::Sheet(sheet, table)) = (&mapping, &job.file().content) {
@@ -394,21 +388,19 @@ pub(crate) fn start(
     if let Content::Sheet(sheet, _) = &job.file().content
         && let Some(cell) = corrections.iter().find(|cell| sheet.field(&cell.field).is_none())
     {
-        return Err(UserError::new(ErrorCode::ImportNoSuchField)
-            .at("mended")
-            .with("value", &cell.field));
+        return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
     }
     run::start(workspace, &job, import, mapping, corrections)?;
     Ok(job.progress())
 }
 
 /// The progress of an import.
-pub(crate) fn progress(workspace: &Workspace, import: &str) -> Result<ImportProgress, UserError> {
+pub(crate) fn progress(workspace: &Workspace, import: &str) -> Result<ImportProgress> {
     Ok(find_job(workspace, import)?.progress())
 }
 
 /// Cancels an import after the current batch and waits for it to stop.
-pub(crate) fn cancel(workspace: &Workspace, import: &str) -> Result<ImportProgress, UserError> {
+pub(crate) fn cancel(workspace: &Workspace, import: &str) -> Result<ImportProgress> {
     let job = find_job(workspace, import)?;
     job.cancel();
     job.join();
@@ -424,20 +416,20 @@ pub(crate) fn stop_all(workspace: &Workspace) {
     }
 }
 
-fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>, UserError> {
+fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>> {
     let imports = workspace.extension::<Imports>();
     let imports = imports.lock();
     let found = imports.iter().find(|(id, _)| id == import);
     found
         .map(|(_, job)| Arc::clone(job))
-        .ok_or_else(|| UserError::new(ErrorCode::ImportGone).at("import"))
+        .ok_or_else(|| ErrorCode::ImportGone.at("import"))
 }
 
 /// The importing party, which must be registered, and today's date.
-fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
+fn importer(workspace: &Workspace) -> Result<Importer> {
     let party = workspace.party();
     let view = views::party_view(workspace, &Subject::party(&party))?;
-    view.ok_or_else(|| UserError::new(ErrorCode::SharedNotRegistered))?;
+    view.ok_or(ErrorCode::SharedNotRegistered)?;
     let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();
     Ok(Importer {
         party,

@@ -4,7 +4,7 @@ use super::field_values;
 use super::run::ImportPlan;
 use crate::api::{ImportRow, ImportValue, ImportValues};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
@@ -14,7 +14,7 @@ use systems::shared::goods::LocalText;
 const MAX_PREVIEW_ROWS: u32 = 500;
 
 /// Sorts the rows that are not refused into new, changed and unchanged.
-pub(super) fn values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportValues, UserError> {
+pub(super) fn values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportValues> {
     let mut all = ImportValues::default();
     let ready: BTreeSet<u32> = plan.ready.iter().map(|row| row.row).collect();
     let existing: BTreeSet<u32> = plan.existing.iter().map(|row| row.row).collect();
@@ -64,7 +64,7 @@ pub(super) fn values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportV
 }
 
 /// Gives each firm its name and country: as stored, or as this import will store them.
-fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [ImportRow]) -> Result<(), UserError> {
+fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [ImportRow]) -> Result<()> {
     let party = workspace.party();
     let mut known: BTreeMap<String, (LocalText, String)> = BTreeMap::new();
     for partner in plan.partners.iter().filter_map(systems::Payload::partner) {
@@ -99,7 +99,7 @@ fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [Import
 }
 
 /// The name and country of a firm; empty if it is not stored.
-pub(super) fn stored_profile(workspace: &Workspace, subject: &str) -> Result<(LocalText, String), UserError> {
+pub(super) fn stored_profile(workspace: &Workspace, subject: &str) -> Result<(LocalText, String)> {
     let subject = subject.parse::<Subject>().ok();
     let entry = subject
         .map(|subject| workspace.node.pending_entry(&subject))

@@ -5,7 +5,7 @@ use super::dates::{DateOrder, ParsedDate};
 use super::values::{self, DecimalMark};
 use super::vocabulary;
 use crate::api::{ImportOptions, ImportQuestion, ImportReport, ImportValue, RowProblem};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::{self, Language};
 use systems::shared::goods::Mode;
 
@@ -20,7 +20,7 @@ const MODES: [&str; 5] = ["rail", "sea", "air", "road", "barge"];
 pub(super) const MODE_ASSUMED: &str = "import.mode-assumed";
 
 /// Refuses a format that does not exist.
-pub(super) fn check(options: &ImportOptions) -> Result<(), UserError> {
+pub(super) fn check(options: &ImportOptions) -> Result<()> {
     let exists =
         |format: &str| DECIMAL_MARKS.iter().any(|one| one.0 == format) || DATE_ORDERS.iter().any(|one| one.0 == format);
     let fits = |field: &str, format: &str| {
@@ -36,12 +36,8 @@ pub(super) fn check(options: &ImportOptions) -> Result<(), UserError> {
         .flatten()
         .find(|(field, format)| !fits(field, format))
     {
-        Some((field, mode)) if field == "mode" => Err(UserError::new(ErrorCode::ImportModeUnknown)
-            .at("formats")
-            .with("value", mode)),
-        Some((_, format)) => Err(UserError::new(ErrorCode::ImportNoSuchFormat)
-            .at("formats")
-            .with("value", format)),
+        Some((field, mode)) if field == "mode" => Err(ErrorCode::ImportModeUnknown.at("formats").with("value", mode)),
+        Some((_, format)) => Err(ErrorCode::ImportNoSuchFormat.at("formats").with("value", format)),
         None => Ok(()),
     }
 }

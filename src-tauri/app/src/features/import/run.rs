@@ -10,7 +10,7 @@ use crate::api::{CorrectedCell, ImportProgress, ImportQuestion, ImportReport, Ma
 use crate::core::convert::saturating_u32;
 use crate::core::logging::logged;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::i18n::{self, Language};
 use crate::records::compose::{Composer, PrivateValues, Signer};
 use crate::records::private;
@@ -122,7 +122,7 @@ pub(super) fn plan(
     file: &ImportFile,
     corrections: &[CorrectedCell],
     language: Language,
-) -> Result<ImportPlan, UserError> {
+) -> Result<ImportPlan> {
     let mut report = ImportReport {
         already_imported: previous_import(&workspace.local_store, file)?,
         ..ImportReport::default()
@@ -193,12 +193,7 @@ pub(super) fn plan(
 
 /// Composes and validates the records as the real run will, including private fields. Violations go to the report; the
 /// other rows become ready.
-fn validate_rows(
-    workspace: &Workspace,
-    valid: Vec<ValidRow>,
-    language: Language,
-    plan: &mut ImportPlan,
-) -> Result<(), UserError> {
+fn validate_rows(workspace: &Workspace, valid: Vec<ValidRow>, language: Language, plan: &mut ImportPlan) -> Result<()> {
     let identity = workspace.identity();
     let signer = Signer::new(workspace, &identity);
     // A missing key is an error of the import, not of its rows.
@@ -271,11 +266,7 @@ fn validate_rows(
 }
 
 /// Partners the rows name that the ledger does not hold, by number.
-fn new_partners(
-    workspace: &Workspace,
-    identity: &Identity,
-    valid: &[ValidRow],
-) -> Result<BTreeMap<String, Payload>, UserError> {
+fn new_partners(workspace: &Workspace, identity: &Identity, valid: &[ValidRow]) -> Result<BTreeMap<String, Payload>> {
     let mut partners = BTreeMap::new();
     for partner in valid.iter().flat_map(|row| &row.partners) {
         if partners.contains_key(&partner.number) {
@@ -327,7 +318,7 @@ pub(super) fn start(
     import: &str,
     mapping: Option<Mapping>,
     corrections: Vec<CorrectedCell>,
-) -> Result<(), UserError> {
+) -> Result<()> {
     {
         let mut progress = job.progress.lock();
         if progress.state == "running" {
@@ -365,7 +356,7 @@ pub(super) fn start(
         Ok(thread) => *job.thread.lock() = Some(thread),
         Err(error) => {
             job.update_progress(|progress| progress.state = "failed".to_owned());
-            return Err(UserError::new(ErrorCode::NoThread).with("what", error));
+            return Err(ErrorCode::NoThread.with("what", error));
         }
     }
     Ok(())
@@ -376,7 +367,7 @@ fn run_import(
     job: &ImportJob,
     corrections: &[CorrectedCell],
     notify: &dyn Fn(),
-) -> Result<&'static str, UserError> {
+) -> Result<&'static str> {
     let file = job.file();
     let mut plan = plan(workspace, &file, corrections, job.language)?;
     let total = plan.ready_count();
@@ -442,7 +433,7 @@ fn sign_batch(
     identity: &Identity,
     partners: &[Payload],
     batch: &[ReadyRow],
-) -> Result<Vec<Record>, UserError> {
+) -> Result<Vec<Record>> {
     let signer = Signer::new(workspace, identity);
     let (mut composer, none) = (Composer::new(workspace), PrivateValues::new());
     let partners = partners.iter().map(|partner| (partner, &none));

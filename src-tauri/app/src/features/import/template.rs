@@ -4,7 +4,7 @@ use super::fields::{CellType, SheetKind};
 use super::vocabulary;
 use crate::api::GeneratedFile;
 use crate::core::convert::{encode_base64, saturating_u32};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::{self, Language};
 use rust_xlsxwriter::{DataValidation, Format, Workbook, XlsxError};
 
@@ -12,7 +12,7 @@ use rust_xlsxwriter::{DataValidation, Format, Workbook, XlsxError};
 const DROPDOWN_ROWS: u32 = 10_000;
 
 /// The template for `products` or `shipments`, as a file for the user.
-pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile, UserError> {
+pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile> {
     let language = Language::from_locale(language);
     let bytes = bytes(kind, language)?;
     Ok(GeneratedFile {
@@ -24,10 +24,9 @@ pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile, UserErro
 }
 
 /// The template as XLSX.
-pub fn bytes(kind: &str, language: Language) -> Result<Vec<u8>, UserError> {
-    let sheet =
-        SheetKind::from_name(kind).ok_or_else(|| UserError::new(ErrorCode::ImportKind).at("as").with("value", kind))?;
-    workbook(sheet, language).map_err(|error| UserError::new(ErrorCode::ImportDamaged).with("what", error))
+pub fn bytes(kind: &str, language: Language) -> Result<Vec<u8>> {
+    let sheet = SheetKind::from_name(kind).ok_or_else(|| ErrorCode::ImportKind.at("as").with("value", kind))?;
+    workbook(sheet, language).map_err(|error| ErrorCode::ImportDamaged.with("what", error))
 }
 
 fn text(name: &str, language: Language) -> String {

@@ -9,7 +9,7 @@ mod tests;
 use crate::api::{MigrationLine, MigrationPreview, MigrationRefusal, MigrationResult};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::evidence;
 use crate::records::compose::{Composer, Signer};
 use crate::records::submit;
@@ -25,7 +25,7 @@ const BATCH_SIZE: usize = 50;
 const FATAL_RULES: [&str; 3] = ["alliance.not-a-member", "shared.not-registered", "shared.mandate"];
 
 /// Only an alliance ledger can be the target.
-fn require_alliance(workspace: &Workspace) -> Result<(), UserError> {
+fn require_alliance(workspace: &Workspace) -> Result<()> {
     if workspace.is_alliance() {
         Ok(())
     } else {
@@ -34,12 +34,12 @@ fn require_alliance(workspace: &Workspace) -> Result<(), UserError> {
 }
 
 /// Lists what can be migrated from the ledger in `folder`.
-pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPreview, UserError> {
+pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPreview> {
     require_alliance(workspace)?;
     page(workspace, &SourceLedger::open(folder)?)
 }
 
-fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview, UserError> {
+fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview> {
     let us = workspace.party();
     let mut lines = Vec::with_capacity(source.rows.len());
     for row in &source.rows {
@@ -74,7 +74,7 @@ fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview
 }
 
 /// Whether a subject of the source ledger exists here, confirmed or pending.
-fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &Subject) -> Result<bool, UserError> {
+fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &Subject) -> Result<bool> {
     Ok(workspace
         .node
         .pending_entry(&rewrite::map_subject(source, us, old)?)?
@@ -82,7 +82,7 @@ fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &S
 }
 
 /// Migrates the chosen products and lots with their dependencies, or all eligible ones if none are chosen.
-pub(crate) fn migrate(workspace: &Workspace, folder: &str, subjects: &[String]) -> Result<MigrationResult, UserError> {
+pub(crate) fn migrate(workspace: &Workspace, folder: &str, subjects: &[String]) -> Result<MigrationResult> {
     require_alliance(workspace)?;
     if workspace.is_locked() {
         return Err(UserError::new(ErrorCode::Locked));
@@ -118,7 +118,7 @@ fn sign_batch(
     blob_store: &BlobStore,
     creations: &[&CreationRecord],
     refused: &mut Vec<MigrationRefusal>,
-) -> Result<Vec<Record>, UserError> {
+) -> Result<Vec<Record>> {
     let identity = workspace.identity();
     let mut composer = Composer::new(workspace);
     let mut drafts = Vec::new();
@@ -168,7 +168,7 @@ fn submit_batch(
     workspace: &Workspace,
     records: Vec<Record>,
     refused: &mut Vec<MigrationRefusal>,
-) -> Result<Vec<Record>, UserError> {
+) -> Result<Vec<Record>> {
     let mut valid = Vec::with_capacity(records.len());
     for (record, outcome) in records.iter().zip(workspace.node.check(&records)?) {
         match outcome {

@@ -2,7 +2,7 @@
 //! identifier.
 
 use super::source::{CreationRecord, SourceLedger};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use ledger::{Party, Subject};
 use systems::Payload;
 use systems::shared::goods::{Place, Quantity};
@@ -15,13 +15,13 @@ pub(super) fn replace_party(source: &SourceLedger, us: &Party, text: &str) -> St
 }
 
 /// Maps one of our subjects to its identifier under the new party.
-pub(super) fn map_subject(source: &SourceLedger, us: &Party, old: &Subject) -> Result<Subject, UserError> {
-    let bad = |_| UserError::new(ErrorCode::BadSubject).at("subject").with("value", old);
+pub(super) fn map_subject(source: &SourceLedger, us: &Party, old: &Subject) -> Result<Subject> {
+    let bad = |_| ErrorCode::BadSubject.at("subject").with("value", old);
     replace_party(source, us, old.as_str()).parse().map_err(bad)
 }
 
 /// A product or partner as it was last amended, if it was.
-fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<Payload>, UserError> {
+fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<Payload>> {
     let subject = match original {
         Payload::ProductDefined(product) => Subject::owned("product", &source.party, &product.number).ok(),
         Payload::PartnerNamed(partner) => Subject::owned("partner", &source.party, &partner.number).ok(),
@@ -53,7 +53,7 @@ pub(super) fn migrated_payload(
     us: &Party,
     creation: &CreationRecord,
     provenance: Provenance,
-) -> Result<Payload, UserError> {
+) -> Result<Payload> {
     let mut payload = creation.payload.clone();
     let lot = |number: &str| {
         let subject = Subject::owned("lot", &source.party, number).ok()?;
@@ -89,7 +89,7 @@ pub(super) fn migrated_payload(
         }
         _ => {}
     }
-    let bad = |error: serde_json::Error| UserError::new(ErrorCode::BadRecord).with("what", error);
+    let bad = |error: serde_json::Error| ErrorCode::BadRecord.with("what", error);
     let text = serde_json::to_string(&payload).map_err(bad)?;
     serde_json::from_str(&replace_party(source, us, &text)).map_err(bad)
 }

@@ -3,7 +3,7 @@
 use crate::business::alliance::connect::{self, NodeOptions};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::founder;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::records::subjects::created_subjects;
 use ledger::validators::Clock as GenesisClock;
 use ledger::{Party, Subject};
@@ -51,18 +51,16 @@ pub(super) struct SourceLedger {
 
 impl SourceLedger {
     /// Opens the ledger in a folder that no other process has open.
-    pub(super) fn open(text: &str) -> Result<Self, UserError> {
+    pub(super) fn open(text: &str) -> Result<Self> {
         let path = Path::new(text.trim());
         if !path.is_absolute() {
-            return Err(UserError::new(ErrorCode::KeysPathRelative)
-                .at("folder")
-                .with("value", text));
+            return Err(ErrorCode::KeysPathRelative.at("folder").with("value", text));
         }
         if !path.join("ledger.db").exists() {
-            let none = UserError::new(ErrorCode::NodeNoLedger).at("folder");
+            let none = ErrorCode::NodeNoLedger.at("folder");
             return Err(none.with("folder", path.display()));
         }
-        let not_solo = || UserError::new(ErrorCode::BringNotAlone).at("folder");
+        let not_solo = || ErrorCode::BringNotAlone.at("folder");
         if Invitation::load(path)?.is_some() {
             return Err(not_solo());
         }
@@ -90,7 +88,7 @@ impl SourceLedger {
         Ok(source)
     }
 
-    fn read(&mut self) -> Result<(), UserError> {
+    fn read(&mut self) -> Result<()> {
         loop {
             let query = RowQuery {
                 type_filter: vec!["product".to_owned(), "lot".to_owned()],
@@ -143,7 +141,7 @@ impl SourceLedger {
     }
 
     /// Returns the record that created a subject; also stores the state if it is a lot.
-    fn load_creation(&mut self, subject: &Subject) -> Result<Option<StoredRecord>, UserError> {
+    fn load_creation(&mut self, subject: &Subject) -> Result<Option<StoredRecord>> {
         let Some(entry) = self.node.entry(subject)? else {
             return Ok(None);
         };

@@ -15,7 +15,7 @@ pub use tour::next_step;
 
 use crate::business;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::records::compose::{Composer, Signer};
 use crate::records::private;
 use ledger::{Hash, Party, Record, Subject, Time};
@@ -43,14 +43,14 @@ struct LoadState {
 }
 
 impl LoadState {
-    fn read(workspace: &Workspace) -> Result<Option<Self>, UserError> {
+    fn read(workspace: &Workspace) -> Result<Option<Self>> {
         let stored = workspace.local_store.get(STORE_NAMESPACE, LOAD_STATE_KEY)?;
         Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
     }
 }
 
 /// Replays the story up to yesterday on a new sample ledger.
-pub(crate) fn replay(workspace: &Workspace, today: Time) -> Result<(), UserError> {
+pub(crate) fn replay(workspace: &Workspace, today: Time) -> Result<()> {
     let story = story()?;
     let mut resolver = script_resolver(workspace, today, BTreeMap::new());
     for day in story.days() {
@@ -66,7 +66,7 @@ pub(crate) fn replay(workspace: &Workspace, today: Time) -> Result<(), UserError
         .put(STORE_NAMESPACE, LOAD_STATE_KEY, &json!(loaded))?;
     let particulars = include_str!("../../../../../assets/sample/particulars.json");
     let particulars = serde_json::from_str(&particulars.replace("@jilin", &workspace.party().to_string()));
-    let particulars = particulars.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
+    let particulars = particulars.map_err(UserError::bad_reply)?;
     business::customs::save_particulars(workspace, &particulars)?;
     workspace.node.wait_for_views();
     Ok(())
@@ -79,7 +79,7 @@ fn script_resolver(workspace: &Workspace, today: Time, records: BTreeMap<String,
 }
 
 /// Signs and submits one day's steps as a batch.
-fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[Step]) -> Result<(), UserError> {
+fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[Step]) -> Result<()> {
     let mut composer = Composer::new(workspace);
     let mut batch: Vec<Record> = Vec::with_capacity(steps.len());
     let mut now = workspace.clock.now();
@@ -108,6 +108,6 @@ fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[S
 }
 
 /// The serialised item whose journey the demo proves.
-pub fn demo_item(workspace: &Workspace) -> Result<Subject, UserError> {
+pub fn demo_item(workspace: &Workspace) -> Result<Subject> {
     script_resolver(workspace, workspace.clock.now(), BTreeMap::new()).subject(&story()?.travelled)
 }

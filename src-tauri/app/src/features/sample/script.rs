@@ -6,7 +6,7 @@
 //! and `%0 CONTRACT` is the current result of a contract's first clause.
 
 use super::story::{Step, resolve_time};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::records::compose::PrivateValues;
 use ledger::{Hash, Party, Record, Subject, Time};
 use node::Node;
@@ -16,7 +16,7 @@ use systems::contracts::evaluate::outcome;
 use systems::{Payload, State};
 
 fn bad_sample_error(what: &str) -> UserError {
-    UserError::new(ErrorCode::BadSample).with("what", what)
+    ErrorCode::BadSample.with("what", what)
 }
 
 /// Resolves placeholders against the story's parties and earlier records.
@@ -50,17 +50,17 @@ impl<'a> ScriptResolver<'a> {
     }
 
     /// The party with this name in the story.
-    pub fn party(&self, name: &str) -> Result<Party, UserError> {
+    pub fn party(&self, name: &str) -> Result<Party> {
         self.parties.get(name).copied().ok_or_else(|| bad_sample_error(name))
     }
 
     /// Parses a subject, resolving the names of parties in it.
-    pub fn subject(&self, text: &str) -> Result<Subject, UserError> {
+    pub fn subject(&self, text: &str) -> Result<Subject> {
         self.resolve_text(text)?.parse().map_err(|_| bad_sample_error(text))
     }
 
     /// The time of a step; `now` if it has no scripted time.
-    pub fn step_time(&self, step: &Step, now: Time) -> Result<Time, UserError> {
+    pub fn step_time(&self, step: &Step, now: Time) -> Result<Time> {
         match step.at.as_str() {
             "" => Ok(now),
             at => resolve_time(at, &step.zone, self.today),
@@ -68,16 +68,13 @@ impl<'a> ScriptResolver<'a> {
     }
 
     /// Builds a step's payload and private fields.
-    pub fn build_payload(&self, step: &Step, at: Time) -> Result<(Payload, PrivateValues), UserError> {
+    pub fn build_payload(&self, step: &Step, at: Time) -> Result<(Payload, PrivateValues)> {
         let body = self.resolve_value(&step.body, at, &step.zone)?;
-        let payload = serde_json::from_value(json!({ "kind": step.say, "body": body })).map_err(|error| {
-            UserError::new(ErrorCode::BadSample)
-                .with("what", error)
-                .with("step", &step.say)
-        })?;
+        let payload = serde_json::from_value(json!({ "kind": step.say, "body": body }))
+            .map_err(|error| ErrorCode::BadSample.with("what", error).with("step", &step.say))?;
         let fields = step.private.iter();
         let fields = fields.map(|(name, value)| Ok((name.clone(), self.resolve_value(value, at, &step.zone)?)));
-        Ok((payload, fields.collect::<Result<_, UserError>>()?))
+        Ok((payload, fields.collect::<Result<_>>()?))
     }
 
     /// Registers the record of a named step, so that later steps can refer to it.
@@ -88,7 +85,7 @@ impl<'a> ScriptResolver<'a> {
         self.records.extend(hashes.chain([(name.clone(), record.id())]));
     }
 
-    fn resolve_value(&self, value: &Value, at: Time, zone: &str) -> Result<Value, UserError> {
+    fn resolve_value(&self, value: &Value, at: Time, zone: &str) -> Result<Value> {
         Ok(match value {
             Value::String(text) => match text.as_str() {
                 "=" => json!({ "time": at, "zone": zone }),
@@ -105,13 +102,13 @@ impl<'a> ScriptResolver<'a> {
                 let filled = members
                     .iter()
                     .map(|(name, one)| Ok((name.clone(), self.resolve_value(one, at, zone)?)));
-                Value::Object(filled.collect::<Result<_, UserError>>()?)
+                Value::Object(filled.collect::<Result<_>>()?)
             }
             other => other.clone(),
         })
     }
 
-    fn resolve_text(&self, text: &str) -> Result<String, UserError> {
+    fn resolve_text(&self, text: &str) -> Result<String> {
         if let Some(name) = text.strip_prefix('#') {
             return Ok(self
                 .records
@@ -132,7 +129,7 @@ impl<'a> ScriptResolver<'a> {
         Ok(filled)
     }
 
-    fn creation_height(&self, subject: &str) -> Result<u64, UserError> {
+    fn creation_height(&self, subject: &str) -> Result<u64> {
         let first = self.node.history(&self.subject(subject)?, 0, 1)?;
         first
             .first()
@@ -141,7 +138,7 @@ impl<'a> ScriptResolver<'a> {
     }
 
     /// Evaluates a contract clause as the rules do, in basis points.
-    fn clause_share_bps(&self, text: &str, at: Time) -> Result<u32, UserError> {
+    fn clause_share_bps(&self, text: &str, at: Time) -> Result<u32> {
         let (clause, contract) = text.split_once(' ').ok_or_else(|| bad_sample_error(text))?;
         let clause: usize = clause.parse().map_err(|_| bad_sample_error(text))?;
         let entry = self.node.entry(&self.subject(contract)?)?;

@@ -1,6 +1,6 @@
 //! Parses the sample story in `assets/sample`: its parties, their timed steps, and the steps left for the guided tour.
 
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::records::compose::PrivateValues;
 use ledger::Time;
 use serde::Deserialize;
@@ -89,7 +89,7 @@ pub struct Story {
 
 impl Story {
     /// One minute before the first step.
-    pub fn start_time(&self, today: Time) -> Result<Time, UserError> {
+    pub fn start_time(&self, today: Time) -> Result<Time> {
         let first = self.steps.first().map(|step| resolve_time(&step.at, &step.zone, today));
         Ok(first.unwrap_or(Ok(today))?.plus_millis(-MINUTE))
     }
@@ -121,10 +121,8 @@ fn parse_json<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 }
 
 /// The sample story, parsed on first use.
-pub fn story() -> Result<&'static Story, UserError> {
-    STORY
-        .as_ref()
-        .map_err(|what| UserError::new(ErrorCode::BadSample).with("what", what))
+pub fn story() -> Result<&'static Story> {
+    STORY.as_ref().map_err(|what| ErrorCode::BadSample.with("what", what))
 }
 
 /// Names of the parties' root keys. The first is the initial identity and runs the validator.
@@ -152,7 +150,7 @@ fn offset_minutes(at: &str, zone: &str) -> Option<i64> {
 }
 
 /// Like [`offset_minutes`], but as an absolute time counted from `today` (midnight UTC).
-pub(super) fn resolve_time(at: &str, zone: &str, today: Time) -> Result<Time, UserError> {
-    let minutes = offset_minutes(at, zone).ok_or_else(|| UserError::new(ErrorCode::BadSample).with("what", at))?;
+pub(super) fn resolve_time(at: &str, zone: &str, today: Time) -> Result<Time> {
+    let minutes = offset_minutes(at, zone).ok_or_else(|| ErrorCode::BadSample.with("what", at))?;
     Ok(today.plus_millis(minutes * MINUTE))
 }

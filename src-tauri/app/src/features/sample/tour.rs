@@ -3,7 +3,7 @@
 use super::story::{Step, story};
 use super::{LoadState, script_resolver};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::records::compose::PrivateValues;
 use ledger::{Party, Record, Subject, Time};
 use systems::{Payload, State};
@@ -30,7 +30,7 @@ pub struct TourStep {
 }
 
 /// The next tour step; `None` outside the sample or once the tour is complete.
-pub fn next_step(workspace: &Workspace) -> Result<Option<TourStep>, UserError> {
+pub fn next_step(workspace: &Workspace) -> Result<Option<TourStep>> {
     if !workspace.is_sample() {
         return Ok(None);
     }
@@ -68,7 +68,7 @@ fn find_step_record(
     about: &Subject,
     party: &Party,
     loaded_height: u64,
-) -> Result<Option<Record>, UserError> {
+) -> Result<Option<Record>> {
     let history = workspace.node.history(about, 0, MAX_RECORDS_SCANNED)?.into_iter().rev();
     let mut since = history.take_while(|stored| stored.height > loaded_height);
     let taken = since.find(|stored| stored.record.kind().as_str() == step.say && stored.record.party() == party);
@@ -76,7 +76,7 @@ fn find_step_record(
 }
 
 /// The current time, but never earlier than a shipment's last event.
-fn effective_now(workspace: &Workspace, about: &Subject) -> Result<Time, UserError> {
+fn effective_now(workspace: &Workspace, about: &Subject) -> Result<Time> {
     let now = workspace.clock.now();
     let last = match workspace.node.entry(about)?.as_ref().map(|entry| entry.state.as_ref()) {
         Some(State::Shipment(shipment)) => shipment.last,

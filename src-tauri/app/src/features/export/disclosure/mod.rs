@@ -6,7 +6,7 @@ mod pdf;
 use crate::api::{DisclosedFirm, DisclosedGroup, DisclosedSubject, Disclosure};
 use crate::core::convert::{any_language, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::UserError;
+use crate::error::Result;
 use crate::query::{codes, names};
 use ledger::{Subject, SubjectParts};
 use std::collections::{BTreeMap, BTreeSet};
@@ -82,7 +82,7 @@ impl DisclosureScan {
     }
 
     /// The summary; none if nothing was found.
-    pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>, UserError> {
+    pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>> {
         for link in std::mem::take(&mut self.links) {
             let known = codes::resolve(workspace, &link)?.known;
             if known.is_empty() {
@@ -116,11 +116,7 @@ impl DisclosureScan {
     }
 }
 
-fn group(
-    workspace: &Workspace,
-    r#type: String,
-    found: BTreeMap<String, NumberedSubjects>,
-) -> Result<DisclosedGroup, UserError> {
+fn group(workspace: &Workspace, r#type: String, found: BTreeMap<String, NumberedSubjects>) -> Result<DisclosedGroup> {
     let count: usize = found.values().map(|one| one.subjects.len().max(1)).sum();
     let mut first = Vec::new();
     for (number, one) in found.into_iter().take(MAX_LISTED) {

@@ -2,7 +2,7 @@
 
 use super::cell;
 use super::lines::RawSheet;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 
 /// Candidate separators; on a tie the later one wins.
 const SEPARATORS: [char; 4] = ['|', '\t', ';', ','];
@@ -14,7 +14,7 @@ const SAMPLE_RECORDS: usize = 40;
 ///
 /// # Errors
 /// A quotation mark is not closed, the sheet is too large.
-pub(super) fn read(text: &str) -> Result<RawSheet, UserError> {
+pub(super) fn read(text: &str) -> Result<RawSheet> {
     let first = text.split(['\r', '\n']).next().unwrap_or_default();
     let declared = first.trim_start_matches('"').split_at_checked(4);
     let declared = declared.filter(|(word, _)| word.eq_ignore_ascii_case("sep="));
@@ -88,7 +88,7 @@ impl CsvParser<'_> {
     }
 
     /// Reads one record, numbered by the line it starts on.
-    fn read_record(&mut self, separator: char) -> Result<(), UserError> {
+    fn read_record(&mut self, separator: char) -> Result<()> {
         let (row, mut column) = (self.line, 0);
         loop {
             let mut text = String::new();
@@ -110,9 +110,9 @@ impl CsvParser<'_> {
     }
 
     /// Reads a quoted field up to its closing quote.
-    fn read_quoted(&mut self, separator: char, text: &mut String) -> Result<(), UserError> {
+    fn read_quoted(&mut self, separator: char, text: &mut String) -> Result<()> {
         let opened = self.line;
-        let open = || UserError::new(ErrorCode::ImportQuoteOpen).with("value", opened);
+        let open = || ErrorCode::ImportQuoteOpen.with("value", opened);
         loop {
             match self.next_char() {
                 None => return Err(open()),

@@ -1,7 +1,7 @@
 //! Detects the character encoding of a text file and decodes it.
 
 use super::layout::is_header;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{
     BIG5, Encoding, GBK, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252, WINDOWS_1254,
@@ -26,13 +26,9 @@ pub(super) struct Decoded {
 ///
 /// # Errors
 /// The label names no encoding, or the file is not in the detected encoding throughout.
-pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<Decoded, UserError> {
+pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<Decoded> {
     let named = |label: &str| {
-        let unknown = || {
-            UserError::new(ErrorCode::ImportNoSuchEncoding)
-                .at("encoding")
-                .with("value", label)
-        };
+        let unknown = || ErrorCode::ImportNoSuchEncoding.at("encoding").with("value", label);
         Encoding::for_label_no_replacement(label.as_bytes()).ok_or_else(unknown)
     };
     let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
@@ -42,7 +38,7 @@ pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<Decoded, User
     let (encoding, guessed) = stated.map_or_else(|| detect(bytes), |encoding| (encoding, false));
     let (text, damaged) = encoding.decode_with_bom_removal(bytes);
     if damaged && stated.is_none() && encoding != UTF_8 {
-        return Err(UserError::new(ErrorCode::ImportEncoding).with("value", encoding.name()));
+        return Err(ErrorCode::ImportEncoding.with("value", encoding.name()));
     }
     Ok(Decoded {
         text: text.into_owned(),

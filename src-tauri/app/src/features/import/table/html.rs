@@ -2,14 +2,14 @@
 
 use super::lines::{Merge, RawSheet};
 use super::{MAX_COLUMNS, cell};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
 /// Reads the cells of all tables.
 ///
 /// # Errors
 /// The markup has no table, or one that is too large.
-pub(super) fn read(text: &str) -> Result<RawSheet, UserError> {
+pub(super) fn read(text: &str) -> Result<RawSheet> {
     let mut emitter: DefaultEmitter = DefaultEmitter::default();
     emitter.naively_switch_states(true);
     let mut grid = Grid {
@@ -40,7 +40,7 @@ pub(super) fn read(text: &str) -> Result<RawSheet, UserError> {
     }
     grid.close_cell()?;
     if grid.lines.rows.is_empty() {
-        return Err(UserError::new(ErrorCode::ImportIsXml).at("as"));
+        return Err(ErrorCode::ImportIsXml.at("as"));
     }
     Ok(grid.lines)
 }
@@ -58,7 +58,7 @@ struct Grid {
 }
 
 impl Grid {
-    fn open_cell(&mut self, tag: &StartTag<()>) -> Result<(), UserError> {
+    fn open_cell(&mut self, tag: &StartTag<()>) -> Result<()> {
         self.close_cell()?;
         let span = |name: &[u8]| {
             let (_, value) = tag.attributes.iter().find(|(key, _)| key.as_slice() == name)?;
@@ -88,7 +88,7 @@ impl Grid {
         }
     }
 
-    fn close_cell(&mut self) -> Result<(), UserError> {
+    fn close_cell(&mut self) -> Result<()> {
         let Some((column, text)) = self.cell.take() else {
             return Ok(());
         };

@@ -3,7 +3,7 @@
 
 use super::lines::{Merge, RawSheet};
 use super::{Cell, FileNote, MAX_CELLS, ReadOptions, Table, TableSource, deduplicate, footer, join_names};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::features::import::fields::SheetKind;
 use crate::features::import::vocabulary;
 
@@ -17,7 +17,7 @@ const TOTAL_LABELS: &str = "total totals subtotal grandtotal sum summe gesamt ge
 ///
 /// # Errors
 /// There are no rows below the header, or the chosen header row is empty.
-pub(super) fn table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Table, UserError> {
+pub(super) fn table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Table> {
     let margin = lines.trim_margin();
     let found = header_row(&lines, choices)?;
     let (top, bottom) = header_rows(&lines, found, choices);
@@ -45,7 +45,7 @@ pub(super) fn table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Ta
         )
     }));
     let width = lines.rows.values().map(Vec::len).max();
-    let width = width.ok_or_else(|| UserError::new(ErrorCode::ImportEmpty))?;
+    let width = width.ok_or(ErrorCode::ImportEmpty)?;
     headers.resize(width.max(headers.len()), String::new());
     let notes = [
         ("import.title-rows", titles),
@@ -108,19 +108,15 @@ fn has_digit(cell: &Cell) -> bool {
 
 /// The chosen row; else the first with all required fields; else the one with the most known headers; else the first
 /// wide one.
-fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32, UserError> {
+fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32> {
     if let Some(row) = choices.header_row {
-        let empty = || {
-            UserError::new(ErrorCode::ImportNoSuchRow)
-                .at("header_row")
-                .with("value", row)
-        };
+        let empty = || ErrorCode::ImportNoSuchRow.at("header_row").with("value", row);
         return lines.rows.contains_key(&row).then_some(row).ok_or_else(empty);
     }
     let top = || lines.rows.iter().take(HEADER_SEARCH_ROWS);
     let widest = top().map(|(_, cells)| filled_cells(cells).count()).max().unwrap_or(0);
     let wide = top().find(|(_, cells)| filled_cells(cells).count() * 2 > widest);
-    let (wide, _) = wide.ok_or_else(|| UserError::new(ErrorCode::ImportEmpty))?;
+    let (wide, _) = wide.ok_or(ErrorCode::ImportEmpty)?;
     // One known word may be chance, and so may a few among the codes and amounts of a row of data.
     let mut best = (1, *wide);
     for (row, cells) in top().filter(|(row, cells)| *row <= wide || !cells.iter().any(|cell| cell.is_numeric)) {
@@ -258,7 +254,7 @@ fn is_total(cells: &[Cell]) -> bool {
 }
 
 /// Gives the value of a cell that is merged over several rows to each of them; returns those merges.
-fn fill_down(lines: &mut RawSheet) -> Result<Vec<Merge>, UserError> {
+fn fill_down(lines: &mut RawSheet) -> Result<Vec<Merge>> {
     let (mut used, mut count) = (Vec::new(), 0_usize);
     for merge in std::mem::take(&mut lines.merges) {
         let ((top, bottom), column) = (merge.rows, merge.column);
@@ -269,7 +265,7 @@ fn fill_down(lines: &mut RawSheet) -> Result<Vec<Merge>, UserError> {
         let below: Vec<u32> = below.map(|(row, _)| *row).collect();
         count += below.len();
         if count > MAX_CELLS {
-            return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
+            return Err(ErrorCode::ImportTooManyCells.with("expected", MAX_CELLS));
         }
         used.extend((!below.is_empty()).then_some(merge));
         below

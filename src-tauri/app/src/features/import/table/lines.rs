@@ -1,7 +1,7 @@
 //! Sparse storage for a sheet's raw rows, with size limits enforced while reading.
 
 use super::{Cell, MAX_CELLS, MAX_COLUMNS, MAX_ROWS, MAX_TEXT_BYTES};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The raw rows of a sheet.
@@ -42,18 +42,18 @@ impl RawSheet {
     ///
     /// # Errors
     /// The sheet exceeds a size limit.
-    pub(super) fn put(&mut self, row: u32, column: usize, cell: Cell) -> Result<(), UserError> {
+    pub(super) fn put(&mut self, row: u32, column: usize, cell: Cell) -> Result<()> {
         if cell.text.is_empty() {
             return Ok(());
         }
         if column >= MAX_COLUMNS {
-            let error = UserError::new(ErrorCode::ImportTooWide).with("expected", MAX_COLUMNS);
+            let error = ErrorCode::ImportTooWide.with("expected", MAX_COLUMNS);
             return Err(error.with("value", column.saturating_add(1)));
         }
         let rows = self.rows.len();
         let line = self.rows.entry(row).or_default();
         if line.is_empty() && rows > MAX_ROWS {
-            return Err(UserError::new(ErrorCode::ImportTooLong).with("expected", MAX_ROWS));
+            return Err(ErrorCode::ImportTooLong.with("expected", MAX_ROWS));
         }
         if line.len() <= column {
             self.cells = self.cells.saturating_add(column + 1 - line.len());
@@ -64,10 +64,10 @@ impl RawSheet {
             *place = cell;
         }
         if self.cells > MAX_CELLS {
-            return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
+            return Err(ErrorCode::ImportTooManyCells.with("expected", MAX_CELLS));
         }
         if self.text > MAX_TEXT_BYTES {
-            return Err(UserError::new(ErrorCode::ImportTooMuchText).with("expected", MAX_TEXT_BYTES));
+            return Err(ErrorCode::ImportTooMuchText.with("expected", MAX_TEXT_BYTES));
         }
         Ok(())
     }
@@ -76,12 +76,12 @@ impl RawSheet {
     ///
     /// # Errors
     /// There are more merges than the cell limit.
-    pub(super) fn merge(&mut self, merge: Merge) -> Result<(), UserError> {
+    pub(super) fn merge(&mut self, merge: Merge) -> Result<()> {
         if merge.rows.0 < merge.rows.1 {
             self.merges.push(merge);
         }
         if self.merges.len() > MAX_CELLS {
-            return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
+            return Err(ErrorCode::ImportTooManyCells.with("expected", MAX_CELLS));
         }
         Ok(())
     }

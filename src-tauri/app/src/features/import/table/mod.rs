@@ -18,7 +18,7 @@ pub(super) use workbook::is_workbook;
 
 use super::fields::SheetKind;
 use crate::api::{Mapping, Worksheet};
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum rows per file.
@@ -134,19 +134,17 @@ impl Cell {
 ///
 /// # Errors
 /// The file is damaged, empty, too large or in an unknown encoding, or an override does not fit it.
-pub(crate) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table, UserError> {
+pub(crate) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     if is_workbook(bytes) {
         return workbook::read(bytes, choices);
     }
     if let Some(sheet) = choices.sheet {
-        return Err(UserError::new(ErrorCode::ImportNoSheets)
-            .at("sheet")
-            .with("value", sheet));
+        return Err(ErrorCode::ImportNoSheets.at("sheet").with("value", sheet));
     }
     let decoded = encoding::decode(bytes, choices.encoding)?;
     // Excel's "single file web page" wraps its HTML in a mail.
     if decoded.text.starts_with("MIME-Version:") {
-        return Err(UserError::new(ErrorCode::ImportIsXml).at("as"));
+        return Err(ErrorCode::ImportIsXml.at("as"));
     }
     let lines = if decoded.text.trim_start().starts_with('<') {
         html::read(&decoded.text)?
@@ -216,6 +214,7 @@ fn deduplicate(headers: Vec<String>) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::error::UserError;
 
     fn read(bytes: &[u8]) -> Result<Table, UserError> {
         super::read(bytes, &ReadOptions::default())

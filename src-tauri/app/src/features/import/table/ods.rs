@@ -5,7 +5,7 @@ use super::lines::{Merge, RawSheet};
 use super::workbook::{Workbook, damaged};
 use super::{Cell, cell};
 use crate::api::Worksheet;
-use crate::error::UserError;
+use crate::error::Result;
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
 use std::collections::BTreeSet;
@@ -23,7 +23,7 @@ pub(super) struct OdsWorkbook {
 ///
 /// # Errors
 /// It is damaged.
-pub(super) fn open(bytes: &[u8]) -> Result<Option<OdsWorkbook>, UserError> {
+pub(super) fn open(bytes: &[u8]) -> Result<Option<OdsWorkbook>> {
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     let Ok(mut part) = zip.by_name("content.xml") else {
         return Ok(None);
@@ -84,7 +84,7 @@ impl Workbook for OdsWorkbook {
         self.sheets.iter().map(|(sheet, _)| sheet.clone()).collect()
     }
 
-    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError> {
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet> {
         let start = self.sheets.iter().find(|(sheet, _)| sheet.name == name);
         let mut xml = reader(start.and_then(|(_, at)| self.content.get(*at..)).unwrap_or_default());
         let (mut lines, mut row, mut next, mut column) = (RawSheet::default(), 1_u32, 1_u32, 0_usize);
@@ -136,7 +136,7 @@ impl Workbook for OdsWorkbook {
 }
 
 /// The text of the cell that just started, without its comment; each paragraph starts a line.
-fn displayed_text(xml: &mut Reader<&[u8]>) -> Result<String, UserError> {
+fn displayed_text(xml: &mut Reader<&[u8]>) -> Result<String> {
     let (mut text, mut depth) = (String::new(), 0_usize);
     loop {
         match xml.read_event().map_err(damaged)? {

@@ -3,7 +3,7 @@
 use super::lines::RawSheet;
 use super::{FileNote, ReadOptions, Table, layout, ods, xls, xlsx};
 use crate::api::Worksheet;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use std::panic::catch_unwind;
 
 /// Magic bytes of a ZIP archive (XLSX, ODS).
@@ -20,7 +20,7 @@ pub(super) trait Workbook {
     /// Its worksheets in their order.
     fn sheets(&self) -> Vec<Worksheet>;
     /// Reads a sheet; it may stop once it has more than `rows` rows.
-    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError>;
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet>;
 }
 
 /// Whether the bytes start as an XLSX, ODS or XLS file does.
@@ -29,14 +29,14 @@ pub(crate) fn is_workbook(bytes: &[u8]) -> bool {
 }
 
 pub(super) fn damaged(what: impl ToString) -> UserError {
-    UserError::new(ErrorCode::ImportDamaged).with("what", what)
+    ErrorCode::ImportDamaged.with("what", what)
 }
 
 /// Reads the chosen sheet, or else the first visible one that has the needed columns, or else the first with a table.
 ///
 /// # Errors
 /// The file is damaged, protected, empty or too large, or has no such sheet.
-pub(super) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table, UserError> {
+pub(super) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     let read = || {
         if bytes.starts_with(COMPOUND_MAGIC) {
             return read_table(&mut xls::open(bytes)?, choices);
@@ -51,7 +51,7 @@ pub(super) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table, Use
     catch_unwind(read).unwrap_or_else(|_| Err(damaged("XLSX, XLS, ODS")))
 }
 
-fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Table, UserError> {
+fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Table> {
     let all = book.sheets();
     let (mut sheets, mut fitting, mut tabular) = (Vec::new(), None, None);
     for (i, sheet) in all.iter().enumerate() {
@@ -72,15 +72,13 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
     }
     let sheet = match choices.sheet {
         Some(name) => all.iter().find(|sheet| sheet.name == name).ok_or_else(|| {
-            let error = UserError::new(ErrorCode::ImportNoSuchSheet)
-                .at("sheet")
-                .with("value", name);
+            let error = ErrorCode::ImportNoSuchSheet.at("sheet").with("value", name);
             error.with("expected", names(sheets.iter()))
         })?,
         None => fitting
             .or(tabular)
             .or_else(|| sheets.iter().min_by_key(|sheet| sheet.hidden))
-            .ok_or_else(|| UserError::new(ErrorCode::ImportEmpty))?,
+            .ok_or(ErrorCode::ImportEmpty)?,
     };
     let name = sheet.name.clone();
     let mut table = layout::table(book.read(&name, usize::MAX)?, choices)?;

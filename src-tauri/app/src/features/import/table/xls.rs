@@ -6,7 +6,7 @@ use super::workbook::{Workbook, damaged, excel_sheets};
 use super::{MAX_CELLS, cell};
 use crate::api::Worksheet;
 use crate::core::convert::saturating_u32;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result, UserError};
 use calamine::{Reader as _, Xls};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read as _};
@@ -50,7 +50,7 @@ pub(super) struct XlsWorkbook<'a> {
 ///
 /// # Errors
 /// It is not a workbook, or is damaged, password-protected or too large.
-pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>, UserError> {
+pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>> {
     let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(damaged)?;
     if file.exists("EncryptedPackage") {
         return Err(UserError::new(ErrorCode::ImportPassword));
@@ -70,7 +70,7 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>, UserError> {
         }
     }
     if starts.len() > MAX_SHEETS {
-        return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
+        return Err(ErrorCode::ImportTooManyCells.with("expected", MAX_CELLS));
     }
     let (mut styles, mut hidden, mut area) = (Vec::new(), Vec::new(), 0);
     for start in starts {
@@ -92,7 +92,7 @@ impl Workbook for XlsWorkbook<'_> {
         excel_sheets(self.book.sheets_metadata())
     }
 
-    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError> {
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet> {
         let range = self.book.worksheet_range(name).map_err(damaged)?;
         let place = self.book.sheets_metadata().iter().position(|sheet| sheet.name == name);
         let styles = place.and_then(|place| self.styles.get(place));
@@ -163,7 +163,7 @@ fn format_code(data: &[u8]) -> Option<String> {
 }
 
 /// Goes through the records of a sheet and adds the cells it spans to `area`.
-fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<Styles, UserError> {
+fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<Styles> {
     let (mut styles, mut rows, mut columns) = (Styles::new(), 0_usize, 0_usize);
     for (kind, data) in records(stream) {
         let count = match kind {
@@ -192,7 +192,7 @@ fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<S
     }
     *area = area.saturating_add(rows * columns);
     if *area > MAX_AREA {
-        return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_AREA));
+        return Err(ErrorCode::ImportTooManyCells.with("expected", MAX_AREA));
     }
     Ok(styles)
 }

@@ -4,7 +4,7 @@ use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged, excel_sheets};
 use super::{cell, xlsx_hidden};
 use crate::api::Worksheet;
-use crate::error::{ErrorCode, UserError};
+use crate::error::{ErrorCode, Result};
 use calamine::{Data, DataRef, Reader as _, Xlsx};
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
@@ -33,7 +33,7 @@ pub(super) struct XlsxWorkbook<'a> {
 ///
 /// # Errors
 /// The file is damaged.
-pub(super) fn open(bytes: &[u8], summary: ArchiveSummary) -> Result<XlsxWorkbook<'_>, UserError> {
+pub(super) fn open(bytes: &[u8], summary: ArchiveSummary) -> Result<XlsxWorkbook<'_>> {
     let book = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
     Ok(XlsxWorkbook { book, summary, bytes })
 }
@@ -43,7 +43,7 @@ impl Workbook for XlsxWorkbook<'_> {
         excel_sheets(self.book.sheets_metadata())
     }
 
-    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError> {
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet> {
         let mut lines = RawSheet::default();
         let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged)?;
         while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged)? {
@@ -87,12 +87,12 @@ impl Workbook for XlsxWorkbook<'_> {
 ///
 /// # Errors
 /// It is damaged or unpacks to too much.
-pub(super) fn inspect_archive(bytes: &[u8]) -> Result<ArchiveSummary, UserError> {
+pub(super) fn inspect_archive(bytes: &[u8]) -> Result<ArchiveSummary> {
     inspect(bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES)
 }
 
 /// Decompresses and discards every part, looking for anything that would make the parser allocate excessively.
-fn inspect(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary, UserError> {
+fn inspect(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary> {
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     let mut remaining = limit;
     let mut summary = ArchiveSummary::default();
@@ -108,7 +108,7 @@ fn inspect(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary, 
         let drained = std::io::copy(&mut part, &mut std::io::sink());
         if part.remaining == 0 {
             let limit = if remaining > part_limit { part_limit } else { limit };
-            return Err(UserError::new(ErrorCode::ImportUnpacks).with("expected", limit));
+            return Err(ErrorCode::ImportUnpacks.with("expected", limit));
         }
         scanned?;
         drained.map_err(damaged)?;
@@ -144,7 +144,7 @@ pub(super) struct ArchiveSummary {
 
 impl ArchiveSummary {
     /// Scans a part as the real parser will, stopping where it would stop.
-    fn scan(&mut self, part: impl Read) -> Result<(), UserError> {
+    fn scan(&mut self, part: impl Read) -> Result<()> {
         let mut xml = Reader::from_reader(BufReader::new(part));
         let config = xml.config_mut();
         config.check_end_names = false;
@@ -160,7 +160,7 @@ impl ArchiveSummary {
         }
     }
 
-    fn element(&mut self, element: &BytesStart<'_>) -> Result<(), UserError> {
+    fn element(&mut self, element: &BytesStart<'_>) -> Result<()> {
         let attribute = |name: &str| {
             element
                 .attributes()
@@ -198,16 +198,16 @@ impl ArchiveSummary {
     }
 }
 
-fn check_limit(count: u64, limit: u64) -> Result<(), UserError> {
+fn check_limit(count: u64, limit: u64) -> Result<()> {
     if count > limit {
-        Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", limit))
+        Err(ErrorCode::ImportTooManyCells.with("expected", limit))
     } else {
         Ok(())
     }
 }
 
 /// Checks that a reference, `B7` or a row's `7`, is within a sheet's bounds. A malformed one is left to the parser.
-fn check_reference(reference: &str) -> Result<(), UserError> {
+fn check_reference(reference: &str) -> Result<()> {
     let at = reference.bytes().take_while(u8::is_ascii_alphabetic).count();
     let (letters, digits) = reference.split_at(at);
     let digits_only = digits.bytes().take_while(u8::is_ascii_digit).count();
@@ -221,7 +221,7 @@ fn check_reference(reference: &str) -> Result<(), UserError> {
         return Ok(());
     }
     let shown: String = reference.chars().take(40).collect();
-    Err(UserError::new(ErrorCode::ImportNoSuchCell).with("value", shown))
+    Err(ErrorCode::ImportNoSuchCell.with("value", shown))
 }
 
 #[cfg(test)]

@@ -2,14 +2,14 @@
 
 use super::ods::{attribute, reader};
 use super::workbook::damaged;
-use crate::error::UserError;
+use crate::error::Result;
 use quick_xml::events::{BytesStart, Event};
 use std::collections::BTreeSet;
 use std::io::{Cursor, Read as _};
 use zip::ZipArchive;
 
 /// The rows, from 1, that are hidden or filtered out in a sheet of an archive whose size was checked.
-pub(super) fn rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>, UserError> {
+pub(super) fn rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>> {
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     let mut find = |part: &str, tag: &str, (name, value): (&str, &str), wanted: &str| {
         let mut found = None;
@@ -41,7 +41,7 @@ fn for_each_element(
     part: &str,
     tag: &str,
     mut visit: impl FnMut(&BytesStart<'_>),
-) -> Result<(), UserError> {
+) -> Result<()> {
     let mut content = String::new();
     zip.by_name(part)
         .map_err(damaged)?
