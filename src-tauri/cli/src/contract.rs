@@ -48,14 +48,13 @@ fn print_replay(context: &CliContext, replay: &Value) {
             outln!("    {place} = {value}");
         }
     }
-    let [height, time, state, ledger] = ["height", "time", "state", "ledger"].map(|name| text(replay, name));
-    context.print("terminal.replay-as-of", &[("height", &height), ("time", &time)]);
+    context.print_fields("terminal.replay-as-of", replay, &["height", "time"]);
     print_clauses(context, replay.get("contract").unwrap_or(replay));
-    let code = match state == ledger {
+    let code = match text(replay, "state") == text(replay, "ledger") {
         true => "terminal.replay-equal",
         false => "terminal.replay-differs",
     };
-    context.print(code, &[("state", &state), ("ledger", &ledger)]);
+    context.print_fields(code, replay, &["state", "ledger"]);
 }
 
 /// Prints each clause of a contract with its calculation.

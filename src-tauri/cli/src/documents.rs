@@ -3,7 +3,7 @@
 use super::client::{self, Client};
 use super::governance::{list, text};
 use super::network::AsJson;
-use super::{CliContext, absolute_path, maintenance, print_json};
+use super::{CliContext, absolute_path, maintenance, print_json, print_output};
 use crate::output::outln;
 use app::Result;
 use clap::{Args, Subcommand};
@@ -78,9 +78,7 @@ fn save_copy(context: &CliContext, save: &SaveArgs) -> Result<u8> {
     let out = absolute_path(save.out.as_deref())?;
     let call = json!({ "call": "document-save", "record": save.record, "place": save.place, "to": out });
     let saved = client.call(call)?;
-    if save.json {
-        return print_json(&saved).map(|()| 0);
-    }
-    context.print("terminal.written", &[("path", &text(&saved, "path"))]);
-    Ok(0)
+    print_output(&saved, save.json, |saved| {
+        context.print_fields("terminal.written", saved, &["path"])
+    })
 }

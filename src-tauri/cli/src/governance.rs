@@ -82,13 +82,15 @@ pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8> {
 fn print_rules(context: &CliContext, page: &Value) {
     // A node that still runs the first release has no rule sets to report.
     let Some(rules) = page.get("rules") else { return };
-    let (current, newest) = (text(rules, "current"), text(rules, "newest"));
-    let code = match (current == newest, rules["approved"] == true) {
+    let code = match (
+        text(rules, "current") == text(rules, "newest"),
+        rules["approved"] == true,
+    ) {
         (true, _) => "terminal.rules-current",
         (false, true) => "terminal.rules-approved",
         (false, false) => "terminal.rules-available",
     };
-    context.print(code, &[("current", &current), ("newest", &newest)]);
+    context.print_fields(code, rules, &["current", "newest"]);
 }
 
 pub(super) fn text(value: &Value, name: &str) -> String {
@@ -113,15 +115,7 @@ fn localized_name(context: &CliContext, value: &Value) -> String {
 }
 
 fn print_status(context: &CliContext, page: &Value) {
-    context.print(
-        "terminal.status",
-        &[
-            ("name", &text(page, "name")),
-            ("height", &text(page, "height")),
-            ("time", &text(page, "time")),
-            ("unsent", &text(page, "unsent")),
-        ],
-    );
+    context.print_fields("terminal.status", page, &["name", "height", "time", "unsent"]);
     match page.get("catching_up") {
         Some(of) => context.print(
             "terminal.status-catching-up",
@@ -133,15 +127,7 @@ fn print_status(context: &CliContext, page: &Value) {
     if let Some(halt) = page["halted"].as_str() {
         context.print(halt, &[]);
     }
-    let quorum = page["quorum"].clone();
-    context.print(
-        "terminal.status-quorum",
-        &[
-            ("weight", &text(&quorum, "weight")),
-            ("of", &text(&quorum, "of")),
-            ("needed", &text(&quorum, "needed")),
-        ],
-    );
+    context.print_fields("terminal.status-quorum", &page["quorum"], &["weight", "of", "needed"]);
     for validator in list(page, "validators") {
         let agreed = validator["agreed"] == true;
         outln!(
@@ -228,7 +214,7 @@ pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool
         "terminal.vote-signed"
     };
     print_output(receipt, as_json, |receipt| {
-        context.print(code, &[("record", &text(receipt, "record"))])
+        context.print_fields(code, receipt, &["record"])
     })
 }
 

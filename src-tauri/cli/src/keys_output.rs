@@ -10,14 +10,7 @@ use serde_json::Value;
 /// Prints all keys of the firm.
 pub(super) fn print_keys(context: &CliContext, page: &Value) {
     match page.get("root").filter(|root| !root.is_null()) {
-        Some(root) => context.print(
-            "terminal.keys-root",
-            &[
-                ("fingerprint", &text(root, "fingerprint")),
-                ("since", &text(root, "since")),
-                ("key", &text(root, "key")),
-            ],
-        ),
+        Some(root) => context.print_fields("terminal.keys-root", root, &["fingerprint", "since", "key"]),
         None => context.print("keys.party-unseen", &[]),
     }
     print_kits(context, page);
@@ -43,12 +36,11 @@ pub(super) fn print_keys(context: &CliContext, page: &Value) {
         }
         // It may have been issued with a stolen root key.
         if key["doubtful"] == true {
-            context.print("terminal.keys-doubtful", &[("key", &text(key, "key"))]);
+            context.print_fields("terminal.keys-doubtful", key, &["key"]);
         }
     }
     for pending in list(page, "pending") {
-        let values = [("kind", &*text(pending, "kind")), ("record", &text(pending, "record"))];
-        context.print("terminal.keys-pending", &values);
+        context.print_fields("terminal.keys-pending", pending, &["kind", "record"]);
     }
     print_own_key(context, page);
 }
@@ -64,14 +56,8 @@ fn print_kits(context: &CliContext, page: &Value) {
             }
             continue;
         };
-        let when = text(kit, "tried");
-        let code = if when.is_empty() { untried } else { tried };
-        let values = [
-            ("fingerprint", &*text(kit, "fingerprint")),
-            ("named", &text(kit, "named")),
-            ("tried", &when),
-        ];
-        context.print(code, &values);
+        let code = if text(kit, "tried").is_empty() { untried } else { tried };
+        context.print_fields(code, kit, &["fingerprint", "named", "tried"]);
         if kit["doubtful"] == true {
             context.print("terminal.kit-doubtful", &[]);
         }
@@ -92,11 +78,7 @@ fn print_own_key(context: &CliContext, page: &Value) {
         "ended" => "terminal.keys-ours-ended",
         _ => "terminal.keys-ours-waiting",
     };
-    let values = [
-        ("fingerprint", &*text(own_key, "fingerprint")),
-        ("key", &text(own_key, "key")),
-    ];
-    context.print(code, &values);
+    context.print_fields(code, own_key, &["fingerprint", "key"]);
 }
 
 /// Prints this installation's key as text and as a QR code, for the person who grants its mandate.
@@ -123,5 +105,5 @@ pub(super) fn print_kit_verified(context: &CliContext, tried: &Value) {
     } else {
         "terminal.kit-good-new"
     };
-    context.print(code, &[("fingerprint", &text(tried, "fingerprint"))]);
+    context.print_fields(code, tried, &["fingerprint"]);
 }

@@ -232,6 +232,13 @@ impl CliContext {
         outln!("{}", self.translate(code, values));
     }
 
+    /// Prints a translated message whose placeholders are the named members of a reply.
+    pub(crate) fn print_fields(&self, code: &str, reply: &serde_json::Value, names: &[&str]) {
+        let texts: Vec<String> = names.iter().map(|name| governance::text(reply, name)).collect();
+        let values: Vec<(&str, &str)> = names.iter().copied().zip(texts.iter().map(String::as_str)).collect();
+        self.print(code, &values);
+    }
+
     /// Prints a translated message to standard error.
     pub(crate) fn eprint(&self, code: &str, values: &[(&str, &str)]) {
         errln!("{}", self.translate(code, values));

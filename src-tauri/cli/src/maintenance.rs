@@ -166,21 +166,15 @@ fn copy_all(from: &Path, to: &Path) -> Result<()> {
 }
 
 fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
-    let height = text(report, "height");
     let code = if clean {
         "terminal.fsck-clean"
     } else {
         "terminal.fsck-faults"
     };
-    context.print(code, &[("height", &height), ("root", &text(report, "root"))]);
+    context.print_fields(code, report, &["height", "root"]);
     for fault in list(report, "faults") {
-        outln!(
-            "  {} {} {} {}",
-            text(fault, "file"),
-            text(fault, "height"),
-            text(fault, "record"),
-            text(fault, "what")
-        );
+        let columns = ["file", "height", "record", "what"].map(|name| text(fault, name));
+        outln!("  {}", columns.join(" "));
     }
     for (file, advice) in FSCK_ADVICE {
         if list(report, "faults").any(|fault| fault["file"] == file) {

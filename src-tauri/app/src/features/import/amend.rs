@@ -1,8 +1,7 @@
 //! Applies an imported row to the stored details of its product or shipment. Empty cells change nothing.
 
 use super::rows::ValidRow;
-use super::values::stored_decimal;
-use super::{field_values, legs};
+use super::{field_values, legs, shipment};
 use crate::records::compose::PrivateValues;
 use ledger::Time;
 use systems::Payload;
@@ -113,14 +112,10 @@ fn merge_product(new: &ProductDefined, old: &mut ProductDefined, changes: &mut C
 
 /// A row with goods or a weight but no packages has no cargo of its own, yet still updates the stored cargo.
 fn merge_goods_and_weight(private: &PrivateValues, cargo: &mut Cargo, changes: &mut Changes<'_>) {
-    let text = |field: &str| private.get(field)?.as_str();
-    if let Some(goods) = text("goods") {
+    if let Some(goods) = private.get("goods").and_then(|goods| goods.as_str()) {
         set("goods", &goods.to_owned(), &mut cargo.description, changes);
     }
-    let grams = text("weight").and_then(stored_decimal).and_then(|kilograms| {
-        i64::try_from(i128::from(kilograms.digits) * 1000 / 10_i128.pow(kilograms.scale.into())).ok()
-    });
-    let grams = grams.filter(|grams| *grams > 0);
+    let grams = shipment::gross_grams(private);
     set_if_present("weight", grams.as_ref(), &mut cargo.gross_grams, changes);
 }
 

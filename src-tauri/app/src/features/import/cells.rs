@@ -14,6 +14,16 @@ use systems::shared::goods::{Place, Unit};
 pub(super) const NEGATIVE: &str = "import.negative";
 
 impl RowParser<'_> {
+    /// The text of a cell, unless it is a placeholder such as "n/a".
+    pub(super) fn given_text(&self, field: &str) -> Option<String> {
+        self.text(field).filter(|text| !vocabulary::is_placeholder(text))
+    }
+
+    /// The code in a cell, unless it is a placeholder.
+    pub(super) fn given_code(&mut self, field: &str) -> Option<String> {
+        self.code(field).filter(|code| !vocabulary::is_placeholder(code))
+    }
+
     /// A code as written. A damaged code that identifies the row or its goods is an error.
     pub(super) fn code(&mut self, field: &str) -> Option<String> {
         let (text, warning) = values::code(self.cell(field)?);

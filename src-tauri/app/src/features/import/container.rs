@@ -2,7 +2,6 @@
 //! seal.
 
 use super::rows::RowParser;
-use super::vocabulary::is_placeholder;
 use systems::shared::codes::ContainerNumber;
 
 /// More extra digits than this are not a container size but another container or a seal.
@@ -11,7 +10,7 @@ const MAX_SIZE_DIGITS: usize = 4;
 impl RowParser<'_> {
     /// The container numbers of the cell.
     pub(super) fn containers(&mut self) -> Vec<String> {
-        let Some(text) = self.text("container").filter(|text| !is_placeholder(text)) else {
+        let Some(text) = self.given_text("container") else {
             return Vec::new();
         };
         let characters: Vec<char> = text.to_ascii_uppercase().chars().collect();

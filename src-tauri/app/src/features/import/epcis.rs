@@ -99,11 +99,8 @@ pub(super) fn roll_back(report: &mut ImportReport, language: Language) -> bool {
     {
         return false;
     }
-    let remark = Remark {
-        field: "/".to_owned(),
-        value: std::mem::take(&mut report.accepted).to_string(),
-        code: "import.epcis.whole",
-    };
+    let accepted = std::mem::take(&mut report.accepted).to_string();
+    let remark = Remark::new("/", &accepted, "import.epcis.whole");
     report.refused.insert(0, super::row_problem(0, "", &remark, language));
     true
 }
@@ -186,11 +183,7 @@ fn add_event(row: u32, event: &Event, context: &Context, document_context: Optio
             });
         }
         None => {
-            let remark = Remark {
-                field: String::new(),
-                value: hash,
-                code: "import.event-not-kept",
-            };
+            let remark = Remark::new("", &hash, "import.event-not-kept");
             parsed.errors.push((row, id, remark));
         }
     }

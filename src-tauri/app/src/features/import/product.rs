@@ -1,7 +1,7 @@
 //! Parses a product row into a payload.
 
 use super::rows::RowParser;
-use super::vocabulary::{self, GRAM, is_han, is_placeholder};
+use super::vocabulary::{self, GRAM, is_han};
 use crate::i18n::Language;
 use systems::Payload;
 use systems::shared::codes::Gtin;
@@ -17,7 +17,7 @@ impl RowParser<'_> {
         let name = self.names();
         let unit = self.unit();
         let net_grams = self.net_grams(unit);
-        let gtin = self.code("gtin").filter(|code| !is_placeholder(code));
+        let gtin = self.given_code("gtin");
         let gtin = gtin.map(|code| code.replace([' ', '\u{a0}', '-', ',', '.'], ""));
         let gtin = gtin.filter(|code| {
             let is_valid = Gtin::parse(code).is_ok();
@@ -72,7 +72,7 @@ impl RowParser<'_> {
 
     /// The description, followed by the material.
     fn description(&mut self) -> Option<LocalText> {
-        let material = self.text("material").filter(|text| !is_placeholder(text));
+        let material = self.given_text("material");
         let text = match (self.text("description"), material) {
             (Some(text), Some(material)) if !text.contains(&material) => format!("{text}; {material}"),
             (text, material) => text.or(material)?,

@@ -47,7 +47,7 @@ impl RowParser<'_> {
             }
             arrival
         });
-        let tracking = self.code("tracking").filter(|code| !is_placeholder(code));
+        let tracking = self.given_code("tracking");
         let placeholder = |field: &str| {
             Subject::owned("partner", &importer.party, field)
                 .ok()
@@ -69,10 +69,10 @@ impl RowParser<'_> {
             legs: route::split_at_stops(direct, stops),
             container: containers.next(),
             more_containers: Some(containers.collect::<Vec<_>>()).filter(|more| !more.is_empty()),
-            bill_of_lading: self.code("bill_of_lading").filter(|text| !is_placeholder(text)),
-            reference: self.code("reference").filter(|text| !is_placeholder(text)),
-            carrier: self.text("carrier").filter(|text| !is_placeholder(text)),
-            conveyance: self.text("conveyance").filter(|text| !is_placeholder(text)),
+            bill_of_lading: self.given_code("bill_of_lading"),
+            reference: self.given_code("reference"),
+            carrier: self.given_text("carrier"),
+            conveyance: self.given_text("conveyance"),
             eta,
             cargo: None,
             tracking: tracking.map(|code| code.replace([' ', '\u{a0}'], "")),
@@ -87,7 +87,7 @@ impl RowParser<'_> {
 
     /// Goods with a number of packages are cargo that can depart. `private` holds the row's goods and weight, already read.
     pub(super) fn cargo(&mut self, private: &PrivateValues) -> Option<Cargo> {
-        let text = self.text("packages").filter(|text| !is_placeholder(text))?;
+        let text = self.given_text("packages")?;
         let count = self.number("packages")?;
         let unit = 10_i128.pow(count.scale.into());
         let packages = u32::try_from(i128::from(count.digits) / unit).ok();
@@ -96,16 +96,11 @@ impl RowParser<'_> {
             self.discard_cell("packages", &text, "import.cargo-incomplete");
             return None;
         };
-        let kilograms = private
-            .get("weight")
-            .and_then(|weight| stored_decimal(weight.as_str()?));
-        let grams = kilograms.map(|weight| i128::from(weight.digits) * 1000 / 10_i128.pow(weight.scale.into()));
+
         Some(Cargo {
             description,
             packages,
-            gross_grams: grams
-                .and_then(|grams| i64::try_from(grams).ok())
-                .filter(|grams| *grams > 0),
+            gross_grams: gross_grams(private),
         })
     }
 
@@ -237,4 +232,11 @@ pub(super) fn replace_invalid(shipment: &mut ShipmentPlanned, path: &str) -> boo
         _ => return false,
     }
     true
+}
+
+/// The `weight` of a row, which is in kilograms, as whole grams above zero.
+pub(super) fn gross_grams(private: &PrivateValues) -> Option<i64> {
+    let kilograms = stored_decimal(private.get("weight")?.as_str()?)?;
+    let grams = i128::from(kilograms.digits) * 1000 / 10_i128.pow(kilograms.scale.into());
+    i64::try_from(grams).ok().filter(|grams| *grams > 0)
 }

@@ -45,21 +45,26 @@ pub(crate) struct Field {
     pub(crate) private: bool,
 }
 
-const fn field(name: &'static str, required: bool, cell_type: CellType) -> Field {
+const fn optional(name: &'static str, cell_type: CellType) -> Field {
     Field {
         name,
-        required,
+        required: false,
         cell_type,
         private: false,
     }
 }
 
+const fn required(name: &'static str, cell_type: CellType) -> Field {
+    Field {
+        required: true,
+        ..optional(name, cell_type)
+    }
+}
+
 const fn private(name: &'static str, cell_type: CellType) -> Field {
     Field {
-        name,
-        required: false,
-        cell_type,
         private: true,
+        ..optional(name, cell_type)
     }
 }
 
