@@ -312,9 +312,10 @@ impl Store {
             "FROM places JOIN blocks USING(height) WHERE time >= ?1 AND time < ?2 AND height BETWEEN ?3 AND ?4";
         let (bottom, top) = (height.map_or(0, signed), height.map_or(i64::MAX, signed));
         let (from, to) = (from.map_or(i64::MIN, Time::millis), to.map_or(i64::MAX, Time::millis));
-        let total: i64 = self
-            .connection
-            .query_value(&format!("SELECT count(*) {FROM_WHERE_SQL}"), params![from, to, bottom, top])?;
+        let total: i64 = self.connection.query_value(
+            &format!("SELECT count(*) {FROM_WHERE_SQL}"),
+            params![from, to, bottom, top],
+        )?;
         let sql = format!("SELECT number {FROM_WHERE_SQL} ORDER BY height DESC, place DESC LIMIT ?5 OFFSET ?6");
         let values = params![from, to, bottom, top, limit, signed(offset)];
         let numbers = self

@@ -43,7 +43,7 @@ pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
             let Some(View::Guarantee(view)) = views::view_with_pending(workspace, &record.guarantee)? else {
                 return Ok(Vec::new());
             };
-            let (Some(guarantor), Ok(until)) = (parse_party(&view.guarantor), view.until.parse()) else {
+            let (Some(guarantor), Ok(until)) = (parse_party(&view.guarantor), view.until.parse::<Time>()) else {
                 return Ok(Vec::new());
             };
             let values = guarantee_values(workspace, &guarantor, &record.contract, view.cap)?;

@@ -15,7 +15,7 @@ pub use tour::next_step;
 
 use crate::business;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::{ErrorCode, Result, UserError};
+use crate::error::{Result, UserError};
 use crate::records::compose::{Composer, Signer};
 use crate::records::private;
 use ledger::{Hash, Party, Record, Subject, Time};
