@@ -60,9 +60,14 @@ export function useCall<C extends Call>(
   });
 }
 
-/** Runs a call as a mutation. */
-export function useCallMutation<C extends Call>(onSuccess?: (reply: ReplyOf<C>) => void) {
-  return useMutation<ReplyOf<C>, UserError, C>({ mutationFn: (request) => call(request), onSuccess });
+type CallNamed<N extends Call["call"]> = Extract<Call, { call: N }>;
+
+/** Runs the call named `N` as a mutation. */
+export function useCallMutation<N extends Call["call"]>(onSuccess?: (reply: ReplyOf<CallNamed<N>>) => void) {
+  return useMutation<ReplyOf<CallNamed<N>>, UserError, CallNamed<N>>({
+    mutationFn: (request) => call(request),
+    onSuccess,
+  });
 }
 
 /**

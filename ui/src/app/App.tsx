@@ -1,6 +1,7 @@
 // The root component: providers, theme, language, and the switch between first run and the main frame.
 
 // All stylesheets are imported here in a fixed order, so that the cascade does not depend on which page loads first.
+import { LoadingSkeleton, QueryError } from "../shared/CallStatus";
 import "./mantine.css";
 import "@fontsource-variable/inter";
 import "./app.css";
@@ -24,8 +25,7 @@ import { Component, type ReactNode, Suspense, useEffect } from "react";
 import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useCoreEvents } from "../api/hooks";
-import { LoadingSkeleton } from "../components/Blocks";
-import { ErrorBanner } from "../shared/ErrorBanner";
+import { ErrorBanner } from "../shared/CallStatus";
 import { lazyComponent } from "../shared/feature";
 import { RepairSummary, useRepairResult } from "../shared/Repair";
 import { SessionProvider } from "../shared/session";
@@ -59,7 +59,7 @@ class ErrorBoundary extends Component<{ children: ReactNode }, { error: unknown 
 function useSettings() {
   const client = useQueryClient();
   const query = useCall({ call: "settings" });
-  const mutation = useCallMutation<{ call: "change-settings"; settings: Settings }>((settings) =>
+  const mutation = useCallMutation<"change-settings">((settings) =>
     client.setQueryData(["settings", { call: "settings" }], settings),
   );
   const settings = mutation.variables && mutation.isPending ? mutation.variables.settings : query.data;
@@ -104,12 +104,12 @@ function AppContent() {
     return (
       <main className="sr-first">
         <div className="sr-first-box">
-          <ErrorBanner error={session.error} onRetry={() => session.refetch()} />
+          <QueryError query={session} />
         </div>
       </main>
     );
   }
-  if (!session.data) return <LoadingSkeleton label={t("common.loading")} />;
+  if (!session.data) return <LoadingSkeleton />;
   const current = i18n.language as Language;
   if (session.data.stage === "first-run") {
     return (

@@ -4,14 +4,13 @@ import { ActionIcon, Button, Select, Tooltip, useComputedColorScheme } from "@ma
 import { IconBarcode, IconKeyboard, IconSearch, IconSun } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
 import { resetQueriesForParty, useCallMutation } from "../api/hooks";
-import { Banner } from "../components/Blocks";
+import { Banner, Paragraph, Soft } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { useShortcuts } from "../components/shortcuts";
-import { ErrorBanner } from "../shared/ErrorBanner";
-import { useFormats } from "../shared/format";
+import { ErrorBanner } from "../shared/CallStatus";
+import { useLocale } from "../shared/format";
 import { RepairButton } from "../shared/Repair";
 import { navigate, routeUrl, useRoute } from "../shared/route";
 import { useSession } from "../shared/session";
@@ -38,7 +37,7 @@ function focusActions(): void {
 }
 
 function NavRail() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { parts } = useRoute();
   const here = parts[0] ?? "home";
   return (
@@ -65,8 +64,7 @@ function NavRail() {
 
 /** Selects which sample firm to act as, listing each with its roles. */
 function IdentitySwitcher(props: { busy: boolean; onSwitch(party: string): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const options = session.shoes.map((identity) => ({
     value: identity.party ?? "",
@@ -102,15 +100,15 @@ function IdentitySwitcher(props: { busy: boolean; onSwitch(party: string): void 
 }
 
 function SampleBanner() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const client = useQueryClient();
-  const switchParty = useCallMutation<{ call: "step-into"; party: string }>((now) => resetQueriesForParty(client, now));
-  const leave = useCallMutation<{ call: "leave-sample" }>(() => client.invalidateQueries());
+  const switchParty = useCallMutation<"step-into">((now) => resetQueriesForParty(client, now));
+  const leave = useCallMutation<"leave-sample">(() => client.invalidateQueries());
   const [confirming, setConfirming] = useState(false);
   return (
     <section className="sr-sample" aria-label={t("sample.banner")} data-testid="sample-banner">
       <span className="sr-sample-text">{t("sample.banner")}</span>
-      <span className="sr-soft">{t("sample.act-as")}</span>
+      <Soft>{t("sample.act-as")}</Soft>
       <IdentitySwitcher
         busy={switchParty.isPending}
         onSwitch={(party) => switchParty.mutate({ call: "step-into", party })}
@@ -131,13 +129,13 @@ function SampleBanner() {
           {t("sample.leave")}
         </Button>
       )}
-      {(switchParty.error ?? leave.error) && <ErrorBanner error={switchParty.error ?? leave.error} />}
+      <ErrorBanner error={switchParty.error ?? leave.error} />
     </section>
   );
 }
 
 function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const dark = useComputedColorScheme("light") === "dark";
   const data = ["en", "zh", "de"].map((value) => ({ value, label: t(`languages.own.${value}`) }));
   return (
@@ -196,14 +194,14 @@ function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void 
 
 /** Explains why the ledger accepts no new records, with a button where the user can fix it. */
 function HaltBanner(props: { code: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const client = useQueryClient();
-  const mutation = useCallMutation<{ call: "confirm-votes-lost" }>(() => client.invalidateQueries());
+  const mutation = useCallMutation<"confirm-votes-lost">(() => client.invalidateQueries());
   return (
     <Banner tone="refused" title={t([`halted.${props.code}`, "halted.other"], { code: props.code })} id="halted">
       {props.code === "halt.votes-missing" && (
         <>
-          <p className="sr-tight">{t("halted.votes-why")}</p>
+          <Paragraph>{t("halted.votes-why")}</Paragraph>
           <Button
             size="xs"
             variant="default"
@@ -216,14 +214,14 @@ function HaltBanner(props: { code: string }) {
         </>
       )}
       {props.code === "halt.damaged" && <RepairButton />}
-      {mutation.isError && <ErrorBanner error={mutation.error} />}
+      <ErrorBanner error={mutation.error} />
     </Banner>
   );
 }
 
 /** Shows a code that was scanned while a form was open. */
 function ScanNotice(props: { text: string; onLookUp(): void; onClose(): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <div className="sr-strip" role="status" data-testid="heard">
       <span>{t("scan.heard", { text: props.text })}</span>
@@ -245,7 +243,7 @@ export interface FrameProps {
 }
 
 export function Frame(props: FrameProps & { children: ReactNode }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const session = useSession();
   const [searching, setSearching] = useState(false);
   const [shortcutsOpen, setShortcutsOpen] = useState(false);

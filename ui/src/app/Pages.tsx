@@ -5,9 +5,9 @@ import { Suspense, useLayoutEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail, Settings } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Empty, LoadingSkeleton, PageHead } from "../components/Blocks";
+import { Empty, PageHead } from "../components/Blocks";
 import { focusPage } from "../components/focus";
-import { ErrorBanner } from "../shared/ErrorBanner";
+import { QueryStatus } from "../shared/CallStatus";
 import { lazyComponent } from "../shared/feature";
 import { FormsContext } from "../shared/RecordBody";
 import { navigate, type Route, useRoute } from "../shared/route";
@@ -41,8 +41,7 @@ function DraftPage(props: { id: string }) {
   const drafts = useCall({ call: "drafts" });
   // The draft changes while the user types; the form starts from its value when the page was opened.
   const opened = useRef<{ id: string; kind: string; form: unknown } | null>(null);
-  if (drafts.isError) return <ErrorBanner error={drafts.error} onRetry={() => drafts.refetch()} />;
-  if (!drafts.data) return <LoadingSkeleton label={t("common.loading")} />;
+  if (!drafts.isSuccess) return <QueryStatus query={drafts} />;
   if (opened.current?.id !== props.id) opened.current = drafts.data.find((d) => d.id === props.id) ?? null;
   const draft = opened.current;
   const form = FORMS.find((f) => f.kind === draft?.kind);

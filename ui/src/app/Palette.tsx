@@ -3,13 +3,13 @@
 import { Modal, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type KeyboardEvent, useEffect, useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { Row } from "../api/generated";
 import { useCall } from "../api/hooks";
+import { Soft } from "../components/Blocks";
 import { isSeparator, SEPARATOR } from "../components/scannerInput";
-import { ErrorBanner } from "../shared/ErrorBanner";
+import { ErrorBanner } from "../shared/CallStatus";
 import { ExportDialog } from "../shared/ExportDialog";
-import { displayNumber, useFormats } from "../shared/format";
+import { displayNumber, joinParts, useLocale } from "../shared/format";
 import { recordUrl, subjectUrl } from "../shared/route";
 import { ScanWarnings } from "../shared/ScanWarnings";
 import { RowStates } from "../shared/State";
@@ -36,8 +36,7 @@ function nameMatchRank(command: Command, text: string): number {
 }
 
 function useHits(text: string, commands: Command[]) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [debouncedText] = useDebouncedValue(text.trim(), 80);
   const found = useCall(
     { call: "search", text: debouncedText, limit: 20 },
@@ -57,15 +56,13 @@ function useHits(text: string, commands: Command[]) {
       kind: t(`types.${row.type}`, row.type),
       title: f.local(row.name) || row.number,
       number: displayNumber(row),
-      details: [
+      details: joinParts(
         row.code,
         row.bill_of_lading,
         row.reference,
         f.localPart(f.local(row.place)),
         row.country && f.country(row.country),
-      ]
-        .filter(Boolean)
-        .join(" · "),
+      ),
       row,
     }),
   );
@@ -84,7 +81,7 @@ function useHits(text: string, commands: Command[]) {
 
 /** Confirmation entries for deleting the sample; the safe choice comes first. */
 function useLeaveConfirmation(leave: () => void, stay: () => void): Hit[] {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const kind = t("search.command");
   return [
     { ...HIT_DEFAULTS, key: "stay", kind, title: t("search.stay"), run: stay, keepOpen: true },
@@ -93,7 +90,7 @@ function useLeaveConfirmation(leave: () => void, stay: () => void): Hit[] {
 }
 
 function HitList(props: { hits: Hit[]; at: number; onEnter(hit: Hit): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <div id="palette-hits" role="listbox" aria-label={t("search.hits")} className="sr-hits">
       {props.hits.map((hit, n) => (
@@ -107,7 +104,7 @@ function HitList(props: { hits: Hit[]; at: number; onEnter(hit: Hit): void }) {
           onClick={() => props.onEnter(hit)}
           data-testid={`hit-${hit.key}`}
         >
-          <span className="sr-soft">{hit.kind}</span>
+          <Soft>{hit.kind}</Soft>
           <span className="sr-hit-text">
             <strong>{hit.title}</strong> <span className="sr-unbroken">{hit.number}</span>
             {hit.details && <small className="sr-soft sr-hit-more">{hit.details}</small>}
@@ -127,7 +124,7 @@ type SearchFieldProps = {
 };
 
 function SearchField(props: SearchFieldProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <TextInput
       data-autofocus
@@ -150,12 +147,12 @@ function SearchField(props: SearchFieldProps) {
 
 /** Shows a command's result or error, and how the search text was interpreted. */
 function PaletteFeedback(props: { commands: ReturnType<typeof useCommands>; readAs: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { commands, readAs } = props;
   return (
     <>
       <ExportDialog exporter={commands.file} />
-      {commands.error && <ErrorBanner error={commands.error} />}
+      <ErrorBanner error={commands.error} />
       {commands.message && (
         <p role="status" className="sr-read-as" data-testid="palette-said">
           {commands.message}
@@ -172,7 +169,7 @@ const ARROW_STEPS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 };
 export type PaletteProps = Omit<CommandsProps, "onLeave"> & { open: boolean; onClose(): void };
 
 export function Palette(props: PaletteProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [text, setText] = useState("");
   // The highlighted entry is tracked by key, so that Enter still selects it if late results move it.
   const [highlighted, setHighlighted] = useState<string | null>(null);
@@ -231,7 +228,7 @@ export function Palette(props: PaletteProps) {
       attributes={{ content: { "aria-label": t("search.hint") } }}
     >
       <SearchField text={text} active={hits[at] ? `hit-${at}` : undefined} onPress={press} onText={reset} />
-      {found.isError && <ErrorBanner error={found.error} />}
+      <ErrorBanner error={found.error} />
       {debouncedText && <ScanWarnings found={found.data} />}
       <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />
       {nothing && <p className="sr-soft sr-read-as">{t("search.nothing", { text: debouncedText })}</p>}

@@ -3,9 +3,8 @@
 
 import { IconClockHour4, IconFileImport, IconKey, IconSend } from "@tabler/icons-react";
 import { useEffect, useReducer } from "react";
-import { useTranslation } from "react-i18next";
 import { useCall } from "../api/hooks";
-import { shortId, useFormats } from "../shared/format";
+import { joinParts, shortId, useLocale } from "../shared/format";
 import { useImportState } from "../shared/importStore";
 import { syncStatus } from "../shared/network";
 import { routeUrl } from "../shared/route";
@@ -13,8 +12,7 @@ import { useSession } from "../shared/session";
 
 /** Progress of an import that runs in the background. */
 function ImportStatus() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [{ started, ended, finished }] = useImportState();
   const id = started?.import ?? "";
   const running = started !== null && !ended;
@@ -54,8 +52,7 @@ const REFRESH_INTERVAL_MS = 15_000;
  * until they matter: amber when the block is stale, red when too few agree.
  */
 function SyncStatus() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const [, rerender] = useReducer((turn: number) => turn + 1, 0);
   useEffect(() => {
@@ -70,7 +67,7 @@ function SyncStatus() {
     : t("status.no-block");
   const validators = all > 0 && t(syncState === "lost" ? "status.lost" : "status.validators", { up, count: all });
   const upToDate = syncState === "fresh" && session.time && t("status.up-to-date", { time: f.recent(session.time) });
-  const tooltip = upToDate ? [asOf, validators].filter(Boolean).join(" · ") : (session.time ?? undefined);
+  const tooltip = upToDate ? joinParts(asOf, validators) : (session.time ?? undefined);
   const late = syncState === "old" ? "sr-status-late" : undefined;
   return (
     <span className="sr-status-known" data-testid="status-asof" data-status={syncState} title={tooltip}>
@@ -94,8 +91,7 @@ function SyncStatus() {
 }
 
 export function StatusLine() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const name = f.local(session.party_view?.profile.name) || shortId(session.party ?? "");
   return (

@@ -1,13 +1,12 @@
 // The commands of the palette. Each is offered only where it is allowed, and is searchable in every language.
 
 import { useQueryClient } from "@tanstack/react-query";
-import { useTranslation } from "react-i18next";
-import type { Call, Settings } from "../api/generated";
+import type { Settings } from "../api/generated";
 import { useCall, useCallMutation } from "../api/hooks";
 import { exportFormats } from "../shared/Actions";
 import type { PaletteLink } from "../shared/feature";
 import { formPage } from "../shared/form/open";
-import { useFormats } from "../shared/format";
+import { useLocale } from "../shared/format";
 import { routeUrl, useRoute } from "../shared/route";
 import { useSession } from "../shared/session";
 import { useExport } from "../shared/useExport";
@@ -49,8 +48,7 @@ export function matchesQuery(command: Pick<Command, "termKeys">, query: string):
 
 /** Commands that switch to another language or colour scheme. */
 function useAppearanceCommands(settings: Settings, language: string, change: (next: Settings) => void): Command[] {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const languages = Object.keys(LANGUAGES).filter((name) => name !== language);
   const schemes = ["system", "light", "dark"].filter((name) => name !== settings.scheme);
   return [
@@ -73,10 +71,9 @@ function useAppearanceCommands(settings: Settings, language: string, change: (ne
 
 /** Export commands for the open subject or record, and the backup command, with their result message. */
 function useFileCommands() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { parts, query } = useRoute();
-  const backup = useCallMutation<Call & { call: "backup" }>();
+  const backup = useCallMutation<"backup">();
   const subject = parts[0] === "subject" ? (parts[1] ?? null) : query.get("open");
   const record = parts[0] === "record" ? (parts[1] ?? null) : null;
   const file = useExport(record ? { record } : { subject });
@@ -133,13 +130,13 @@ export interface CommandsProps {
 
 /** Returns all pages and commands, their result, and the action that leaves the sample once confirmed. */
 export function useCommands(props: CommandsProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const client = useQueryClient();
   const session = useSession();
   const route = useRoute();
   const files = useFileCommands();
   const appearance = useAppearanceCommands(props.settings, props.language, props.onSettings);
-  const leaveSample = useCallMutation<{ call: "leave-sample" }>(() => client.invalidateQueries());
+  const leaveSample = useCallMutation<"leave-sample">(() => client.invalidateQueries());
   const network = useCall({ call: "network" }, { enabled: session.shared && props.open });
   const command = ({ key, labelKey, href, synonymKeys = [] }: PaletteLink): Command => {
     return { key, title: t(labelKey), page: false, termKeys: [labelKey, ...synonymKeys], href };

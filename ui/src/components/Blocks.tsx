@@ -1,7 +1,8 @@
-// Layout primitives shared by all pages: header, section, fact list, banner, empty state and loading skeleton.
+// Layout primitives shared by all pages: header, section, fact list, banner, empty state and styled text.
 
+import { Button, type ButtonProps, type ElementProps } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { type ReactNode, useId } from "react";
+import { type ComponentProps, type ReactNode, useId } from "react";
 import { useHeadingFocus } from "./focus";
 
 export function PageHead(props: { title: ReactNode; subtitle?: ReactNode; children?: ReactNode }) {
@@ -12,9 +13,9 @@ export function PageHead(props: { title: ReactNode; subtitle?: ReactNode; childr
         <h1 ref={heading} tabIndex={-1}>
           {props.title}
         </h1>
-        {props.subtitle && <p className="sr-soft">{props.subtitle}</p>}
+        {props.subtitle && <SoftParagraph>{props.subtitle}</SoftParagraph>}
       </div>
-      {props.children && <div className="sr-actions">{props.children}</div>}
+      {props.children && <ButtonRow>{props.children}</ButtonRow>}
     </header>
   );
 }
@@ -77,13 +78,56 @@ export function Empty(props: { children: ReactNode; action?: ReactNode }) {
   );
 }
 
-/** A placeholder shown while data loads. */
-export function LoadingSkeleton(props: { lines?: number; label: string }) {
+/** An explanation in soft text, close to what it explains. */
+export const Hint = (props: ComponentProps<"p">) => <p className="sr-soft sr-tight" {...props} />;
+
+export const SoftParagraph = (props: ComponentProps<"p">) => <p className="sr-soft" {...props} />;
+
+export const Paragraph = (props: ComponentProps<"p">) => <p className="sr-tight" {...props} />;
+
+export const Soft = (props: ComponentProps<"span">) => <span className="sr-soft" {...props} />;
+
+/** A small second line, as in a table cell. */
+export const Subline = (props: ComponentProps<"small">) => <small className="sr-soft sr-block" {...props} />;
+
+export const Link = (props: ComponentProps<"a">) => <a className="sr-link" {...props} />;
+
+/** A list without bullets. */
+export const PlainList = (props: ComponentProps<"ul">) => <ul className="sr-plain" {...props} />;
+
+export const ButtonRow = (props: ComponentProps<"div">) => <div className="sr-actions" {...props} />;
+
+/** The facts and banners at the top of a subject's page. */
+export const DetailTop = (props: ComponentProps<"div">) => <div className="sr-detail-top" {...props} />;
+
+/** The state chips below a subject's heading. */
+export const StateRow = (props: ComponentProps<"div">) => <div className="sr-line sr-detail-states" {...props} />;
+
+/** A button that looks like text and reveals more. */
+export const UnfoldButton = (props: ComponentProps<"button">) => (
+  <button type="button" className="sr-unfold" {...props} />
+);
+
+/** A button for the way out of a form, such as Back or Cancel. */
+export const QuietButton = (props: ButtonProps & ElementProps<"button", keyof ButtonProps>) => (
+  <Button variant="subtle" color="gray" {...props} />
+);
+
+/** A table's header row. `null` gives an empty corner cell. */
+export function TableHead(props: { columns: Array<string | null> }) {
   return (
-    <div className="sr-shape" role="status" aria-label={props.label}>
-      {Array.from({ length: props.lines ?? 6 }, (_, n) => (
-        <span key={n} style={{ width: `${60 + ((n * 37) % 40)}%` }} />
-      ))}
-    </div>
+    <thead>
+      <tr>
+        {props.columns.map((label, n) =>
+          label === null ? (
+            <td key={n} />
+          ) : (
+            <th key={n} scope="col">
+              {label}
+            </th>
+          ),
+        )}
+      </tr>
+    </thead>
   );
 }

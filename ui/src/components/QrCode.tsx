@@ -2,6 +2,7 @@
 
 import { useMemo } from "react";
 import { encode } from "uqr";
+import { SoftParagraph } from "./Blocks";
 
 /** Width of the quiet zone in modules, as the standard requires. */
 const QUIET_ZONE = 4;
@@ -28,7 +29,7 @@ export function qrPath(text: string): { path: string; size: number } | null {
 /** Always dark on light, since some scanners cannot read inverted codes. */
 export function QrCode(props: { text: string; label: string; fallback: string }) {
   const drawn = useMemo(() => qrPath(props.text), [props.text]);
-  if (!drawn) return <p className="sr-soft">{props.fallback}</p>;
+  if (!drawn) return <SoftParagraph>{props.fallback}</SoftParagraph>;
   return (
     <svg
       viewBox={`0 0 ${drawn.size} ${drawn.size}`}

@@ -7,6 +7,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type { Detail, HomeEntry, PdfKind } from "../api/generated";
 import { useCall } from "../api/hooks";
+import { ButtonRow } from "../components/Blocks";
 import { useActionLabel } from "./actionLabel";
 import { ExportResult } from "./ExportDialog";
 import { openEdit, openForm, openTourStep, tourStepKind } from "./form/open";
@@ -104,7 +105,7 @@ export function Actions(props: ActionsProps) {
   const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;
   const more = second ? others.slice(1) : others;
   return (
-    <div className="sr-actions">
+    <ButtonRow>
       {[first, second, edit].map(
         (a, position) =>
           a && (
@@ -143,7 +144,7 @@ export function Actions(props: ActionsProps) {
       )}
       {props.pdfs && <PdfMenu subject={detail.row.subject} kinds={props.pdfs} />}
       <ExportMenu subject={detail.row.subject} type={detail.view.type} />
-    </div>
+    </ButtonRow>
   );
 }
 

@@ -1,10 +1,9 @@
 // Shows the fields that an amendment changes, each with its old and new value.
 
 import type { ReactNode } from "react";
-import { useTranslation } from "react-i18next";
 import type { JsonValue, Leg, Payload } from "../api/generated";
 import { Facts } from "../components/Blocks";
-import { useFormats } from "./format";
+import { useLocale } from "./format";
 import { bodyOf, kindOf } from "./payload";
 import { MemberValue, type SubjectNames } from "./RecordBody";
 import { diffVersions } from "./versions";
@@ -12,8 +11,7 @@ import "./changes.css";
 
 /** A route in one line, with the mode and times of each leg. */
 function RouteText({ legs }: { legs: Leg[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const stops = legs.map((leg) => {
     const times = [leg.departs, leg.arrives].filter(Boolean).map((time) => f.zoned(time));
     return `${f.town(leg.to)} (${[t(`values.mode.${leg.mode}`), times.join(" – ")].filter(Boolean).join(", ")})`;
@@ -22,7 +20,7 @@ function RouteText({ legs }: { legs: Leg[] }) {
 }
 
 export function AmendmentChanges(props: { previous: Payload; amendment: Payload; names: SubjectNames }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const kind = kindOf(props.amendment);
   const renderValue = (name: string, value: JsonValue | undefined): ReactNode => {
     if (value === undefined) return t("common.none");

@@ -1,14 +1,13 @@
 // Lists which party has to act next on a subject, one line per action, ours first.
 
 import { IconArrowRight, IconHourglass } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
-import { idOf, nameOf, useFormats } from "./format";
+import { Soft } from "../components/Blocks";
+import { idOf, nameOf, useLocale } from "./format";
 import { useSession } from "./session";
 
 export function AwaitingAction(props: { detail: Detail }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { party } = useSession();
   const { owed = [], names } = props.detail;
   const isOwnAction = (one: (typeof owed)[number]) => idOf(one.by) === party;
@@ -25,7 +24,7 @@ export function AwaitingAction(props: { detail: Detail }) {
             <span>
               {isOwn ? t("turn.ours") : t("turn.theirs", { name: nameOf(idOf(one.by), names, f.language) })}{" "}
               <strong>{t([`turn.${one.kind}`, `actions.${one.kind}`])}</strong>
-              {one.until && <span className="sr-soft"> · {t("turn.until", { time: f.zoned(one.until) })}</span>}
+              {one.until && <Soft> · {t("turn.until", { time: f.zoned(one.until) })}</Soft>}
             </span>
           </li>
         );

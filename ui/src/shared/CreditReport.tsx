@@ -2,11 +2,10 @@
 
 import { IconChevronDown } from "@tabler/icons-react";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { CreditFacts, CreditPart, CreditReport, CreditRole, RecordDetail } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts } from "../components/Blocks";
-import { useFormats } from "./format";
+import { Facts, Link, Paragraph, PlainList, Soft, SoftParagraph, UnfoldButton } from "../components/Blocks";
+import { joinParts, useLocale } from "./format";
 import { kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
 
@@ -29,42 +28,41 @@ function disputeSubject(record: RecordDetail): string | undefined {
 }
 
 function RecordLine(props: { id: string; own: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const record = useCall({ call: "record", id: props.id });
   const entry = record.data?.entry;
   const subject = record.data && disputeSubject(record.data);
   const labelParts = entry && [t(`kinds.${kindOf(entry.payload)}`), f.local(entry.party_name), f.day(entry.witnessed)];
   return (
     <li>
-      <a className="sr-link" href={recordUrl(props.id)} title={props.id}>
-        {labelParts ? labelParts.filter(Boolean).join(" · ") : <span className="sr-mono">{props.id.slice(0, 16)}</span>}
-      </a>
+      <Link href={recordUrl(props.id)} title={props.id}>
+        {labelParts ? joinParts(...labelParts) : <span className="sr-mono">{props.id.slice(0, 16)}</span>}
+      </Link>
       {props.own && subject && (
-        <a className="sr-link" href={subjectUrl(subject)} data-testid="dispute">
+        <Link href={subjectUrl(subject)} data-testid="dispute">
           {t("report.dispute")}
-        </a>
+        </Link>
       )}
     </li>
   );
 }
 
 function FactorRecords(props: { ids: string[]; own: boolean }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [limit, setLimit] = useState(INITIAL_RECORDS);
   const more = props.ids.length - limit;
   return (
     <div className="sr-part-records">
-      {props.own && <p className="sr-soft">{t("report.dispute-why")}</p>}
-      <ul className="sr-plain">
+      {props.own && <SoftParagraph>{t("report.dispute-why")}</SoftParagraph>}
+      <PlainList>
         {props.ids.slice(0, limit).map((id) => (
           <RecordLine key={id} id={id} own={props.own} />
         ))}
-      </ul>
+      </PlainList>
       {more > 0 && (
-        <button type="button" className="sr-unfold" onClick={() => setLimit(limit + 5 * INITIAL_RECORDS)}>
+        <UnfoldButton onClick={() => setLimit(limit + 5 * INITIAL_RECORDS)}>
           {t("report.more", { count: more })}
-        </button>
+        </UnfoldButton>
       )}
     </div>
   );
@@ -72,7 +70,7 @@ function FactorRecords(props: { ids: string[]; own: boolean }) {
 
 /** One score factor as a waterfall bar that starts where the previous one ends. */
 function ScoreFactor(props: { part: CreditPart; offset: number; own: boolean }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const [open, setOpen] = useState(false);
   const { part, offset } = props;
   const expandable = part.records.length > 0;
@@ -112,8 +110,7 @@ function ScoreFactor(props: { part: CreditPart; offset: number; own: boolean }) 
 }
 
 function CreditStatistics(props: { facts: CreditFacts }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { in_time, ...counts } = props.facts;
   const names = ["orders", "open", "settled", "partners", "late", "made_good", "held", "disputed"] as const;
   const shownNames = names.filter((name) => name === "orders" || counts[name] > 0);
@@ -122,8 +119,7 @@ function CreditStatistics(props: { facts: CreditFacts }) {
 }
 
 function RoleScore(props: { name: "merchant" | "buyer"; role: CreditRole; own: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { score, facts } = props.role;
   let offset = 0;
   const parts = score.parts.map((part, n) => {
@@ -133,15 +129,14 @@ function RoleScore(props: { name: "merchant" | "buyer"; role: CreditRole; own: b
   });
   return (
     <section className="sr-score" aria-label={t(`report.${props.name}`)} data-testid={`score-${props.name}`}>
-      <p className="sr-tight">{t(`report.${props.name}`)}</p>
+      <Paragraph>{t(`report.${props.name}`)}</Paragraph>
       <p className="sr-score-points">
-        <strong>{f.number(score.score)}</strong>{" "}
-        <span className="sr-soft">{t("report.of", { most: f.number(MAX_SCORE) })}</span>
+        <strong>{f.number(score.score)}</strong> <Soft>{t("report.of", { most: f.number(MAX_SCORE) })}</Soft>
       </p>
       <ol className="sr-plain">{parts}</ol>
       <CreditStatistics facts={facts} />
       {score.faults > 0 && score.score === score.parts[0]?.points && (
-        <p className="sr-soft">{t("report.least", { least: f.number(score.score) })}</p>
+        <SoftParagraph>{t("report.least", { least: f.number(score.score) })}</SoftParagraph>
       )}
     </section>
   );
@@ -149,8 +144,7 @@ function RoleScore(props: { name: "merchant" | "buyer"; role: CreditRole; own: b
 
 /** With `own`, the report is ours and its records can be disputed. */
 export function CreditReportView(props: { report: CreditReport; own?: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { report, own = false } = props;
   return (
     <div className="sr-report" data-testid="credit-report">
@@ -158,12 +152,12 @@ export function CreditReportView(props: { report: CreditReport; own?: boolean })
         <RoleScore name="merchant" role={report.merchant} own={own} />
         <RoleScore name="buyer" role={report.buyer} own={own} />
       </div>
-      <p className="sr-soft">
+      <SoftParagraph>
         {f.text([
           t("report.as-of", { height: f.number(report.height), time: f.stamp(report.time) }),
           t("report.model", { model: report.merchant.score.model }),
         ])}
-      </p>
+      </SoftParagraph>
     </div>
   );
 }

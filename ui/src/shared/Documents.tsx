@@ -3,14 +3,12 @@
 import { Button, Progress, TextInput } from "@mantine/core";
 import { IconDownload, IconFile, IconFileTypePdf, IconPhoto } from "@tabler/icons-react";
 import { type FormEvent, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
-import type { Call, DocumentLine, ReviewDocument, UserError } from "../api/generated";
+import type { DocumentLine, ReviewDocument, UserError } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
-import { useFormats } from "./format";
+import { ButtonRow, Hint, Link, Paragraph, Soft } from "../components/Blocks";
+import { useLocale } from "./format";
 import { recordUrl } from "./route";
-
-type SaveDocumentCall = Extract<Call, { call: "document-save" }>;
 
 /** The icon for a media type. */
 export function FileTypeIcon(props: { type: string }) {
@@ -21,14 +19,14 @@ export function FileTypeIcon(props: { type: string }) {
 
 /** Joins company names as a list in the user's language. */
 function useJoinNames() {
-  const f = useFormats();
+  const { f } = useLocale();
   return (names: DocumentLine["readers"]) =>
     new Intl.ListFormat(f.language, { type: "conjunction" }).format(names.map((name) => f.local(name)).filter(Boolean));
 }
 
 /** Translates why a transfer failed or was rejected, whether the peer or our own check reported it. */
 function useTransferErrorText() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (error: UserError) => {
     const keys = [`errors.${error.code}`, `refusals.${error.code}`, "errors.other"];
     return t(keys, { ...error.values, code: error.code });
@@ -37,14 +35,14 @@ function useTransferErrorText() {
 
 /** The delivery status of a document we sent. */
 function DeliveryProgress(props: { doc: DocumentLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const joinNames = useJoinNames();
   const errorText = useTransferErrorText();
   const { doc } = props;
   return (
     <>
       {doc.fetched_by.length > 0 && (
-        <p className="sr-tight">{t("documents.fetched", { names: joinNames(doc.fetched_by) })}</p>
+        <Paragraph>{t("documents.fetched", { names: joinNames(doc.fetched_by) })}</Paragraph>
       )}
       {doc.shown_to.length > 0 && (
         <p className="sr-tight sr-soft">{t("documents.shown", { names: joinNames(doc.shown_to) })}</p>
@@ -59,8 +57,7 @@ function DeliveryProgress(props: { doc: DocumentLine }) {
 
 /** The download progress of a peer's document. */
 function DownloadProgress(props: { doc: DocumentLine }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const errorText = useTransferErrorText();
   const { doc } = props;
   const statusText =
@@ -76,7 +73,7 @@ function DownloadProgress(props: { doc: DocumentLine }) {
             aria-label={t("documents.progress", { name: doc.name })}
           />
         </Progress.Root>
-        <span className="sr-soft">{statusText}</span>
+        <Soft>{statusText}</Soft>
       </div>
       {doc.failed && <p className="sr-warn sr-tight">{t("documents.failed", { why: errorText(doc.failed) })}</p>}
     </>
@@ -85,18 +82,18 @@ function DownloadProgress(props: { doc: DocumentLine }) {
 
 /** Decrypts the document and saves it to a path the user chooses. */
 function SaveAs(props: { doc: DocumentLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { doc } = props;
   const [open, setOpen] = useState(false);
   const [to, setTo] = useState("");
-  const mutation = useCallMutation<SaveDocumentCall>(() => setOpen(false));
+  const mutation = useCallMutation<"document-save">(() => setOpen(false));
   const save = (event: FormEvent) => {
     event.preventDefault();
     mutation.mutate({ call: "document-save", record: doc.record, place: doc.place, to: to.trim() || null });
   };
   if (!open) {
     return (
-      <div className="sr-actions">
+      <ButtonRow>
         <Button
           size="compact-sm"
           variant="default"
@@ -115,7 +112,7 @@ function SaveAs(props: { doc: DocumentLine }) {
             {t("documents.saved", { path: mutation.data.path ?? mutation.data.name })}
           </span>
         )}
-      </div>
+      </ButtonRow>
     );
   }
   return (
@@ -135,21 +132,21 @@ function SaveAs(props: { doc: DocumentLine }) {
         }}
         data-testid="document-to"
       />
-      <div className="sr-actions">
+      <ButtonRow>
         <Button type="submit" size="compact-sm" loading={mutation.isPending} data-testid="document-save-do">
           {t("documents.save-do")}
         </Button>
         <Button size="compact-sm" variant="default" onClick={() => setOpen(false)}>
           {t("documents.save-not")}
         </Button>
-      </div>
+      </ButtonRow>
     </form>
   );
 }
 
 /** A document's icon, name and size. */
 function DocumentName(props: { doc: Pick<ReviewDocument, "name" | "media_type" | "size"> }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const { doc } = props;
   return (
     <span className="sr-doc-name">
@@ -163,26 +160,23 @@ function DocumentName(props: { doc: Pick<ReviewDocument, "name" | "media_type" |
 }
 
 function DocumentItem(props: { doc: DocumentLine; linked?: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const joinNames = useJoinNames();
   const { doc } = props;
   return (
     <li className="sr-doc" data-testid={`document-${doc.place}`}>
       <DocumentName doc={doc} />
-      <p className="sr-soft sr-tight">
+      <Hint>
         {doc.mine ? t("documents.ours") : t("documents.from", { name: f.local(doc.author) })}
         {" · "}
         {t("documents.readers", { names: joinNames(doc.readers) })}
         {props.linked && (
           <>
             {" · "}
-            <a className="sr-link" href={recordUrl(doc.record)}>
-              {t("documents.record")}
-            </a>
+            <Link href={recordUrl(doc.record)}>{t("documents.record")}</Link>
           </>
         )}
-      </p>
+      </Hint>
       {doc.mine ? <DeliveryProgress doc={doc} /> : doc.standing !== "here" && <DownloadProgress doc={doc} />}
       {doc.standing === "here" && <SaveAs doc={doc} />}
     </li>
@@ -202,14 +196,14 @@ export function DocumentList(props: { documents: DocumentLine[]; linked?: boolea
 
 /** The documents attached to a record that is not signed yet. */
 export function AttachmentPreview(props: { documents: ReviewDocument[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const joinNames = useJoinNames();
   return (
     <ul className="sr-plain sr-docs" data-testid="review-documents">
       {props.documents.map((document, n) => (
         <li key={n} className="sr-doc">
           <DocumentName doc={document} />
-          <p className="sr-soft sr-tight">{t("documents.readers", { names: joinNames(document.readers) })}</p>
+          <Hint>{t("documents.readers", { names: joinNames(document.readers) })}</Hint>
         </li>
       ))}
     </ul>

@@ -2,11 +2,10 @@
 
 import { Button, Modal } from "@mantine/core";
 import type { ReactNode } from "react";
-import { useTranslation } from "react-i18next";
 import type { DisclosedFirm, DisclosedGroup, Disclosure } from "../api/generated";
-import { DIALOG_HEADER_ATTRIBUTES, Facts, Section } from "../components/Blocks";
-import { ErrorBanner } from "./ErrorBanner";
-import { isReadableNumber, useFormats } from "./format";
+import { ButtonRow, DIALOG_HEADER_ATTRIBUTES, Facts, Hint, Paragraph, Section } from "../components/Blocks";
+import { ErrorBanner } from "./CallStatus";
+import { isReadableNumber, useLocale } from "./format";
 import { type ExportCall, type ExportState, useExport } from "./useExport";
 
 /** These types come first. */
@@ -19,8 +18,7 @@ const disclosureLevel = (firm: DisclosedFirm) => (firm.address ? "address" : fir
 const containsEvidence = (call: ExportCall) => (call.call === "paper" ? call.evidence : call.as.endsWith("evidence"));
 
 function DisclosureSummary(props: { disclosure: Disclosure }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { firms, groups, prices, confidential } = props.disclosure;
   const listed = (texts: string[], count: number) =>
     texts.length
@@ -52,12 +50,12 @@ function DisclosureSummary(props: { disclosure: Disclosure }) {
 
 /** Explains that the recipient needs no installed program, and offers the verifier page and the anchor for saving. */
 function HowToOpen() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const exporter = useExport();
   return (
     <Section title={t("exports.how")} id="export-how">
-      <p className="sr-tight">{t("exports.how-page")}</p>
-      <p className="sr-soft sr-tight">{t("exports.how-anchor")}</p>
+      <Paragraph>{t("exports.how-page")}</Paragraph>
+      <Hint>{t("exports.how-anchor")}</Hint>
       <div className="sr-actions sr-above">
         {["verifier", "anchor"].map((format) => (
           <Button
@@ -77,7 +75,7 @@ function HowToOpen() {
 }
 
 export function ExportDialog(props: { exporter: ExportState }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { unconfirmed, confirm, reset } = props.exporter;
   if (!unconfirmed) return null;
   return (
@@ -91,14 +89,14 @@ export function ExportDialog(props: { exporter: ExportState }) {
     >
       <div className="sr-stack" data-testid="export-dialog">
         <DisclosureSummary disclosure={unconfirmed.disclosure} />
-        <div className="sr-actions">
+        <ButtonRow>
           <Button onClick={confirm} data-autofocus data-testid="export-confirm">
             {t("exports.confirm")}
           </Button>
           <Button variant="default" onClick={reset} data-testid="export-cancel">
             {t("exports.cancel")}
           </Button>
-        </div>
+        </ButtonRow>
         {containsEvidence(unconfirmed.call) && <HowToOpen />}
       </div>
     </Modal>
@@ -107,7 +105,7 @@ export function ExportDialog(props: { exporter: ExportState }) {
 
 /** Renders the outcome of an export request: the confirmation dialog, then the file name or the error. */
 export function ExportResult(props: { exporter: ExportState; id?: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { saved, error } = props.exporter;
   return (
     <>
@@ -117,7 +115,7 @@ export function ExportResult(props: { exporter: ExportState; id?: string }) {
           {t("common.saved-as", { name: saved })}
         </span>
       )}
-      {error && <ErrorBanner error={error} />}
+      <ErrorBanner error={error} />
     </>
   );
 }

@@ -4,19 +4,19 @@ import { TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
 import { useQueries } from "@tanstack/react-query";
-import { type ReactNode, type RefObject, useCallback, useMemo, useRef, useState } from "react";
-import { useTranslation } from "react-i18next";
+import { type ComponentType, type ReactNode, type RefObject, useCallback, useMemo, useRef, useState } from "react";
 import type { OfferFilter, Row, Table as TableName } from "../api/generated";
 import { call } from "../api/host";
-import { Empty, LoadingSkeleton } from "../components/Blocks";
+import { Empty } from "../components/Blocks";
 import { FilterChip } from "../components/Chip";
 import { useShortcuts } from "../components/shortcuts";
 import { type Column, Table } from "../components/Table";
+import { LoadingSkeleton, QueryError } from "./CallStatus";
 import { EditButton } from "./EditButton";
-import { ErrorBanner } from "./ErrorBanner";
-import { displayNumber, type Formats, useFormats } from "./format";
+import { displayNumber, type Formats, useLocale } from "./format";
 import { navigate, replaceRoute, useRoute } from "./route";
 import { RowStates } from "./State";
+import { type DetailProps, PanelControls, SubjectLoader } from "./SubjectLoader";
 
 const PAGE_SIZE = 100;
 
@@ -37,7 +37,7 @@ export interface SubjectListProps {
   /** Whether `only` is a filter the user chose, rather than the page's fixed scope. */
   narrowed?: boolean;
   /** Renders the detail panel of the selected row. */
-  renderDetail(subject: string): ReactNode;
+  Detail: ComponentType<DetailProps>;
 }
 
 export interface RowFilter {
@@ -168,8 +168,7 @@ const DEFAULT_WIDTHS: Record<ColumnName, string> = {
 };
 
 function useColumns(names: readonly ColumnName[], table: TableName, narrow: boolean): Column<Row>[] {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return useMemo(() => {
     const visible = narrow ? [...names.filter((name) => name !== "status").slice(0, 2), "status" as const] : names;
     return visible.map((name, n) => ({
@@ -236,8 +235,7 @@ function StatusChips(props: {
   counts: { [key in string]?: number };
   set(chip: string): void;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   // A chip uses the same wording as its rows: a shipment is late, an invoice overdue.
   const type = props.table.replace(/s$/, "");
   const conditional = CONDITIONAL_CHIPS.filter(
@@ -265,7 +263,7 @@ function StatusChips(props: {
 
 /** The full-text filter input. */
 function TextFilter(props: { inputRef: RefObject<HTMLInputElement | null>; text: string; set(text: string): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <TextInput
       ref={props.inputRef}
@@ -283,7 +281,7 @@ function TextFilter(props: { inputRef: RefObject<HTMLInputElement | null>; text:
 }
 
 export function SubjectList(props: SubjectListProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const route = useRoute();
   const filter = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
@@ -319,8 +317,8 @@ export function SubjectList(props: SubjectListProps) {
           <TextFilter inputRef={filter} text={text} set={setText} />
         </div>
         {props.tools}
-        {first?.isError && <ErrorBanner error={first.error} onRetry={() => first.refetch()} />}
-        {!result && !first?.isError && <LoadingSkeleton lines={10} label={t("common.loading")} />}
+        {first?.isError && <QueryError query={first} />}
+        {!result && !first?.isError && <LoadingSkeleton lines={10} />}
         {isEmpty && <Empty action={props.emptyAction}>{props.empty}</Empty>}
         {result && !isEmpty && result.total === 0 && <Empty>{t("lists.nothing")}</Empty>}
         {result && result.total > 0 && (
@@ -344,7 +342,8 @@ export function SubjectList(props: SubjectListProps) {
       </div>
       {selected && (
         <aside className="sr-side-panel" aria-label={t("lists.beside")} data-testid="beside">
-          {props.renderDetail(selected)}
+          <PanelControls subject={selected} onClose={() => replaceRoute(props.path)} />
+          <SubjectLoader subject={selected}>{(detail) => <props.Detail detail={detail} full={false} />}</SubjectLoader>
         </aside>
       )}
     </div>

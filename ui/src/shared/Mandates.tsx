@@ -2,6 +2,7 @@
 
 import { useTranslation } from "react-i18next";
 import type { MandateView } from "../api/generated";
+import { Soft } from "../components/Blocks";
 import { useFormats } from "./format";
 import { StateChip } from "./State";
 
@@ -16,13 +17,11 @@ export function MandateList(props: { mandates: MandateView[]; inUse?: string | n
         <li key={m.key + m.from} className="sr-mandate">
           <strong>{m.label || (m.holder ? t(`values.holder.${m.holder}`) : t("parties.root-key"))}</strong>
           {m.key === props.inUse && <StateChip state="in-use" />}
-          {m.holder && m.label && <span className="sr-soft">{t(`values.holder.${m.holder}`)}</span>}
+          {m.holder && m.label && <Soft>{t(`values.holder.${m.holder}`)}</Soft>}
           <span>{m.kinds.map(kindLabel).join(", ")}</span>
-          {m.until && <span className="sr-soft">{t("parties.until", { time: f.time(m.until) })}</span>}
+          {m.until && <Soft>{t("parties.until", { time: f.time(m.until) })}</Soft>}
           {m.revoked !== null && <StateChip state="revoked" title={t("parties.revoked", { height: m.revoked })} />}
-          {m.suspected_since && (
-            <span className="sr-soft">{t("parties.suspected", { time: f.time(m.suspected_since) })}</span>
-          )}
+          {m.suspected_since && <Soft>{t("parties.suspected", { time: f.time(m.suspected_since) })}</Soft>}
           <span className="sr-mono sr-soft sr-mandate-key">{m.key}</span>
         </li>
       ))}

@@ -3,17 +3,16 @@
 import { Button, Menu } from "@mantine/core";
 import { IconCheck, IconFileTypePdf } from "@tabler/icons-react";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { PdfKind } from "../api/generated";
 import { ExportResult } from "./ExportDialog";
-import { useFormats } from "./format";
+import { useLocale } from "./format";
 import { useExport } from "./useExport";
 
 const LANGUAGES = ["en", "zh", "de"] as const;
 
 /** Evidence is opt-in because it discloses much more than the PDF does. */
 function EvidenceToggle(props: { checked: boolean; onChange(checked: boolean): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <>
       <Menu.Divider />
@@ -34,8 +33,7 @@ function EvidenceToggle(props: { checked: boolean; onChange(checked: boolean): v
 
 /** `kinds` lists the PDFs available now. If it is empty, no menu is shown. */
 export function PdfMenu(props: { subject: string; kinds: readonly PdfKind[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [language, setLanguage] = useState(f.language);
   const [evidence, setEvidence] = useState(false);
   const exporter = useExport();

@@ -1,13 +1,12 @@
 // Displays a record's private fields, such as prices, amounts and notes, as far as they are disclosed to us.
 
 import { useContext } from "react";
-import { useTranslation } from "react-i18next";
 import type { JsonValue, Payload, Prices, Row, TimelineEntry } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts } from "../components/Blocks";
+import { Facts, Hint, Subline } from "../components/Blocks";
 import { CreditReportView, isCreditReport } from "./CreditReport";
 import { type PricedOrderLine, pricedLines, unitPrice } from "./form/prices";
-import { useFormats } from "./format";
+import { useLocale } from "./format";
 import { type Body, bodyOf, kindOf } from "./payload";
 import { FormsContext, MemberValue, RecordLink, SubjectLink, type SubjectNames } from "./RecordBody";
 import { isShipmentPlan } from "./shipmentFields";
@@ -31,8 +30,7 @@ export const totalPrice = (prices: Prices): number => prices.lines.reduce((sum, 
 
 /** A table of line prices with the total. */
 export function PriceTable(props: { prices: Prices; lines: PricedOrderLine[]; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { currency, freight, lines } = props.prices;
   const money = (amount: number) => <span className="sr-num">{f.money({ amount, currency })}</span>;
   return (
@@ -46,10 +44,10 @@ export function PriceTable(props: { prices: Prices; lines: PricedOrderLine[]; na
               <th scope="row">
                 {line ? <SubjectLink id={line.product} names={props.names} /> : n + 1}
                 {line?.quantity && (
-                  <small className="sr-soft sr-block">
+                  <Subline>
                     {f.quantity(line.quantity)}
                     {price && ` × ${f.digits(price)}`}
-                  </small>
+                  </Subline>
                 )}
               </th>
               <td>{money(amount)}</td>
@@ -95,7 +93,7 @@ const labelKeys = (kind: string, name: string): string[] => [
 const DECIMAL_FIELDS = ["weight", "volume", "quantity", "freight"];
 
 function PrivateFieldValue(props: { name: string; value: unknown; payload: Payload; names: SubjectNames }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const { name, value, payload, names } = props;
   const kind = kindOf(payload);
   const form = useContext(FormsContext).find((one) => one.kind === kind);
@@ -115,7 +113,7 @@ function PrivateFieldValue(props: { name: string; value: unknown; payload: Paylo
 
 /** Lists private fields with their labels. */
 export function PrivateFieldList(props: { payload: Payload; fields: Record<string, unknown>; names: SubjectNames }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const kind = kindOf(props.payload);
   const privateFields = useContext(FormsContext).find((one) => one.kind === kind)?.private;
   const entries = Object.entries(props.fields).map(([name, value]): [string, React.ReactNode] => [
@@ -160,8 +158,7 @@ export function useAdoptedFields(props: {
 
 /** Shows a timeline record's disclosed private fields and names the undisclosed ones. */
 export function PrivateFields(props: { entry: TimelineEntry; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { entry } = props;
   const { payload, private: disclosed = {}, private_closed: undisclosed = [] } = entry;
   if (!Object.keys(disclosed).length && !undisclosed.length) return null;
@@ -169,12 +166,12 @@ export function PrivateFields(props: { entry: TimelineEntry; names: SubjectNames
   const names = undisclosed.map((name) => t(labelKeys(kind, name), name));
   return (
     <section className="sr-confided" aria-label={t("records.private")} data-testid="confided">
-      <p className="sr-soft sr-tight">{t("records.private")}</p>
+      <Hint>{t("records.private")}</Hint>
       <PrivateFieldList payload={payload} fields={disclosed} names={props.names} />
       {names.length > 0 && (
-        <p className="sr-soft sr-tight" data-testid="confided-closed">
+        <Hint data-testid="confided-closed">
           {t("records.private-closed", { what: f.list(names), name: f.local(entry.party_name) })}
-        </p>
+        </Hint>
       )}
     </section>
   );

@@ -1,9 +1,8 @@
 // Warning banners for recalled goods.
 
-import { useTranslation } from "react-i18next";
 import type { RecallView } from "../api/generated";
-import { Banner } from "../components/Blocks";
-import { useFormats } from "./format";
+import { Banner, Link, Paragraph } from "../components/Blocks";
+import { useLocale } from "./format";
 import { SubjectLink, type SubjectNames } from "./RecordBody";
 import { recordUrl } from "./route";
 
@@ -13,8 +12,7 @@ export function RecallBanners(props: {
   inherited: Array<[string, RecallView]>;
   names: SubjectNames;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const all: Array<[string | null, RecallView]> = [
     ...props.own.map((r): [null, RecallView] => [null, r]),
     ...props.inherited,
@@ -32,18 +30,16 @@ export function RecallBanners(props: {
               : t(`values.hazard.${recall.hazard}`)
           }
         >
-          <p className="sr-tight">{f.local(recall.instruction) || t("records.recall-unshown")}</p>
-          <p className="sr-tight">
+          <Paragraph>{f.local(recall.instruction) || t("records.recall-unshown")}</Paragraph>
+          <Paragraph>
             {recall.since && `${t("records.recalled-since", { time: f.zoned(recall.since) })} `}
             {subject && (
               <>
                 {t("records.recall-of")} <SubjectLink id={subject} names={props.names} />{" "}
               </>
             )}
-            <a className="sr-link" href={recordUrl(recall.record)}>
-              {t("records.see-proof")}
-            </a>
-          </p>
+            <Link href={recordUrl(recall.record)}>{t("records.see-proof")}</Link>
+          </Paragraph>
         </Banner>
       ))}
     </>

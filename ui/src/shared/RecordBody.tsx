@@ -16,9 +16,9 @@ import type {
   Row,
 } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts } from "../components/Blocks";
+import { Facts, Link, Subline } from "../components/Blocks";
 import type { Field, Form } from "./form/spec";
-import { displayNumber, type Formats, idOf, nameOf, useFormats } from "./format";
+import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
 import { type Body, bodyOf, kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
@@ -31,7 +31,7 @@ export const FormsContext = createContext<readonly Form[]>([]);
 
 /** Formats a public code as it is printed: `GTIN 04012345678901`, not `gs1:01/04012345678901`. */
 export function useCodeText(): (text: string) => string {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (text) => {
     const gs1 = /^(?:gs1:)?(\d{2,4}\/.+)$/.exec(text)?.[1];
     if (!gs1) return text.replace(/^(container|tracking):/, "");
@@ -43,8 +43,7 @@ export function useCodeText(): (text: string) => string {
 
 /** A subject or party by its name, as a link to its page. */
 export function SubjectLink(props: { id: string; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const known = props.names[props.id];
   const isParty = props.id.startsWith("did:key:") || /^part(y|ner):/.test(props.id);
   const parties = useCall({ call: "parties" }, { enabled: !known && isParty });
@@ -59,11 +58,11 @@ export function SubjectLink(props: { id: string; names: SubjectNames }) {
   const readableNumber = row && row.type !== "event" && displayNumber(row);
   const number = readableNumber && row.type !== "code" && row.number !== name ? row.number : null;
   return (
-    <a className="sr-link" href={subjectUrl(subject)} title={props.id}>
+    <Link href={subjectUrl(subject)} title={props.id}>
       {row?.type === "event" ? t(`epcis.types.${name}`, name) : name}
       {number && " "}
       {number && <span className="sr-unbroken">{number}</span>}
-    </a>
+    </Link>
   );
 }
 
@@ -111,8 +110,7 @@ const COMMITMENT_MEMBERS = ["prices", "amount"];
 
 /** Links to a record by its kind, date and place. Its id is in the tooltip and on its page. */
 export function RecordLink(props: { id: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const record = useCall({ call: "record", id: props.id });
   const entry = record.data?.entry;
   if (!entry) return <span className="sr-mono">{props.id}</span>;
@@ -121,16 +119,14 @@ export function RecordLink(props: { id: string }) {
   const place = body.place as unknown as Place | undefined;
   const kindLabel = t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind);
   return (
-    <a className="sr-link" href={recordUrl(props.id)} title={props.id}>
-      {[
+    <Link href={recordUrl(props.id)} title={props.id}>
+      {joinParts(
         kindLabel,
         entry.payload.kind === "customs.decided.1" && t(`values.decision.${body.decision}`),
         f.day(at?.time ?? entry.claimed),
         place && f.town(place),
-      ]
-        .filter(Boolean)
-        .join(" · ")}
-    </a>
+      )}
+    </Link>
   );
 }
 
@@ -143,7 +139,7 @@ function TextValue(props: {
   place?: Place;
 }) {
   const { t, i18n } = useTranslation();
-  const f = useFormats();
+  const { f } = useLocale();
   const { name, text } = props;
   if (name === "key" || name === "node") return <span className="sr-mono">{text}</span>;
   // Show the full key, since a user who votes on or links a company must compare all of it.
@@ -203,7 +199,7 @@ const useSubjectView = (subject: unknown) =>
  * used.
  */
 function ClauseName(props: { index: number; parent: Body | undefined }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const guarantee = useSubjectView(props.parent?.guarantee);
   const contract = useSubjectView(guarantee?.type === "guarantee" ? guarantee.contract : props.parent?.contract);
   const title = contract?.type === "contract" && f.local(contract.clauses[props.index]?.title);
@@ -214,7 +210,7 @@ function ClauseName(props: { index: number; parent: Body | undefined }) {
 const BASIS_POINT_MEMBERS = ["share", "cap", "times", "advance", "fee", "refund", "met"];
 
 export function MemberValue(props: MemberValueProps): ReactNode {
-  const f = useFormats();
+  const { f } = useLocale();
   const { t, i18n } = useTranslation();
   const { name, value, names, kind, field } = props;
   if (value === null || value === undefined) return null;
@@ -263,15 +259,14 @@ export function MemberValue(props: MemberValueProps): ReactNode {
 
 /** Shows when a migrated record was first made on its original ledger, which this network did not witness. */
 function MigrationProvenance(props: { provenance: Provenance }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { provenance } = props;
   return (
     <span data-testid="first-recorded">
       {t("records.brought", { time: f.stamp(provenance.time) })}
-      <small className="sr-soft sr-block">
+      <Subline>
         {t("records.brought-evidence")} <span className="sr-mono">{provenance.evidence}</span>
-      </small>
+      </Subline>
     </span>
   );
 }
@@ -294,7 +289,7 @@ function LocalValue(props: { text: LocalText }) {
 }
 
 function ListValue(props: MemberValueProps & { list: JsonValue[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   if (!props.list.length) return <>{t("common.none")}</>;
   return (
     <ul className="sr-value-list">
@@ -392,7 +387,7 @@ export function useRecordMembers(): {
   namesOf(payload: Payload): string[];
   label(payload: Payload, name: string): string;
 } {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const forms = useContext(FormsContext);
   return {
     namesOf(payload) {

@@ -1,10 +1,10 @@
 // Shows the records that the payload under review answers or corrects, so that the signer sees more than a link.
 
-import { useTranslation } from "react-i18next";
 import type { JsonValue, Payload, TimelineEntry } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { LoadingSkeleton } from "../components/Blocks";
-import { useFormats } from "./format";
+import { Soft } from "../components/Blocks";
+import { LoadingSkeleton } from "./CallStatus";
+import { useLocale } from "./format";
 import { PrivateFieldList } from "./PrivateFields";
 import { bodyOf, kindOf } from "./payload";
 import { RecordBody, referencedRecordIds, type SubjectNames } from "./RecordBody";
@@ -27,10 +27,9 @@ const IMPLICIT_REFERENCES: Record<string, { on: string; kind: string }> = {
 };
 
 function ReferencedRecord(props: ReferencedRecordsProps & { id: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const record = useCall({ call: "record", id: props.id });
-  if (record.isLoading) return <LoadingSkeleton lines={3} label={t("common.loading")} />;
+  if (record.isLoading) return <LoadingSkeleton lines={3} />;
   if (!record.data) return null;
   const { entry, subjects } = record.data;
   const names = { ...Object.fromEntries(subjects.map((row) => [row.subject, row])), ...props.names };
@@ -48,7 +47,7 @@ function ReferencedRecord(props: ReferencedRecordsProps & { id: string }) {
     <div className="sr-section" data-testid="review-referred">
       <h2>{t("review.refers", { what: t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind) })}</h2>
       <div className="sr-entry-more">
-        <span className="sr-soft">{t("records.by", { name: f.local(entry.party_name) })}</span>
+        <Soft>{t("records.by", { name: f.local(entry.party_name) })}</Soft>
         {repeated.length < Object.keys(body).length && (
           <RecordBody payload={entry.payload} names={names} without={repeated} />
         )}
@@ -61,7 +60,6 @@ function ReferencedRecord(props: ReferencedRecordsProps & { id: string }) {
 }
 
 export function ReferencedRecords(props: ReferencedRecordsProps) {
-  const { t } = useTranslation();
   // A customs declaration is too long to embed and has its own page.
   const { declaration: _, ...body } = bodyOf(props.payload);
   const implicit = IMPLICIT_REFERENCES[kindOf(props.payload)];
@@ -76,7 +74,7 @@ export function ReferencedRecords(props: ReferencedRecordsProps) {
       {[...ids].map((id) => (
         <ReferencedRecord key={id} {...props} id={id} />
       ))}
-      {subjectQuery.isLoading && <LoadingSkeleton lines={3} label={t("common.loading")} />}
+      {subjectQuery.isLoading && <LoadingSkeleton lines={3} />}
     </>
   );
 }

@@ -3,12 +3,12 @@
 import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
 import type { RepairResult } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
 import { listen } from "../api/host";
-import { useFormats } from "./format";
+import { Paragraph } from "../components/Blocks";
+import { useLocale } from "./format";
 
 /**
  * Query key that holds the result until it is read. A repair reopens the ledger, which unmounts the page with the
@@ -27,18 +27,17 @@ export function useRepairResult(): RepairResult | null {
 }
 
 export function RepairButton() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const client = useQueryClient();
   const [progress, setProgress] = useState<{ height: number; of: number } | null>(null);
-  const mutation = useCallMutation<{ call: "repair" }>((result) => client.setQueryData(REPAIR_RESULT_KEY, result));
+  const mutation = useCallMutation<"repair">((result) => client.setQueryData(REPAIR_RESULT_KEY, result));
   useEffect(
     () => listen((event) => event.event === "repair" && setProgress({ height: event.height, of: event.of })),
     [],
   );
   return (
     <div className="sr-repair">
-      <p className="sr-tight">{t("repair.why")}</p>
+      <Paragraph>{t("repair.why")}</Paragraph>
       {mutation.isError && (
         <p className="sr-field-error" role="alert">
           {errorMessage(t, asUserError(mutation.error))}
@@ -53,11 +52,11 @@ export function RepairButton() {
         {t("repair.do")}
       </Button>
       {mutation.isPending && (
-        <p className="sr-tight" role="status" data-testid="repair-at">
+        <Paragraph role="status" data-testid="repair-at">
           {progress
             ? t("repair.at", { height: f.number(progress.height), of: f.number(progress.of) })
             : t("repair.begins")}
-        </p>
+        </Paragraph>
       )}
     </div>
   );
@@ -65,8 +64,7 @@ export function RepairButton() {
 
 /** Describes the repair's result as sentences. */
 function useRepairSummary(result: RepairResult): string[] {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const sentences = [
     result.unmended && errorMessage(t, result.unmended),
     result.given > 0 && t("repair.given", { count: result.given }),
@@ -80,7 +78,7 @@ function useRepairSummary(result: RepairResult): string[] {
 }
 
 export function RepairSummary(props: { result: RepairResult }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const client = useQueryClient();
   const { result } = props;
   const sentences = useRepairSummary(result);

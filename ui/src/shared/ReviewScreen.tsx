@@ -4,7 +4,6 @@
 import { Button } from "@mantine/core";
 import { IconArrowRight, IconSignature } from "@tabler/icons-react";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type {
   LocalText,
@@ -15,11 +14,11 @@ import type {
   Row,
   SigningEffect,
 } from "../api/generated";
-import { Banner, PageHead, Section } from "../components/Blocks";
+import { Banner, Hint, Link, PageHead, PlainList, Section, Soft, UnfoldButton } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
 import { AttachmentPreview } from "./Documents";
-import { displayNumber, useFormats } from "./format";
+import { displayNumber, useLocale } from "./format";
 import { PrivateFieldList, useAdoptedFields } from "./PrivateFields";
 import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
@@ -47,8 +46,7 @@ export interface ReviewProps {
 const TIMESTAMP_VALUES = ["by", "until"];
 
 function SigningEffects(props: { record: ReviewRecord }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const formatTimestamps = ({ values }: SigningEffect) =>
     Object.fromEntries(TIMESTAMP_VALUES.filter((name) => values[name]).map((name) => [name, f.zoned(values[name])]));
   return (
@@ -70,18 +68,16 @@ function SigningEffects(props: { record: ReviewRecord }) {
 }
 
 function AffectedSubjects(props: { rows: Row[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const code = useCodeText();
   return (
-    <ul className="sr-plain">
+    <PlainList>
       {props.rows.map((row) => (
         <li key={row.subject} title={row.subject}>
-          <span className="sr-soft">{t(`types.${row.type}`, row.type)}</span> {displayNumber(row) && code(row.number)}{" "}
-          {f.local(row.name)}
+          <Soft>{t(`types.${row.type}`, row.type)}</Soft> {displayNumber(row) && code(row.number)} {f.local(row.name)}
         </li>
       ))}
-    </ul>
+    </PlainList>
   );
 }
 
@@ -90,8 +86,7 @@ function AffectedSubjects(props: { rows: Row[] }) {
  * separately.
  */
 function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payload; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { fields, readers, unknown, internal = [] } = props.review;
   const local = (names: LocalText[]) => names.map((name) => f.local(name));
   const shared = Object.entries(fields).filter(([name]) => !internal.includes(name));
@@ -107,21 +102,19 @@ function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payl
           }
           id="review-private"
         >
-          <p className="sr-soft sr-tight">{t("review.private-printed")}</p>
+          <Hint>{t("review.private-printed")}</Hint>
           <PrivateFieldList payload={props.payload} fields={Object.fromEntries(shared)} names={props.names} />
           {unknown.length > 0 && (
             <p className="sr-warn" data-testid="review-unknown">
               {t("review.private-unknown", { names: f.list(local(unknown)) })}{" "}
-              <a className="sr-link" href={routeUrl(["network", "desks"])}>
-                {t("review.private-meet")}
-              </a>
+              <Link href={routeUrl(["network", "desks"])}>{t("review.private-meet")}</Link>
             </p>
           )}
         </Section>
       )}
       {internalFields.length > 0 && (
         <Section title={t("review.private-ours")} id="review-internal">
-          <p className="sr-soft sr-tight">{t("review.private-ours-why")}</p>
+          <Hint>{t("review.private-ours-why")}</Hint>
           <PrivateFieldList payload={props.payload} fields={Object.fromEntries(internalFields)} names={props.names} />
         </Section>
       )}
@@ -130,7 +123,7 @@ function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payl
 }
 
 function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previous?: Payload | null }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { record } = props;
   const [raw, setRaw] = useState(false);
   const names = { ...props.names, ...Object.fromEntries(record.subjects.map((row) => [row.subject, row])) };
@@ -162,17 +155,16 @@ function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previo
       <Section title={t("review.writes")}>
         <AffectedSubjects rows={record.subjects} />
       </Section>
-      <button type="button" className="sr-unfold" aria-expanded={raw} onClick={() => setRaw(!raw)}>
+      <UnfoldButton aria-expanded={raw} onClick={() => setRaw(!raw)}>
         {t("review.bytes")}
-      </button>
+      </UnfoldButton>
       {raw && <pre className="sr-raw">{record.text}</pre>}
     </article>
   );
 }
 
 export function ReviewScreen(props: ReviewProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const signing = useSigning();
   const { review } = props;
@@ -197,7 +189,7 @@ export function ReviewScreen(props: ReviewProps) {
         <RecordToSign key={n} record={record} names={props.names} previous={props.previous} />
       ))}
       <div className="sr-fingerprint">
-        <span className="sr-soft">{t("review.fingerprint")}</span>
+        <Soft>{t("review.fingerprint")}</Soft>
         <strong data-testid="fingerprint">{review.fingerprint}</strong>
       </div>
       <footer className="sr-form-foot">

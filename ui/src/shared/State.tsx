@@ -32,11 +32,10 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { useTranslation } from "react-i18next";
 import type { Row, TimelineEntry } from "../api/generated";
 import { Chip, Rings, type Tone } from "../components/Chip";
 import { currentTime } from "./clock";
-import { useFormats } from "./format";
+import { useLocale } from "./format";
 
 const STATE_STYLES: Record<string, [Tone, Icon]> = {
   draft: ["draft", IconPencil],
@@ -145,7 +144,7 @@ interface StateChipProps {
 }
 
 export function StateChip(props: StateChipProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { state, subjectType, place } = props;
   const [tone, icon] = STATE_STYLES[`${subjectType}.${state}`] ?? STATE_STYLES[state] ?? ["draft", IconCircleDashed];
   return (
@@ -162,8 +161,7 @@ export function StateChip(props: StateChipProps) {
 
 /** A record's confirmation status. The tooltip gives its author, claimed time, witnessed time and block. */
 export function RecordStateChip(props: { entry: TimelineEntry }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { entry } = props;
   const lines = [
     t("records.by", { name: f.local(entry.party_name) }),
@@ -175,7 +173,7 @@ export function RecordStateChip(props: { entry: TimelineEntry }) {
 
 /** Shows how many parties state a fact, as text and as an icon: a single ring for one, linked rings for more. */
 export function SourceCount(props: { count: number }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const linked = props.count > 1;
   const tooltip = t(linked ? "records.sources-many" : "records.sources-one", { count: props.count });
   return (
@@ -220,7 +218,7 @@ export function lateness(row: Row): "late" | "will-be-late" | null {
 
 /** A rating of 1 to 5 stars. */
 export function Stars(props: { count: number }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <span className="sr-stars" role="img" aria-label={t("states-at.stars", { count: props.count })}>
       {"★".repeat(props.count)}
@@ -231,7 +229,7 @@ export function Stars(props: { count: number }) {
 
 /** Chips for the problems with a row's goods, most serious first. */
 function useProblemChips(row: Row): ReactNode[] {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { missing = 0, shortage = false, damage = false } = row.discrepancy ?? {};
   const countChip = (state: string, count: number) => (
     <Chip key={state} tone="refused" icon={IconAlertTriangle} id={`state-${state}`}>
@@ -249,7 +247,7 @@ function useProblemChips(row: Row): ReactNode[] {
 
 /** All status chips of a row. With `brief`, only the status and the most serious problem. */
 export function RowStates(props: { row: Row; brief?: boolean; place?: string }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const { row } = props;
   const findings = useProblemChips(row);
   if (row.type === "review") return <Stars count={Number(row.status)} />;

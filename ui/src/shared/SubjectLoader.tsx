@@ -7,8 +7,7 @@ import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { LoadingSkeleton } from "../components/Blocks";
-import { ErrorBanner } from "./ErrorBanner";
+import { QueryStatus } from "./CallStatus";
 import { subjectUrl } from "./route";
 
 export interface DetailProps {
@@ -18,10 +17,8 @@ export interface DetailProps {
 }
 
 export function SubjectLoader(props: { subject: string; children(detail: Detail): ReactNode }) {
-  const { t } = useTranslation();
   const detail = useCall({ call: "open", subject: props.subject });
-  if (detail.isError) return <ErrorBanner error={detail.error} onRetry={() => detail.refetch()} />;
-  if (!detail.data) return <LoadingSkeleton lines={8} label={t("common.loading")} />;
+  if (!detail.isSuccess) return <QueryStatus query={detail} lines={8} />;
   return props.children(detail.data);
 }
 

@@ -2,6 +2,7 @@
 
 import type { LocalText, TariffLine } from "../api/generated";
 import { useCall } from "../api/hooks";
+import { Subline } from "../components/Blocks";
 import { localText, useFormats } from "./format";
 
 /** Groups a code's digits as is usual in trade: `6302 31 00 90`. */
@@ -26,11 +27,7 @@ export function TariffCode(props: { code: string }) {
   return (
     <>
       {name} <span className="sr-unbroken">({formatTariffCode(props.code)})</span>
-      {rest && (
-        <small className="sr-soft sr-block" lang="en">
-          {rest}
-        </small>
-      )}
+      {rest && <Subline lang="en">{rest}</Subline>}
     </>
   );
 }

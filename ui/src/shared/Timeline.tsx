@@ -2,11 +2,11 @@
 
 import type { TFunction } from "i18next";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
-import type { EventTime, Money, Payload, Place, Prices, TimelineEntry } from "../api/generated";
+import type { Detail, EventTime, Money, Payload, Place, Prices, TimelineEntry } from "../api/generated";
+import { Link, Section, UnfoldButton } from "../components/Blocks";
 import { AmendmentChanges } from "./AmendmentChanges";
 import { clockGap } from "./clock";
-import { shortId, useFormats } from "./format";
+import { joinParts, shortId, type useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
 import { PrivateFields, totalPrice } from "./PrivateFields";
 import { bodyOf, kindOf } from "./payload";
@@ -31,7 +31,7 @@ function summariseEntry(entry: TimelineEntry, f: ReturnType<typeof useFormats>, 
   const note = (body.note ?? body.remark ?? privateNote ?? entry.private?.partner_note) as string | undefined;
   const decided = kindOf(entry.payload) === "customs.decided" && t(`values.decision.${body.decision}`);
   const answer = ANSWER_MEMBERS.find((name) => typeof body[name] === "boolean");
-  return [
+  return joinParts(
     decided,
     kindOf(entry.payload) === "customs.requested" && f.local(body.what),
     answer && t(`records.answer.${answer}-${body[answer] ? "yes" : "no"}`),
@@ -39,14 +39,12 @@ function summariseEntry(entry: TimelineEntry, f: ReturnType<typeof useFormats>, 
     quantity && f.quantity(quantity),
     money && f.money(money),
     typeof note === "string" ? note : null,
-  ]
-    .filter(Boolean)
-    .join(" · ");
+  );
 }
 
 /** Notes a large gap between claimed and witnessed time, since only the former is the author's own statement. */
 export function ClockGap(props: { entry: TimelineEntry }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const gap = clockGap(props.entry);
   if (!gap) return null;
   return (
@@ -57,8 +55,7 @@ export function ClockGap(props: { entry: TimelineEntry }) {
 }
 
 function TimelineItem(props: { entry: TimelineEntry; names: SubjectNames; awaited: boolean; previous?: Payload }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
   const { entry, previous } = props;
   const kind = kindOf(entry.payload);
@@ -99,9 +96,9 @@ function TimelineItem(props: { entry: TimelineEntry; names: SubjectNames; awaite
         <div className="sr-entry-more">
           <RecordBody payload={entry.payload} names={props.names} />
           <PrivateFields entry={entry} names={props.names} />
-          <a className="sr-link" href={recordUrl(entry.id)} data-testid={`proof-${entry.id}`}>
+          <Link href={recordUrl(entry.id)} data-testid={`proof-${entry.id}`}>
             {t("records.see-proof")}
-          </a>
+          </Link>
         </div>
       )}
     </li>
@@ -137,8 +134,7 @@ function groupRuns(entries: TimelineEntry[], awaited: (entry: TimelineEntry) => 
 
 /** A run of similar records, newest first, as one expandable line. */
 function CollapsedRun(props: { entries: TimelineEntry[]; newest: TimelineEntry; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
   const { entries, newest } = props;
   const kind = kindOf(newest.payload);
@@ -172,7 +168,7 @@ function CollapsedRun(props: { entries: TimelineEntry[]; newest: TimelineEntry; 
 const INITIAL_LINES = 30;
 
 export function Timeline(props: { entries: TimelineEntry[]; names: SubjectNames; awaited?: readonly string[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [limit, setLimit] = useState(INITIAL_LINES);
   const { entries, awaited } = props;
   const isAwaited = (entry: TimelineEntry) => (awaited ? awaited.includes(entry.id) : awaitsConfirmation(entry));
@@ -198,15 +194,20 @@ export function Timeline(props: { entries: TimelineEntry[]; names: SubjectNames;
         })}
       </ol>
       {more > 0 && (
-        <button
-          type="button"
-          className="sr-unfold"
-          onClick={() => setLimit(limit + 10 * INITIAL_LINES)}
-          data-testid="older"
-        >
+        <UnfoldButton onClick={() => setLimit(limit + 10 * INITIAL_LINES)} data-testid="older">
           {t("report.more", { count: more })}
-        </button>
+        </UnfoldButton>
       )}
     </>
+  );
+}
+
+/** The timeline as the last section of a subject's page. */
+export function TimelineSection({ detail, awaited }: { detail: Detail; awaited?: readonly string[] }) {
+  const { t } = useLocale();
+  return (
+    <Section title={t("records.timeline")}>
+      <Timeline entries={detail.timeline} names={detail.names} awaited={awaited} />
+    </Section>
   );
 }

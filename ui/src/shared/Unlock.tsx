@@ -7,7 +7,7 @@ import { type FormEvent, type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import { useCallMutation } from "../api/hooks";
-import { DIALOG_HEADER_ATTRIBUTES, Empty } from "../components/Blocks";
+import { DIALOG_HEADER_ATTRIBUTES, Empty, Link } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { routeUrl } from "./route";
 import { useSession } from "./session";
@@ -27,7 +27,7 @@ function UnlockForm(props: { onDone(): void }) {
   const { t } = useTranslation();
   const client = useQueryClient();
   const [passphrase, setPassphrase] = useState("");
-  const mutation = useCallMutation<{ call: "unlock"; passphrase: string }>((session) => {
+  const mutation = useCallMutation<"unlock">((session) => {
     client.setQueryData(["session", { call: "session" }], session);
     client.invalidateQueries();
     props.onDone();
@@ -83,14 +83,9 @@ export function LockedBanner() {
           }}
         />
         <p className="sr-soft sr-note">
-          <a
-            className="sr-link"
-            href={routeUrl(["keys", "recover"])}
-            onClick={() => setOpen(false)}
-            data-testid="unlock-lost"
-          >
+          <Link href={routeUrl(["keys", "recover"])} onClick={() => setOpen(false)} data-testid="unlock-lost">
             {t("locked.lost")}
-          </a>
+          </Link>
         </p>
       </Modal>
     </div>

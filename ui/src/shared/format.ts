@@ -268,3 +268,11 @@ export function shortId(id: string): string {
     return last;
   }
 }
+
+/** Joins the parts that are present with a middle dot. */
+export const joinParts = (...parts: unknown[]): string => parts.filter(Boolean).join(" · ");
+
+/** The translation function `t` and the formats `f` of the user's language. */
+export function useLocale() {
+  return { t: useTranslation().t, f: useFormats() };
+}

@@ -1,7 +1,7 @@
 // Builds and reads record payloads: `{kind, body}`, with a version suffix on the kind. Only this module knows that
 // layout.
 
-import type { JsonValue, Payload } from "../api/generated";
+import type { Detail, JsonValue, Payload, View } from "../api/generated";
 
 export type Body = { [key: string]: JsonValue | undefined };
 
@@ -17,4 +17,9 @@ export function kindOf(record: { kind: string }): string {
 
 export function bodyOf(record: Payload): Body {
   return (record.body ?? {}) as unknown as Body;
+}
+
+/** A subject's view, if the subject is of this type. */
+export function viewOf<T extends View["type"]>(detail: Detail | null | undefined, type: T) {
+  return detail?.view.type === type ? (detail.view as Extract<View, { type: T }>) : null;
 }

@@ -7,6 +7,7 @@ import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
 import type { SignResult, UserError } from "../api/generated";
 import { call } from "../api/host";
+import { Link } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { navigate, recordUrl } from "./route";
 
@@ -189,9 +190,9 @@ export function SigningStrip() {
             {t("signing.signed", { what: kindLabel, state: t(`states.${state.signed.records[0]?.[1] ?? "signed"}`) })}
           </span>
           {state.signed.records[0] && (
-            <a className="sr-link" href={recordUrl(state.signed.records[0][0])} data-testid="signed-record">
+            <Link href={recordUrl(state.signed.records[0][0])} data-testid="signed-record">
               {t("signing.see")}
-            </a>
+            </Link>
           )}
           <Button size="xs" variant="subtle" onClick={dismiss}>
             {t("common.close")}

@@ -17,7 +17,7 @@ export function useExport(about: { subject?: string | null; record?: string | nu
     if (file.content) saveFile(file.name, file.content);
     setSaved(file.path ?? file.name);
   };
-  const mutation = useCallMutation<ExportCall>((file) => {
+  const mutation = useCallMutation<ExportCall["call"]>((file) => {
     if (!file.disclosure) save(file);
   });
   const request = (call: ExportCall) => {

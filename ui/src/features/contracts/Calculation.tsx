@@ -2,29 +2,28 @@
 // amount.
 
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { ExplainedOutcome, Money } from "../../api/generated";
-import { useFormats } from "../../shared/format";
+import { Soft, UnfoldButton } from "../../components/Blocks";
+import { useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { RecordLink } from "../../shared/RecordBody";
 
 export function Calculation(props: { evaluation: ExplainedOutcome; share: number; value: Money | null }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
   const { evaluation, share, value } = props;
   const records = evaluation.outcome.records;
   const points = t("contracts.points", { count: share });
   return (
     <div>
-      <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
+      <UnfoldButton aria-expanded={open} onClick={() => setOpen(!open)}>
         {t("contracts.reckoned")}
-      </button>
+      </UnfoldButton>
       {open && (
         <ol className="sr-calculation" data-testid="reckoning">
           {records.length > 0 && (
             <li>
-              <span className="sr-soft">{t("contracts.rests-on")}</span>
+              <Soft>{t("contracts.rests-on")}</Soft>
               {records.map((record) => (
                 <RecordLink key={record} id={record} />
               ))}

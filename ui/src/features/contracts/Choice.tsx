@@ -1,20 +1,21 @@
 // The form field that selects the clause, claim or offer that a record refers to, among those currently eligible.
 
 import { Radio } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { ContractView, JsonValue } from "../../api/generated";
+import { Hint } from "../../components/Blocks";
 import { assemble } from "../../shared/form/assemble";
 import type { CustomField, CustomFieldProps, Field, FormContext, FormValues } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { useOrderValue } from "../../shared/orderValue";
+import { viewOf } from "../../shared/payload";
 import { useSession } from "../../shared/session";
 import { availableActions, type ClauseAction } from "./actions";
 import { useShareFormatter } from "./Claim";
 
 export const contractViewOf = (from: Pick<FormContext, "detail">): ContractView | null =>
-  from.detail?.view.type === "contract" ? from.detail.view : null;
+  viewOf(from.detail, "contract");
 
 /** The currently available actions of this record kind. */
 export function actionsOfKind(kind: string, from: FormContext): ClauseAction[] {
@@ -26,7 +27,7 @@ const SHARE: Field = { path: "share", type: "share" };
 
 /** Shows the typed share as money, since people negotiate amounts. */
 export function ShareAmount(props: { values: FormValues; from: FormContext }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const value = useOrderValue(contractViewOf(props.from)?.order ?? "");
   const { share } = assemble([SHARE], props.values).body;
   if (!value || typeof share !== "number") return null;
@@ -38,8 +39,7 @@ export function ShareAmount(props: { values: FormValues; from: FormContext }) {
 }
 
 function TargetChoices(props: CustomFieldProps & { kind: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const me = useSession().party ?? "";
   const { detail, path, value } = props;
   const view = contractViewOf(props);
@@ -65,13 +65,13 @@ function TargetChoices(props: CustomFieldProps & { kind: string }) {
             <Radio
               key={place}
               value={String(n)}
-              label={title.filter(Boolean).join(" · ")}
+              label={joinParts(...title)}
               description={f.local(clause?.text)}
               data-testid={`choice-${place}`}
             />
           );
         })}
-        {!options.length && <p className="sr-soft sr-tight">{t("contracts.nothing")}</p>}
+        {!options.length && <Hint>{t("contracts.nothing")}</Hint>}
       </div>
     </Radio.Group>
   );

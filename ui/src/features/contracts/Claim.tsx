@@ -1,8 +1,8 @@
 // Shows the claim on a clause: its dispute deadline, later corrections and any settlement offer.
 
-import { useTranslation } from "react-i18next";
 import type { ClauseView, ContractClaimView, Money } from "../../api/generated";
-import { useFormats } from "../../shared/format";
+import { Link, Paragraph, Soft } from "../../components/Blocks";
+import { useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
@@ -10,25 +10,25 @@ import { Calculation } from "./Calculation";
 
 /** Formats a share, with its amount if the contract's value is known. */
 export function useShareFormatter(value: Money | null): (share: number) => string {
-  const f = useFormats();
+  const { f } = useLocale();
   return (share) => f.share(share) + (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
 }
 
 /** Shows the originally claimed share next to the current one. */
 function ClaimChange(props: { claim: ContractClaimView; amount(share: number): string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { claim, amount } = props;
-  if (claim.claimed === claim.share) return claim.settled && <p className="sr-tight">{t("contracts.settled")}</p>;
+  if (claim.claimed === claim.share) return claim.settled && <Paragraph>{t("contracts.settled")}</Paragraph>;
   const values = { before: amount(claim.claimed), now: amount(claim.share) };
   return (
-    <p className="sr-tight" data-testid="claim-changed">
+    <Paragraph data-testid="claim-changed">
       {t(claim.settled ? "contracts.settled-on" : "contracts.corrected", values)}
-    </p>
+    </Paragraph>
   );
 }
 
 function SettlementOffer(props: { claim: ContractClaimView; names: SubjectNames; amount(share: number): string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { claim, amount } = props;
   if (!claim.offer) return null;
   return (
@@ -53,32 +53,29 @@ export function Claim(props: {
   names: SubjectNames;
   value: Money | null;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { clause, claim, value } = props;
   const amount = useShareFormatter(value);
   return (
     <div className="sr-claim" data-testid="claim">
-      <p className="sr-tight">
-        <a className="sr-link" href={recordUrl(claim.record)}>
-          {t("contracts.claim-for", { share: amount(claim.share) })}
-        </a>
+      <Paragraph>
+        <Link href={recordUrl(claim.record)}>{t("contracts.claim-for", { share: amount(claim.share) })}</Link>
         {claim.stage === "open" && (
-          <span className="sr-soft">
+          <Soft>
             {" · "}
             <time dateTime={claim.until}>
               {t("contracts.until", { time: f.zoned(claim.until), ago: f.ago(claim.until) })}
             </time>
-          </span>
+          </Soft>
         )}
         {claim.reason && claim.stage === "disputed" && ` · ${t(`values.reason.${claim.reason}`)}`}
-      </p>
+      </Paragraph>
       <ClaimChange claim={claim} amount={amount} />
       {clause.earlier.map((earlier) => (
         <p key={earlier.record} className="sr-soft sr-tight">
-          <a className="sr-link" href={recordUrl(earlier.record)}>
+          <Link href={recordUrl(earlier.record)}>
             {t("contracts.earlier", { share: f.share(earlier.share), time: f.zoned(earlier.as_of) })}
-          </a>
+          </Link>
         </p>
       ))}
       <SettlementOffer claim={claim} names={props.names} amount={amount} />

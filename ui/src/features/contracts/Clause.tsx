@@ -1,10 +1,10 @@
 // Shows one contract clause: its text, the accrued penalty, any claim and the available actions.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { ClauseView, Money } from "../../api/generated";
+import { Paragraph } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import type { SubjectNames } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import { WhenUnlocked } from "../../shared/Unlock";
@@ -26,8 +26,7 @@ function stateOf(clause: ClauseView): string | null {
 }
 
 function AccrualGauge(props: { clause: ClauseView; amount(share: number): string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const cap = capOf(props.clause);
   const { share, grows } = props.clause.now.outcome;
   const values = { share: props.amount(share), cap: f.share(cap) };
@@ -64,8 +63,7 @@ export interface ClauseProps {
 }
 
 export function ClauseItem(props: ClauseProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { clause, index: place, value, contract } = props;
   const amount = useShareFormatter(value);
   const state = props.bound ? stateOf(clause) : null;
@@ -81,11 +79,9 @@ export function ClauseItem(props: ClauseProps) {
       </div>
       <p className="sr-clause-text">{f.local(clause.text)}</p>
       {props.bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
-      {props.bound && certified && <p className="sr-tight">{t("contracts.certified")}</p>}
+      {props.bound && certified && <Paragraph>{t("contracts.certified")}</Paragraph>}
       {without && (
-        <p className="sr-tight" data-testid="without">
-          {t("contracts.without", { share: amount(without.outcome.share) })}
-        </p>
+        <Paragraph data-testid="without">{t("contracts.without", { share: amount(without.outcome.share) })}</Paragraph>
       )}
       {clause.claim && <Claim clause={clause} claim={clause.claim} names={props.names} value={value} />}
       {!clause.claim && props.bound && now.lines.length > 0 && (

@@ -1,16 +1,14 @@
 // Shows a clause as the canonical text that the core generates, identical on every node and PDF.
 
 import { useRef } from "react";
-import { useTranslation } from "react-i18next";
 import type { Clause, JsonValue } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import type { Body } from "../../shared/payload";
 
 /** Keeps showing the last valid text while the clause is incomplete. */
 export function ClauseText(props: { order: string; clause: Clause | null }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const last = useRef(props.clause);
   last.current = props.clause ?? last.current;
   const clause = last.current;

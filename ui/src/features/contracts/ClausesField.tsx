@@ -2,15 +2,14 @@
 
 import { ActionIcon, Checkbox } from "@mantine/core";
 import { IconCopyPlus } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Detail, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { LoadingSkeleton } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { PlainList } from "../../components/Blocks";
+import { LoadingSkeleton, QueryError } from "../../shared/CallStatus";
 import { Fields } from "../../shared/form/Fields";
 import type { CustomFieldProps } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { useSession } from "../../shared/session";
 import { ClauseText } from "./ClauseText";
 import { type ClauseDraft, clauseOf, draftFromTemplate, fieldsOf, problemsOf } from "./clauses";
@@ -30,7 +29,7 @@ interface ClauseRowProps {
 
 /** Errors that concern a whole clause rather than one field. */
 function ClauseErrors(props: { path: string; problems: UserError[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const whole = props.problems.filter(({ field }) =>
     [props.path, `${props.path}.when`, `${props.path}.owes`].includes(field ?? ""),
   );
@@ -69,8 +68,7 @@ function ClauseParameters(props: ClauseRowProps) {
 }
 
 function ClauseRow(props: ClauseRowProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { row, path, detail } = props;
   const name = f.local(row.name) || t(`values.when.${row.when}`);
   return (
@@ -100,22 +98,22 @@ function ClauseRow(props: ClauseRowProps) {
 }
 
 export function ClausesField(props: CustomFieldProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { detail, path, problems } = props;
   const order = detail?.view.type === "order" ? detail.row.subject : null;
   const saved = props.value as ClauseDraft[] | undefined;
   const templates = useCall({ call: "contract-templates", order: order ?? "" }, { enabled: order !== null && !saved });
   const rows = saved ?? templates.data?.map(draftFromTemplate);
   const own = problems.find((problem) => problem.field === path);
-  if (templates.isError) return <ErrorBanner error={templates.error} onRetry={() => templates.refetch()} />;
-  if (!rows) return <LoadingSkeleton label={t("common.loading")} />;
+  if (templates.isError) return <QueryError query={templates} />;
+  if (!rows) return <LoadingSkeleton />;
   const put = (place: number, ...next: ClauseDraft[]) =>
     props.set([...rows.slice(0, place), ...next, ...rows.slice(place + 1)]);
   let chosen = 0;
   return (
     <fieldset className="sr-list-field" data-testid={`field-${path}`}>
       <legend>{props.label}</legend>
-      <ul className="sr-plain">
+      <PlainList>
         {rows.map((row, n) => {
           // Error paths index only the chosen clauses; the others get a negative index that no rule reports.
           const place = row.chosen ? chosen++ : null;
@@ -132,7 +130,7 @@ export function ClausesField(props: CustomFieldProps) {
             />
           );
         })}
-      </ul>
+      </PlainList>
       {own && <p className="sr-field-error">{errorMessage(t, own)}</p>}
     </fieldset>
   );

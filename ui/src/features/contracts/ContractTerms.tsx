@@ -1,16 +1,14 @@
 // Shows a contract's key facts, and its full terms on the accept and decline forms.
 
-import { useTranslation } from "react-i18next";
 import type { ContractView } from "../../api/generated";
 import { Facts } from "../../components/Blocks";
 import type { FormLayoutProps } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { useOrderValue } from "../../shared/orderValue";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 
 export function ContractFacts({ view, names }: { view: ContractView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const value = useOrderValue(view.order);
   return (
     <Facts
@@ -28,7 +26,7 @@ export function ContractFacts({ view, names }: { view: ContractView; names: Subj
 
 /** Wraps the accept and decline forms with the contract's full terms. */
 export function ContractTerms({ from: { detail }, children }: FormLayoutProps) {
-  const f = useFormats();
+  const { f } = useLocale();
   if (detail?.view.type !== "contract") return children;
   return (
     <section className="sr-card" data-testid="concluding">

@@ -2,16 +2,17 @@
 
 import { Button } from "@mantine/core";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { Detail, PartyRef } from "../../api/generated";
 import { useCall } from "../../api/hooks";
+import { Hint, Link, Paragraph, UnfoldButton } from "../../components/Blocks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
 import type { Field, FormValues } from "../../shared/form/spec";
-import { idOf, useFormats } from "../../shared/format";
+import { idOf, useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { orderValue } from "../../shared/orderValue";
+import { viewOf } from "../../shared/payload";
 import { routeUrl } from "../../shared/route";
 
 const SHARE: Field = { path: "share", type: "share" };
@@ -62,12 +63,11 @@ function useProposal(values: FormValues, known: boolean) {
 }
 
 export function Deposit(props: { order: Detail; side: "buyer" | "seller"; onApply(share: unknown): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { order, side } = props;
   const [typed, setTyped] = useState<FormValues>({});
   const [open, setOpen] = useState(false);
-  const view = order.view.type === "order" ? order.view : null;
+  const view = viewOf(order, "order");
   const who = view?.[side] ?? { party: "" };
   const { score, known } = useScore(who, side);
   const values = { ...fill(INPUT_FIELDS, defaultInputs(score)), ...typed };
@@ -95,13 +95,13 @@ export function Deposit(props: { order: Detail; side: "buyer" | "seller"; onAppl
           )}
         </div>
       )}
-      {proposal && <p className="sr-tight">{f.local(proposal.explanation)}</p>}
-      <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
+      {proposal && <Paragraph>{f.local(proposal.explanation)}</Paragraph>}
+      <UnfoldButton aria-expanded={open} onClick={() => setOpen(!open)}>
         {t("contracts.deposit-numbers")}
-      </button>
+      </UnfoldButton>
       {open && (
         <>
-          <p className="sr-soft sr-tight">{t("contracts.deposit-score", { name, score: f.number(score) })}</p>
+          <Hint>{t("contracts.deposit-score", { name, score: f.number(score) })}</Hint>
           <Fields
             kind="contracts.deposit"
             fields={INPUT_FIELDS}
@@ -111,11 +111,9 @@ export function Deposit(props: { order: Detail; side: "buyer" | "seller"; onAppl
             me=""
             set={setTyped}
           />
-          <p className="sr-tight">
-            <a className="sr-link" href={routeUrl(["credit", "promise"])}>
-              {t("contracts.deposit-chart")}
-            </a>
-          </p>
+          <Paragraph>
+            <Link href={routeUrl(["credit", "promise"])}>{t("contracts.deposit-chart")}</Link>
+          </Paragraph>
         </>
       )}
     </section>

@@ -1,25 +1,24 @@
 // The contract detail page: parties, facts, clauses with their claims, and history.
 
-import { useTranslation } from "react-i18next";
-import { PageHead, Section } from "../../components/Blocks";
+import { DetailTop, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
-import { nameOf, useFormats } from "../../shared/format";
+import { nameOf, useLocale } from "../../shared/format";
 import { useOrderValue } from "../../shared/orderValue";
+import { viewOf } from "../../shared/payload";
 import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { availableActions } from "./actions";
 import { ClauseItem } from "./Clause";
 import { ContractFacts } from "./ContractTerms";
 
 export function ContractsDetail(props: DetailProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const me = useSession().party ?? "";
   const { detail } = props;
-  const view = detail.view.type === "contract" ? detail.view : null;
+  const view = viewOf(detail, "contract");
   const value = useOrderValue(view?.order ?? "");
   if (!view) return null;
   const { names, row } = detail;
@@ -30,15 +29,15 @@ export function ContractsDetail(props: DetailProps) {
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead title={`${t("types.contract")} ${view.number}`} subtitle={sides.join(" → ")} />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <StateChip state={row.status} />
         {row.status !== view.stage && <StateChip state={view.stage} />}
-      </div>
+      </StateRow>
       <AwaitingAction detail={detail} />
       <Actions detail={detail} next={next[0]?.kind} pdfs={owing ? ["contract", "penalties"] : ["contract"]} />
-      <div className="sr-detail-top">
+      <DetailTop>
         <ContractFacts view={view} names={names} />
-      </div>
+      </DetailTop>
       <Section title={t("contracts.clauses")} id="clauses">
         <ol className="sr-plain">
           {view.clauses.map((clause, place) => (
@@ -55,9 +54,7 @@ export function ContractsDetail(props: DetailProps) {
           ))}
         </ol>
       </Section>
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={names} />
-      </Section>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

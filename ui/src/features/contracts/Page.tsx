@@ -5,8 +5,7 @@ import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { OrderTabs } from "../../shared/PageTabs";
-import { navigate, replaceRoute } from "../../shared/route";
-import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
+import { navigate } from "../../shared/route";
 import { ContractsDetail } from "./Detail";
 
 const PATH = ["orders", "contracts"];
@@ -26,14 +25,7 @@ export function ContractsPage() {
         columns={COLUMNS}
         empty={t("contracts.empty")}
         emptyAction={<Button onClick={() => navigate(["orders"])}>{t("contracts.orders")}</Button>}
-        renderDetail={(subject) => (
-          <>
-            <PanelControls subject={subject} onClose={() => replaceRoute(PATH)} />
-            <SubjectLoader subject={subject}>
-              {(detail) => <ContractsDetail detail={detail} full={false} />}
-            </SubjectLoader>
-          </>
-        )}
+        Detail={ContractsDetail}
       />
     </div>
   );

@@ -6,6 +6,7 @@ import { NOTE } from "../../shared/form/notes";
 import type { Form, FormContext } from "../../shared/form/spec";
 import { isProportional, orderPrices, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
+import { viewOf } from "../../shared/payload";
 import { claimableEvaluation } from "./actions";
 import { actionsOfKind, contractViewOf, ShareAmount, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";
@@ -68,7 +69,7 @@ const offerContractForm: Form = {
   ],
   private: [NOTE],
   start: ({ detail }) => {
-    const order = detail?.view.type === "order" ? detail.view : null;
+    const order = viewOf(detail, "order");
     // By default the seller's law applies (Regulation (EC) No 593/2008, Article 4).
     const law = detail?.names[partyIdOf(order?.seller) ?? ""]?.country ?? undefined;
     return { number: order?.number, dispute_days: "14", law, forum: FORUMS[law ?? ""] };

@@ -3,15 +3,15 @@
 
 import { Radio } from "@mantine/core";
 import type { ReactNode } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { GuaranteeView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, LoadingSkeleton } from "../../components/Blocks";
+import { Facts, Hint, Paragraph } from "../../components/Blocks";
+import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
-import { ErrorBanner } from "../../shared/ErrorBanner";
 import type { CustomFieldProps, FormContext } from "../../shared/form/spec";
-import { nameOf, useFormats } from "../../shared/format";
+import { nameOf, useLocale } from "../../shared/format";
+import { viewOf } from "../../shared/payload";
 import { invoiceAmountOf, useContract, useInvoiceShareFormatter } from "./amounts";
 import type { Callable } from "./forms";
 
@@ -22,7 +22,7 @@ interface Option {
 }
 
 function RadioChoice(props: CustomFieldProps & { options: Option[]; emptyText?: string; children?: ReactNode }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const problem = props.problems[0];
   const chosen = props.value === undefined || props.value === null ? null : String(props.value);
   return (
@@ -38,7 +38,7 @@ function RadioChoice(props: CustomFieldProps & { options: Option[]; emptyText?: 
         {props.options.map((option) => (
           <Radio key={option.value} {...option} data-testid={`choice-${option.value}`} />
         ))}
-        {!props.options.length && <p className="sr-soft sr-tight">{props.emptyText}</p>}
+        {!props.options.length && <Hint>{props.emptyText}</Hint>}
         {props.children}
       </div>
     </Radio.Group>
@@ -47,13 +47,12 @@ function RadioChoice(props: CustomFieldProps & { options: Option[]; emptyText?: 
 
 /** Previews the report to be sent. The core regenerates the identical report at signing. */
 function ReportPreview(props: { inquiry: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const credit = useCall({ call: "credit", about: props.inquiry });
-  if (credit.isError) return <ErrorBanner error={credit.error} onRetry={() => credit.refetch()} />;
-  if (!credit.data) return <LoadingSkeleton label={t("common.loading")} />;
+  if (!credit.isSuccess) return <QueryStatus query={credit} />;
   return (
     <section className="sr-card" aria-label={t("credit.sent")}>
-      <p className="sr-tight">{t("credit.sent")}</p>
+      <Paragraph>{t("credit.sent")}</Paragraph>
       {credit.data.missing > 0 && (
         <p className="sr-warn" role="status">
           {t("credit.missing", { count: credit.data.missing })}
@@ -65,10 +64,9 @@ function ReportPreview(props: { inquiry: string }) {
 }
 
 export function Answer(props: CustomFieldProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail } = props;
-  const view = detail?.view.type === "inquiry" ? detail.view : null;
+  const view = viewOf(detail, "inquiry");
   const options = ["yes", "no"].map((value) => ({ value, label: t(`credit.consent-${value}`) }));
   return (
     <>
@@ -87,8 +85,7 @@ export function Answer(props: CustomFieldProps) {
 
 /** Shows the invoice amount. It may be disclosed after the form opens, so it is queried here. */
 export function InvoiceAmount(props: { from: FormContext }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const subject = props.from.detail?.row.subject;
   const detail = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== undefined });
   const amount = invoiceAmountOf(detail.data ?? props.from.detail);
@@ -104,10 +101,9 @@ export function InvoiceAmount(props: { from: FormContext }) {
 }
 
 export function Offers(props: CustomFieldProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const worth = useInvoiceShareFormatter(props.detail);
-  const view = props.detail?.view.type === "finance" ? props.detail.view : null;
+  const view = viewOf(props.detail, "finance");
   const names = props.detail?.names ?? {};
   const options = (view?.offers ?? [])
     .filter((offer) => !offer.over)
@@ -121,7 +117,7 @@ export function Offers(props: CustomFieldProps) {
 
 /** The amount callable per clause: due, undisputed, not yet met or called, and within the cap. */
 function useCallable(view: GuaranteeView | null): Array<Callable & { title: string }> {
-  const f = useFormats();
+  const { f } = useLocale();
   const contract = useContract(view?.contract);
   if (!view || !contract) return [];
   return contract.clauses.flatMap((clause, place) => {
@@ -133,9 +129,8 @@ function useCallable(view: GuaranteeView | null): Array<Callable & { title: stri
 }
 
 export function Claims(props: CustomFieldProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
-  const view = props.detail?.view.type === "guarantee" ? props.detail.view : null;
+  const { t, f } = useLocale();
+  const view = viewOf(props.detail, "guarantee");
   const all = useCallable(view);
   const selected = props.value as Callable | undefined;
   const options = all.map((one) => ({
@@ -153,9 +148,9 @@ export function Claims(props: CustomFieldProps) {
 }
 
 export function Sides(props: CustomFieldProps) {
-  const f = useFormats();
+  const { f } = useLocale();
   const { detail } = props;
-  const view = detail?.view.type === "contract" ? detail.view : null;
+  const view = viewOf(detail, "contract");
   const sides = view ? [view.seller, view.buyer] : [];
   const options = sides.map((side) => ({ value: side, label: nameOf(side, detail?.names ?? {}, f.language) }));
   return <RadioChoice {...props} options={options} />;

@@ -1,12 +1,11 @@
 // The deposit calculator: five sliders, whether performing pays off with those values, and the deposit needed if not.
 
 import { type PointerEvent, useId, useRef, useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { CurveParameter, DepositModelPage, DepositPoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { LoadingSkeleton, Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { type Formats, useFormats } from "../../shared/format";
+import { Section } from "../../components/Blocks";
+import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
+import { type Formats, useLocale } from "../../shared/format";
 
 /** The inputs: worth and cost in any unit, the others in percent. */
 type InputName = "worth" | CurveParameter;
@@ -52,8 +51,7 @@ interface SliderProps {
 }
 
 function Slider(props: SliderProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { name, value } = props;
   const { from, to, step } = RANGES[name];
   const id = useId();
@@ -105,8 +103,7 @@ interface ChartProps {
  * Plots the deposit against the last changed input. The chart is draggable; the sliders are its keyboard equivalent.
  */
 function Chart(props: ChartProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { curve, dragged, value, deposit } = props;
   const { from, to, step } = RANGES[dragged];
   const top = axisMaximum(Math.max(...curve.map((point) => point.deposit)) / UNIT);
@@ -165,8 +162,7 @@ function Chart(props: ChartProps) {
 
 /** The result, as a headline and an explanation. */
 function Outcome(props: { page: DepositModelPage; worth: number }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { proposal } = props.page;
   // The core returns the first integer above the required deposit. Round up, since less would not deter a breach.
   const needed = proposal.deposit - 1;
@@ -187,8 +183,7 @@ function Outcome(props: { page: DepositModelPage; worth: number }) {
 }
 
 export function DepositCalculator() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [numbers, setNumbers] = useState(DEFAULT_INPUTS);
   const [dragged, setDragged] = useState<CurveParameter>("detection");
   const page = useDepositModel(numbers, dragged);
@@ -202,7 +197,7 @@ export function DepositCalculator() {
   return (
     <div className="sr-promise" data-testid="promise">
       <p className="sr-soft sr-lead">{t("promise.lead")}</p>
-      {page.isError && <ErrorBanner error={page.error} />}
+      <ErrorBanner error={page.error} />
       {page.data ? (
         <>
           <Outcome page={page.data} worth={numbers.worth} />
@@ -228,7 +223,7 @@ export function DepositCalculator() {
           </Section>
         </>
       ) : (
-        !page.isError && <LoadingSkeleton lines={8} label={t("common.loading")} />
+        !page.isError && <LoadingSkeleton lines={8} />
       )}
     </div>
   );

@@ -1,12 +1,11 @@
 // The detail page for credit subjects: a credit file, an inquiry, a guarantee or invoice financing.
 
-import { useTranslation } from "react-i18next";
 import type { CreditFileView } from "../../api/generated";
-import { Facts, PageHead, Section } from "../../components/Blocks";
+import { DetailTop, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import type { DetailProps } from "../../shared/SubjectLoader";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { Finance } from "./Finance";
 import { Guarantee } from "./Guarantee";
 import { Inquiry } from "./Inquiry";
@@ -14,21 +13,20 @@ import { InquiryList } from "./OwnFile";
 
 /** The public part of a firm's credit file. The score is disclosed only with the firm's consent. */
 function CreditFile(props: DetailProps & { view: CreditFileView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   return (
     <>
       <PageHead title={f.local(detail.row.name)} subtitle={t("types.credit")} />
       <Actions detail={detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         <Facts
           items={[
             [t("credit.since"), f.day(view.since)],
             [t("credit.settled"), f.number(view.settled)],
           ]}
         />
-      </div>
+      </DetailTop>
       <Section title={t("credit.asked-after")}>
         <InquiryList file={view} names={detail.names} />
       </Section>
@@ -53,14 +51,11 @@ function DetailByType(props: DetailProps) {
 }
 
 export function CreditDetail(props: DetailProps) {
-  const { t } = useTranslation();
   const { detail } = props;
   return (
     <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
       <DetailByType {...props} />
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={detail.names} />
-      </Section>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

@@ -1,11 +1,19 @@
 // The invoice financing detail: the invoice's eligibility, the lenders' offers and the loan's status.
 
 import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { Detail, FinanceOfferView, FinanceView } from "../../api/generated";
-import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
+import {
+  Banner,
+  DetailTop,
+  Facts,
+  PageHead,
+  PlainList,
+  Section,
+  SoftParagraph,
+  StateRow,
+} from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { idOf, nameOf, useFormats } from "../../shared/format";
+import { idOf, nameOf, useLocale } from "../../shared/format";
 import { SubjectLink, SubjectLinks } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
@@ -13,7 +21,7 @@ import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
 
 /** The checks that make an invoice eligible for a loan, based on the buyer's own records. */
 function InvoiceEligibility(props: { view: FinanceView }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { view } = props;
   const facts: Array<[string, boolean]> = [
     ["owed", view.obstacle !== "credit.invoice-not-owed"],
@@ -22,7 +30,7 @@ function InvoiceEligibility(props: { view: FinanceView }) {
   ];
   return (
     <Section title={t("credit.standing")} id="standing">
-      <ul className="sr-plain">
+      <PlainList>
         {facts.map(([name, holds]) => {
           const StatusIcon = holds ? IconCircleCheck : IconCircleDashed;
           return (
@@ -32,14 +40,13 @@ function InvoiceEligibility(props: { view: FinanceView }) {
             </li>
           );
         })}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 function OfferCard(props: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const worth = useInvoiceShareFormatter(props.detail);
   const { offer, detail } = props;
   return (
@@ -61,8 +68,7 @@ function OfferCard(props: { offer: FinanceOfferView; detail: Detail; taken: bool
 }
 
 export function Finance(props: DetailProps & { view: FinanceView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   const amount = invoiceAmountOf(detail);
   const requested = view.stage === "asked";
@@ -73,12 +79,12 @@ export function Finance(props: DetailProps & { view: FinanceView }) {
         title={`${t("types.finance")} ${view.number}`}
         subtitle={view.payer && t("credit.owed-by", { name: nameOf(idOf(view.payer), detail.names, f.language) })}
       />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <StateChip state={view.stage} subjectType="finance" />
         {view.arrears > 0 && <StateChip state="late" subjectType="finance" />}
-      </div>
+      </StateRow>
       <Actions detail={detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         {view.arrears > 0 && (
           <Banner tone="late" title={t("credit.arrears", { count: view.arrears })} id="arrears">
             {t("credit.arrears-why")}
@@ -95,17 +101,17 @@ export function Finance(props: DetailProps & { view: FinanceView }) {
             [t("fields.lenders"), requested && <SubjectLinks key="l" ids={view.lenders} names={detail.names} />],
           ]}
         />
-      </div>
+      </DetailTop>
       {(requested || view.stage === "pledged") && <InvoiceEligibility view={view} />}
       <Section title={t(requested ? "credit.offers" : "credit.loan")} id="offers">
         {view.offers.length > 0 ? (
-          <ul className="sr-plain">
+          <PlainList>
             {view.offers.map((offer) => (
               <OfferCard key={offer.record} offer={offer} detail={detail} taken={!requested} />
             ))}
-          </ul>
+          </PlainList>
         ) : (
-          <p className="sr-soft">{t("credit.no-offers")}</p>
+          <SoftParagraph>{t("credit.no-offers")}</SoftParagraph>
         )}
       </Section>
     </>

@@ -1,10 +1,9 @@
 // The guarantee detail: guarantor, debtor, cap and the amounts called.
 
-import { useTranslation } from "react-i18next";
 import type { GuaranteeView } from "../../api/generated";
-import { Facts, PageHead, Section } from "../../components/Blocks";
+import { DetailTop, Facts, Hint, Link, PageHead, PlainList, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { useOrderValue } from "../../shared/orderValue";
 import { SubjectLink } from "../../shared/RecordBody";
@@ -14,8 +13,7 @@ import type { DetailProps } from "../../shared/SubjectLoader";
 import { useContract } from "./amounts";
 
 function CapUsage(props: { view: GuaranteeView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { cap, left, calls, contract } = props.view;
   const value = useOrderValue(useContract(contract)?.order ?? "");
   const worth = (share: number) => (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
@@ -40,35 +38,33 @@ function CapUsage(props: { view: GuaranteeView }) {
         <rect width={cap} height="8" className="sr-balance-in" />
         <rect width={called} height="8" className="sr-balance-out" />
       </svg>
-      <p className="sr-soft sr-tight">{t("credit.cap-why")}</p>
+      <Hint>{t("credit.cap-why")}</Hint>
     </div>
   );
 }
 
 function GuaranteeCalls(props: { view: GuaranteeView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const contract = useContract(props.view.contract);
   return (
     <Section title={t("credit.calls")} id="calls">
-      <ul className="sr-plain">
+      <PlainList>
         {props.view.calls.map((call) => (
           <li key={call.clause} className="sr-line">
-            <a className="sr-link" href={recordUrl(call.record)}>
+            <Link href={recordUrl(call.record)}>
               {f.local(contract?.clauses[call.clause]?.title) || t("credit.clause", { place: call.clause + 1 })}
-            </a>
+            </Link>
             <strong className="sr-num">{f.share(call.open || call.share)}</strong>
             <StateChip state={call.open ? "owed" : "settled"} />
           </li>
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 export function Guarantee(props: DetailProps & { view: GuaranteeView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   const { names } = detail;
   const name = (party: string) => f.local(names[party]?.name);
@@ -79,11 +75,11 @@ export function Guarantee(props: DetailProps & { view: GuaranteeView }) {
         title={`${t("types.guarantee")} ${view.number}`}
         subtitle={t("credit.stands-in", { guarantor: name(view.guarantor), debtor: name(view.debtor) })}
       />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <StateChip state={open && view.over ? "expired" : view.stage} subjectType="guarantee" />
-      </div>
+      </StateRow>
       <Actions detail={detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         <Facts
           items={[
             [t("fields.credit.guarantee-offered.debtor"), <SubjectLink key="d" id={view.debtor} names={names} />],
@@ -93,7 +89,7 @@ export function Guarantee(props: DetailProps & { view: GuaranteeView }) {
           ]}
         />
         <CapUsage view={view} />
-      </div>
+      </DetailTop>
       {view.calls.length > 0 && <GuaranteeCalls view={view} />}
     </>
   );

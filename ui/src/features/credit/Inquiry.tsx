@@ -1,12 +1,11 @@
 // The credit inquiry detail: the requester, the purpose, and the report once it is sent.
 
-import { useTranslation } from "react-i18next";
 import type { InquiryView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
+import { Banner, DetailTop, Facts, PageHead, Section, SoftParagraph, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { CreditReportView, isCreditReport } from "../../shared/CreditReport";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { SubjectLink } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
@@ -14,7 +13,7 @@ import { useSession } from "../../shared/session";
 
 /** Compares a received report with one computed from our own records. */
 function ReportCheck(props: { inquiry: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const credit = useCall({ call: "credit", about: props.inquiry });
   const { answer, report } = credit.data ?? {};
   if (!answer || !report) return null;
@@ -43,7 +42,7 @@ const reportOf = ({ detail, view }: Props): unknown =>
   detail.timeline.find((entry) => entry.id === view.report)?.private?.report;
 
 function Report(props: Props) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const me = useSession().party ?? "";
   const { view } = props;
   const report = reportOf(props);
@@ -56,15 +55,14 @@ function Report(props: Props) {
           <CreditReportView report={report} />
         </>
       ) : (
-        <p className="sr-soft">{t("credit.on-its-way")}</p>
+        <SoftParagraph>{t("credit.on-its-way")}</SoftParagraph>
       )}
     </Section>
   );
 }
 
 export function Inquiry(props: Props) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   const { names } = detail;
   const me = useSession().party;
@@ -78,15 +76,15 @@ export function Inquiry(props: Props) {
           [view.by, view.about].includes(me ?? "") && t(subtitleKey, { by: name(view.by), about: name(view.about) })
         }
       />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <StateChip state={view.over ? "expired" : view.stage} subjectType="inquiry" />
-      </div>
+      </StateRow>
       <Actions
         detail={detail}
         next={view.stage === "consented" ? "credit.read" : null}
         pdfs={isCreditReport(reportOf(props)) ? ["credit-report"] : []}
       />
-      <div className="sr-detail-top">
+      <DetailTop>
         <Facts
           items={[
             [t("credit.asked-by"), <SubjectLink key="by" id={view.by} names={names} />],
@@ -97,7 +95,7 @@ export function Inquiry(props: Props) {
             [t("credit.answered"), f.day(view.answered)],
           ]}
         />
-      </div>
+      </DetailTop>
       <Report {...props} />
     </>
   );

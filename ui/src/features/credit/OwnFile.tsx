@@ -1,13 +1,13 @@
 // The firm's own credit file: its scores and their reasons, advice for raising them, and the inquiries received.
 
-import { useTranslation } from "react-i18next";
 import type { CreditFileView, CreditReport, Detail } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { LoadingSkeleton, Section } from "../../components/Blocks";
+import { Link, Section, SoftParagraph } from "../../components/Blocks";
+import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { PdfMenu } from "../../shared/PdfMenu";
+import { viewOf } from "../../shared/payload";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
@@ -34,7 +34,7 @@ function adviceOf({ merchant, buyer }: CreditReport): Array<[string, number]> {
 }
 
 function Advice(props: { report: CreditReport }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const advice = adviceOf(props.report);
   if (!advice.length) return null;
   return (
@@ -50,10 +50,9 @@ function Advice(props: { report: CreditReport }) {
 
 /** Lists the inquiries about a firm with requester, purpose, date and status, newest first. */
 export function InquiryList(props: { file: CreditFileView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const inquiries = [...props.file.inquiries].reverse();
-  if (!inquiries.length) return <p className="sr-soft">{t("credit.nobody-asked")}</p>;
+  if (!inquiries.length) return <SoftParagraph>{t("credit.nobody-asked")}</SoftParagraph>;
   return (
     <ul className="sr-plain sr-asked" data-testid="asked">
       {inquiries.map((one) => (
@@ -61,26 +60,25 @@ export function InquiryList(props: { file: CreditFileView; names: SubjectNames }
           <SubjectLink id={one.by} names={props.names} />
           <span>{t(`values.purpose.${one.purpose}`)}</span>
           <time dateTime={one.asked}>{f.day(one.asked)}</time>
-          <a className="sr-link" href={subjectUrl(one.subject)}>
+          <Link href={subjectUrl(one.subject)}>
             <StateChip state={one.over ? "expired" : one.stage} subjectType="inquiry" />
-          </a>
+          </Link>
         </li>
       ))}
     </ul>
   );
 }
 
-const asFile = (detail: Detail | undefined) => (detail?.view.type === "credit" ? detail.view : null);
+const asFile = (detail: Detail | undefined) => viewOf(detail, "credit");
 
 export function OwnFile() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const me = useSession().party ?? "";
   const credit = useCall({ call: "credit", about: me }, { keepPrevious: true });
   // The file does not exist before the first order or inquiry.
   const detail = useCall({ call: "open", subject: `credit:${me}:self` });
   const file = asFile(detail.data);
-  if (credit.isError) return <ErrorBanner error={credit.error} onRetry={() => credit.refetch()} />;
-  if (!credit.data) return <LoadingSkeleton lines={8} label={t("common.loading")} />;
+  if (!credit.isSuccess) return <QueryStatus query={credit} lines={8} />;
   return (
     <div data-testid="own-file">
       <p className="sr-soft sr-lead">{t("credit.lead")}</p>
@@ -100,7 +98,7 @@ export function OwnFile() {
         {file ? (
           <InquiryList file={file} names={detail.data?.names ?? {}} />
         ) : (
-          <p className="sr-soft">{t("credit.nobody-asked")}</p>
+          <SoftParagraph>{t("credit.nobody-asked")}</SoftParagraph>
         )}
       </Section>
     </div>

@@ -7,8 +7,7 @@ import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
-import { navigate, replaceRoute } from "../../shared/route";
-import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
+import { navigate } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { DepositCalculator } from "./DepositCalculator";
 import { CreditDetail } from "./Detail";
@@ -54,12 +53,7 @@ function CreditList(props: { list: ListName }) {
       chips={CHIPS[props.list]}
       columns={COLUMNS}
       empty={t(`credit.empty-${props.list}`)}
-      renderDetail={(subject) => (
-        <>
-          <PanelControls subject={subject} onClose={() => replaceRoute(path)} />
-          <SubjectLoader subject={subject}>{(detail) => <CreditDetail detail={detail} full={false} />}</SubjectLoader>
-        </>
-      )}
+      Detail={CreditDetail}
     />
   );
 }

@@ -4,7 +4,7 @@ import type { ContractView, Detail, Money } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { useFormats } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
-import { kindOf } from "../../shared/payload";
+import { kindOf, viewOf } from "../../shared/payload";
 
 /** The amount of the invoice to be financed, if it was disclosed to us. */
 export function invoiceAmountOf(detail: Detail | null): Money | undefined {
@@ -22,5 +22,5 @@ export function useInvoiceShareFormatter(detail: Detail | null): (share: number)
 /** Loads the contract that a guarantee covers; null until available. */
 export function useContract(subject: string | undefined): ContractView | null {
   const detail = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== undefined });
-  return detail.data?.view.type === "contract" ? detail.data.view : null;
+  return viewOf(detail.data, "contract");
 }

@@ -1,7 +1,7 @@
 // Form definitions for credit records. Amounts, reports and heights are derived, never typed.
 
 import { type ComponentType, lazy } from "react";
-import type { ContractView, JsonValue } from "../../api/generated";
+import type { JsonValue } from "../../api/generated";
 import { dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
 import {
   type CustomField,
@@ -11,6 +11,7 @@ import {
   type FormContext,
   standalone,
 } from "../../shared/form/spec";
+import { viewOf } from "../../shared/payload";
 
 const AT: Field = { path: "at", type: "when" };
 const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
@@ -49,8 +50,7 @@ const CLAIM: CustomField = {
 const defaultNumber = localMinuteDigits;
 
 const subject = (from: FormContext): string | undefined => from.detail?.row.subject;
-const contractOf = (from: FormContext): ContractView | null =>
-  from.detail?.view.type === "contract" ? from.detail.view : null;
+const contractOf = (from: FormContext) => viewOf(from.detail, "contract");
 
 /** The party whose page the form was opened from. */
 function originParty(from: FormContext): string | undefined {
@@ -108,7 +108,7 @@ const acceptGuaranteeForm: Form = {
   fields: [],
   fixed: (from) => ({
     ...guarantee(from),
-    contract: from.detail?.view.type === "guarantee" ? from.detail.view.contract : undefined,
+    contract: viewOf(from.detail, "guarantee")?.contract,
   }),
 };
 
@@ -155,7 +155,7 @@ const acceptFinanceForm: Form = {
   home: ["credit", "finance"],
   fields: [{ path: "offer", type: "custom", custom: OFFER }],
   fixed: (from, values) => {
-    const view = from.detail?.view.type === "finance" ? from.detail.view : null;
+    const view = viewOf(from.detail, "finance");
     const offer = view?.offers.find((one) => one.record === values.offer);
     return { ...finance(from), invoice: view?.invoice, lender: offer?.lender };
   },

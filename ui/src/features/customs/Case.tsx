@@ -1,9 +1,8 @@
 // Sections of a customs case: declared lines, amendments, status, certificates and the origin of the goods.
 
-import { useTranslation } from "react-i18next";
 import type { CaseCertificate, CaseFile, FilingVersionView, FilingView, Prices } from "../../api/generated";
-import { Facts, Section } from "../../components/Blocks";
-import { useFormats } from "../../shared/format";
+import { Facts, Link, PlainList, Section, Soft, Subline } from "../../components/Blocks";
+import { joinParts, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
 import { formatTariffCode, TariffCode } from "../../shared/Tariff";
@@ -11,8 +10,7 @@ import { translateCitation, useCellName, useHours } from "./names";
 
 /** The goods as currently declared. */
 export function DeclaredLines(props: { view: FilingView; values: Prices | undefined; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { values, names } = props;
   const { lines } = props.view.declaration;
   return (
@@ -32,9 +30,7 @@ export function DeclaredLines(props: { view: FilingView; values: Prices | undefi
             <tr key={n}>
               <th scope="row">
                 <SubjectLink id={line.product} names={names} />
-                <small className="sr-soft sr-block">
-                  {[line.description, ...line.procedures].filter(Boolean).join(" · ")}
-                </small>
+                <Subline>{joinParts(line.description, ...line.procedures)}</Subline>
               </th>
               <td>
                 <TariffCode code={line.tariff} />
@@ -53,8 +49,7 @@ export function DeclaredLines(props: { view: FilingView; values: Prices | undefi
 }
 
 function Version(props: { version: FilingVersionView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const name = useCellName();
   const { version, names } = props;
   const text = (path: string, value: string | null) => {
@@ -65,10 +60,7 @@ function Version(props: { version: FilingVersionView; names: SubjectNames }) {
   };
   return (
     <li data-testid="version">
-      <a className="sr-link" href={recordUrl(version.record)}>
-        {f.stamp(version.at)}
-      </a>{" "}
-      {version.reason}
+      <Link href={recordUrl(version.record)}>{f.stamp(version.at)}</Link> {version.reason}
       <ul className="sr-plain sr-changes">
         {version.changes.map((change) => (
           <li key={change.path}>
@@ -82,24 +74,23 @@ function Version(props: { version: FilingVersionView; names: SubjectNames }) {
 }
 
 export function Versions(props: { view: FilingView; names: SubjectNames }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const later = props.view.versions.slice(1).reverse();
   if (!later.length) return null;
   return (
     <Section title={t("customs.versions")} id="versions">
-      <ul className="sr-plain">
+      <PlainList>
         {later.map((version) => (
           <Version key={version.record} version={version} names={props.names} />
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 /** The authority's open requests and the decision in force. */
 export function CaseStatus(props: { view: FilingView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { view } = props;
   const last = view.decisions.at(-1);
   // A decision may be appealed after it was superseded.
@@ -131,28 +122,27 @@ export function CaseStatus(props: { view: FilingView }) {
 }
 
 function ValidityWhenDeclared(props: { validity: CaseCertificate["declared"] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const text = t("customs.then", { state: t(`customs.validity.${props.validity}`) });
   return props.validity === "valid" ? <span>{text}</span> : <strong>{text}</strong>;
 }
 
 export function Certificates(props: { file: CaseFile }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { certificates, names, papers: documents } = props.file;
   if (!certificates.length) return null;
   // The file lists all certificates of the goods; only a declared one can contradict the declaration.
   const named = documents.declaration?.lines.flatMap((line) => line.certificates) ?? [];
   return (
     <Section title={t("tables.certificates")} id="case-certificates">
-      <ul className="sr-plain">
+      <PlainList>
         {certificates.map((one) => (
           <li key={one.subject} className="sr-line" data-testid={`certificate-${one.subject}`}>
             <SubjectLink id={one.subject} names={names} />
             {f.local(names[one.subject]?.name) !== one.standard && <span>{one.standard}</span>}
-            <span className="sr-soft">
+            <Soft>
               <SubjectLink id={one.issuer} names={names} />
-            </span>
+            </Soft>
             {!named.includes(one.subject) && <span>{t("customs.not-named")}</span>}
             <ValidityWhenDeclared validity={one.declared} />
             {one.today !== one.declared && (
@@ -160,15 +150,14 @@ export function Certificates(props: { file: CaseFile }) {
             )}
           </li>
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 /** Each production step back to the raw material, linked to its record. */
 export function Origins(props: { file: CaseFile }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { origins, names } = props.file;
   if (!origins.length) return null;
   return (
@@ -179,9 +168,7 @@ export function Origins(props: { file: CaseFile }) {
             <SubjectLink id={one.lot} names={names} />
             <span>{f.place(one.place)}</span>
             {one.origin && <span>{f.country(one.origin)}</span>}
-            <a className="sr-link" href={recordUrl(one.record)}>
-              {f.day(one.at.time)}
-            </a>
+            <Link href={recordUrl(one.record)}>{f.day(one.at.time)}</Link>
           </li>
         ))}
       </ol>

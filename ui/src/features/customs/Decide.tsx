@@ -2,10 +2,10 @@
 
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { CustomsCase, Decision, DecisionBasis, JsonValue } from "../../api/generated";
+import { Subline } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { translateCitation } from "./names";
 
 const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];
@@ -13,8 +13,7 @@ const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"]
 const PUBLIC_CHECKS = ["certificate", "description", "identifiers", "mass", "origin", "packages", "quantity", "tariff"];
 
 export function DecisionButtons(props: { customsCase: CustomsCase; filing: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { findings, file } = props.customsCase;
   const contradiction = findings.find(
     (finding) => finding.level === "contradiction" && PUBLIC_CHECKS.includes(finding.check),
@@ -46,7 +45,7 @@ export function DecisionButtons(props: { customsCase: CustomsCase; filing: strin
               {bases.map((basis) => (
                 <Menu.Item key={basis.id} onClick={() => decide(decision, basis)} data-testid={`basis-${basis.id}`}>
                   {f.local(basis.about)}
-                  <small className="sr-soft sr-block">{translateCitation(basis.source, f.language)}</small>
+                  <Subline>{translateCitation(basis.source, f.language)}</Subline>
                 </Menu.Item>
               ))}
             </Menu.Dropdown>

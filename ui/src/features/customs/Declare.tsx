@@ -3,19 +3,17 @@
 
 import { Button, Checkbox, Select } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import { useTranslation } from "react-i18next";
-import type { Call, ExportBuyer, FilingDraft, Regime } from "../../api/generated";
+import type { ExportBuyer, FilingDraft, Regime } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { LoadingSkeleton, Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { Paragraph, PlainList, Section, Soft, SoftParagraph } from "../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
 import { SubjectField } from "../../shared/form/pickers";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import type { Body } from "../../shared/payload";
 import { navigate } from "../../shared/route";
 import { translateCitation, useCellName } from "./names";
 
-type FilingDraftCall = Extract<Call, { call: "filing-draft" }>;
 const EU_REGIMES: Regime[] = ["eu-h7", "eu-h1"];
 const BUYERS: ExportBuyer[] = ["business", "consumer", "warehouse"];
 
@@ -30,13 +28,13 @@ interface RegimeOptionProps {
 }
 
 function RegimeOption(props: RegimeOptionProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { regime, recommended: best } = props;
   return (
     <li className="sr-way" data-testid={`way-${regime ?? "elsewhere"}`}>
       <div>
         <strong>{props.title}</strong>
-        <p className="sr-tight">{props.description}</p>
+        <Paragraph>{props.description}</Paragraph>
         {props.subtitle && <small className="sr-soft">{props.subtitle}</small>}
       </div>
       {regime ? (
@@ -49,7 +47,7 @@ function RegimeOption(props: RegimeOptionProps) {
           {t("customs.choose")}
         </Button>
       ) : (
-        <span className="sr-soft">{t("customs.elsewhere")}</span>
+        <Soft>{t("customs.elsewhere")}</Soft>
       )}
     </li>
   );
@@ -61,10 +59,10 @@ interface RegimeListProps {
 }
 
 function EuImportRegimes({ draft, choose }: RegimeListProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <Section title={t("customs.into-eu")} id="into-eu">
-      <ul className="sr-plain">
+      <PlainList>
         {EU_REGIMES.map((regime) => (
           <RegimeOption
             key={regime}
@@ -75,15 +73,14 @@ function EuImportRegimes({ draft, choose }: RegimeListProps) {
             choose={choose}
           />
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 /** The Chinese export mode depends on the type of buyer and on whether the sale was online. */
 function ChinaExportRegimes({ draft, choose }: RegimeListProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [buyer, setBuyer] = useState<ExportBuyer>("business");
   const [online, setOnline] = useState(true);
   const fit = draft.ways.find(({ sale }) => sale.buyer === buyer && sale.online === online)?.ways ?? [];
@@ -105,55 +102,50 @@ function ChinaExportRegimes({ draft, choose }: RegimeListProps) {
           data-testid="way-online"
         />
       </div>
-      {!fit.length && <p className="sr-soft">{t("customs.no-way")}</p>}
-      <ul className="sr-plain">
+      {!fit.length && <SoftParagraph>{t("customs.no-way")}</SoftParagraph>}
+      <PlainList>
         {fit.map(({ mode, list }, n) => (
           <RegimeOption
             key={mode.id}
             title={`${f.local(mode.name)} (${mode.code})`}
             description={f.local(mode.about)}
-            subtitle={[
+            subtitle={joinParts(
               translateCitation(mode.source, f.language),
               list === true && t("customs.list-does"),
               list === false && t("customs.list-not"),
-            ]
-              .filter(Boolean)
-              .join(" · ")}
+            )}
             regime={mode.regime}
             recommended={n === 0 && draft.regime.startsWith("cn")}
             choose={choose}
           />
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 /** Summarises the prefilled and the still missing fields. */
 function PrefillSummary({ draft }: { draft: FilingDraft }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const name = useCellName();
   const missing = [...new Set(draft.missing.map((cell) => name(cell, true)))];
   return (
-    <p className="sr-soft" data-testid="drawn">
+    <SoftParagraph data-testid="drawn">
       {f.text([
         t("customs.drawn", { count: draft.cells.length }),
         missing.length > 0 && t("customs.missing", { what: f.list(missing) }),
       ])}
-    </p>
+    </SoftParagraph>
   );
 }
 
 function RegimeChooser(props: { shipment: string }) {
-  const { t } = useTranslation();
   const { shipment } = props;
   const first = useCall({ call: "filing-draft", shipment, regime: null });
   const open = ({ body, private: privateFields }: FilingDraft) =>
     openPrefilled("customs.filed", body as Body, { about: shipment, privateValues: privateFields as Body });
-  const draftMutation = useCallMutation<FilingDraftCall>(open);
-  if (first.isError) return <ErrorBanner error={first.error} onRetry={() => first.refetch()} />;
-  if (!first.data) return <LoadingSkeleton label={t("common.loading")} />;
+  const draftMutation = useCallMutation<"filing-draft">(open);
+  if (!first.isSuccess) return <QueryStatus query={first} />;
   const draft = first.data;
   const choose = (regime: Regime) => {
     if (regime === draft.regime) open(draft);
@@ -166,14 +158,14 @@ function RegimeChooser(props: { shipment: string }) {
   return (
     <>
       <PrefillSummary draft={draft} />
-      {draftMutation.isError && <ErrorBanner error={draftMutation.error} />}
+      <ErrorBanner error={draftMutation.error} />
       {draft.regime.startsWith("cn") ? sides.reverse() : sides}
     </>
   );
 }
 
 export function Declare(props: { shipment: string | null }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { shipment } = props;
   return (
     <div className="sr-declare">

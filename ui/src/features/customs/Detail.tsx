@@ -4,15 +4,16 @@
 import { useTranslation } from "react-i18next";
 import type { CaseFile, CustomsCase, Detail, FilingView, Prices } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { DetailTop, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { QueryStatus } from "../../shared/CallStatus";
+import { viewOf } from "../../shared/payload";
 import { SubjectLink } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { CaseStatus, Certificates, DeclaredLines, Origins, Versions } from "./Case";
 import { DecisionButtons } from "./Decide";
 import { DocumentComparison } from "./DocumentComparison";
@@ -62,7 +63,7 @@ export function CustomsDetail(props: DetailProps) {
   const { t } = useTranslation();
   const { party, locked } = useSession();
   const { detail } = props;
-  const view = detail.view.type === "filing" ? detail.view : null;
+  const view = viewOf(detail, "filing");
   const request = { call: "customs-check", typed: null, filing: view?.subject ?? "" } as const;
   const caseQuery = useCall(request, { enabled: view !== null });
   if (!view) return null;
@@ -78,19 +79,18 @@ export function CustomsDetail(props: DetailProps) {
         title={`${t("types.filing")} ${view.number}`}
         subtitle={t(`values.regime.${view.declaration.regime}`)}
       />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <RowStates row={row} />
         <SubjectLink id={view.owner} names={names} />
         <SubjectLink id={view.shipment} names={names} />
-      </div>
+      </StateRow>
       <AwaitingAction detail={detail} />
       {decides && one && <DecisionButtons customsCase={one} filing={view.subject} />}
       <Actions detail={others} pdfs={["customs-case"]} />
-      <div className="sr-detail-top">
+      <DetailTop>
         <CaseStatus view={view} />
-      </div>
-      {caseQuery.isError && <ErrorBanner error={caseQuery.error} onRetry={() => caseQuery.refetch()} />}
-      {caseQuery.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      </DetailTop>
+      <QueryStatus query={caseQuery} />
       {one && <RiskSections customsCase={one} />}
       <Section title={t("fields.lines")} id="customs-lines">
         <DeclaredLines view={view} values={valuesOf(detail, view)} names={names} />
@@ -103,9 +103,7 @@ export function CustomsDetail(props: DetailProps) {
       <Versions view={view} names={names} />
       {one?.file && <GoodsBackground file={one.file} />}
       {view.owner === party && <CustomsFiles view={view} />}
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={names} />
-      </Section>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

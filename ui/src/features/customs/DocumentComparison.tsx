@@ -1,10 +1,10 @@
 // Compares the trade documents of a consignment side by side, highlighting the cells that disagree.
 
 import { type ReactNode, useMemo } from "react";
-import { useTranslation } from "react-i18next";
 import type { CaseFile, CaseFinding, PaperParty, Papers } from "../../api/generated";
+import { Hint, Link } from "../../components/Blocks";
 import { parseDecimal } from "../../shared/form/numbers";
-import { type Formats, useFormats } from "../../shared/format";
+import { type Formats, useLocale } from "../../shared/format";
 import { minorDigits } from "../../shared/money";
 import { SubjectLink } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
@@ -82,8 +82,7 @@ interface CompareRowProps {
 }
 
 function CompareRow({ label, documents, cells, marked }: CompareRowProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const filled = cells.map((cell) => ({ cell, text: formatCell(documents, cell, f) })).filter((one) => one.text);
   if (filled.length < 2 && !filled.some(({ cell }) => marked.has(cell))) return null;
   return (
@@ -106,7 +105,7 @@ function CompareRow({ label, documents, cells, marked }: CompareRowProps) {
 
 /** The column headers, each linked to the document's record. */
 function HeaderRow({ documents }: { documents: Papers }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <tr>
       <td />
@@ -115,13 +114,7 @@ function HeaderRow({ documents }: { documents: Papers }) {
         const label = t(`customs.papers.${kind}`);
         return (
           <th key={kind} scope="col">
-            {record ? (
-              <a className="sr-link" href={recordUrl(record)}>
-                {label}
-              </a>
-            ) : (
-              label
-            )}
+            {record ? <Link href={recordUrl(record)}>{label}</Link> : label}
           </th>
         );
       })}
@@ -130,7 +123,7 @@ function HeaderRow({ documents }: { documents: Papers }) {
 }
 
 export function DocumentComparison(props: { file: CaseFile; findings: CaseFinding[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { papers: documents, names } = props.file;
   const marked = useMemo(() => {
     const contradictions = props.findings.filter((finding) => finding.level === "contradiction");
@@ -176,7 +169,7 @@ export function DocumentComparison(props: { file: CaseFile; findings: CaseFindin
           ))}
         </table>
       </div>
-      {closed && <p className="sr-soft sr-tight">{t("customs.prices-closed")}</p>}
+      {closed && <Hint>{t("customs.prices-closed")}</Hint>}
     </>
   );
 }

@@ -6,11 +6,11 @@ import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
-import type { Call, CebExport, CebParticulars, FilingView, UserError } from "../../api/generated";
+import type { CebExport, CebParticulars, FilingView, UserError } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { LoadingSkeleton, Section } from "../../components/Blocks";
+import { Hint, Section } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { ExportResult } from "../../shared/ExportDialog";
 import { assemble } from "../../shared/form/assemble";
 import { Fields, problemAt } from "../../shared/form/Fields";
@@ -110,7 +110,7 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
   const [models, setModels] = useState(particulars.models);
   const [units, setUnits] = useState(() => formatUnitFactors(particulars.units ?? []));
   const [parseProblems, setParseProblems] = useState<UserError[]>([]);
-  const exportMutation = useCallMutation<Extract<Call, { call: "ceb-export" }>>((result) => {
+  const exportMutation = useCallMutation<"ceb-export">((result) => {
     for (const file of result.files) saveFile(file.name, file.content);
   });
   const problems = [...parseProblems, ...(exportMutation.data?.problems.map(toFormProblem) ?? [])];
@@ -125,7 +125,7 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
   };
   return (
     <div data-testid="ceb">
-      <p className="sr-soft sr-tight">{t("customs.ceb-why")}</p>
+      <Hint>{t("customs.ceb-why")}</Hint>
       <Fields
         kind="ceb"
         fields={markRequired(FIELDS, props.initial.problems.map(toFormProblem))}
@@ -153,7 +153,7 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
             </li>
           ))}
       </ul>
-      {exportMutation.isError && <ErrorBanner error={exportMutation.error} />}
+      <ErrorBanner error={exportMutation.error} />
       <div className="sr-form-foot">
         <Button onClick={run} loading={exportMutation.isPending} data-testid="ceb-make">
           {t("customs.ceb-make")}
@@ -171,10 +171,9 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
 }
 
 function CebMessages(props: { view: FilingView }) {
-  const { t } = useTranslation();
   const first = useCall({ call: "ceb-export", filing: props.view.subject, particulars: null });
   if (first.isError) return <ErrorBanner error={first.error} />;
-  if (!first.data) return <LoadingSkeleton label={t("common.loading")} />;
+  if (!first.data) return <LoadingSkeleton />;
   return <ParticularsForm view={props.view} initial={first.data} />;
 }
 
@@ -187,7 +186,7 @@ export function CustomsFiles(props: { view: FilingView }) {
   const data = () => file.run("customs-data");
   return (
     <Section title={t("customs.files")} id="customs-files">
-      {!china && <p className="sr-soft sr-tight">{t("customs.data-why")}</p>}
+      {!china && <Hint>{t("customs.data-why")}</Hint>}
       {!open && (
         <Button
           size="sm"

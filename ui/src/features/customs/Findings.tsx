@@ -2,10 +2,10 @@
 // label and icon, never by colour alone.
 
 import { type Icon, IconAlertTriangle, IconEye, IconPencilExclamation } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { CaseFinding, CustomsCase, FindingLevel, Papers } from "../../api/generated";
+import { Hint, Link, SoftParagraph } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { recordUrl, subjectUrl } from "../../shared/route";
 import { documentKindOf, recordAt } from "./cells";
 import { useCellName } from "./names";
@@ -18,7 +18,7 @@ const LEVEL_STYLES: Record<FindingLevel, [Tone, Icon]> = {
 export const LEVELS = Object.keys(LEVEL_STYLES) as FindingLevel[];
 
 export function LevelChip(props: { level: FindingLevel; count?: number }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [tone, icon] = LEVEL_STYLES[props.level];
   const label = t(`customs.levels.${props.level}`);
   return (
@@ -30,8 +30,7 @@ export function LevelChip(props: { level: FindingLevel; count?: number }) {
 
 /** A finding's message, with a link to the record of the contradicting document. */
 export function FindingText(props: { finding: CaseFinding; documents: Papers | undefined }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const name = useCellName();
   const { finding, documents } = props;
   const record = documents && finding.against && recordAt(documents, finding.against);
@@ -40,9 +39,9 @@ export function FindingText(props: { finding: CaseFinding; documents: Papers | u
       {finding.check === "form" && <strong>{t("customs.for-export", { field: name(finding.field) })} </strong>}
       {f.local(finding.reason)} {finding.field.startsWith("particulars.") && t("customs.at-export")}
       {record && (
-        <a className="sr-link" href={recordUrl(record)}>
+        <Link href={recordUrl(record)}>
           {t("customs.see", { paper: t(`customs.papers.${documentKindOf(finding.against ?? "")}`) })}
-        </a>
+        </Link>
       )}
     </>
   );
@@ -50,7 +49,7 @@ export function FindingText(props: { finding: CaseFinding; documents: Papers | u
 
 /** A finding shown next to a form field. */
 export function FieldFinding(props: { finding: CaseFinding; documents: Papers | undefined }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [tone, LevelIcon] = LEVEL_STYLES[props.finding.level];
   return (
     <p className={`sr-finding sr-tone-${tone}`} data-testid={`finding-${props.finding.field}`}>
@@ -63,7 +62,7 @@ export function FieldFinding(props: { finding: CaseFinding; documents: Papers | 
 }
 
 function Weight(props: { points: number; total: number }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { points, total } = props;
   return (
     <span className="sr-weight" title={t("customs.points", { count: points })}>
@@ -77,22 +76,20 @@ function Weight(props: { points: number; total: number }) {
 
 /** Lists only the aspects that were compared and agree. */
 export function AgreedAspects({ customsCase }: { customsCase: CustomsCase }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   if (!customsCase.agreed.length) return null;
   return (
-    <p className="sr-soft sr-tight" data-testid="agreed">
+    <Hint data-testid="agreed">
       {t("customs.agreed", { what: f.list(customsCase.agreed.map((aspect) => t(`customs.aspects.${aspect}`))) })}
-    </p>
+    </Hint>
   );
 }
 
 /** All risk findings of a consignment. Their weights add up to its points. */
 export function RiskFindings(props: { customsCase: CustomsCase }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { findings, holds, points, file } = props.customsCase;
-  if (!findings.length && !holds.length) return <p className="sr-soft">{t("customs.nothing-found")}</p>;
+  if (!findings.length && !holds.length) return <SoftParagraph>{t("customs.nothing-found")}</SoftParagraph>;
   return (
     <ul className="sr-plain sr-reasons" data-testid="reasons">
       {findings.map((one, n) => (
@@ -112,9 +109,7 @@ export function RiskFindings(props: { customsCase: CustomsCase }) {
           </Chip>
           <span>
             {[t(`values.decision.${one.decision}`), f.day(one.at.time), f.local(one.reason)].join(" · ")}{" "}
-            <a className="sr-link" href={subjectUrl(one.filing)}>
-              {t("customs.see-case")}
-            </a>
+            <Link href={subjectUrl(one.filing)}>{t("customs.see-case")}</Link>
           </span>
         </li>
       ))}

@@ -1,11 +1,10 @@
 // Shows the landed cost: each charge with its legal source, and inputs to explore alternatives.
 
 import { Select, TextInput } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { Charge, LandedCost, LandedCostOptions, Papers } from "../../api/generated";
-import { Section } from "../../components/Blocks";
+import { Section, Soft, SoftParagraph, Subline } from "../../components/Blocks";
 import { parseDecimal } from "../../shared/form/numbers";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { formatTariffCode } from "../../shared/Tariff";
 import { translateCitation } from "./names";
 
@@ -18,8 +17,7 @@ const euros = (amount: number) => ({ amount, currency: "EUR" });
 
 /** One charge. `hasRateField` is true if the user can enter the missing rate. */
 function ChargeRow(props: { charge: Charge; hasRateField: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { charge } = props;
   const how = [
     charge.count !== undefined && `× ${f.number(charge.count)}`,
@@ -34,10 +32,10 @@ function ChargeRow(props: { charge: Charge; hasRateField: boolean }) {
   return (
     <tr data-testid={`charge-${charge.rule}`}>
       <th scope="row">
-        {f.local(charge.what)} <span className="sr-soft">{how.filter(Boolean).join(" · ")}</span>
-        <small className="sr-soft sr-block">
-          {translateCitation(charge.source, f.language)} · {known.filter(Boolean).join(" · ")}
-        </small>
+        {f.local(charge.what)} <Soft>{joinParts(...how)}</Soft>
+        <Subline>
+          {translateCitation(charge.source, f.language)} · {joinParts(...known)}
+        </Subline>
       </th>
       <td>
         {charge.amount === null
@@ -58,8 +56,7 @@ interface LandedProps {
 
 /** Inputs for recalculating the landed cost. */
 function LandingInputs(props: LandedProps & { set(choices: LandedCostOptions): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { choices, set, documents } = props;
   const declared = documents?.declaration;
   const countries = EU_COUNTRIES.map((code) => ({ value: code, label: f.country(code) }));
@@ -92,7 +89,7 @@ function LandingInputs(props: LandedProps & { set(choices: LandedCostOptions): v
 }
 
 function DutyRate(props: LandedProps & { set(choices: LandedCostOptions): void; code: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { choices, set, code } = props;
   const read = (text: string) => {
     const { [code]: _before, ...rates } = choices.rates;
@@ -119,8 +116,7 @@ function totalLabelKey(cost: LandedCost, documents: Papers | undefined): string 
 }
 
 function CostTable(props: { cost: LandedCost; documents: Papers | undefined; hasRateField: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { cost, hasRateField } = props;
   return (
     <table className="sr-landed">
@@ -151,14 +147,13 @@ function CostTable(props: { cost: LandedCost; documents: Papers | undefined; has
 
 /** The editable variant is part of a long form, so it shows the total and collapses the breakdown. */
 export function Landed(props: LandedProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { cost, set } = props;
   const destination = props.documents?.declaration?.destination;
   if (destination && !EU_COUNTRIES.includes(destination)) return null;
   return (
     <Section title={t("customs.landed")} id="landed">
-      {!cost && <p className="sr-soft">{t("customs.not-landed")}</p>}
+      {!cost && <SoftParagraph>{t("customs.not-landed")}</SoftParagraph>}
       {cost && !set && <CostTable cost={cost} documents={props.documents} hasRateField={false} />}
       {cost && set && (
         <details className="sr-landed-more">

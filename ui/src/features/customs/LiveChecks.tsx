@@ -6,9 +6,10 @@ import { useMemo, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { CustomsCase, FilingDraft, FilingInput, JsonValue, LandedCostOptions, Regime } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Section } from "../../components/Blocks";
+import { Hint, Link, PlainList, Section } from "../../components/Blocks";
 import { type FieldHints, FieldHintsContext, type FormLayoutProps } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
+import { viewOf } from "../../shared/payload";
 import { recordUrl } from "../../shared/route";
 import { fieldOf, valueAt } from "./cells";
 import { AgreedAspects, FieldFinding, FindingText, LEVELS, LevelChip } from "./Findings";
@@ -18,7 +19,7 @@ import { CheckedContext } from "./Valuation";
 /** The form's current content for checking; null until the shipment is known. */
 function useCheckInput(props: FormLayoutProps, landing: LandedCostOptions): FilingInput | null {
   const { body, privateBody: privateFields, from } = props;
-  const filing = from.detail?.view.type === "filing" ? from.detail.view : null;
+  const filing = viewOf(from.detail, "filing");
   const shipment = filing?.shipment ?? body.shipment;
   const number = filing?.number ?? body.number;
   return useMemo(() => {
@@ -50,11 +51,7 @@ function ValueSource(props: { code: string | null; record: string | null }) {
   return (
     <small className="sr-soft sr-source">
       {element && <span>{t("customs.element", { code: element })}</span>}{" "}
-      {record && (
-        <a className="sr-link" href={recordUrl(record)}>
-          {t("customs.drawn-from")}
-        </a>
-      )}
+      {record && <Link href={recordUrl(record)}>{t("customs.drawn-from")}</Link>}
     </small>
   );
 }
@@ -116,16 +113,14 @@ export function LiveChecks(props: FormLayoutProps) {
               return count > 0 && <LevelChip key={level} level={level} count={count} />;
             })}
           </div>
-          <p className="sr-soft sr-tight">
-            {t(customsCase.findings.length ? "customs.look-why" : "customs.nothing-found")}
-          </p>
-          <ul className="sr-plain">
+          <Hint>{t(customsCase.findings.length ? "customs.look-why" : "customs.nothing-found")}</Hint>
+          <PlainList>
             {others.map((finding, n) => (
               <li key={n}>
                 <FindingText finding={finding} documents={customsCase.file?.papers} />
               </li>
             ))}
-          </ul>
+          </PlainList>
           <AgreedAspects customsCase={customsCase} />
         </Section>
       )}

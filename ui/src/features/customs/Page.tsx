@@ -6,8 +6,7 @@ import { useCall } from "../../api/hooks";
 import { PageHead } from "../../components/Blocks";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
-import { navigate, replaceRoute, useRoute } from "../../shared/route";
-import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
+import { navigate, useRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { Declare } from "./Declare";
@@ -43,12 +42,7 @@ function Filings() {
       columns={COLUMNS}
       empty={t("customs.empty")}
       emptyAction={<NewFiling />}
-      renderDetail={(subject) => (
-        <>
-          <PanelControls subject={subject} onClose={() => replaceRoute(PATH)} />
-          <SubjectLoader subject={subject}>{(detail) => <CustomsDetail detail={detail} full={false} />}</SubjectLoader>
-        </>
-      )}
+      Detail={CustomsDetail}
     />
   );
 }

@@ -1,11 +1,11 @@
 // Fields for each product's statutory units, which China's tariff prescribes per code. They are entered once.
 
 import { Select, TextInput } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { CebExport, CebUnit, FilingView, StatutoryUnit, StatutoryUnits, UserError } from "../../api/generated";
+import { Hint, PlainList } from "../../components/Blocks";
 import { problemAt } from "../../shared/form/Fields";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { formatTariffCode } from "../../shared/Tariff";
 import { digitsOf, formatDecimalInput, parseDecimalInput } from "./amounts";
 
@@ -44,8 +44,7 @@ interface UnitProps {
 }
 
 function UnitFields({ units, place, path, known, problems, set }: UnitProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const unit = units[place];
   const equals = known.find(({ code }) => code === unit?.code)?.equals ?? "";
   const error = (member: string) => {
@@ -96,8 +95,7 @@ interface UnitsProps {
 }
 
 export function StatutoryUnitFields({ view, productUnits, reply, problems, set }: UnitsProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { lines } = view.declaration;
   const current = JSON.stringify(parseUnitFactors(productUnits).units) === JSON.stringify(reply.particulars.units);
   const name = (code?: string) => f.local(reply.known_units.find((unit) => unit.code === code)?.name) || code;
@@ -107,7 +105,7 @@ export function StatutoryUnitFields({ view, productUnits, reply, problems, set }
   return (
     <fieldset className="sr-list-field sr-above">
       <legend>{t("fields.ceb.units")}</legend>
-      <p className="sr-soft sr-tight">{t("customs.units-why")}</p>
+      <Hint>{t("customs.units-why")}</Hint>
       {productUnits.map((units, n) => (
         <fieldset key={n} className="sr-list-field">
           <legend>
@@ -131,10 +129,10 @@ export function StatutoryUnitFields({ view, productUnits, reply, problems, set }
           </div>
         </fieldset>
       ))}
-      <ul className="sr-plain" data-testid="statutory-quantities">
+      <PlainList data-testid="statutory-quantities">
         {current &&
           quantities.map((text, n) => text && <li key={n}>{`${t("customs.line", { number: n + 1 })}: ${text}`}</li>)}
-      </ul>
+      </PlainList>
     </fieldset>
   );
 }

@@ -2,12 +2,11 @@
 
 import { Select, TextInput } from "@mantine/core";
 import { createContext, useContext } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { CaseFile, Incoterm, JsonValue, UserError, Valuation, ValuationCost } from "../../api/generated";
-import { Facts } from "../../components/Blocks";
+import { Facts, Hint } from "../../components/Blocks";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { digitsOf, formatDecimalInput, moneyOf, parseDecimalInput } from "./amounts";
 
 const INCOTERMS: Incoterm[] = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];
@@ -22,8 +21,7 @@ interface Terms {
 export const CheckedContext = createContext<CaseFile | null>(null);
 
 export function ValuationSteps({ valuation }: { valuation: Valuation }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const money = (amount: string) => f.money(moneyOf(amount, valuation.currency));
   const row = (id: string, label: string, text: string) => (
     <tr key={id} data-testid={`step-${id}`}>
@@ -72,7 +70,7 @@ function visibleCosts(valuation: Valuation | null | undefined, typed: Record<str
 }
 
 function TermsField({ label, path, value, problems, set }: CustomFieldProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const file = useContext(CheckedContext);
   const terms = (value ?? {}) as Terms;
   const typed = terms.costs ?? {};
@@ -82,7 +80,7 @@ function TermsField({ label, path, value, problems, set }: CustomFieldProps) {
   return (
     <fieldset className="sr-list-field">
       <legend>{label}</legend>
-      <p className="sr-soft sr-tight">{t(intrinsic ? "customs.intrinsic" : "customs.valuation-why")}</p>
+      <Hint>{t(intrinsic ? "customs.intrinsic" : "customs.valuation-why")}</Hint>
       <div className="sr-landed-choices">
         {(!intrinsic || terms.incoterm) && (
           <Select
@@ -142,8 +140,8 @@ export const valuationField: CustomField = {
     costs: Object.fromEntries(costsOf(value).map(([cost, amount]) => [cost, formatDecimalInput(amount)])),
   }),
   Display({ value }) {
-    const { t } = useTranslation();
-    const f = useFormats();
+    const { t } = useLocale();
+    const { f } = useLocale();
     const costs = costsOf(value).map(([cost, amount]): [string, string] => [
       t(`customs.costs.${cost}`, cost),
       /^\d+(\.\d+)?$/.test(amount) ? f.digits(digitsOf(amount)) : amount,

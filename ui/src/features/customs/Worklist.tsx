@@ -1,19 +1,17 @@
 // The officer's queue: cases awaiting a decision, highest risk first, each with its findings and waiting time.
 
-import { useTranslation } from "react-i18next";
 import type { CustomsCase } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, LoadingSkeleton } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { Empty, Link, Soft, Subline, TableHead } from "../../components/Blocks";
+import { QueryStatus } from "../../shared/CallStatus";
+import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 import { LEVELS, LevelChip } from "./Findings";
 import { useHours } from "./names";
 
 function CaseRow(props: { customsCase: CustomsCase }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const hours = useHours();
   const { row, clock, appeals, findings, holds, points } = props.customsCase;
   if (!row) return null;
@@ -22,12 +20,8 @@ function CaseRow(props: { customsCase: CustomsCase }) {
   return (
     <tr data-testid={`case-${row.subject}`}>
       <th scope="row">
-        <a className="sr-link" href={subjectUrl(row.subject)}>
-          {row.number}
-        </a>
-        <small className="sr-soft sr-block">
-          {[f.local(row.owner), f.localPart(f.local(row.place))].filter(Boolean).join(" · ")}
-        </small>
+        <Link href={subjectUrl(row.subject)}>{row.number}</Link>
+        <Subline>{joinParts(f.local(row.owner), f.localPart(f.local(row.place)))}</Subline>
       </th>
       <td>
         <span className="sr-line">
@@ -47,10 +41,10 @@ function CaseRow(props: { customsCase: CustomsCase }) {
             const count = findings.filter((finding) => finding.level === level).length;
             return count > 0 && <LevelChip key={level} level={level} count={count} />;
           })}
-          {held > 0 && <span className="sr-soft">{t("customs.held-times", { count: held })}</span>}
+          {held > 0 && <Soft>{t("customs.held-times", { count: held })}</Soft>}
         </span>
-        {!findings.length && !held && <span className="sr-soft">{t("customs.nothing-found")}</span>}
-        {topFinding && <small className="sr-soft sr-block">{f.local(topFinding.reason)}</small>}
+        {!findings.length && !held && <Soft>{t("customs.nothing-found")}</Soft>}
+        {topFinding && <Subline>{f.local(topFinding.reason)}</Subline>}
       </td>
       <td>{clock && hours(clock.waited)}</td>
       <td>{f.time(row.due)}</td>
@@ -59,24 +53,23 @@ function CaseRow(props: { customsCase: CustomsCase }) {
 }
 
 export function Worklist() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const cases = useCall({ call: "customs-check", typed: null, filing: null });
-  if (cases.isError) return <ErrorBanner error={cases.error} onRetry={() => cases.refetch()} />;
-  if (!cases.data) return <LoadingSkeleton lines={8} label={t("common.loading")} />;
+  if (!cases.isSuccess) return <QueryStatus query={cases} lines={8} />;
   if (!cases.data.length) return <Empty>{t("customs.desk-empty")}</Empty>;
   return (
     <div className="sr-trade-scroll">
       <table className="sr-worklist" data-testid="worklist">
-        <thead>
-          <tr>
-            <th scope="col">{t("types.filing")}</th>
-            <th scope="col">{t("columns.status")}</th>
-            <th scope="col">{t("customs.weight")}</th>
-            <th scope="col">{t("customs.reasons")}</th>
-            <th scope="col">{t("customs.waited")}</th>
-            <th scope="col">{t("columns.filings.due")}</th>
-          </tr>
-        </thead>
+        <TableHead
+          columns={[
+            t("types.filing"),
+            t("columns.status"),
+            t("customs.weight"),
+            t("customs.reasons"),
+            t("customs.waited"),
+            t("columns.filings.due"),
+          ]}
+        />
         <tbody>
           {cases.data.map((one) => (
             <CaseRow key={one.row?.subject} customsCase={one} />

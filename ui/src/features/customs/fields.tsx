@@ -1,17 +1,17 @@
 // Custom form fields for customs declarations and their responses.
 
 import { Input, Radio, Select, TextInput } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { FilingView, JsonValue, LocalText } from "../../api/generated";
 import { useCall } from "../../api/hooks";
+import { Hint } from "../../components/Blocks";
 import { decimalToInput, parseDecimal } from "../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
+import { viewOf } from "../../shared/payload";
 import { MemberValue } from "../../shared/RecordBody";
 
-export const filingViewOf = (from: Pick<FormContext, "detail">): FilingView | null =>
-  from.detail?.view.type === "filing" ? from.detail.view : null;
+export const filingViewOf = (from: Pick<FormContext, "detail">): FilingView | null => viewOf(from.detail, "filing");
 
 const asIs = (value: unknown): ParsedField =>
   value === undefined || value === null ? {} : { value: value as JsonValue };
@@ -19,7 +19,7 @@ const asIs = (value: unknown): ParsedField =>
 /** A read-only field for a derived value. */
 export const readOnlyField: CustomField = {
   Input({ label, path, value, problems, detail }) {
-    const { t } = useTranslation();
+    const { t } = useLocale();
     if (!value && !problems.length) return null;
     const name = path.slice(path.lastIndexOf(".") + 1);
     return (
@@ -44,7 +44,7 @@ export const readOnlyField: CustomField = {
 /** An exchange rate: typed in the UI locale, stored with a decimal point. */
 export const exchangeRateField: CustomField = {
   Input({ label, path, value, problems, set }) {
-    const { t } = useTranslation();
+    const { t } = useLocale();
     return (
       <TextInput
         label={label}
@@ -66,7 +66,7 @@ export const exchangeRateField: CustomField = {
     return decimalToInput(Number(whole + part), part.length);
   },
   Display({ value }) {
-    const f = useFormats();
+    const { f } = useLocale();
     const number = parseDecimal(String(value));
     return <span className="sr-num">{number ? f.digits(number) : String(value)}</span>;
   },
@@ -75,8 +75,8 @@ export const exchangeRateField: CustomField = {
 /** Selects one of the authorities that the alliance has voted in. */
 export const authorityField: CustomField = {
   Input({ label, path, value, problems, set }) {
-    const { t } = useTranslation();
-    const f = useFormats();
+    const { t } = useLocale();
+    const { f } = useLocale();
     const alliance = useCall({ call: "network" });
     const offices = alliance.data?.members.filter((one) => one.standing === "authority") ?? [];
     const data = offices.map((one) => ({ value: one.party, label: f.local(one.name) || one.party }));
@@ -100,7 +100,7 @@ export const authorityField: CustomField = {
 /** Three-character procedure codes, deduplicated and sorted as records require. */
 export const procedureCodesField: CustomField = {
   Input({ label, path, value, problems, set }) {
-    const { t } = useTranslation();
+    const { t } = useLocale();
     return (
       <TextInput
         label={label}
@@ -126,8 +126,7 @@ interface Option {
 type OptionSource = (view: FilingView | null) => Option[];
 
 function RecordChoices(props: CustomFieldProps & { getOptions: OptionSource }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { label, path, value, problems, set } = props;
   const options = props.getOptions(filingViewOf(props));
   return (
@@ -143,7 +142,7 @@ function RecordChoices(props: CustomFieldProps & { getOptions: OptionSource }) {
         {options.map(({ record, text }) => (
           <Radio key={record} value={record} label={f.local(text)} />
         ))}
-        {!options.length && <p className="sr-soft sr-tight">{t("customs.nothing-open")}</p>}
+        {!options.length && <Hint>{t("customs.nothing-open")}</Hint>}
       </div>
     </Radio.Group>
   );

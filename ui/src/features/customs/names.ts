@@ -2,7 +2,7 @@
 
 import { useTranslation } from "react-i18next";
 import type { LocalText } from "../../api/generated";
-import { localText } from "../../shared/format";
+import { joinParts, localText } from "../../shared/format";
 import { documentKindOf, fieldOf, MEMBER_NAMES } from "./cells";
 import citations from "./citations.json";
 
@@ -31,13 +31,11 @@ export function useCellName(): (cell: string, short?: boolean) => string {
     if (head === "particulars") {
       const numbered = member === "units" || member === "models";
       const detail = numbered ? place : inner;
-      return [
+      return joinParts(
         t(`fields.ceb.${member}`),
         numbered && Number(inner) + 1,
         detail && t([`fields.ceb.${detail}`, `fields.${detail}`]),
-      ]
-        .filter(Boolean)
-        .join(" · ");
+      );
     }
     const parts = (fieldOf(cell) ?? cell).split(".");
     const name = parts.at(-1) ?? "";
@@ -55,6 +53,6 @@ export function useCellName(): (cell: string, short?: boolean) => string {
     const person = /^(exporter|consignee|seller|buyer)$/.test(parts.at(-2) ?? "") ? t(`fields.${parts.at(-2)}`) : null;
     const before = line !== undefined ? t("customs.line", { number: Number(line) + 1 }) : person;
     const documentLabel = documentKindOf(cell) !== "declaration" && t(`customs.papers.${documentKindOf(cell)}`, "");
-    return [documentLabel, before, label].filter(Boolean).join(" · ");
+    return joinParts(documentLabel, before, label);
   };
 }

@@ -2,11 +2,10 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
-import { useTranslation } from "react-i18next";
-import { Banner, Facts } from "../../components/Blocks";
+import { Banner, Facts, QuietButton } from "../../components/Blocks";
 import { FileDrop } from "../../components/FileDrop";
 import { useStepFocus } from "../../components/focus";
-import { shortId, useFormats } from "../../shared/format";
+import { shortId, useLocale } from "../../shared/format";
 import { type Invitation, readInvitation } from "./invitation";
 import { JoinExisting } from "./JoinExisting";
 import { SetUp } from "./SetUp";
@@ -17,8 +16,7 @@ function InvitationSummary(props: {
   onJoinAsExisting(): void;
   onBack(): void;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { invitation } = props;
   return (
     <div data-testid="invitation">
@@ -51,9 +49,9 @@ function InvitationSummary(props: {
         <Button variant="default" onClick={props.onJoinAsExisting} data-testid="join-known">
           {t("first.join-known")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={props.onBack} data-testid="join-other">
+        <QuietButton onClick={props.onBack} data-testid="join-other">
           {t("common.back")}
-        </Button>
+        </QuietButton>
       </div>
     </div>
   );
@@ -61,7 +59,7 @@ function InvitationSummary(props: {
 
 /** Accepts the text of an invitation's QR code, pasted or typed by a scanner that ends with Enter. */
 function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBack(): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [text, setText] = useState("");
   const [wrong, setWrong] = useState(false);
   const submit = async (event: FormEvent) => {
@@ -90,9 +88,9 @@ function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBac
         <Button type="submit" disabled={!text.trim()} data-testid="join-read">
           {t("first.join-read")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={props.onBack} data-testid="join-back">
+        <QuietButton onClick={props.onBack} data-testid="join-back">
           {t("common.back")}
-        </Button>
+        </QuietButton>
       </div>
     </form>
   );
@@ -100,7 +98,7 @@ function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBac
 
 /** Accepts an invitation as a file or as text. */
 function InvitationInput(props: { onRead(invitation: Invitation): void; onBack(): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [wrong, setWrong] = useState<string | null>(null);
   const read = async (file: File) => {
     const found = await readInvitation(file);

@@ -6,7 +6,8 @@ import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCallMutation } from "../../api/hooks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { QuietButton } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import type { Invitation } from "./invitation";
 import { useEnterLedger } from "./SetUp";
 
@@ -27,9 +28,7 @@ export function JoinExisting(props: { invitation: Invitation; onBack(): void }) 
   const [party, setParty] = useState("");
   const [secret, setSecret] = useState("");
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<{ call: "join-firm"; invitation: string; party: string; passphrase: string | null }>(
-    enter,
-  );
+  const mutation = useCallMutation<"join-firm">(enter);
   const { invitation } = props;
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -79,9 +78,7 @@ export function JoinExisting(props: { invitation: Invitation; onBack(): void }) 
         <Button type="submit" loading={mutation.isPending} data-testid="known-do">
           {t("first.join-do")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={props.onBack}>
-          {t("common.back")}
-        </Button>
+        <QuietButton onClick={props.onBack}>{t("common.back")}</QuietButton>
       </div>
     </form>
   );

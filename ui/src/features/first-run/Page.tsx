@@ -5,8 +5,9 @@ import { IconAffiliate, IconBuildingFactory2, IconCompass } from "@tabler/icons-
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../api/hooks";
+import { UnfoldButton } from "../../components/Blocks";
 import { useStepFocus } from "../../components/focus";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { Join } from "./Join";
 import { Restore } from "./Restore";
 import { SetUp, useEnterLedger } from "./SetUp";
@@ -31,12 +32,12 @@ export function LanguageChoice(props: { language: string; onChange(language: str
 function StartOptions(props: { onSetUp(): void; onJoin(): void; onRestore(): void }) {
   const { t } = useTranslation();
   const enter = useEnterLedger();
-  const sample = useCallMutation<{ call: "load-sample" }>(enter);
+  const sample = useCallMutation<"load-sample">(enter);
   return (
     <>
       <h1 tabIndex={-1}>{t("first.title")}</h1>
       <p className="sr-soft sr-first-lead">{t("first.lead")}</p>
-      {sample.isError && <ErrorBanner error={sample.error} />}
+      <ErrorBanner error={sample.error} />
       <div className="sr-choices">
         <button
           type="button"
@@ -73,9 +74,9 @@ function StartOptions(props: { onSetUp(): void; onJoin(): void; onRestore(): voi
         </button>
       </div>
       <p className="sr-first-more">
-        <button type="button" className="sr-unfold" onClick={props.onRestore} data-testid="first-run-restore">
+        <UnfoldButton onClick={props.onRestore} data-testid="first-run-restore">
           {t("first.restore")}
-        </button>
+        </UnfoldButton>
       </p>
     </>
   );

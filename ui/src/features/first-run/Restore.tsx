@@ -5,7 +5,8 @@ import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCallMutation } from "../../api/hooks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { QuietButton } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { useEnterLedger } from "./SetUp";
 
 export function Restore(props: { onBack(): void }) {
@@ -13,7 +14,7 @@ export function Restore(props: { onBack(): void }) {
   const enter = useEnterLedger();
   const [folder, setFolder] = useState("");
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<{ call: "restore"; folder: string }>(enter);
+  const mutation = useCallMutation<"restore">(enter);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setSubmitted(true);
@@ -41,9 +42,7 @@ export function Restore(props: { onBack(): void }) {
         <Button type="submit" loading={mutation.isPending} data-testid="restore-do">
           {t("first.restore-do")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={props.onBack}>
-          {t("common.back")}
-        </Button>
+        <QuietButton onClick={props.onBack}>{t("common.back")}</QuietButton>
       </div>
     </form>
   );

@@ -5,9 +5,10 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
-import type { Call, Profile, Session, UserError } from "../../api/generated";
+import type { Profile, Session, UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { QuietButton } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
@@ -24,8 +25,6 @@ const FIELDS: Field[] = [
   },
 ];
 const MIN_PASSPHRASE_LENGTH = 8;
-
-type SetUpCall = Extract<Call, { call: "set-up" }>;
 
 /** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
 export function useEnterLedger(page = "#/") {
@@ -47,7 +46,7 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
   const [values, setValues] = useState<FormValues>({ roles: ["exporter"] });
   const [secret, setSecret] = useState("");
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<SetUpCall>(enter);
+  const mutation = useCallMutation<"set-up">(enter);
   const { invitation } = props;
   const assembled = assemble(FIELDS, values);
   const short = secret.length < MIN_PASSPHRASE_LENGTH;
@@ -102,9 +101,9 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
         <Button type="submit" loading={mutation.isPending} data-testid="set-up">
           {t(invitation ? "first.join-do" : "first.found")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={props.onBack} data-testid="set-up-back">
+        <QuietButton onClick={props.onBack} data-testid="set-up-back">
           {t("common.back")}
-        </Button>
+        </QuietButton>
       </div>
     </form>
   );

@@ -7,10 +7,10 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import type { HomeEntry, LocalText, Session } from "../../api/generated";
 import { resetQueriesForParty, useCall, useCallMutation } from "../../api/hooks";
-import { LoadingSkeleton, PageHead } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { Link, PageHead, PlainList, Soft, SoftParagraph } from "../../components/Blocks";
+import { QueryStatus } from "../../shared/CallStatus";
 import { openTourStep } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { ImportButton } from "../../shared/ImportButton";
 import { routeUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
@@ -44,7 +44,7 @@ function pageOf(entry: HomeEntry): string | null {
 
 function useEntryText(): (entry: HomeEntry) => string {
   const { t, i18n } = useTranslation();
-  const f = useFormats();
+  const { f } = useLocale();
   return (entry) => {
     const kind = entry.values.kind?.replace(/\.\d+$/, "");
     const what = kind && i18n.exists(`kinds.${kind}`) ? t(`kinds.${kind}`) : (kind ?? "");
@@ -65,12 +65,12 @@ function useEntryText(): (entry: HomeEntry) => string {
 
 /** The number or name typed into a draft, to distinguish drafts of one kind. */
 function useDraftName(): (draft: string | null) => string {
-  const f = useFormats();
+  const { f } = useLocale();
   const drafts = useCall({ call: "drafts" });
   return (draft) => {
     const form = drafts.data?.find((d) => d.id === draft)?.form as { values?: DraftValues } | null | undefined;
     const { number, serial, name, profile } = form?.values ?? {};
-    return [number ?? serial, f.local(name ?? profile?.name)].filter(Boolean).join(" · ");
+    return joinParts(number ?? serial, f.local(name ?? profile?.name));
   };
 }
 
@@ -82,8 +82,7 @@ interface DraftValues {
 }
 
 function EntryItem(props: { entry: HomeEntry }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const typed = useDraftName();
   const sentence = useEntryText();
   const { entry } = props;
@@ -113,8 +112,7 @@ function EntryItem(props: { entry: HomeEntry }) {
 }
 
 function EntryColumn(props: { id: string; entries: HomeEntry[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return (
     <section
       className={`sr-column sr-column-${props.id}`}
@@ -129,11 +127,11 @@ function EntryColumn(props: { id: string; entries: HomeEntry[] }) {
           <IconCheck size={16} aria-hidden="true" /> {t(`home.${props.id}-none`)}
         </p>
       ) : (
-        <ul className="sr-plain">
+        <PlainList>
           {props.entries.map((entry, n) => (
             <EntryItem key={n} entry={entry} />
           ))}
-        </ul>
+        </PlainList>
       )}
     </section>
   );
@@ -141,14 +139,13 @@ function EntryColumn(props: { id: string; entries: HomeEntry[] }) {
 
 /** The next step of the sample's guided tour. */
 function TourCard(props: { entry: HomeEntry }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const sentence = useEntryText();
   const session = useSession();
   const client = useQueryClient();
   const { values } = props.entry;
   const form = () => openTourStep(props.entry);
-  const step = useCallMutation<{ call: "step-into"; party: string }>((next: Session) => {
+  const step = useCallMutation<"step-into">((next: Session) => {
     resetQueriesForParty(client, next);
     form();
   });
@@ -157,9 +154,9 @@ function TourCard(props: { entry: HomeEntry }) {
   return (
     <aside className="sr-tour" data-testid="thread" aria-label={t("home.thread")}>
       <div>
-        <span className="sr-soft">
+        <Soft>
           {t("home.thread")} · {t("home.thread-step", { place: values.place, of: values.of })}
-        </span>
+        </Soft>
         <p>{sentence(props.entry)}</p>
       </div>
       <Button
@@ -185,7 +182,7 @@ const FIRST_STEPS: Array<[string, string]> = [
 const ONBOARDING_END_HEIGHT = 6;
 
 function GettingStarted() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const session = useSession();
   if (session.sample || session.locked || session.height >= ONBOARDING_END_HEIGHT) return null;
   return (
@@ -194,26 +191,25 @@ function GettingStarted() {
       <ol>
         {FIRST_STEPS.map(([kind, why]) => (
           <li key={kind}>
-            <a className="sr-link" href={routeUrl(["form", kind])} data-testid={`begin-${why}`}>
+            <Link href={routeUrl(["form", kind])} data-testid={`begin-${why}`}>
               {t(`actions.${kind}`)}
-            </a>
-            <span className="sr-soft">{t(`home.begin-${why}`)}</span>
+            </Link>
+            <Soft>{t(`home.begin-${why}`)}</Soft>
           </li>
         ))}
       </ol>
-      <p className="sr-soft">
+      <SoftParagraph>
         {t("home.begin-import")}{" "}
-        <a className="sr-link" href={routeUrl(["import"])} data-testid="begin-import">
+        <Link href={routeUrl(["import"])} data-testid="begin-import">
           {t("import.title")}
-        </a>
-      </p>
+        </Link>
+      </SoftParagraph>
     </section>
   );
 }
 
 export function HomePage() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const home = useCall({ call: "home" });
   return (
@@ -221,8 +217,7 @@ export function HomePage() {
       <PageHead title={t("home.title")} subtitle={f.local(session.party_view?.profile.name)}>
         {!session.locked && <ImportButton label={t("import.title")} id="home-import" />}
       </PageHead>
-      {home.isError && <ErrorBanner error={home.error} onRetry={() => home.refetch()} />}
-      {home.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      <QueryStatus query={home} />
       {home.data?.thread && <TourCard entry={home.data.thread} />}
       {home.data && <GettingStarted />}
       {home.data && (

@@ -1,17 +1,15 @@
 // The grid that maps the file's columns to fields and lists unread columns.
 
 import { Select } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { ImportPreview, Mapping } from "../../api/generated";
 import { Section } from "../../components/Blocks";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 
 /** Sample rows shown under the columns: only one, so that the preview below stays in view. */
 const SAMPLE_ROWS = 1;
 
 export function MappingGrid(props: { preview: ImportPreview; onChange(mapping: Mapping): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { preview } = props;
   const { mapping } = preview;
   const taken = Object.values(mapping.columns);

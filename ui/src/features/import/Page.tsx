@@ -4,11 +4,11 @@ import { Button, SegmentedControl } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { Call, ImportProgress } from "../../api/generated";
+import type { ImportProgress } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { LoadingSkeleton, PageHead } from "../../components/Blocks";
+import { ButtonRow, PageHead } from "../../components/Blocks";
 import { FileDrop, saveFile } from "../../components/FileDrop";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { clearEndedImport } from "../../shared/importStore";
 import { navigate } from "../../shared/route";
 import { LockedForm, WhenUnlocked } from "../../shared/Unlock";
@@ -24,10 +24,10 @@ const WRONG_TYPE_ERRORS = ["is-events", "is-products", "is-shipments", "is-table
 
 function Templates() {
   const { t, i18n } = useTranslation();
-  const template = useCallMutation<Call & { call: "import-template" }>((file) => saveFile(file.name, file.content));
+  const template = useCallMutation<"import-template">((file) => saveFile(file.name, file.content));
   return (
     <>
-      <div className="sr-actions">
+      <ButtonRow>
         {["products", "shipments"].map((as) => (
           <Button
             key={as}
@@ -38,8 +38,8 @@ function Templates() {
             {t(`import.templates.${as}`)}
           </Button>
         ))}
-      </div>
-      {template.isError && <ErrorBanner error={template.error} />}
+      </ButtonRow>
+      <ErrorBanner error={template.error} />
     </>
   );
 }
@@ -121,7 +121,7 @@ export function ImportPage() {
       {failed && (
         <>
           <ErrorBanner error={failed} />
-          <div className="sr-actions">
+          <ButtonRow>
             {file && WRONG_TYPE_ERRORS.includes(failed.code) && (
               <Button onClick={current.automatic} loading={reading} data-testid="import-automatic">
                 {t("import.automatic")}
@@ -130,10 +130,10 @@ export function ImportPage() {
             <Button variant="default" onClick={reset}>
               {t("import.other")}
             </Button>
-          </div>
+          </ButtonRow>
         </>
       )}
-      {start.isError && <ErrorBanner error={start.error} />}
+      <ErrorBanner error={start.error} />
       {preview && !started && (
         <Preview
           preview={preview}

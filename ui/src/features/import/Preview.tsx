@@ -2,10 +2,9 @@
 // values.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { CorrectedCell, ImportOptions, ImportPreview, Mapping, RowProblem } from "../../api/generated";
-import { Banner } from "../../components/Blocks";
-import { useFormats } from "../../shared/format";
+import { Banner, ButtonRow } from "../../components/Blocks";
+import { useLocale } from "../../shared/format";
 import { MappingGrid } from "./Mapping";
 import { affectedRows, countCorrectedRows, ImportProblems } from "./Problems";
 import { ImportQuestions } from "./Questions";
@@ -18,8 +17,7 @@ const isCoveredByQuestion = (problem: RowProblem) =>
 const uncoveredProblems = (problems: RowProblem[]) => problems.filter((problem) => !isCoveredByQuestion(problem));
 
 function RowCounts(props: { preview: ImportPreview; correctedRows: number }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { report, values } = props.preview;
   const outcome: Array<[string, number]> = values
     ? (["new", "changed", "unchanged", "conflicts"] as const).map((name) => [
@@ -58,8 +56,7 @@ export function Preview(props: {
   onChooseAnotherFile(): void;
   busy: boolean;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { preview, corrections: correctedCells, onChoose } = props;
   const { report, values, questions = [] } = preview;
   const correctCell = (cell: CorrectedCell) =>
@@ -93,7 +90,7 @@ export function Preview(props: {
         onAnswer={(field, format) => onChoose({ formats: { ...props.choices.formats, [field]: format } })}
       />
       <RowCounts preview={preview} correctedRows={correctedRows} />
-      <div className="sr-actions">
+      <ButtonRow>
         <Button
           onClick={() => props.onStart(Math.max(readyCount, report.accepted + correctedRows))}
           disabled={hasOpenQuestions || readyCount + correctedRows === 0}
@@ -106,7 +103,7 @@ export function Preview(props: {
           {t("import.other")}
         </Button>
         {hasOpenQuestions && <span className="sr-warn">{t("import.answer-first")}</span>}
-      </div>
+      </ButtonRow>
       {values && <Conflicts values={values} onChoose={onChoose} />}
       {renderProblems(t("import.to-mend"), hasOpenQuestions ? uncoveredProblems(report.refused) : report.refused)}
       {renderProblems(t("import.to-look"), uncoveredProblems(report.doubtful), true)}

@@ -3,10 +3,9 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { CorrectedCell, ImportPreview, RowProblem } from "../../api/generated";
-import { Section } from "../../components/Blocks";
-import { useFormats } from "../../shared/format";
+import { Section, SoftParagraph } from "../../components/Blocks";
+import { useLocale } from "../../shared/format";
 
 const MAX_LINES = 200;
 /** Codes whose message needs more than the code and the value, so the core supplies it. */
@@ -39,7 +38,7 @@ export function countCorrectedRows(problems: RowProblem[], corrections: Correcte
 
 /** Translates a problem. Falls back to the core's message when the translation needs values that are missing here. */
 function useProblemMessage(): (problem: RowProblem, field: string) => string {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (problem, field) => {
     if (CORE_MESSAGE_CODES.includes(problem.code) && problem.reason) return problem.reason;
     const keys = [`import.reasons.${problem.code.replace(/^import\./, "")}`, `rules.${problem.code}`];
@@ -53,8 +52,7 @@ function useProblemMessage(): (problem: RowProblem, field: string) => string {
 }
 
 function ProblemGroupRow(props: { problem: RowProblem; rows: number; onOpen(): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const reason = useProblemMessage();
   const { problem } = props;
   const field = problem.field ? t(`import.fields.${problem.field}`, problem.field) : "";
@@ -79,8 +77,7 @@ function ProblemRow(props: {
   fields: ImportPreview["fields"];
   onCorrect: ((cell: CorrectedCell) => void) | null;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { problem, onCorrect } = props;
   const reason = useProblemMessage();
   const correctable = onCorrect && props.fields.some(([name]) => name === problem.field);
@@ -130,8 +127,7 @@ export function ImportProblems(props: {
   corrections: CorrectedCell[];
   onCorrect: ((cell: CorrectedCell) => void) | null;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [opened, setOpened] = useState<string[]>([]);
   const ungrouped = (problems: RowProblem[]) => problems.map((problem) => [problem]);
   const isOpen = (group: RowProblem[]) =>
@@ -178,9 +174,9 @@ export function ImportProblems(props: {
         </table>
       </div>
       {lines.length > MAX_LINES && (
-        <p className="sr-soft">
+        <SoftParagraph>
           {t("import.and-more", { count: lines.length - MAX_LINES, total: f.number(lines.length - MAX_LINES) })}
-        </p>
+        </SoftParagraph>
       )}
     </Section>
   );

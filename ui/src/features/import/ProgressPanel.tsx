@@ -2,11 +2,11 @@
 
 import { Button, Progress } from "@mantine/core";
 import { useEffect, useRef } from "react";
-import { useTranslation } from "react-i18next";
 import type { ImportProgress } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { ButtonRow } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
 import { routeUrl } from "../../shared/route";
 import { ImportProblems } from "./Problems";
 
@@ -29,15 +29,14 @@ export function ImportProgressPanel(props: {
   onChooseAnotherFile(): void;
   onDone(last: ImportProgress): void;
 }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const hasEnded = (state: string) => state !== "running";
   const progressQuery = useCall(
     { call: "import-progress", import: props.import },
     { pollMs: 500, pollUntil: (progress) => hasEnded(progress.state), enabled: !hasEnded(props.initialProgress.state) },
   );
   const current = progressQuery.data ?? props.initialProgress;
-  const cancel = useCallMutation<{ call: "import-cancel"; import: string }>(() => progressQuery.refetch());
+  const cancel = useCallMutation<"import-cancel">(() => progressQuery.refetch());
   const { onDone } = props;
   const finished = hasEnded(current.state);
   const [keyPrefix, listPath] = resultListFor(props.importType);
@@ -56,9 +55,9 @@ export function ImportProgressPanel(props: {
         })}
       </p>
       <Progress value={current.of ? (current.done / current.of) * 100 : 0} aria-label={t("import.title")} />
-      {current.error && <ErrorBanner error={current.error} />}
-      {progressQuery.isError && <ErrorBanner error={progressQuery.error} />}
-      <div className="sr-actions">
+      <ErrorBanner error={current.error} />
+      <ErrorBanner error={progressQuery.error} />
+      <ButtonRow>
         {progressQuery.isError && (
           <Button variant="default" onClick={props.onChooseAnotherFile}>
             {t("import.other")}
@@ -79,7 +78,7 @@ export function ImportProgressPanel(props: {
             {t(`${keyPrefix}.title`)}
           </Button>
         )}
-      </div>
+      </ButtonRow>
       {finished && current.report.refused.length > 0 && (
         <ImportProblems
           title={t("import.left")}

@@ -3,7 +3,7 @@
 import { Checkbox, NativeSelect, TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { ImportOptions, ImportReport } from "../../api/generated";
-import { Banner } from "../../components/Blocks";
+import { Banner, ButtonRow } from "../../components/Blocks";
 import type { ImportState } from "../../shared/importStore";
 
 /** Encodings by their Encoding Standard name, with the i18n key of their description. */
@@ -27,7 +27,7 @@ export function ReadOptions(props: { state: ImportState; busy: boolean; onChange
   const row = preview?.header_row ?? choices.header_row;
   if (sheets.length < 2 && encoding === undefined && row === undefined) return null;
   return (
-    <div className="sr-actions" data-testid="import-choices">
+    <ButtonRow data-testid="import-choices">
       {sheets.length > 1 && (
         <NativeSelect
           label={t("import.sheet")}
@@ -73,7 +73,7 @@ export function ReadOptions(props: { state: ImportState; busy: boolean; onChange
           }}
         />
       )}
-    </div>
+    </ButtonRow>
   );
 }
 

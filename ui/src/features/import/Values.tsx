@@ -2,10 +2,9 @@
 
 import { Button, Radio } from "@mantine/core";
 import type { ReactNode } from "react";
-import { useTranslation } from "react-i18next";
 import type { ImportChange, ImportOptions, ImportPreview, ImportRow, ImportValues } from "../../api/generated";
-import { Section } from "../../components/Blocks";
-import { useFormats } from "../../shared/format";
+import { Paragraph, Section, SoftParagraph, TableHead } from "../../components/Blocks";
+import { useLocale } from "../../shared/format";
 import { useFormatValue } from "./useFormatValue";
 
 const EMPTY = "—";
@@ -13,10 +12,9 @@ const MAX_PARTNERS_SHOWN = 500;
 
 /** Shows how many rows of a group are not listed. */
 function OmittedCount(props: { count: number }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   if (props.count <= 0) return null;
-  return <p className="sr-soft">{t("import.and-more", { count: props.count, total: f.number(props.count) })}</p>;
+  return <SoftParagraph>{t("import.and-more", { count: props.count, total: f.number(props.count) })}</SoftParagraph>;
 }
 
 function ValuesGrid(props: {
@@ -32,15 +30,7 @@ function ValuesGrid(props: {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
       <div className="sr-grid-box" tabIndex={0} role="group" aria-label={props.title}>
         <table className="sr-grid sr-grid-values">
-          <thead>
-            <tr>
-              {props.heads.map((head) => (
-                <th key={head} scope="col">
-                  {head}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead columns={props.heads} />
           <tbody>{props.children}</tbody>
         </table>
       </div>
@@ -50,7 +40,7 @@ function ValuesGrid(props: {
 }
 
 export function Conflicts(props: { values: ImportValues; onChoose(choices: ImportOptions): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const formatValue = useFormatValue();
   const rows = props.values.rows.filter((row) => row.changes.some((change) => change.conflict));
   const all = rows.flatMap((row) => row.changes.filter((one) => one.conflict).map((change) => ({ row, change })));
@@ -93,8 +83,7 @@ export function Conflicts(props: { values: ImportValues; onChoose(choices: Impor
 }
 
 function ChangedRows(props: { rows: ImportRow[]; count: number }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const formatValue = useFormatValue();
   const line = (change: ImportChange) =>
     f.pair(
@@ -120,8 +109,7 @@ function ChangedRows(props: { rows: ImportRow[]; count: number }) {
 }
 
 function NewRows(props: { rows: ImportRow[]; count: number; fields: ImportPreview["fields"] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const formatValue = useFormatValue();
   const fields = props.fields.map(([field]) => field).filter((field) => props.rows.some((row) => row.values[field]));
   return (
@@ -144,13 +132,13 @@ function NewRows(props: { rows: ImportRow[]; count: number; fields: ImportPrevie
 }
 
 function NewPartners(props: { partners: NonNullable<ImportValues["partners"]> }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const formatValue = useFormatValue();
   const shown = props.partners.slice(0, MAX_PARTNERS_SHOWN);
   const names = shown.map(([name, country]) => formatValue({ type: "firm", value: { subject: "", name, country } }));
   return (
     <Section title={t("import.partners-title")} id="import-partners">
-      <p className="sr-tight">{names.join(" · ")}</p>
+      <Paragraph>{names.join(" · ")}</Paragraph>
       <OmittedCount count={props.partners.length - shown.length} />
     </Section>
   );
@@ -164,7 +152,7 @@ export function equalRows(values: ImportValues): { shown: string[]; count: numbe
 }
 
 export function ImportValueTables(props: { values: ImportValues; fields: ImportPreview["fields"] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { values } = props;
   const rows = (state: string) => values.rows.filter((row) => row.state === state);
   const unchanged = equalRows(values);
@@ -175,7 +163,7 @@ export function ImportValueTables(props: { values: ImportValues; fields: ImportP
       {values.new > 0 && <NewRows rows={rows("new")} count={values.new} fields={props.fields} />}
       {unchanged.count > 0 && (
         <Section title={t("import.unchanged-title")} id="import-unchanged">
-          <p className="sr-soft">{unchanged.shown.join(", ")}</p>
+          <SoftParagraph>{unchanged.shown.join(", ")}</SoftParagraph>
           <OmittedCount count={unchanged.count - unchanged.shown.length} />
         </Section>
       )}

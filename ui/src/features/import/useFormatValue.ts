@@ -1,12 +1,10 @@
 // Hook that formats a value of the import preview in the user's locale.
 
-import { useTranslation } from "react-i18next";
 import type { ImportValue } from "../../api/generated";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 
 export function useFormatValue(): (value: ImportValue | null | undefined) => string {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const decimal = (text: string) => {
     const [whole = "", fraction = ""] = text.split(".");
     return f.digits({ value: Number(whole + fraction), scale: fraction.length });

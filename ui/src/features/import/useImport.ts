@@ -3,7 +3,7 @@
 import { useEffect, useRef } from "react";
 import { useTranslation } from "react-i18next";
 import { asUserError } from "../../api/errors";
-import type { Call, CorrectedCell, ImportOptions, Mapping } from "../../api/generated";
+import type { CorrectedCell, ImportOptions, Mapping } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { base64Of } from "../../components/FileDrop";
 import { clearImport, type ImportState, useImportState } from "../../shared/importStore";
@@ -14,9 +14,9 @@ let latestRequest = 0;
 function usePreview() {
   const { language } = useTranslation().i18n;
   const [state, change] = useImportState();
-  const previewMutation = useCallMutation<Call & { call: "import-preview" }>();
+  const previewMutation = useCallMutation<"import-preview">();
   // A correction refreshes the values without disabling the button, so that the click which ends the edit counts.
-  const refresh = useCallMutation<Call & { call: "import-preview" }>();
+  const refresh = useCallMutation<"import-preview">();
   const read = async (next: Partial<ImportState>, mapping: Mapping | null, mutation = previewMutation) => {
     const { file, as, choices, corrections, preview } = { ...state, ...next };
     if (!file) return;
@@ -50,7 +50,7 @@ function usePreview() {
 
 export function useImport(as: string | null) {
   const { state, change, read, mapping, refresh, reading } = usePreview();
-  const start = useCallMutation<Call & { call: "import-start" }>();
+  const start = useCallMutation<"import-start">();
   const reset = () => {
     latestRequest++;
     clearImport();

@@ -5,7 +5,7 @@ import { Button, CopyButton } from "@mantine/core";
 import { IconCheck, IconCopy } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { KeysPage } from "../../api/generated";
-import { Banner } from "../../components/Blocks";
+import { Banner, ButtonRow, Paragraph } from "../../components/Blocks";
 import { QrCode } from "../../components/QrCode";
 import { navigate } from "../../shared/route";
 
@@ -15,17 +15,17 @@ export function OwnKeyBanner(props: { page: KeysPage }) {
   if (!ownKey || ownKey.standing === "root" || ownKey.standing === "granted") return null;
   return (
     <Banner tone="late" title={t(`keyring.own-${ownKey.standing}`)} id="own-key">
-      <p className="sr-tight">{t("keyring.own-ways")}</p>
+      <Paragraph>{t("keyring.own-ways")}</Paragraph>
       <div className="sr-own-key">
         <QrCode text={ownKey.key} label={t("keyring.own-qr")} fallback={ownKey.key} />
         <div>
-          <p className="sr-tight">
+          <Paragraph>
             {t("keyring.fingerprint")}: <strong className="sr-mono">{ownKey.fingerprint}</strong>
-          </p>
+          </Paragraph>
           <p className="sr-mono sr-key-text" data-testid="own-key-text">
             {ownKey.key}
           </p>
-          <div className="sr-actions">
+          <ButtonRow>
             <CopyButton value={ownKey.key}>
               {({ copied, copy }) => (
                 <Button
@@ -41,7 +41,7 @@ export function OwnKeyBanner(props: { page: KeysPage }) {
             <Button size="compact-sm" onClick={() => navigate(["keys", "recover"])} data-testid="own-recover">
               {t("keyring.recover")}
             </Button>
-          </div>
+          </ButtonRow>
         </div>
       </div>
     </Banner>

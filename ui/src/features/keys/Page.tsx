@@ -5,10 +5,20 @@ import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { KeyLine, KeysPage as KeysReply } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import {
+  Banner,
+  ButtonRow,
+  Facts,
+  Link,
+  PageHead,
+  PlainList,
+  Section,
+  Soft,
+  SoftParagraph,
+} from "../../components/Blocks";
+import { QueryStatus } from "../../shared/CallStatus";
 import { openForm, openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { navigate, recordUrl, routeUrl, useRoute } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
@@ -28,11 +38,11 @@ function useFormatKinds() {
 }
 
 function KeyActions(props: { line: KeyLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { key, label, holder, kinds, standing } = props.line;
   const grantAgain = () => openPrefilled("parties.mandate-granted", { key, label, holder: holder ?? "clerk", kinds });
   return (
-    <div className="sr-actions">
+    <ButtonRow>
       {standing === "expiring" && (
         <Button size="compact-sm" onClick={() => navigate(["keys", "renew"], { key })} data-testid="key-renew">
           {t("keyring.renew")}
@@ -53,13 +63,12 @@ function KeyActions(props: { line: KeyLine }) {
           {t("keyring.grant-again")}
         </Button>
       )}
-    </div>
+    </ButtonRow>
   );
 }
 
 function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const kinds = useFormatKinds();
   const key = props.line;
   const expiry = key.until && key.standing !== "revoked" ? f.time(key.until) : null;
@@ -69,23 +78,19 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
         <strong>{key.label || t("keyring.former-root")}</strong>
         <StateChip state={key.standing} />
         {props.inUse && <StateChip state="in-use" />}
-        {key.holder && <span className="sr-soft">{t(`values.holder.${key.holder}`)}</span>}
+        {key.holder && <Soft>{t(`values.holder.${key.holder}`)}</Soft>}
       </div>
       <p className="sr-key-scope">
         {key.holder && <span>{kinds(key.kinds)}</span>}
-        {key.since && <span className="sr-soft">{t("keyring.since", { time: f.day(key.since) })}</span>}
-        {expiry && (
-          <span className="sr-soft">
-            {t(key.standing === "expired" ? "keyring.ended" : "keyring.until", { time: expiry })}
-          </span>
-        )}
+        {key.since && <Soft>{t("keyring.since", { time: f.day(key.since) })}</Soft>}
+        {expiry && <Soft>{t(key.standing === "expired" ? "keyring.ended" : "keyring.until", { time: expiry })}</Soft>}
         {key.revoked_height !== null && (
-          <span className="sr-soft">
+          <Soft>
             {t("keyring.revoked", {
               time: key.revoked ? f.time(key.revoked) : "",
               height: f.number(key.revoked_height),
             })}
-          </span>
+          </Soft>
         )}
       </p>
       {key.suspected_since && (
@@ -105,7 +110,7 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
 }
 
 function KeyList(props: { page: KeysReply; mayGrant: boolean }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { page } = props;
   return (
     <Section
@@ -130,8 +135,7 @@ function KeyList(props: { page: KeysReply; mayGrant: boolean }) {
 }
 
 function ExpiryWarnings(props: { keys: KeyLine[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const expiring = props.keys.filter((key) => key.standing === "expiring");
   return (
     <>
@@ -150,27 +154,23 @@ function ExpiryWarnings(props: { keys: KeyLine[] }) {
 }
 
 function PendingKeyRecords(props: { page: KeysReply }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   if (props.page.pending.length === 0) return null;
   return (
     <Section title={t("keyring.pending")} id="keys-pending">
-      <ul className="sr-plain">
+      <PlainList>
         {props.page.pending.map((one) => (
           <li key={one.record}>
-            <a className="sr-link" href={recordUrl(one.record)}>
-              {t(`kinds.${one.kind}`, one.kind)}
-            </a>{" "}
-            <StateChip state="signed" />
+            <Link href={recordUrl(one.record)}>{t(`kinds.${one.kind}`, one.kind)}</Link> <StateChip state="signed" />
           </li>
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 function KeysOverview() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const keys = useCall(
     { call: "keys" },
@@ -181,8 +181,7 @@ function KeysOverview() {
   return (
     <div className="sr-page sr-page-narrow" data-testid="keys-page">
       <PageHead title={t("keyring.title")} subtitle={f.local(session.party_view?.profile.name)} />
-      {keys.isError && <ErrorBanner error={keys.error} onRetry={() => keys.refetch()} />}
-      {keys.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      <QueryStatus query={keys} />
       {page && (
         <>
           <ExpiryWarnings keys={page.keys} />
@@ -202,11 +201,11 @@ function KeysOverview() {
                 ],
               ]}
             />
-            <p className="sr-soft">{t("keyring.party-why")}</p>
+            <SoftParagraph>{t("keyring.party-why")}</SoftParagraph>
             {!session.sample && !isRoot && (
-              <a className="sr-link" href={routeUrl(["keys", "recover"])} data-testid="recover-open">
+              <Link href={routeUrl(["keys", "recover"])} data-testid="recover-open">
                 {t("keyring.recover")}
-              </a>
+              </Link>
             )}
           </Section>
         </>

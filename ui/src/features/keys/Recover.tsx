@@ -8,8 +8,8 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, PageHead } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { Banner, PageHead, QuietButton } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
@@ -43,13 +43,7 @@ function useRecovery() {
     since: {},
   });
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<{
-    call: "recover";
-    words: string;
-    reason: string;
-    suspected_since: string | null;
-    passphrase: string | null;
-  }>(() => client.invalidateQueries({ queryKey: ["session"] }));
+  const mutation = useCallMutation<"recover">(() => client.invalidateQueries({ queryKey: ["session"] }));
   const assembled = assemble(SUSPECTED_SINCE_FIELDS, formInput.since);
   const change = (next: Partial<RecoveryInput>) => {
     setFormInput({ ...formInput, ...next });
@@ -141,9 +135,7 @@ function RecoverForm(props: { recovery: Recovery }) {
         <Button type="submit" loading={mutation.isPending} data-testid="recover-review">
           {t("forms.review")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={() => navigate(["keys"])}>
-          {t("common.back")}
-        </Button>
+        <QuietButton onClick={() => navigate(["keys"])}>{t("common.back")}</QuietButton>
       </div>
     </form>
   );

@@ -5,12 +5,12 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
-import type { KeysPage, KitLine, UserError } from "../../api/generated";
+import type { KeysPage, KitLine } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, Facts, Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { Banner, Facts, Paragraph, Section } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { RecoveryPhraseInput } from "./RecoveryPhraseInput";
 
@@ -25,7 +25,7 @@ function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreate
   const { t, i18n } = useTranslation();
   const invalidate = useInvalidateKeys();
   const [folder, setFolder] = useState(props.folder);
-  const mutation = useCallMutation<{ call: "kit-make"; to: string | null; language: string }>(() => {
+  const mutation = useCallMutation<"kit-make">(() => {
     invalidate();
     props.onCreated();
   });
@@ -52,11 +52,11 @@ function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreate
 
 /** Tests a kit by having its recovery phrase typed back. The input is cleared only once it is correct. */
 function TestKitForm(props: { kit: KitLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const invalidate = useInvalidateKeys();
   const [phrase, setPhrase] = useState("");
   const [passed, setPassed] = useState(false);
-  const mutation = useCallMutation<{ call: "kit-try"; words: string }>(() => {
+  const mutation = useCallMutation<"kit-try">(() => {
     setPhrase("");
     setPassed(true);
     invalidate();
@@ -91,14 +91,14 @@ function TestKitForm(props: { kit: KitLine }) {
 
 /** Warns that the kit's file is still on disk: anyone who copies it can take over the company's identity. */
 function KitFileWarning(props: { kit: KitLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const invalidate = useInvalidateKeys();
-  const mutation = useCallMutation<{ call: "kit-forget" }>(invalidate);
+  const mutation = useCallMutation<"kit-forget">(invalidate);
   const { file, tried } = props.kit;
   if (!file) return null;
   return (
     <Banner tone={tried ? "refused" : "signed"} title={t("keyring.kit-file", { path: file })} id="kit-file">
-      <p className="sr-tight">{t(tried ? "keyring.kit-file-delete" : "keyring.kit-file-print")}</p>
+      <Paragraph>{t(tried ? "keyring.kit-file-delete" : "keyring.kit-file-print")}</Paragraph>
       <Button
         size="compact-sm"
         variant="default"
@@ -108,15 +108,14 @@ function KitFileWarning(props: { kit: KitLine }) {
       >
         {t("keyring.kit-forget")}
       </Button>
-      {mutation.isError && <ErrorBanner error={mutation.error as UserError} />}
+      <ErrorBanner error={mutation.error} />
     </Banner>
   );
 }
 
 /** The kit registered on the ledger. */
 function RegisteredKit(props: { kit: KitLine; canManage: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { kit } = props;
   const [testing, setTesting] = useState(!kit.tried);
   return (
@@ -154,7 +153,7 @@ function RegisteredKit(props: { kit: KitLine; canManage: boolean }) {
 
 /** A kit that is created but not yet registered: print, test, register. */
 function UnregisteredKit(props: { kit: KitLine; isPending: boolean }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { kit } = props;
   return (
     <div className="sr-kit-new" data-testid="kit-new">
@@ -185,7 +184,7 @@ function UnregisteredKit(props: { kit: KitLine; isPending: boolean }) {
 }
 
 export function RecoveryKit(props: { page: KeysPage; canManage: boolean }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { page, canManage } = props;
   const [creating, setCreating] = useState(false);
   const isPending = page.pending.some((one) => one.key === page.new_kit?.key);

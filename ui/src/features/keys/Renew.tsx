@@ -3,10 +3,10 @@
 import { Button } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { KeyLine, Payload } from "../../api/generated";
+import type { KeyLine } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { LoadingSkeleton, PageHead } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { PageHead, QuietButton } from "../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
@@ -21,7 +21,7 @@ function RenewForm(props: { line: KeyLine }) {
   const { key, label, holder, kinds } = props.line;
   const [values, setValues] = useState<FormValues>({});
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<{ call: "review"; payloads: Payload[] }>();
+  const mutation = useCallMutation<"review">();
   const assembled = assemble(EXPIRY_FIELDS, values);
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -45,7 +45,7 @@ function RenewForm(props: { line: KeyLine }) {
   return (
     <form onSubmit={submit} data-testid="renew">
       <PageHead title={t("keyring.renew-title", { label })} subtitle={t("keyring.renew-why")} />
-      {mutation.isError && <ErrorBanner error={mutation.error} />}
+      <ErrorBanner error={mutation.error} />
       <div className="sr-recover">
         <Fields
           kind="parties.mandate-granted"
@@ -61,9 +61,7 @@ function RenewForm(props: { line: KeyLine }) {
         <Button type="submit" loading={mutation.isPending} data-testid="renew-review">
           {t("forms.review")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={() => navigate(["keys"])}>
-          {t("common.back")}
-        </Button>
+        <QuietButton onClick={() => navigate(["keys"])}>{t("common.back")}</QuietButton>
       </div>
     </form>
   );
@@ -75,8 +73,7 @@ export function RenewPage(props: { publicKey: string }) {
   const found = keys.data?.keys.find((key) => key.key === props.publicKey && key.holder !== null);
   return (
     <div className="sr-page sr-page-narrow">
-      {keys.isError && <ErrorBanner error={keys.error} onRetry={() => keys.refetch()} />}
-      {keys.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      <QueryStatus query={keys} />
       {found && <RenewForm line={found} />}
       {keys.data && !found && <p>{t("keyring.none")}</p>}
     </div>

@@ -1,20 +1,18 @@
 // Shows the current root key and, while this installation holds it, offers to rotate it.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { KeysPage } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Facts, Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { Facts, Section, Soft } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { useSession } from "../../shared/session";
 
 export function RootKeySection(props: { page: KeysPage; canManage: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
-  const generateKey = useCallMutation<{ call: "next-root" }>((generated) =>
+  const generateKey = useCallMutation<"next-root">((generated) =>
     openPrefilled("parties.root-replaced", { key: generated.key }),
   );
   const { root } = props.page;
@@ -52,10 +50,10 @@ export function RootKeySection(props: { page: KeysPage; canManage: boolean }) {
           >
             {t("actions.parties.root-replaced")}
           </Button>
-          <span className="sr-soft">{t("keyring.replace-why")}</span>
+          <Soft>{t("keyring.replace-why")}</Soft>
         </div>
       )}
-      {generateKey.isError && <ErrorBanner error={generateKey.error} />}
+      <ErrorBanner error={generateKey.error} />
     </Section>
   );
 }

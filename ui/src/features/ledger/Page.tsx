@@ -2,14 +2,13 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { BlockRow, LocalText, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { Empty, Link, PageHead, PlainList, Section, Soft } from "../../components/Blocks";
 import { type Column, Table } from "../../components/Table";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../shared/CallStatus";
 import { parseInstant } from "../../shared/form/assemble";
-import { type Formats, shortId, useFormats } from "../../shared/format";
+import { type Formats, shortId, useLocale } from "../../shared/format";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { navigate, recordUrl, replaceRoute, useRoute } from "../../shared/route";
 import { RecordStateChip } from "../../shared/State";
@@ -18,8 +17,7 @@ import { utcOffset } from "../../shared/zones";
 const PAGE_SIZE = 50;
 
 function useBlockColumns(): Column<BlockRow>[] {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return [
     {
       key: "height",
@@ -57,12 +55,11 @@ function useBlockColumns(): Column<BlockRow>[] {
 }
 
 function BlockTable(props: { selected: number | null; onSelect(height: number): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const columns = useBlockColumns();
   const [below, setBelow] = useState<number | null>(null);
   const blocks = useCall({ call: "blocks", below, limit: 200 }, { keepPrevious: true });
-  if (blocks.isError) return <ErrorBanner error={blocks.error} onRetry={() => blocks.refetch()} />;
-  if (!blocks.data) return <LoadingSkeleton label={t("common.loading")} />;
+  if (!blocks.isSuccess) return <QueryStatus query={blocks} />;
   const rows = blocks.data.blocks;
   if (!rows.length) return <Empty>{t("ledger.no-blocks")}</Empty>;
   const lowest = rows[rows.length - 1]?.height ?? 1;
@@ -119,15 +116,12 @@ function summariseReferences(entry: TimelineEntry, f: Formats): string {
 }
 
 function RecordLine(props: { entry: TimelineEntry }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { entry } = props;
   return (
     <li className="sr-record-line" data-testid={`record-${entry.id}`}>
       <span>
-        <a className="sr-link" href={recordUrl(entry.id)}>
-          {t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)}
-        </a>{" "}
+        <Link href={recordUrl(entry.id)}>{t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)}</Link>{" "}
         <span className="sr-soft sr-unbroken">{summariseReferences(entry, f)}</span>
       </span>
       <span>{f.local(entry.party_name)}</span>
@@ -144,8 +138,7 @@ const parseLocalTime = (text: string): string | null =>
   text.trim() ? parseInstant(text, utcOffset(new Date())) : null;
 
 function Pager(props: { offset: number; total: number; set(offset: number): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { offset, total, set } = props;
   const last = Math.min(total, offset + PAGE_SIZE);
   return (
@@ -153,9 +146,7 @@ function Pager(props: { offset: number; total: number; set(offset: number): void
       <Button size="xs" variant="default" disabled={offset === 0} onClick={() => set(Math.max(0, offset - PAGE_SIZE))}>
         {t("ledger.newer-page")}
       </Button>
-      <span className="sr-soft">
-        {t("ledger.range", { first: f.number(offset + 1), last: f.number(last), total: f.number(total) })}
-      </span>
+      <Soft>{t("ledger.range", { first: f.number(offset + 1), last: f.number(last), total: f.number(total) })}</Soft>
       <Button size="xs" variant="default" disabled={last >= total} onClick={() => set(offset + PAGE_SIZE)}>
         {t("ledger.older")}
       </Button>
@@ -171,7 +162,7 @@ const UNBOUNDED_RANGE: TimeRange = { from: "", to: "" };
 
 /** Inputs for the start (inclusive) and end (exclusive) of the time filter, in the local time zone. */
 function RangeFields(props: { range: TimeRange; set(range: TimeRange): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { range, set } = props;
   const [from, to] = [parseLocalTime(range.from), parseLocalTime(range.to)];
   const reversed = from !== null && to !== null && to <= from;
@@ -211,8 +202,7 @@ function RangeFields(props: { range: TimeRange; set(range: TimeRange): void }) {
 }
 
 function RecordList(props: { height: number | null; onShowAll(): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [range, setRange] = useState(UNBOUNDED_RANGE);
   const [offset, setOffset] = useState(0);
   const request = {
@@ -245,21 +235,21 @@ function RecordList(props: { height: number | null; onShowAll(): void }) {
       }
     >
       <RangeFields range={range} set={change} />
-      {records.isError && <ErrorBanner error={records.error} />}
-      {records.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      <ErrorBanner error={records.error} />
+      {records.isPending && <LoadingSkeleton />}
       {records.data && total === 0 && <Empty>{t("ledger.no-records")}</Empty>}
-      <ul className="sr-plain" data-testid="records">
+      <PlainList data-testid="records">
         {records.data?.records.map((entry) => (
           <RecordLine key={entry.id} entry={entry} />
         ))}
-      </ul>
+      </PlainList>
       {total > PAGE_SIZE && <Pager offset={offset} total={total} set={setOffset} />}
     </Section>
   );
 }
 
 export function LedgerPage() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const route = useRoute();
   const [explain, setExplain] = useState(false);
   const height = Number(route.query.get("block")) || null;

@@ -1,6 +1,5 @@
 // Shows a record's effects across all systems, as a graph and as text per subject, with the records that respond to it.
 
-import { useTranslation } from "react-i18next";
 import type {
   LocalText,
   Quantity,
@@ -11,9 +10,9 @@ import type {
   TimelineEntry,
 } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Section } from "../../components/Blocks";
+import { Hint, Link, Section, Soft, SoftParagraph } from "../../components/Blocks";
 import { type FlowEdge, FlowGraph, type FlowNode } from "../../components/FlowGraph";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { kindOf } from "../../shared/payload";
 import { SubjectLink } from "../../shared/RecordBody";
 import { navigate, recordUrl } from "../../shared/route";
@@ -41,8 +40,7 @@ const arrivalPlace = (moved: SubjectEffect): LocalText | undefined =>
 
 /** Formats the old or new value of a change. An absent value gives an empty string. */
 function useFormatChange(): (effects: SubjectEffect, what: string, value: unknown) => string {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return (moved, what, value) => {
     const { row } = moved;
     if (value === null || value === undefined || value === "") return "";
@@ -63,8 +61,7 @@ function useFormatChange(): (effects: SubjectEffect, what: string, value: unknow
 
 /** Describes the effect on a subject. With `brief`, gives only the first new value. */
 function useDescribeEffect(): (moved: SubjectEffect, brief?: boolean) => string {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const formatChange = useFormatChange();
   return (moved, brief) => {
     const reported = REPORTED_FIELDS.map((what) => moved.changes.find((change) => change.what === what));
@@ -100,8 +97,7 @@ function useDescribeEffect(): (moved: SubjectEffect, brief?: boolean) => string 
 
 /** Builds the graph of the record, the subjects it affected and the records that respond to it. */
 function useEffectsGraph(entry: TimelineEntry, effects: RecordEffects): { nodes: FlowNode[]; edges: FlowEdge[] } {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const describe = useDescribeEffect();
   const record = (one: TimelineEntry, step: number): FlowNode => ({
     id: one.id,
@@ -156,13 +152,13 @@ function responseEffects(effects: SubjectEffect[]): SubjectEffect[] {
 }
 
 function EffectList(props: { effects: SubjectEffect[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const describe = useDescribeEffect();
   return (
     <ul className="sr-plain sr-effects">
       {props.effects.map((moved) => (
         <li key={moved.row.subject} data-testid={`moved-${moved.row.type}`} data-took={moved.took}>
-          <span className="sr-soft">{t(`types.${moved.row.type}`, moved.row.type)}</span>
+          <Soft>{t(`types.${moved.row.type}`, moved.row.type)}</Soft>
           <span>
             <SubjectLink id={moved.row.subject} names={{ [moved.row.subject]: moved.row }} />
           </span>
@@ -175,18 +171,15 @@ function EffectList(props: { effects: SubjectEffect[] }) {
 
 /** The responses to a record, recursively. */
 function Responses(props: { recordId: string; responses: ResponseRecord[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const responses = props.responses.filter((one) => one.answers === props.recordId);
   if (!responses.length) return null;
   return (
     <ul className="sr-answers">
       {responses.map(({ record, moved }) => (
         <li key={record.id} data-testid="answer">
-          <a className="sr-link" href={recordUrl(record.id)}>
-            {t(`kinds.${kindOf(record.payload)}`)}
-          </a>{" "}
-          <span className="sr-soft">{`${f.local(record.party_name)} · ${f.zoned(record.claimed)}`}</span>
+          <Link href={recordUrl(record.id)}>{t(`kinds.${kindOf(record.payload)}`)}</Link>{" "}
+          <Soft>{`${f.local(record.party_name)} · ${f.zoned(record.claimed)}`}</Soft>
           <EffectList effects={responseEffects(moved)} />
           <Responses recordId={record.id} responses={props.responses} />
         </li>
@@ -196,25 +189,25 @@ function Responses(props: { recordId: string; responses: ResponseRecord[] }) {
 }
 
 export function RecordEffectsSection(props: { entry: TimelineEntry }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { entry } = props;
   const query = useCall({ call: "consequences", record: entry.id }, { enabled: entry.height !== null });
   if (!query.data?.moved.length) return null;
   const moved = sortEffects(query.data.moved);
   return (
     <Section title={t("moved.title")} id="moved">
-      <p className="sr-soft sr-tight">{t("moved.why")}</p>
+      <Hint>{t("moved.why")}</Hint>
       <EffectsGraph entry={entry} effects={{ ...query.data, moved: graphEffects(moved) }} />
       <EffectList effects={moved} />
       {query.data.followed.length > 0 && <h3 className="sr-h3">{t("moved.answers")}</h3>}
       <Responses recordId={entry.id} responses={query.data.followed} />
-      {query.data.cut && <p className="sr-soft">{t("moved.cut")}</p>}
+      {query.data.cut && <SoftParagraph>{t("moved.cut")}</SoftParagraph>}
     </Section>
   );
 }
 
 function EffectsGraph(props: { entry: TimelineEntry; effects: RecordEffects }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { nodes, edges } = useEffectsGraph(props.entry, props.effects);
   const isRecord = (id: string) => !id.includes(":");
   return (

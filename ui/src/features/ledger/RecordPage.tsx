@@ -2,14 +2,13 @@
 
 import { IconCheck, IconX } from "@tabler/icons-react";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { ProofStep, RecordDetail, Row, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { Facts, Link, PageHead, Section, SoftParagraph, StateRow, UnfoldButton } from "../../components/Blocks";
 import { ExportMenu } from "../../shared/Actions";
+import { QueryStatus } from "../../shared/CallStatus";
 import { DocumentList } from "../../shared/Documents";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { PrivateFields } from "../../shared/PrivateFields";
 import { bodyOf, kindOf } from "../../shared/payload";
 import { RecordBody, SubjectLink, type SubjectNames } from "../../shared/RecordBody";
@@ -20,8 +19,7 @@ import { awaitsConfirmation, ClockGap } from "../../shared/Timeline";
 import { RecordEffectsSection } from "./RecordEffects";
 
 function ProofStepItem(props: { step: ProofStep }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
   const { step } = props;
   const values = f.values(step);
@@ -40,8 +38,7 @@ function ProofStepItem(props: { step: ProofStep }) {
 }
 
 function RecordFacts(props: { entry: TimelineEntry; subjects: Row[]; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { entry, subjects, names } = props;
   return (
     <Facts
@@ -64,9 +61,7 @@ function RecordFacts(props: { entry: TimelineEntry; subjects: Row[]; names: Subj
         [
           t("ledger.block"),
           entry.height !== null && (
-            <a className="sr-link" href={routeUrl(["ledger"], { block: String(entry.height) })}>
-              {f.number(entry.height)}
-            </a>
+            <Link href={routeUrl(["ledger"], { block: String(entry.height) })}>{f.number(entry.height)}</Link>
           ),
         ],
         [
@@ -86,7 +81,7 @@ function RecordFacts(props: { entry: TimelineEntry; subjects: Row[]; names: Subj
 
 /** The documents the record references. For undisclosed ones, shows only that they exist. */
 function RecordDocuments(props: { record: RecordDetail }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { documents, text } = props.record;
   if (!documents.length && !text.includes('"name":"document.')) return null;
   return (
@@ -94,15 +89,14 @@ function RecordDocuments(props: { record: RecordDetail }) {
       {documents.length > 0 ? (
         <DocumentList documents={documents} />
       ) : (
-        <p className="sr-soft">{t("documents.names")}</p>
+        <SoftParagraph>{t("documents.names")}</SoftParagraph>
       )}
     </Section>
   );
 }
 
 function RecordContent(props: { record: RecordDetail }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [raw, setRaw] = useState(false);
   const { entry, subjects, proof, text } = props.record;
   const names = Object.fromEntries(subjects.map((row) => [row.subject, row]));
@@ -112,17 +106,13 @@ function RecordContent(props: { record: RecordDetail }) {
       <PageHead title={t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)} subtitle={f.local(entry.party_name)}>
         <ExportMenu record={entry.id} type="record" migrated={isOwn && "brought" in bodyOf(entry.payload)} />
       </PageHead>
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <RecordStateChip entry={entry} />
         {entry.suspected && <StateChip state="suspected" title={t("records.suspected")} />}
         {entry.sources > 1 && <SourceCount count={entry.sources} />}
         {awaitsConfirmation(entry) && <StateChip state="single-sourced" title={t("records.sources-one")} />}
-        {entry.corrected_by && (
-          <a className="sr-link" href={recordUrl(entry.corrected_by)}>
-            {t("records.corrected")}
-          </a>
-        )}
-      </div>
+        {entry.corrected_by && <Link href={recordUrl(entry.corrected_by)}>{t("records.corrected")}</Link>}
+      </StateRow>
       <RecordFacts entry={entry} subjects={subjects} names={names} />
       <Section title={t("records.says")}>
         <RecordBody payload={entry.payload} names={names} />
@@ -131,7 +121,7 @@ function RecordContent(props: { record: RecordDetail }) {
       <RecordDocuments record={props.record} />
       <RecordEffectsSection entry={entry} />
       <Section title={t("proof.title")} id="proof">
-        {proof.length === 0 && <p className="sr-soft">{t("proof.none")}</p>}
+        {proof.length === 0 && <SoftParagraph>{t("proof.none")}</SoftParagraph>}
         <ul className="sr-checks">
           {proof.map((step) => (
             <ProofStepItem key={step.code} step={step} />
@@ -141,9 +131,9 @@ function RecordContent(props: { record: RecordDetail }) {
       </Section>
       <Section title={t("records.raw")}>
         <p className="sr-mono">{entry.id}</p>
-        <button type="button" className="sr-unfold" aria-expanded={raw} onClick={() => setRaw(!raw)}>
+        <UnfoldButton aria-expanded={raw} onClick={() => setRaw(!raw)}>
           {t("review.bytes")}
-        </button>
+        </UnfoldButton>
         {raw && <pre className="sr-raw">{text}</pre>}
       </Section>
     </>
@@ -151,12 +141,10 @@ function RecordContent(props: { record: RecordDetail }) {
 }
 
 export function RecordPage(props: { id: string }) {
-  const { t } = useTranslation();
   const record = useCall({ call: "record", id: props.id });
   return (
     <div className="sr-page sr-page-narrow" data-testid="record-page">
-      {record.isError && <ErrorBanner error={record.error} onRetry={() => record.refetch()} />}
-      {record.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      <QueryStatus query={record} />
       {record.data && <RecordContent record={record.data} />}
     </div>
   );

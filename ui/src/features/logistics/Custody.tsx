@@ -2,17 +2,16 @@
 // yet to sign.
 
 import { IconChevronRight } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { PartyRef, ShipmentView } from "../../api/generated";
+import { Link } from "../../components/Blocks";
 import { Seal } from "../../components/Chip";
-import { idOf, nameOf, useFormats } from "../../shared/format";
+import { idOf, nameOf, useLocale } from "../../shared/format";
 import type { SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
 import { SourceCount } from "../../shared/State";
 
 export function CustodyChain(props: { view: ShipmentView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { view, names } = props;
   const name = (who: PartyRef) => nameOf(idOf(who), names, f.language);
   return (
@@ -40,9 +39,7 @@ export function CustodyChain(props: { view: ShipmentView; names: SubjectNames })
               {link.remark && ` · ${link.remark}`}
             </span>
             {link.from && <SourceCount count={link.single_sourced ? 1 : 2} />}
-            <a className="sr-link" href={recordUrl(link.record)}>
-              {t("records.see-proof")}
-            </a>
+            <Link href={recordUrl(link.record)}>{t("records.see-proof")}</Link>
           </span>
         </li>
       ))}

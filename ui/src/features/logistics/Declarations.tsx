@@ -1,37 +1,35 @@
 // Lists a shipment's customs declarations, with a button to file one.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { ShipmentView } from "../../api/generated";
-import { Section } from "../../components/Blocks";
-import { idOf, useFormats } from "../../shared/format";
+import { PlainList, Section, Soft } from "../../components/Blocks";
+import { idOf, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { navigate } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 import { useSession } from "../../shared/session";
 
 export function ShipmentDeclarations(props: { view: ShipmentView; names: SubjectNames }) {
-  const { t } = useTranslation();
+  const { t, f } = useLocale();
   const { party, locked } = useSession();
-  const f = useFormats();
   const { view, names } = props;
   // The planner, shipper, consignee and current holder may declare the goods.
   const canDeclare = [view.owner, ...[view.consignor, view.consignee, view.holder].map(idOf)].includes(party ?? "");
   if (!view.filings.length && !canDeclare) return null;
   return (
     <Section title={t("nav.customs")} id="declared">
-      <ul className="sr-plain">
+      <PlainList>
         {view.filings.map(({ filing }) => {
           const row = names[filing];
           return (
             <li key={filing} className="sr-line">
               <SubjectLink id={filing} names={names} />
               {row && <RowStates row={row} brief />}
-              {row && <span className="sr-soft">{f.local(row.owner)}</span>}
+              {row && <Soft>{f.local(row.owner)}</Soft>}
             </li>
           );
         })}
-      </ul>
+      </PlainList>
       {canDeclare && !locked && (
         <Button
           size="sm"

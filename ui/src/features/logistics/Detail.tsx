@@ -1,10 +1,9 @@
 // The detail view of a shipment: planned and actual route, map, custody, contents and exceptions.
 
-import { useTranslation } from "react-i18next";
 import type { ExceptionView, MovementView, Place, Row, ShipmentView, TimelineEntry } from "../../api/generated";
-import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
+import { Banner, DetailTop, Facts, Link, PageHead, Paragraph, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { idOf, useFormats } from "../../shared/format";
+import { idOf, joinParts, useLocale } from "../../shared/format";
 import { useZone } from "../../shared/LocalTime";
 import { bodyOf } from "../../shared/payload";
 import { RecallBanners } from "../../shared/Recalls";
@@ -14,7 +13,7 @@ import { RowStates, StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { shipmentField } from "../../shared/shipmentFields";
 import { samePlace } from "../../shared/stops";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { asDateOnly } from "../../shared/zones";
 import { CustodyChain } from "./Custody";
 import { ShipmentDeclarations } from "./Declarations";
@@ -22,18 +21,15 @@ import { PackageList } from "./Packages";
 import { RouteMap, RouteStrip } from "./Route";
 
 function ExceptionBanner({ exception, place }: { exception: ExceptionView; place: Place | undefined }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const zone = useZone(place);
   const marks = exception.packages.length > 0 && t("shipments.marked", { marks: exception.packages.join(", ") });
   return (
     <Banner tone="late" id="exception-banner" title={t(`values.code.${exception.code}`)}>
       {exception.note}
       <div>
-        {[marks, place && f.town(place), f.when(exception.at, zone)].filter(Boolean).join(" · ")}{" "}
-        <a className="sr-link" href={recordUrl(exception.record)}>
-          {t("records.see-proof")}
-        </a>
+        {joinParts(marks, place && f.town(place), f.when(exception.at, zone))}{" "}
+        <Link href={recordUrl(exception.record)}>{t("records.see-proof")}</Link>
       </div>
     </Banner>
   );
@@ -43,8 +39,7 @@ function ExceptionBanner({ exception, place }: { exception: ExceptionView; place
 const HOUR_MS = 3_600_000;
 
 function DeliverySummary(props: { move: MovementView; due: string | null }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { move, due } = props;
   const hours = due === null ? null : (new Date(due).getTime() - new Date(move.at.time).getTime()) / HOUR_MS;
   const zone = useZone(move.place);
@@ -54,25 +49,22 @@ function DeliverySummary(props: { move: MovementView; due: string | null }) {
   const [unit, count] = hoursOff < 24 ? ["hours", hoursOff] : ["days", Math.floor(hoursOff / 24)];
   const punctuality = hoursOff === 0 ? t("shipments.on-time") : t(`shipments.${direction}-${unit}`, { count });
   return (
-    <p className="sr-tight" data-testid="delivered-line">
+    <Paragraph data-testid="delivered-line">
       <strong>{t("shipments.delivered", { when: f.when(move.at, zone), place: f.town(move.place) })}</strong>
       {hours !== null && ` · ${punctuality}`}
-    </p>
+    </Paragraph>
   );
 }
 
 /** Exceptions still unresolved at delivery, shown as notes rather than warnings. */
 function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return (
     <>
       {props.exceptions.map((one) => (
         <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
           {t("shipments.unresolved", { what: t(`values.code.${one.code}`) })} · {f.when(one.at)}{" "}
-          <a className="sr-link" href={recordUrl(one.record)}>
-            {t("records.see-proof")}
-          </a>
+          <Link href={recordUrl(one.record)}>{t("records.see-proof")}</Link>
         </p>
       ))}
     </>
@@ -83,8 +75,7 @@ function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
  * Shows shortages and exceptions. A delay or hold ends with delivery; problems with the goods remain until resolved.
  */
 function ShipmentProblems(props: { view: ShipmentView; row: Row; timeline: TimelineEntry[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { view, row } = props;
   const endedByDelivery = (one: ExceptionView) =>
     view.stage === "delivered" && (one.code === "delay" || one.code === "held");
@@ -110,8 +101,7 @@ function ShipmentProblems(props: { view: ShipmentView; row: Row; timeline: Timel
 }
 
 function ShipmentFacts(props: { view: ShipmentView; names: SubjectNames; timeline: TimelineEntry[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { view, names } = props;
   const { plan } = view;
   const cargo = plan?.cargo;
@@ -172,8 +162,7 @@ function secondaryActions(view: ShipmentView): string[] {
 }
 
 export function ShipmentDetail(props: DetailProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail } = props;
   const { view, names, row } = detail;
   if (view.type !== "shipment") return null;
@@ -189,22 +178,22 @@ export function ShipmentDetail(props: DetailProps) {
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead title={title} subtitle={`${t("types.shipment")} ${row.number}`} />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <RowStates row={{ ...row, status: view.stage, recalled }} place={currentPlace} />
         {view.filings.some((filing) => filing.held) && <StateChip state="held" subjectType="shipment" />}
-      </div>
+      </StateRow>
       <Actions
         detail={detail}
         next={suggestedAction(view)}
         later={secondaryActions(view)}
         pdfs={view.packages.length > 0 ? ["packing-list"] : []}
       />
-      <div className="sr-detail-top">
+      <DetailTop>
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
-      </div>
+      </DetailTop>
       <Section title={t("shipments.route")} id="route">
         <RouteStrip view={view} />
         <RouteMap view={view} />
@@ -218,9 +207,9 @@ export function ShipmentDetail(props: DetailProps) {
           id="packages"
           actions={
             view.packages.length > 0 && (
-              <a className="sr-link" href={routeUrl(["scan"], { shipment: view.subject })} data-testid="count-packages">
+              <Link href={routeUrl(["scan"], { shipment: view.subject })} data-testid="count-packages">
                 {t("shipments.scan")}
-              </a>
+              </Link>
             )
           }
         >
@@ -228,9 +217,7 @@ export function ShipmentDetail(props: DetailProps) {
         </Section>
       )}
       <ShipmentDeclarations view={view} names={names} />
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={names} awaited={awaited} />
-      </Section>
+      <TimelineSection detail={detail} awaited={awaited} />
     </div>
   );
 }

@@ -1,9 +1,9 @@
 // Lists the contents of each package, grouped by product name, with lot and serial numbers.
 
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { Content, Package } from "../../api/generated";
-import { nameOf, shortId, useFormats } from "../../shared/format";
+import { PlainList, SoftParagraph, UnfoldButton } from "../../components/Blocks";
+import { nameOf, shortId, useLocale } from "../../shared/format";
 import type { SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
 
@@ -26,8 +26,7 @@ export function groupContents(contents: Content[], nameFor: (subject: string) =>
 }
 
 function ContentGroupView(props: { group: ContentGroup; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [expanded, setExpanded] = useState(false);
   const { name, contents } = props.group;
   const lots = contents.filter((c) => !c.subject.startsWith("item:"));
@@ -57,9 +56,9 @@ function ContentGroupView(props: { group: ContentGroup; names: SubjectNames }) {
           <span className="sr-goods-pieces">
             {shown.map(link)}
             {shown.length < pieces.length && (
-              <button type="button" className="sr-unfold" aria-expanded={false} onClick={() => setExpanded(true)}>
+              <UnfoldButton aria-expanded={false} onClick={() => setExpanded(true)}>
                 {t("shipments.more-pieces", { count: pieces.length - shown.length })}
-              </button>
+              </UnfoldButton>
             )}
           </span>
         </div>
@@ -69,11 +68,10 @@ function ContentGroupView(props: { group: ContentGroup; names: SubjectNames }) {
 }
 
 export function PackageList(props: { packages: Package[]; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
-  if (!props.packages.length) return <p className="sr-soft">{t("shipments.no-packages")}</p>;
+  const { t, f } = useLocale();
+  if (!props.packages.length) return <SoftParagraph>{t("shipments.no-packages")}</SoftParagraph>;
   return (
-    <ul className="sr-plain" data-testid="package-list">
+    <PlainList data-testid="package-list">
       {props.packages.map((one) => (
         <li key={one.mark} className="sr-package">
           <div>
@@ -90,6 +88,6 @@ export function PackageList(props: { packages: Package[]; names: SubjectNames })
           </div>
         </li>
       ))}
-    </ul>
+    </PlainList>
   );
 }

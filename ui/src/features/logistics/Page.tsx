@@ -6,8 +6,6 @@ import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
-import { replaceRoute } from "../../shared/route";
-import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { ShipmentDetail } from "./Detail";
 
@@ -53,14 +51,7 @@ export function ShipmentsPage() {
             <Button onClick={() => openForm(PLAN_KIND)}>{t(`actions.${PLAN_KIND}`)}</Button>
           </WhenUnlocked>
         }
-        renderDetail={(subject) => (
-          <>
-            <PanelControls subject={subject} onClose={() => replaceRoute(["shipments"])} />
-            <SubjectLoader subject={subject}>
-              {(detail) => <ShipmentDetail detail={detail} full={false} />}
-            </SubjectLoader>
-          </>
-        )}
+        Detail={ShipmentDetail}
       />
     </div>
   );

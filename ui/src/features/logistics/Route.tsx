@@ -2,10 +2,10 @@
 
 import { type Icon, IconAnchor, IconPlane, IconTrain, IconTruck } from "@tabler/icons-react";
 import { useMemo } from "react";
-import { useTranslation } from "react-i18next";
 import type { Mode, MovementView, ShipmentView } from "../../api/generated";
+import { SoftParagraph } from "../../components/Blocks";
 import { type MapLine, type MapPoint, WorldMap } from "../../components/WorldMap";
-import { type Formats, useFormats } from "../../shared/format";
+import { type Formats, useLocale } from "../../shared/format";
 import { useLocate, useZone } from "../../shared/LocalTime";
 import { lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../shared/stops";
 
@@ -18,7 +18,7 @@ const MODE_ICONS: Record<Mode, Icon> = {
 };
 
 function StopTimes(props: { f: Formats; stop: Stop; actual: boolean }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { f, stop, actual } = props;
   const { arrived, departed, delivered } = stop;
   const late = arrived && stop.arrives && new Date(arrived.at.time) > new Date(stop.arrives);
@@ -58,8 +58,7 @@ function StopTimes(props: { f: Formats; stop: Stop; actual: boolean }) {
 }
 
 export function RouteStrip(props: { view: ShipmentView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const stops = shipmentStops(props.view);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
@@ -90,8 +89,7 @@ export function RouteStrip(props: { view: ShipmentView }) {
 }
 
 export function RouteMap(props: { view: ShipmentView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const locate = useLocate(shipmentStops(props.view).map((stop) => stop.place));
   const { points, lines } = useMemo(() => {
     const stops = shipmentStops(props.view);
@@ -106,7 +104,7 @@ export function RouteMap(props: { view: ShipmentView }) {
       .map((to, n): MapLine => ({ from: mapPoints[n] as MapPoint, to, done: to.n <= farthestIndex }));
     return { points: mapPoints, lines: segments };
   }, [props.view, f, locate]);
-  if (points.length < 2) return <p className="sr-soft">{t("shipments.no-map")}</p>;
+  if (points.length < 2) return <SoftParagraph>{t("shipments.no-map")}</SoftParagraph>;
   return (
     <WorldMap
       label={t("shipments.map", { from: points[0]?.name, to: points[points.length - 1]?.name })}

@@ -6,7 +6,7 @@ import { formatTimeInput, nowInput, toTimeInput } from "../../shared/form/assemb
 import { decimalToInput, subtractQuantity } from "../../shared/form/numbers";
 import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { idOf } from "../../shared/format";
-import { bodyOf, kindOf } from "../../shared/payload";
+import { bodyOf, kindOf, viewOf } from "../../shared/payload";
 import type { RouteTarget } from "../../shared/route";
 import { shipmentField } from "../../shared/shipmentFields";
 
@@ -16,8 +16,7 @@ const AT: Field = { path: "at", type: "when" };
 const MODE: Field = { path: "mode", type: "select", options: ["rail", "truck", "vessel", "barge", "air"] };
 const PACKAGES: Field = { path: "packages", type: "count" };
 
-const shipmentOf = (from: FormContext): ShipmentView | null =>
-  from.detail?.view.type === "shipment" ? from.detail.view : null;
+const shipmentOf = (from: FormContext) => viewOf(from.detail, "shipment");
 const shipmentRef = (from: FormContext) => ({ shipment: shipmentOf(from)?.subject });
 function packageCountText(from: FormContext): string {
   const view = shipmentOf(from);
@@ -48,7 +47,7 @@ function correctableRecords(detail: Detail, me: string) {
 
 /** Custody statements and deliveries that await the counterparty's confirmation. */
 function unconfirmedRecords(detail: Detail, me: string) {
-  const custody = detail.view.type === "shipment" ? detail.view.custody : [];
+  const custody = viewOf(detail, "shipment")?.custody ?? [];
   const open = custody.filter((link) => link.single_sourced).map((link) => link.record);
   return detail.timeline
     .filter((e) => open.includes(e.id) && e.party !== me)
@@ -56,11 +55,11 @@ function unconfirmedRecords(detail: Detail, me: string) {
 }
 
 function openExceptions(detail: Detail) {
-  const exceptions = detail.view.type === "shipment" ? detail.view.exceptions : [];
+  const exceptions = viewOf(detail, "shipment")?.exceptions ?? [];
   return exceptions.map((e) => ({ id: e.record, kind: "logistics.exception-raised", note: e.note }));
 }
 
-const placeOfLot = (from: FormContext) => (from.detail?.view.type === "lot" ? from.detail.view.place : undefined);
+const placeOfLot = (from: FormContext) => viewOf(from.detail, "lot")?.place;
 
 /** A shipment created from a lot continues to the packing form, prefilled with the lot's remaining quantity. */
 function packingFormForLot({ detail }: FormContext, shipment: string): RouteTarget | undefined {

@@ -4,6 +4,7 @@ import { Button, FileButton, Input } from "@mantine/core";
 import { IconFileText } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
+import { Hint } from "../../components/Blocks";
 import type { CustomField, CustomFieldProps } from "../../shared/form/spec";
 
 /** The file's SHA-256 in hex. The library is loaded lazily; the browser's own digest exists only in secure contexts. */
@@ -46,7 +47,7 @@ function DocumentInput(props: CustomFieldProps) {
         />
         {hash && <span title={hash}>{name ?? t("market.document-kept")}</span>}
       </div>
-      <p className="sr-soft sr-tight">{t("market.document-why")}</p>
+      <Hint>{t("market.document-why")}</Hint>
     </Input.Wrapper>
   );
 }

@@ -9,11 +9,10 @@ import {
   IconRosetteDiscountCheck,
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { useTranslation } from "react-i18next";
 import type { Claim, ClaimStatus, ClaimView } from "../../api/generated";
-import { Section } from "../../components/Blocks";
+import { PlainList, Section, Soft } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { SubjectLink, SubjectLinks, type SubjectNames } from "../../shared/RecordBody";
 
 const CLAIM_STYLES: Record<ClaimStatus, [Tone, Icon]> = {
@@ -28,8 +27,7 @@ const CLAIM_STYLES: Record<ClaimStatus, [Tone, Icon]> = {
 };
 
 function ClaimEvidence(props: { claim: Claim; view: ClaimView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { claim, view, names } = props;
   const parts: Array<[string, ReactNode]> = [
     ["market.claim-by", view.by.length > 0 && <SubjectLinks ids={view.by} names={names} />],
@@ -59,12 +57,11 @@ function ClaimEvidence(props: { claim: Claim; view: ClaimView; names: SubjectNam
 }
 
 export function ClaimList(props: { claims: Claim[]; assessments: ClaimView[]; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   if (!props.claims.length) return null;
   return (
     <Section title={t("fields.claims")} id="claims">
-      <ul className="sr-plain">
+      <PlainList>
         {props.claims.map((claim, n) => {
           const view = props.assessments[n];
           if (!view) return null;
@@ -75,14 +72,14 @@ export function ClaimList(props: { claims: Claim[]; assessments: ClaimView[]; na
                 {t(`market.claim.${view.standing}`)}
               </Chip>
               <div>
-                <span className="sr-soft">{t(`values.about.${claim.about}`) + t("market.colon")}</span>{" "}
+                <Soft>{t(`values.about.${claim.about}`) + t("market.colon")}</Soft>{" "}
                 <strong>{f.local(claim.text)}</strong>
                 <ClaimEvidence claim={claim} view={view} names={props.names} />
               </div>
             </li>
           );
         })}
-      </ul>
+      </PlainList>
     </Section>
   );
 }

@@ -1,15 +1,14 @@
 // Detail views of the marketplace: a listing, a certificate or a review.
 
 import { IconCircleCheck, IconCircleX, IconClock } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { CertificateView, ReviewView, Validity } from "../../api/generated";
-import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
+import { Banner, DetailTop, Facts, PageHead, StateRow } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
 import { Actions } from "../../shared/Actions";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { SubjectLink } from "../../shared/RecordBody";
 import type { DetailProps } from "../../shared/SubjectLoader";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { CompareDocument } from "./CertificateDocument";
 import { ListingDetail } from "./Listing";
 import { ReviewCard } from "./Reviews";
@@ -22,21 +21,20 @@ const VALIDITY_STYLES: Record<Validity, [Tone, typeof IconClock]> = {
 };
 
 function CertificateDetail(props: DetailProps & { view: CertificateView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   const { names } = detail;
   const [tone, icon] = VALIDITY_STYLES[view.validity];
   return (
     <div className="sr-detail" data-testid={`detail-${view.subject}`}>
       <PageHead title={view.standard} subtitle={`${t("types.certificate")} ${view.number}`} />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <Chip tone={tone} icon={icon} id={`validity-${view.validity}`}>
           {t(`market.validity.${view.validity}`)}
         </Chip>
-      </div>
+      </StateRow>
       <Actions detail={detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         {view.revoked && <Banner tone="refused" title={t("market.revoked", { reason: view.revoked })} id="revoked" />}
         <Facts
           items={[
@@ -61,17 +59,14 @@ function CertificateDetail(props: DetailProps & { view: CertificateView }) {
             [t("market.document"), view.document && <CompareDocument key="d" hash={view.document} />],
           ]}
         />
-      </div>
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={names} />
-      </Section>
+      </DetailTop>
+      <TimelineSection detail={detail} />
     </div>
   );
 }
 
 function ReviewDetail(props: DetailProps & { view: ReviewView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   const { names, row } = detail;
   return (
@@ -85,12 +80,10 @@ function ReviewDetail(props: DetailProps & { view: ReviewView }) {
         }
       />
       <Actions detail={detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         <ReviewCard review={view} names={names} />
-      </div>
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={names} />
-      </Section>
+      </DetailTop>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

@@ -3,11 +3,10 @@
 import { Button, Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { ClaimAbout, OfferFilter } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { countryChoices } from "../../shared/form/countries";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { CLAIM_TOPICS } from "./forms";
 import { useStarOptions } from "./Stars";
 
@@ -41,8 +40,7 @@ function FilterSelect(props: FilterSelectProps) {
 
 /** Selects a tariff chapter by searching its contents, since users know their goods rather than the chapter number. */
 function ChapterFilter(props: Pick<FilterSelectProps, "value" | "set">) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [text, setText] = useState("");
   const [debounced] = useDebouncedValue(text, 150);
   const search = (query: string) => ({ call: "tariff", text: query, limit: 100 }) as const;
@@ -55,8 +53,7 @@ function ChapterFilter(props: Pick<FilterSelectProps, "value" | "set">) {
 }
 
 export function ListingFilters(props: { filter: OfferFilter; set(next: OfferFilter): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const countries = useMemo(() => countryChoices(f), [f]);
   const stars = useStarOptions().slice(1);
   const { filter } = props;

@@ -1,18 +1,17 @@
 // The detail view of a listing: product data, claims with their status, and reviews.
 
-import { useTranslation } from "react-i18next";
 import type { ListingView, Material, Operator } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, PageHead, Section } from "../../components/Blocks";
+import { DetailTop, Facts, Hint, PageHead, Section, StateRow, Subline } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { RecallBanners } from "../../shared/Recalls";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { TariffCode } from "../../shared/Tariff";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { ClaimList } from "./Claims";
 import { ListingPicture } from "./Pictures";
 import { Reviews } from "./Reviews";
@@ -27,7 +26,7 @@ function ProductRecalls(props: { product: string }) {
 }
 
 function ListingPictures(props: { view: ListingView }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const { page, seller } = props.view;
   if (!page.pictures.length) return null;
   return (
@@ -40,20 +39,19 @@ function ListingPictures(props: { view: ListingView }) {
 }
 
 function OperatorText(props: { operator: Operator }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const { name, address, country, contact } = props.operator;
   return (
     <>
       {name}
-      <small className="sr-soft sr-block">{`${address}, ${f.country(country)}`}</small>
-      <small className="sr-soft sr-block">{contact}</small>
+      <Subline>{`${address}, ${f.country(country)}`}</Subline>
+      <Subline>{contact}</Subline>
     </>
   );
 }
 
 function ListingFacts(props: { view: ListingView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const material = (one: Material) => `${f.local(one.name)} ${f.share(one.percent * 100)}`;
   const { view, names } = props;
   const { page, identifiers } = view;
@@ -81,12 +79,12 @@ function ListingFacts(props: { view: ListingView; names: SubjectNames }) {
 
 /** Lists missing information that the law requires for EU customers. Shown to both the seller and buyers. */
 function MissingInformation(props: { view: ListingView }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { missing } = props.view;
   if (!missing.length) return null;
   return (
     <Section title={t("market.missing")} id="missing">
-      <p className="sr-soft sr-tight">{t("market.missing-why")}</p>
+      <Hint>{t("market.missing-why")}</Hint>
       <ul className="sr-missing">
         {missing.map(({ what, law }) => (
           <li key={what}>
@@ -99,24 +97,20 @@ function MissingInformation(props: { view: ListingView }) {
 }
 
 export function ListingDetail(props: DetailProps & { view: ListingView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const { detail, view } = props;
   const { row, names } = detail;
   const { page } = view;
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
-      <PageHead
-        title={f.local(view.name) || view.number}
-        subtitle={[page.brand, view.number].filter(Boolean).join(" · ")}
-      />
-      <div className="sr-line sr-detail-states">
+      <PageHead title={f.local(view.name) || view.number} subtitle={joinParts(page.brand, view.number)} />
+      <StateRow>
         <RowStates row={row} />
         <AverageRating histogram={view.stars} />
-      </div>
+      </StateRow>
       <Actions detail={detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         {view.recalled && <ProductRecalls product={view.product} />}
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         <ListingPictures view={view} />
@@ -126,16 +120,14 @@ export function ListingDetail(props: DetailProps & { view: ListingView }) {
             <strong>{t("fields.warnings") + t("market.colon")}</strong> {f.local(page.warnings)}
           </p>
         )}
-      </div>
+      </DetailTop>
       <ClaimList claims={page.claims} assessments={view.claims} names={names} />
       <Section title={t("market.facts")}>
         <ListingFacts view={view} names={names} />
       </Section>
       <MissingInformation view={view} />
       <Reviews reviews={view.reviews} canReply={view.seller === session.party && !session.locked} names={names} />
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={names} />
-      </Section>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

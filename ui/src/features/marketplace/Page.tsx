@@ -9,8 +9,7 @@ import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
-import { navigate, replaceRoute } from "../../shared/route";
-import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
+import { navigate } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { MarketDetail } from "./Detail";
@@ -73,12 +72,7 @@ function MarketList(props: { tab: Tab }) {
           <Button onClick={() => openForm(CREATE_KINDS[tab])}>{t(`actions.${CREATE_KINDS[tab]}`)}</Button>
         </WhenUnlocked>
       }
-      renderDetail={(subject) => (
-        <>
-          <PanelControls subject={subject} onClose={() => replaceRoute(["market", tab])} />
-          <SubjectLoader subject={subject}>{(detail) => <MarketDetail detail={detail} full={false} />}</SubjectLoader>
-        </>
-      )}
+      Detail={MarketDetail}
     />
   );
 }

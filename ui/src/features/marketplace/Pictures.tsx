@@ -3,7 +3,6 @@
 import { ActionIcon, Button, FileButton } from "@mantine/core";
 import { IconPhoto, IconPhotoPlus, IconTrash } from "@tabler/icons-react";
 import { useRef, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../../api/errors";
 import type { JsonValue, Picture, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
@@ -13,7 +12,7 @@ import { assemble } from "../../shared/form/assemble";
 import { problemAt } from "../../shared/form/Fields";
 import { LocalTextField } from "../../shared/form/pickers";
 import type { CustomField, CustomFieldProps, Field } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { useSession } from "../../shared/session";
 import { shrinkPicture } from "./shrink";
 
@@ -30,7 +29,7 @@ interface ListingPictureProps {
 }
 
 export function ListingPicture(props: ListingPictureProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { hash, seller, alt: shows } = props;
   const found = useCall(
     { call: "picture", hash, seller },
@@ -50,7 +49,7 @@ export function ListingPicture(props: ListingPictureProps) {
 const CAPTION_FIELDS: Field[] = [{ path: "shows", type: "local" }];
 
 function PicturesInput(props: CustomFieldProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const session = useSession();
   const pictures = (props.value ?? []) as Picture[];
   // Tracks the latest props, since other fields may be edited during the upload.
@@ -122,8 +121,7 @@ interface PictureEntryProps extends Omit<CustomFieldProps, "set"> {
 }
 
 function PictureEntry(props: PictureEntryProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { picture, n } = props;
   const path = `${props.path}.${n}.shows`;
   const problem = problemAt(props.problems, path, true);

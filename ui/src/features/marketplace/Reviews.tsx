@@ -1,12 +1,11 @@
 // Shows reviews by buyers who signed for the goods, with the seller's replies.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { ReviewView } from "../../api/generated";
-import { Section } from "../../components/Blocks";
+import { Link, Paragraph, PlainList, Section, Soft, SoftParagraph } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import type { FormLayoutProps } from "../../shared/form/spec";
-import { shortId, useFormats } from "../../shared/format";
+import { shortId, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
 import { Stars } from "../../shared/State";
@@ -14,8 +13,7 @@ import { Stars } from "../../shared/State";
 const REPLY_KIND = "marketplace.review-answered";
 
 export function ReviewCard(props: { review: ReviewView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { review, names } = props;
   return (
     <div className="sr-review">
@@ -25,18 +23,16 @@ export function ReviewCard(props: { review: ReviewView; names: SubjectNames }) {
         <a className="sr-soft" href={subjectUrl(review.subject)}>
           <time dateTime={review.at}>{f.day(review.at)}</time>
         </a>
-        <span className="sr-soft">
+        <Soft>
           {t("market.review-of")}{" "}
-          <a className="sr-link" href={subjectUrl(review.order)}>
-            {names[review.order]?.number ?? shortId(review.order)}
-          </a>
-        </span>
+          <Link href={subjectUrl(review.order)}>{names[review.order]?.number ?? shortId(review.order)}</Link>
+        </Soft>
       </div>
-      <p className="sr-tight">{f.local(review.text)}</p>
+      <Paragraph>{f.local(review.text)}</Paragraph>
       {review.reply && (
         <blockquote className="sr-reply">
-          <span className="sr-soft">{t("market.reply", { day: f.day(review.reply.at) })}</span>
-          <p className="sr-tight">{f.local(review.reply.text)}</p>
+          <Soft>{t("market.reply", { day: f.day(review.reply.at) })}</Soft>
+          <Paragraph>{f.local(review.reply.text)}</Paragraph>
         </blockquote>
       )}
     </div>
@@ -65,11 +61,11 @@ interface ReviewsProps {
 }
 
 export function Reviews(props: ReviewsProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <Section title={t("market.reviews")} id="reviews">
-      {props.reviews.length === 0 && <p className="sr-soft">{t("market.no-reviews")}</p>}
-      <ul className="sr-plain">
+      {props.reviews.length === 0 && <SoftParagraph>{t("market.no-reviews")}</SoftParagraph>}
+      <PlainList>
         {props.reviews.map((review) => (
           <li key={review.subject}>
             <ReviewCard review={review} names={props.names} />
@@ -85,7 +81,7 @@ export function Reviews(props: ReviewsProps) {
             )}
           </li>
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }

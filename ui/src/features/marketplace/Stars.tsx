@@ -1,22 +1,21 @@
 // Star ratings from one to five: the form field and the average of a listing.
 
 import { Select } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { CustomField, CustomFieldProps } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 
 const STAR_COUNTS = [5, 4, 3, 2, 1];
 
 /** Rating options from five stars down, each as symbols plus text for screen readers. */
 export function useStarOptions(): Array<{ value: string; label: string }> {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const starsText = (count: number) => t("states-at.stars", { count });
   return STAR_COUNTS.map((count) => ({ value: String(count), label: `${"★".repeat(count)} ${starsText(count)}` }));
 }
 
 function StarsInput(props: CustomFieldProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const choices = useStarOptions();
   const [problem] = props.problems;
   return (
@@ -41,8 +40,7 @@ export const starsField: CustomField = {
 
 /** The average rating with the number of reviews. */
 export function AverageRating(props: { histogram: number[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const count = props.histogram.reduce((sum, one) => sum + one, 0);
   if (!count) return null;
   const totalStars = props.histogram.reduce((sum, one, n) => sum + one * (n + 1), 0);

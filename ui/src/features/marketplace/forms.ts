@@ -4,7 +4,7 @@ import type { Certified, ClaimAbout, JsonValue, LocalText } from "../../api/gene
 import { nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
 import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
-import { type Body, bodyOf, kindOf } from "../../shared/payload";
+import { type Body, bodyOf, kindOf, viewOf } from "../../shared/payload";
 import { documentField } from "./CertificateDocument";
 import { picturesField } from "./Pictures";
 import { ReplyFormLayout } from "./Reviews";
@@ -141,7 +141,7 @@ const revokeCertificateForm: Form = {
 
 /** The listing of the first product received on the order. It has the same number as the product. */
 function purchasedListing(from: FormContext): string | undefined {
-  const lines = from.detail?.view.type === "order" ? from.detail.view.lines : [];
+  const lines = viewOf(from.detail, "order")?.lines ?? [];
   const receivedLine = lines.find((line) => line.received.value > 0);
   return receivedLine?.product.replace(/^product:/, "listing:");
 }

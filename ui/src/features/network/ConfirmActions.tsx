@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { Payload, PendingRecordLine } from "../../api/generated";
+import { ButtonRow } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { DIRECT_EXCHANGE_ROUTE, useRecordTitles } from "./exchangeHelpers";
@@ -18,7 +19,7 @@ export function ConfirmActions(props: { line: PendingRecordLine; confirmation: P
     openPrefilled(kind, body, { about: line.subject.subject, back: DIRECT_EXCHANGE_ROUTE });
   const name = titles.subject(line.subject);
   return (
-    <div className="sr-actions">
+    <ButtonRow>
       <Button
         size="sm"
         onClick={open(kindOf(confirmation), bodyOf(confirmation))}
@@ -38,6 +39,6 @@ export function ConfirmActions(props: { line: PendingRecordLine; confirmation: P
           {t(`actions.${EXCEPTION_KIND}`)}
         </Button>
       )}
-    </div>
+    </ButtonRow>
   );
 }

@@ -3,33 +3,30 @@
 import { Button, CopyButton, TextInput } from "@mantine/core";
 import { IconCheck, IconCopy, IconQrcode } from "@tabler/icons-react";
 import { type FormEvent, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { ContactLine, DirectExchangeOverview } from "../../api/generated";
-import { Section } from "../../components/Blocks";
+import { ButtonRow, Hint, Paragraph, Section, Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
 import { QrCode } from "../../components/QrCode";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { shortId, useFormats } from "../../shared/format";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { useDurationFormat } from "./duration";
 import { useExchangeMutation } from "./exchangeHelpers";
 
 /** Our contact card, as text to copy and as a QR code. */
 function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [shown, setShown] = useState(false);
   const { page, card } = props;
   return (
     <section className="sr-card sr-exchange-card" aria-label={t("desks.own")}>
       <strong>{t("desks.own")}</strong>
-      <p className="sr-soft sr-tight">{t("desks.own-why")}</p>
+      <Hint>{t("desks.own-why")}</Hint>
       <p className="sr-mono sr-exchange-code" data-testid="own-card">
         {card}
       </p>
-      <p className="sr-soft sr-tight">
-        {page.listening ? t("desks.own-address", { address: page.listening }) : t("desks.own-no-address")}
-      </p>
-      <div className="sr-actions">
+      <Hint>{page.listening ? t("desks.own-address", { address: page.listening }) : t("desks.own-no-address")}</Hint>
+      <ButtonRow>
         <CopyButton value={card}>
           {({ copied, copy }) => (
             <Button
@@ -52,7 +49,7 @@ function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
         >
           {t(shown ? "desks.qr-hide" : "desks.qr-show")}
         </Button>
-      </div>
+      </ButtonRow>
       {shown && <QrCode text={card} label={t("desks.qr")} fallback={t("desks.qr-too-long")} />}
     </section>
   );
@@ -60,7 +57,7 @@ function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
 
 /** Shows and changes whether this installation accepts connections, and on which port. */
 function ListenerSettings(props: { page: DirectExchangeOverview }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [port, setPort] = useState("");
   const [invalid, setInvalid] = useState(false);
   const mutation = useExchangeMutation<"desk-listen">();
@@ -77,13 +74,13 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
   return (
     <section className="sr-card sr-exchange-card" aria-label={t("desks.listen")}>
       <strong>{t("desks.listen")}</strong>
-      <p className="sr-soft sr-tight" data-testid="listening">
+      <Hint data-testid="listening">
         {listening ? t("desks.listen-on", { address: listening }) : t("desks.listen-off")}
-      </p>
+      </Hint>
       {listening ? (
         <>
           {errorText && <ErrorBanner error={mutation.error} />}
-          <div className="sr-actions">
+          <ButtonRow>
             <Button
               size="sm"
               variant="default"
@@ -93,7 +90,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
             >
               {t("desks.listen-stop")}
             </Button>
-          </div>
+          </ButtonRow>
         </>
       ) : (
         <form className="sr-exchange-form" onSubmit={start} noValidate>
@@ -117,8 +114,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
 
 /** Adds a peer from its contact card, pasted or entered by a scanner that ends with Enter. */
 function AddContactForm(props: { page: DirectExchangeOverview }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [card, setCard] = useState("");
   const [addedName, setAddedName] = useState<string | null>(null);
   const knownNodes = props.page.desks.map((contact) => contact.node);
@@ -134,7 +130,7 @@ function AddContactForm(props: { page: DirectExchangeOverview }) {
   return (
     <section className="sr-card sr-exchange-card" aria-label={t("desks.meet")}>
       <strong>{t("desks.meet")}</strong>
-      <p className="sr-soft sr-tight">{t("desks.meet-why")}</p>
+      <Hint>{t("desks.meet-why")}</Hint>
       <form className="sr-exchange-form" onSubmit={send} noValidate>
         <TextInput
           label={t("desks.meet-card")}
@@ -165,7 +161,7 @@ function AddContactForm(props: { page: DirectExchangeOverview }) {
 }
 
 function RemoveContactButton(props: { contact: ContactLine; name: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { contact, name } = props;
   const [confirming, setConfirming] = useState(false);
   const mutation = useExchangeMutation<"desk-forget">();
@@ -184,9 +180,9 @@ function RemoveContactButton(props: { contact: ContactLine; name: string }) {
   }
   return (
     <div className="sr-exchange-confirm">
-      <p className="sr-tight">{t("desks.forget-why")}</p>
-      {mutation.isError && <ErrorBanner error={mutation.error} />}
-      <div className="sr-actions">
+      <Paragraph>{t("desks.forget-why")}</Paragraph>
+      <ErrorBanner error={mutation.error} />
+      <ButtonRow>
         <Button
           size="compact-sm"
           variant="light"
@@ -201,14 +197,13 @@ function RemoveContactButton(props: { contact: ContactLine; name: string }) {
         <Button size="compact-sm" variant="subtle" color="gray" onClick={() => setConfirming(false)}>
           {t("desks.forget-not")}
         </Button>
-      </div>
+      </ButtonRow>
     </div>
   );
 }
 
 function ContactRow(props: { contact: ContactLine }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const duration = useDurationFormat();
   const { contact } = props;
   const name = f.local(contact.name) || shortId(contact.party);
@@ -221,16 +216,14 @@ function ContactRow(props: { contact: ContactLine }) {
           {contact.addresses.join(", ") || t("desks.no-address")}
         </small>
       </th>
-      <td>
-        {contact.heard === null ? <span className="sr-soft">{t("network.never")}</span> : duration.ago(contact.heard)}
-      </td>
+      <td>{contact.heard === null ? <Soft>{t("network.never")}</Soft> : duration.ago(contact.heard)}</td>
       <td>
         <StateChip state={state} />
-        {!contact.reads && <small className="sr-soft sr-block">{t("documents.reads-not")}</small>}
+        {!contact.reads && <Subline>{t("documents.reads-not")}</Subline>}
         {contact.failed !== null && (
-          <small className="sr-soft sr-block">
+          <Subline>
             {t("desks.failed", { why: t([`refusals.${contact.failed}`, `errors.${contact.failed}`], contact.failed) })}
-          </small>
+          </Subline>
         )}
       </td>
       <td className="sr-right">
@@ -241,19 +234,12 @@ function ContactRow(props: { contact: ContactLine }) {
 }
 
 function ContactTable(props: { contacts: ContactLine[] }) {
-  const { t } = useTranslation();
-  if (!props.contacts.length) return <p className="sr-soft">{t("desks.none")}</p>;
+  const { t } = useLocale();
+  if (!props.contacts.length) return <SoftParagraph>{t("desks.none")}</SoftParagraph>;
   return (
     <div className="sr-net-scroll">
       <table className="sr-net-table">
-        <thead>
-          <tr>
-            <th scope="col">{t("network.member")}</th>
-            <th scope="col">{t("network.last-contact")}</th>
-            <th scope="col">{t("network.stands")}</th>
-            <td />
-          </tr>
-        </thead>
+        <TableHead columns={[t("network.member"), t("network.last-contact"), t("network.stands"), null]} />
         <tbody>
           {props.contacts.map((contact) => (
             <ContactRow key={contact.node} contact={contact} />
@@ -265,7 +251,7 @@ function ContactTable(props: { contacts: ContactLine[] }) {
 }
 
 export function ContactsSection(props: { page: DirectExchangeOverview }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { page } = props;
   return (
     <div data-part="desktops" tabIndex={-1}>

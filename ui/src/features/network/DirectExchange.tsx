@@ -4,9 +4,9 @@ import { useEffect, useRef } from "react";
 import { useTranslation } from "react-i18next";
 import type { DirectExchangeOverview } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { Hint, PageHead, Section, SoftParagraph } from "../../components/Blocks";
+import { QueryStatus } from "../../shared/CallStatus";
 import { DocumentList } from "../../shared/Documents";
-import { ErrorBanner } from "../../shared/ErrorBanner";
 import { routeUrl } from "../../shared/route";
 import { ContactsSection } from "./Contacts";
 import { PendingRecords } from "./PendingRecords";
@@ -49,15 +49,17 @@ function ExchangeSections(props: { page: DirectExchangeOverview }) {
           </Section>
         )}
         <Section title={t("desks.waiting")} id="desk-waiting">
-          {page.waiting.length === 0 && <p className="sr-soft">{t("desks.waiting-none")}</p>}
-          {page.waiting.length > 0 && others.length === 0 && <p className="sr-soft">{t("desks.waiting-no-more")}</p>}
+          {page.waiting.length === 0 && <SoftParagraph>{t("desks.waiting-none")}</SoftParagraph>}
+          {page.waiting.length > 0 && others.length === 0 && (
+            <SoftParagraph>{t("desks.waiting-no-more")}</SoftParagraph>
+          )}
           <PendingRecords lines={others} />
         </Section>
       </div>
       {page.documents.length > 0 && (
         <div data-part="documents" tabIndex={-1}>
           <Section title={t("documents.title")} id="desk-documents">
-            <p className="sr-soft sr-tight">{t("documents.lead")}</p>
+            <Hint>{t("documents.lead")}</Hint>
             <DocumentList documents={page.documents} linked />
           </Section>
         </div>
@@ -80,8 +82,7 @@ export function DirectExchangeScreen(props: { section: string | null }) {
         {t("network.title")}
       </a>
       <PageHead title={t("desks.title")} subtitle={t("desks.lead")} />
-      {page.isError && <ErrorBanner error={page.error} onRetry={() => page.refetch()} />}
-      {page.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      <QueryStatus query={page} />
       <div ref={containerRef}>{page.data && <ExchangeSections page={page.data} />}</div>
     </div>
   );

@@ -2,13 +2,12 @@
 
 import { Button, Modal } from "@mantine/core";
 import { useEffect, useMemo, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../api/hooks";
-import { DIALOG_HEADER_ATTRIBUTES } from "../../components/Blocks";
+import { ButtonRow, DIALOG_HEADER_ATTRIBUTES, Hint, Paragraph, Soft, SoftParagraph } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { QrCode } from "../../components/QrCode";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
 
 /** The QR code's content: the invitation minified and without its checkpoint, which would not fit. */
 function toQrText(content: string): string {
@@ -23,10 +22,9 @@ function toQrText(content: string): string {
 }
 
 export function InviteDialog(props: { open: boolean; onClose(): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const [saved, setSaved] = useState<string | null>(null);
-  const { mutate, ...mutation } = useCallMutation<{ call: "invite" }>();
+  const { mutate, ...mutation } = useCallMutation<"invite">();
   const { open } = props;
   useEffect(() => {
     setSaved(null);
@@ -50,28 +48,24 @@ export function InviteDialog(props: { open: boolean; onClose(): void }) {
       attributes={DIALOG_HEADER_ATTRIBUTES}
     >
       <div className="sr-stack sr-net-invite" data-testid="invite">
-        <p className="sr-tight">{t("network.invite-why")}</p>
-        {mutation.isError && <ErrorBanner error={mutation.error} />}
+        <Paragraph>{t("network.invite-why")}</Paragraph>
+        <ErrorBanner error={mutation.error} />
         {invited?.qr && (
           <>
             <QrCode text={text} label={t("network.qr")} fallback={t("network.qr-too-long")} />
-            <p className="sr-soft sr-tight">{t("network.qr-until", { day: f.day(invited.qr_until) })}</p>
+            <Hint>{t("network.qr-until", { day: f.day(invited.qr_until) })}</Hint>
           </>
         )}
-        {invited && !invited.qr && <p className="sr-soft sr-tight">{t("network.qr-too-long")}</p>}
+        {invited && !invited.qr && <Hint>{t("network.qr-too-long")}</Hint>}
         {file && (
-          <div className="sr-actions">
+          <ButtonRow>
             <Button onClick={save} data-testid="invite-save">
               {t("network.invite-save")}
             </Button>
-            {saved && (
-              <span className="sr-soft" role="status">
-                {t("common.saved-as", { name: saved })}
-              </span>
-            )}
-          </div>
+            {saved && <Soft role="status">{t("common.saved-as", { name: saved })}</Soft>}
+          </ButtonRow>
         )}
-        <p className="sr-soft">{t("network.invite-next")}</p>
+        <SoftParagraph>{t("network.invite-next")}</SoftParagraph>
       </div>
     </Modal>
   );

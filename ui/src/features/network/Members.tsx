@@ -1,35 +1,34 @@
 // Lists the alliance's members and candidates, with the votes to admit or suspend them.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { MemberLine, NetworkPage } from "../../api/generated";
-import { Section } from "../../components/Blocks";
+import { Hint, Link, PlainList, Section, Soft } from "../../components/Blocks";
 import { openForm, openPrefilled } from "../../shared/form/open";
-import { shortId, useFormats } from "../../shared/format";
+import { shortId, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { usePartyName } from "./names";
 
 function MemberVotes(props: { member: MemberLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const names = usePartyName();
   const { votes } = props.member;
-  if (!votes.length) return <span className="sr-soft">{t("common.none")}</span>;
+  if (!votes.length) return <Soft>{t("common.none")}</Soft>;
   return (
-    <ul className="sr-plain">
+    <PlainList>
       {votes.map((vote) => (
         <li key={vote.party}>
           {t(`network.wants.${vote.standing}`, { name: names(vote.party) })}{" "}
-          {vote.reason && <span className="sr-soft">{t("network.because", { reason: vote.reason })}</span>}
+          {vote.reason && <Soft>{t("network.because", { reason: vote.reason })}</Soft>}
         </li>
       ))}
-    </ul>
+    </PlainList>
   );
 }
 
 function MemberActions(props: { member: MemberLine; party: string; name: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { member } = props;
   const ownVote = member.votes.find((vote) => vote.party === props.party)?.standing ?? member.standing;
   const vote = (standing: "admitted" | "suspended") =>
@@ -62,22 +61,15 @@ function MemberActions(props: { member: MemberLine; party: string; name: string 
 }
 
 function MemberRow(props: { member: MemberLine; page: NetworkPage; showActions: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { member, page } = props;
   const registeredName = f.local(member.name);
   const name = registeredName || t("network.not-registered");
   return (
     <tr data-testid={`member-${member.party}`}>
       <th scope="row">
-        {registeredName ? (
-          <a className="sr-link" href={subjectUrl(`party:${member.party}:self`)}>
-            {name}
-          </a>
-        ) : (
-          <span className="sr-soft">{name}</span>
-        )}{" "}
-        {member.party === page.party && <span className="sr-soft">{t("network.mine")}</span>}
+        {registeredName ? <Link href={subjectUrl(`party:${member.party}:self`)}>{name}</Link> : <Soft>{name}</Soft>}{" "}
+        {member.party === page.party && <Soft>{t("network.mine")}</Soft>}
         <small className="sr-mono sr-soft sr-block" title={member.party}>
           {shortId(member.party)}
         </small>
@@ -98,7 +90,7 @@ function MemberRow(props: { member: MemberLine; page: NetworkPage; showActions: 
 }
 
 export function MembersSection(props: { page: NetworkPage }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { locked } = useSession();
   const { page } = props;
   const showActions = page.operator && !locked;
@@ -122,7 +114,7 @@ export function MembersSection(props: { page: NetworkPage }) {
         )
       }
     >
-      <p className="sr-soft sr-tight">{t("network.members-why")}</p>
+      <Hint>{t("network.members-why")}</Hint>
       {members.length > 0 && (
         <div className="sr-net-scroll">
           <table className="sr-net-table">

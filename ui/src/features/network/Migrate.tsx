@@ -3,13 +3,12 @@
 
 import { Button, Checkbox, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { MigrationLine, MigrationPreview, MigrationResult } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, Empty, PageHead, Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { Banner, Empty, PageHead, PlainList, Section, Subline } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
 import { routeUrl } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
 
@@ -20,8 +19,7 @@ interface MigrationRowProps {
 }
 
 function MigrationRow(props: MigrationRowProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { line, chosen } = props;
   const { row, along } = line;
   const ready = line.state === "ready";
@@ -37,22 +35,20 @@ function MigrationRow(props: MigrationRowProps) {
       </td>
       <th scope="row">
         {row.number}
-        <small className="sr-soft sr-block">{f.local(row.name)}</small>
+        <Subline>{f.local(row.name)}</Subline>
       </th>
       <td>{t(`bring.type.${row.type}`)}</td>
       <td className="sr-right">{ready && line.amount && f.quantity(line.amount)}</td>
       <td>
         {t(`bring.state.${line.state}`)}
-        {along.length > 0 && (
-          <small className="sr-soft sr-block">{t("bring.along", { numbers: along.join(", ") })}</small>
-        )}
+        {along.length > 0 && <Subline>{t("bring.along", { numbers: along.join(", ") })}</Subline>}
       </td>
     </tr>
   );
 }
 
 function GoodsSelection(props: { page: MigrationPreview; busy: boolean; onMigrate(subjects: string[]): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { page } = props;
   const ready = page.lines.filter((line) => line.state === "ready").map((line) => line.row.subject);
   const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
@@ -114,7 +110,7 @@ function GoodsSelection(props: { page: MigrationPreview; busy: boolean; onMigrat
 
 /** Reports how many records were signed and which goods the alliance's rules rejected. */
 function MigrationSummary(props: { result: MigrationResult }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { records, refused } = props.result;
   return (
     <>
@@ -123,13 +119,13 @@ function MigrationSummary(props: { result: MigrationResult }) {
       </p>
       {refused.length > 0 && (
         <Banner tone="refused" title={t("bring.refused")} id="bring-refused">
-          <ul className="sr-plain">
+          <PlainList>
             {refused.map((one) => (
               <li key={one.number}>
                 {one.number}: {errorMessage(t, one.why)}
               </li>
             ))}
-          </ul>
+          </PlainList>
         </Banner>
       )}
     </>
@@ -137,11 +133,11 @@ function MigrationSummary(props: { result: MigrationResult }) {
 }
 
 function MigrationSteps() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [folder, setFolder] = useState("");
   const [page, setPage] = useState<MigrationPreview | null>(null);
-  const preview = useCallMutation<{ call: "bring-look"; folder: string }>(setPage);
-  const migrate = useCallMutation<{ call: "bring"; folder: string; subjects: string[] }>((done) => setPage(done.page));
+  const preview = useCallMutation<"bring-look">(setPage);
+  const migrate = useCallMutation<"bring">((done) => setPage(done.page));
   const submit = (event: FormEvent) => {
     event.preventDefault();
     migrate.reset();
@@ -173,7 +169,7 @@ function MigrationSteps() {
         </Button>
       </form>
       {preview.isError && !refused && <ErrorBanner error={preview.error} />}
-      {migrate.isError && <ErrorBanner error={migrate.error} />}
+      <ErrorBanner error={migrate.error} />
       {migrate.data && <MigrationSummary result={migrate.data} />}
       {page && (
         <GoodsSelection
@@ -187,7 +183,7 @@ function MigrationSteps() {
 }
 
 export function MigratePage() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <div className="sr-page sr-page-wide" data-testid="bring-page">
       <a className="sr-link sr-exchange-up" href={routeUrl(["network"])}>

@@ -2,14 +2,13 @@
 
 import { Button } from "@mantine/core";
 import { IconArrowsExchange, IconMailForward } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { NetworkPage as NetworkReply } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Banner, Facts, LoadingSkeleton, PageHead } from "../../components/Blocks";
+import { Banner, Facts, Link, PageHead } from "../../components/Blocks";
 import { useShortcuts } from "../../components/shortcuts";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { QueryStatus } from "../../shared/CallStatus";
 import { openForm } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { membershipStatus, quorumMargin, STALE_AFTER_MS } from "../../shared/network";
 import { navigate, replaceRoute, routeUrl, useRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
@@ -33,8 +32,7 @@ const PROPOSE_KIND = "alliance.validators-proposed";
  * quorum is lost.
  */
 function FaultMargin(props: { page: NetworkReply }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const duration = useDurationFormat();
   const { page } = props;
   const margin = quorumMargin(page);
@@ -70,8 +68,7 @@ function FaultMargin(props: { page: NetworkReply }) {
 }
 
 function SyncFacts(props: { page: NetworkReply }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const duration = useDurationFormat();
   const { page } = props;
   return (
@@ -80,9 +77,7 @@ function SyncFacts(props: { page: NetworkReply }) {
         [
           t("network.newest-block"),
           page.height > 0 && (
-            <a className="sr-link" href={routeUrl(["ledger"], { block: String(page.height) })}>
-              {f.number(page.height)}
-            </a>
+            <Link href={routeUrl(["ledger"], { block: String(page.height) })}>{f.number(page.height)}</Link>
           ),
         ],
         [t("network.made"), page.time && <time title={page.time}>{f.stamp(page.time)}</time>],
@@ -139,7 +134,7 @@ function SyncFacts(props: { page: NetworkReply }) {
 
 /** Link to the direct exchange page, with the number of items that need the user's attention. */
 function DirectExchangeLink() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const exchange = useCall({ call: "desks" }).data;
   const count = exchange
     ? exchange.waiting.filter((line) => line.to_answer).length + exchange.choices.length + exchange.aside.length
@@ -160,7 +155,7 @@ function DirectExchangeLink() {
 }
 
 function NetworkContent(props: { page: NetworkReply; onInvite(): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { locked } = useSession();
   const { page } = props;
   const isAlliance = page.profile === "alliance" || page.validators.length > 1;
@@ -221,14 +216,12 @@ function NetworkContent(props: { page: NetworkReply; onInvite(): void }) {
 }
 
 export function NetworkPage() {
-  const { t } = useTranslation();
   const { query } = useRoute();
   const page = useCall({ call: "network" }, { pollMs: POLL_INTERVAL_MS });
   const inviting = query.get("invite") !== null;
   return (
     <div className="sr-page sr-page-wide" data-testid="network-page">
-      {page.isError && <ErrorBanner error={page.error} onRetry={() => page.refetch()} />}
-      {page.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      <QueryStatus query={page} />
       {page.data && <NetworkContent page={page.data} onInvite={() => navigate(["network"], { invite: "1" })} />}
       <InviteDialog open={inviting} onClose={() => replaceRoute(["network"])} />
     </div>

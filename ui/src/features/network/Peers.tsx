@@ -1,14 +1,13 @@
 // Lists peer nodes with their last contact, and the requests that either side refused.
 
-import { useTranslation } from "react-i18next";
 import type { NetworkPage, PeerLine } from "../../api/generated";
-import { Section } from "../../components/Blocks";
-import { shortId, useFormats } from "../../shared/format";
+import { Hint, PlainList, Section, Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
+import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { useDurationFormat } from "./duration";
 
 function PeerRow(props: { peer: PeerLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const duration = useDurationFormat();
   const { peer } = props;
   return (
@@ -19,12 +18,10 @@ function PeerRow(props: { peer: PeerLine }) {
           {peer.addresses.join(", ") || t("network.no-address")}
         </small>
       </th>
-      <td>{peer.seen === null ? <span className="sr-soft">{t("network.never")}</span> : duration.ago(peer.seen)}</td>
+      <td>{peer.seen === null ? <Soft>{t("network.never")}</Soft> : duration.ago(peer.seen)}</td>
       <td>
         <StateChip state={peer.standing} title={t("network.points", { count: peer.points })} />
-        {peer.wait > 0 && (
-          <small className="sr-soft sr-block">{t("network.wait", { span: duration.long(peer.wait) })}</small>
-        )}
+        {peer.wait > 0 && <Subline>{t("network.wait", { span: duration.long(peer.wait) })}</Subline>}
       </td>
     </tr>
   );
@@ -34,8 +31,7 @@ type RefusalCounts = { [key in string]?: number };
 
 /** One line per kind of refusal: which side refused, the peer, the reason and the count. */
 function useRefusals(page: NetworkPage): string[] {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const lines = (counts: RefusalCounts, key: string, name: string) =>
     Object.entries(counts).map(([code, times = 0]) => {
       const reason = t(`refusals.${code}`, { defaultValue: code });
@@ -54,24 +50,18 @@ function useRefusals(page: NetworkPage): string[] {
 }
 
 export function PeersSection(props: { page: NetworkPage }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { page } = props;
   const refusals = useRefusals(page);
   return (
     <>
       <Section title={t("network.peers")} id="peers">
-        {page.listen && <p className="sr-soft sr-tight">{t("network.listens", { address: page.listen })}</p>}
-        {page.peers.length === 0 && <p className="sr-soft">{t("network.no-peers")}</p>}
+        {page.listen && <Hint>{t("network.listens", { address: page.listen })}</Hint>}
+        {page.peers.length === 0 && <SoftParagraph>{t("network.no-peers")}</SoftParagraph>}
         {page.peers.length > 0 && (
           <div className="sr-net-scroll">
             <table className="sr-net-table">
-              <thead>
-                <tr>
-                  <th scope="col">{t("network.peer")}</th>
-                  <th scope="col">{t("network.last-contact")}</th>
-                  <th scope="col">{t("network.stands")}</th>
-                </tr>
-              </thead>
+              <TableHead columns={[t("network.peer"), t("network.last-contact"), t("network.stands")]} />
               <tbody>
                 {page.peers.map((peer) => (
                   <PeerRow key={peer.key} peer={peer} />
@@ -82,12 +72,12 @@ export function PeersSection(props: { page: NetworkPage }) {
         )}
       </Section>
       <Section title={t("network.refused")} id="refused">
-        {refusals.length === 0 && <p className="sr-soft">{t("network.nothing-refused")}</p>}
-        <ul className="sr-plain" data-testid="refusals">
+        {refusals.length === 0 && <SoftParagraph>{t("network.nothing-refused")}</SoftParagraph>}
+        <PlainList data-testid="refusals">
           {refusals.map((line) => (
             <li key={line}>{line}</li>
           ))}
-        </ul>
+        </PlainList>
       </Section>
     </>
   );

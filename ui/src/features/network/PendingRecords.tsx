@@ -2,12 +2,12 @@
 
 import { Button } from "@mantine/core";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { PendingRecordLine } from "../../api/generated";
+import { ButtonRow, Hint, Link, UnfoldButton } from "../../components/Blocks";
 import { DocumentList } from "../../shared/Documents";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { RecordBody, SubjectLink } from "../../shared/RecordBody";
 import { recordUrl, subjectUrl } from "../../shared/route";
@@ -20,8 +20,7 @@ const progressState = (line: PendingRecordLine): string =>
   line.progress === "shared" && !line.mine ? "received" : line.progress;
 
 function useProgressText(): (line: PendingRecordLine) => string {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return (line) => {
     const others = line.held_by.map((name) => f.local(name)).filter(Boolean);
     const names = new Intl.ListFormat(f.language, { type: "conjunction" }).format(others);
@@ -33,17 +32,17 @@ function useProgressText(): (line: PendingRecordLine) => string {
 
 /** Accepts or declines an offer by opening its form directly, since the shipment may not be on the ledger yet. */
 function OfferActions(props: { line: PendingRecordLine }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const titles = useRecordTitles();
   const { line } = props;
   const { shipment, packages } = bodyOf(line.payload);
   if (kindOf(line.payload) !== "logistics.handover-offered")
     return (
-      <div className="sr-actions">
+      <ButtonRow>
         <Button size="sm" component="a" href={subjectUrl(line.subject.subject)} data-testid={`desk-answer-${line.id}`}>
           {t("desks.answer")}
         </Button>
-      </div>
+      </ButtonRow>
     );
   const answer = (kind: string, more: Body) => () => {
     const about = typeof shipment === "string" ? shipment : line.subject.subject;
@@ -51,7 +50,7 @@ function OfferActions(props: { line: PendingRecordLine }) {
   };
   const about = titles.subject(line.subject);
   return (
-    <div className="sr-actions">
+    <ButtonRow>
       <Button
         size="sm"
         onClick={answer("logistics.handover-accepted", { packages })}
@@ -69,13 +68,12 @@ function OfferActions(props: { line: PendingRecordLine }) {
       >
         {t("desks.decline")}
       </Button>
-    </div>
+    </ButtonRow>
   );
 }
 
 function PendingRecordCard(props: { line: PendingRecordLine }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const titles = useRecordTitles();
   const progress = useProgressText();
   const { line } = props;
@@ -98,7 +96,7 @@ function PendingRecordCard(props: { line: PendingRecordLine }) {
         </div>
         <StateChip state={progressState(line)} />
       </div>
-      <p className="sr-soft sr-tight">
+      <Hint>
         {signer}
         {" · "}
         <time dateTime={line.claimed} title={line.claimed}>
@@ -106,19 +104,17 @@ function PendingRecordCard(props: { line: PendingRecordLine }) {
         </time>
         {" · "}
         {progress(line)}
-      </p>
+      </Hint>
       {line.not_kept && (
         <p className="sr-warn" data-testid="not-kept">
           {t("desks.not-kept", { why: errorMessage(t, line.not_kept) })}
         </p>
       )}
       <div className="sr-exchange-foot">
-        <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
+        <UnfoldButton aria-expanded={open} onClick={() => setOpen(!open)}>
           {t("records.says")}
-        </button>
-        <a className="sr-link" href={recordUrl(line.id)}>
-          {t("network.see-record")}
-        </a>
+        </UnfoldButton>
+        <Link href={recordUrl(line.id)}>{t("network.see-record")}</Link>
       </div>
       {open && <RecordBody payload={line.payload} names={names} above={line.subject.subject} />}
       {line.documents.length > 0 && <DocumentList documents={line.documents} />}

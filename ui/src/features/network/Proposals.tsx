@@ -1,11 +1,10 @@
 // Lists proposed validator-set changes with their votes, and those already decided.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { NetworkPage, ProposalView } from "../../api/generated";
-import { Facts, Section } from "../../components/Blocks";
+import { Facts, Link, Paragraph, Section, Soft } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { recordUrl } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { useChangeText, usePartyName } from "./names";
@@ -15,13 +14,12 @@ const quorumWeight = (weight: number): number => Math.floor((weight * 2) / 3) + 
 
 /** A proposal's changes, its author and the current tally. */
 export function ProposalBody(props: { proposal: ProposalView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const names = usePartyName();
   const text = useChangeText();
   const { proposal } = props;
   const list = (parties: string[]) => parties.map(names).join(", ");
-  const tally = (weight: number, parties: string[]) => [f.number(weight), list(parties)].filter(Boolean).join(" · ");
+  const tally = (weight: number, parties: string[]) => joinParts(f.number(weight), list(parties));
   return (
     <>
       <ul className="sr-net-changes">
@@ -31,7 +29,7 @@ export function ProposalBody(props: { proposal: ProposalView }) {
           </li>
         ))}
       </ul>
-      {proposal.reason && <p className="sr-tight">{t("network.because", { reason: proposal.reason })}</p>}
+      {proposal.reason && <Paragraph>{t("network.because", { reason: proposal.reason })}</Paragraph>}
       <Facts
         items={[
           [t("network.proposed-by"), names(proposal.by)],
@@ -49,7 +47,7 @@ export function ProposalBody(props: { proposal: ProposalView }) {
 }
 
 function VoteButtons(props: { proposal: ProposalView; party: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { proposal, party } = props;
   const ownVote = proposal.yes.includes(party) ? "yes" : proposal.no.includes(party) ? "no" : null;
   const vote = (approve: boolean) => openPrefilled("alliance.validators-voted", { proposal: proposal.id, approve });
@@ -65,27 +63,25 @@ function VoteButtons(props: { proposal: ProposalView; party: string }) {
           {t(proposal.by === party ? "network.withdraw" : "network.vote-no")}
         </Button>
       )}
-      {ownVote && <span className="sr-soft">{t(`network.voted-${ownVote}`)}</span>}
+      {ownVote && <Soft>{t(`network.voted-${ownVote}`)}</Soft>}
     </div>
   );
 }
 
 export function ProposalsSection(props: { page: NetworkPage }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { locked } = useSession();
   const { page } = props;
   if (!page.proposals.length && !page.pending) return null;
   return (
     <Section title={t("network.proposals")} id="proposals">
-      {page.pending && <p className="sr-tight">{t("network.pending", { count: page.pending.length })}</p>}
+      {page.pending && <Paragraph>{t("network.pending", { count: page.pending.length })}</Paragraph>}
       {page.proposals.map((proposal) => (
         <article key={proposal.id} className="sr-card" data-testid={`proposal-${proposal.id}`}>
           <ProposalBody proposal={proposal} />
           {page.operator && !locked && <VoteButtons proposal={proposal} party={page.party} />}
           <p className="sr-note">
-            <a className="sr-link" href={recordUrl(proposal.id)}>
-              {t("network.see-record")}
-            </a>
+            <Link href={recordUrl(proposal.id)}>{t("network.see-record")}</Link>
           </p>
         </article>
       ))}

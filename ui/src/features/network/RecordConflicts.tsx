@@ -3,11 +3,10 @@
 import { Button } from "@mantine/core";
 import { IconArrowsDiff } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { ConflictLine, PendingRecordLine } from "../../api/generated";
-import { Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { Hint, Section, Soft, TableHead } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
 import { bodyOf } from "../../shared/payload";
 import { RecordMember, useRecordMembers } from "../../shared/RecordBody";
 import { useExchangeMutation, useRecordTitles } from "./exchangeHelpers";
@@ -22,8 +21,7 @@ interface ComparisonRow {
 
 /** Builds the comparison rows: kind, subject, claimed time and every field of either record. */
 function useComparisonRows(choice: ConflictLine): ComparisonRow[] {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const titles = useRecordTitles();
   const members = useRecordMembers();
   const { ours, theirs } = choice;
@@ -37,7 +35,7 @@ function useComparisonRows(choice: ConflictLine): ComparisonRow[] {
       name in bodyOf(line.payload) ? (
         <RecordMember payload={line.payload} name={name} names={{ [line.subject.subject]: line.subject }} />
       ) : (
-        <span className="sr-soft">{t("desks.not-said")}</span>
+        <Soft>{t("desks.not-said")}</Soft>
       );
     const texts = both((line) => JSON.stringify(bodyOf(line.payload)[name] ?? null));
     return {
@@ -61,19 +59,12 @@ function useComparisonRows(choice: ConflictLine): ComparisonRow[] {
 }
 
 function ComparisonTable(props: { choice: ConflictLine }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const pairs = useComparisonRows(props.choice);
   return (
     <div className="sr-net-scroll">
       <table className="sr-net-table sr-exchange-pairs">
-        <thead>
-          <tr>
-            <td />
-            <th scope="col">{t("desks.ours")}</th>
-            <th scope="col">{t("desks.theirs", { name: f.local(props.choice.theirs.name) })}</th>
-          </tr>
-        </thead>
+        <TableHead columns={[null, t("desks.ours"), t("desks.theirs", { name: f.local(props.choice.theirs.name) })]} />
         <tbody>
           {pairs.map((pair) => (
             <tr
@@ -105,7 +96,7 @@ interface ConflictCardProps {
 }
 
 function ConflictCard(props: ConflictCardProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const titles = useRecordTitles();
   const { choice } = props;
   const [pendingChoice, setPendingChoice] = useState<boolean | null>(null);
@@ -124,7 +115,7 @@ function ConflictCard(props: ConflictCardProps) {
     <article className="sr-card sr-exchange-card" aria-label={about} data-testid={`choice-${choice.theirs.id}`}>
       <strong>{about}</strong>
       <ComparisonTable choice={choice} />
-      {mutation.isError && <ErrorBanner error={mutation.error} />}
+      <ErrorBanner error={mutation.error} />
       <div className="sr-exchange-ways">
         {options.map(({ key, theirs }) => (
           <div key={key}>
@@ -148,7 +139,7 @@ function ConflictCard(props: ConflictCardProps) {
 }
 
 export function RecordConflicts(props: { conflicts: ConflictLine[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [chosen, setChosen] = useState<boolean | null>(null);
   if (!props.conflicts.length && chosen === null) return null;
   return (
@@ -158,7 +149,7 @@ export function RecordConflicts(props: { conflicts: ConflictLine[] }) {
           {t(chosen ? "desks.took-theirs" : "desks.kept-ours")}
         </p>
       )}
-      {props.conflicts.length > 0 && <p className="sr-soft sr-tight">{t("desks.choices-why")}</p>}
+      {props.conflicts.length > 0 && <Hint>{t("desks.choices-why")}</Hint>}
       <div className="sr-stack">
         {props.conflicts.map((choice) => (
           <ConflictCard key={choice.theirs.id} choice={choice} onChosen={setChosen} />

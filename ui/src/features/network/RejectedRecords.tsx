@@ -3,13 +3,12 @@
 
 import { Button } from "@mantine/core";
 import { useContext, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { RejectedRecordLine } from "../../api/generated";
-import { Section } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { ButtonRow, Hint, Link, Paragraph, Section, UnfoldButton } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { FormsContext, RecordBody, SubjectLink } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
@@ -17,7 +16,7 @@ import { DIRECT_EXCHANGE_ROUTE, isOnLedger, useExchangeMutation, useRecordTitles
 
 /** Dismisses a rejected record after one confirmation. */
 function DismissButton(props: { line: RejectedRecordLine; title: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { line, title } = props;
   const [confirming, setConfirming] = useState(false);
   const mutation = useExchangeMutation<"aside-done">();
@@ -36,9 +35,9 @@ function DismissButton(props: { line: RejectedRecordLine; title: string }) {
   }
   return (
     <fieldset className="sr-exchange-confirm" aria-label={t("desks.let-go")}>
-      <p className="sr-tight">{t("desks.let-go-why", { what: title })}</p>
-      {mutation.isError && <ErrorBanner error={mutation.error} />}
-      <div className="sr-actions">
+      <Paragraph>{t("desks.let-go-why", { what: title })}</Paragraph>
+      <ErrorBanner error={mutation.error} />
+      <ButtonRow>
         <Button
           size="sm"
           variant="light"
@@ -53,14 +52,13 @@ function DismissButton(props: { line: RejectedRecordLine; title: string }) {
         <Button size="sm" variant="subtle" color="gray" onClick={() => setConfirming(false)}>
           {t("desks.let-go-not")}
         </Button>
-      </div>
+      </ButtonRow>
     </fieldset>
   );
 }
 
 function RejectedRecordCard(props: { line: RejectedRecordLine }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const titles = useRecordTitles();
   const { line } = props;
   const [open, setOpen] = useState(false);
@@ -97,16 +95,16 @@ function RejectedRecordCard(props: { line: RejectedRecordLine }) {
       <p className="sr-warn">{errorMessage(t, line.why)}</p>
       <div className="sr-exchange-foot">
         {line.instead && (
-          <a className="sr-link" href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>
+          <Link href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>
             {t("desks.instead")}
-          </a>
+          </Link>
         )}
-        <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
+        <UnfoldButton aria-expanded={open} onClick={() => setOpen(!open)}>
           {t("desks.said")}
-        </button>
+        </UnfoldButton>
       </div>
       {open && <RecordBody payload={line.payload} names={names} above={line.subject.subject} />}
-      <div className="sr-actions">
+      <ButtonRow>
         {hasForm && (
           <Button
             size="sm"
@@ -118,17 +116,17 @@ function RejectedRecordCard(props: { line: RejectedRecordLine }) {
           </Button>
         )}
         <DismissButton line={line} title={title} />
-      </div>
+      </ButtonRow>
     </article>
   );
 }
 
 export function RejectedRecords(props: { lines: RejectedRecordLine[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   if (!props.lines.length) return null;
   return (
     <Section title={t("desks.aside")} id="desk-aside">
-      <p className="sr-soft sr-tight">{t("desks.aside-why")}</p>
+      <Hint>{t("desks.aside-why")}</Hint>
       <div className="sr-stack">
         {props.lines.map((line) => (
           <RejectedRecordCard key={line.id} line={line} />

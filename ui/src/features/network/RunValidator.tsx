@@ -3,14 +3,13 @@
 import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, Section } from "../../components/Blocks";
+import { Banner, ButtonRow, Paragraph, Section } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
 import { useSession } from "../../shared/session";
 
 /** Message keys for the consequences of opening a ledger. */
@@ -18,7 +17,7 @@ const OPENING_CONSEQUENCES = ["listens", "reads", "kit", "stays"];
 
 /** Input for the address at which peers reach this computer, with its error. */
 function AddressInput(props: { address: string; error: UserError | null; set(address: string): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { error } = props;
   const isAddressError = error?.field === "address";
   return (
@@ -39,42 +38,42 @@ function AddressInput(props: { address: string; error: UserError | null; set(add
 }
 
 function OpenLedgerForm() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const client = useQueryClient();
   const [address, setAddress] = useState("");
-  const mutation = useCallMutation<{ call: "open-to-others"; address: string }>(() => client.invalidateQueries());
+  const mutation = useCallMutation<"open-to-others">(() => client.invalidateQueries());
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (address.trim()) mutation.mutate({ call: "open-to-others", address: address.trim() });
   };
   return (
     <form className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="open-form">
-      <p className="sr-tight">{t("network.open-lead")}</p>
+      <Paragraph>{t("network.open-lead")}</Paragraph>
       <ul className="sr-means">
         {OPENING_CONSEQUENCES.map((what) => (
           <li key={what}>{t(`network.open-means.${what}`)}</li>
         ))}
       </ul>
       <AddressInput address={address} error={mutation.error} set={setAddress} />
-      <div className="sr-actions">
+      <ButtonRow>
         <Button type="submit" size="sm" disabled={!address.trim()} loading={mutation.isPending} data-testid="open-do">
           {t("network.open-do")}
         </Button>
-      </div>
+      </ButtonRow>
     </form>
   );
 }
 
 /** Explains what a solo ledger is and what an alliance would change, and offers to open the ledger. */
 export function SoloLedgerSection() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { locked, sample } = useSession();
   const [shown, setShown] = useState(false);
   return (
     <Section title={t("network.alone")} id="alone">
       <div className="sr-card">
-        <p className="sr-tight">{t("network.alone-why")}</p>
-        <p className="sr-tight">{t("network.alliance-why")}</p>
+        <Paragraph>{t("network.alone-why")}</Paragraph>
+        <Paragraph>{t("network.alliance-why")}</Paragraph>
         {!locked && !sample && (
           <Button
             size="sm"
@@ -96,12 +95,11 @@ export function SoloLedgerSection() {
 
 /** Creates a validator file, either for a new validator (`keep`) or for one whose address changed (`moved`). */
 function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { party_view } = useSession();
   const [name, setName] = useState(f.local(party_view?.profile.name));
   const [address, setAddress] = useState("");
-  const mutation = useCallMutation<{ call: "seat-make"; name: string; address: string }>();
+  const mutation = useCallMutation<"seat-make">();
   const submit = (event: FormEvent) => {
     event.preventDefault();
     mutation.mutate({ call: "seat-make", name: name.trim(), address: address.trim() });
@@ -118,7 +116,7 @@ function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
       />
       <AddressInput address={address} error={mutation.error} set={setAddress} />
       {file && <p role="status">{t(`network.${props.purpose}-next`)}</p>}
-      <div className="sr-actions">
+      <ButtonRow>
         <Button
           type="submit"
           size="sm"
@@ -134,7 +132,7 @@ function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
             {t("network.keep-save")}
           </Button>
         )}
-      </div>
+      </ButtonRow>
     </form>
   );
 }
@@ -144,7 +142,7 @@ function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
  * announce a new address here.
  */
 export function RunValidatorSection(props: { page: NetworkPage }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { locked } = useSession();
   const [shown, setShown] = useState(false);
   const { halted, listen, operator, seated } = props.page;
@@ -160,7 +158,7 @@ export function RunValidatorSection(props: { page: NetworkPage }) {
       )}
       <Section title={t(`network.${purpose}`)} id={purpose}>
         <div className="sr-card">
-          <p className="sr-tight">{t(`network.${purpose}-why`)}</p>
+          <Paragraph>{t(`network.${purpose}-why`)}</Paragraph>
           <Button
             size="sm"
             variant="default"

@@ -3,9 +3,9 @@
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../api/hooks";
-import { Banner } from "../../components/Blocks";
+import { Banner, Paragraph } from "../../components/Blocks";
 import { base64Of, FileDrop } from "../../components/FileDrop";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { ErrorBanner } from "../../shared/CallStatus";
 
 /** Explains why the node halted and accepts an invitation file. */
 export function RestoreTrustBanner({ fork }: { fork: string | null }) {
@@ -13,7 +13,7 @@ export function RestoreTrustBanner({ fork }: { fork: string | null }) {
   const cause = fork === null ? "expired" : "fork";
   return (
     <Banner tone="refused" title={t(`network.${cause}`)} id={cause}>
-      <p className="sr-tight">{t(`network.${cause}-why`)}</p>
+      <Paragraph>{t(`network.${cause}-why`)}</Paragraph>
       {fork !== null && <pre className="sr-raw">{fork}</pre>}
       <InvitationDrop />
     </Banner>
@@ -23,14 +23,14 @@ export function RestoreTrustBanner({ fork }: { fork: string | null }) {
 function InvitationDrop() {
   const { t } = useTranslation();
   const [name, setName] = useState("");
-  const mutation = useCallMutation<{ call: "trust"; invitation: string }>();
+  const mutation = useCallMutation<"trust">();
   const read = async (file: File) => {
     setName(file.name);
     mutation.mutate({ call: "trust", invitation: await base64Of(file) });
   };
   return (
     <>
-      {mutation.isError && <ErrorBanner error={mutation.error} />}
+      <ErrorBanner error={mutation.error} />
       {mutation.isSuccess && <p role="status">{t("network.trusted", { name })}</p>}
       <FileDrop
         id="trust-drop"

@@ -5,24 +5,24 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import type { NetworkPage } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/ErrorBanner";
+import { Banner, Paragraph } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 
 export function RulesUpgradeBanner(props: { page: NetworkPage }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const approve = useCallMutation<{ call: "approve-rules" }>(() => client.invalidateQueries());
+  const approve = useCallMutation<"approve-rules">(() => client.invalidateQueries());
   const { rules, quorum, height } = props.page;
   if (height === 0 || rules.current >= rules.newest) return null;
   const sets = { current: rules.current, newest: rules.newest };
   return (
     <Banner tone="signed" title={t("network.upgrade-title", sets)} id="upgrade">
-      <p className="sr-tight">{t("network.upgrade-why", sets)}</p>
+      <Paragraph>{t("network.upgrade-why", sets)}</Paragraph>
       {rules.approving_weight !== null && (
-        <p className="sr-tight">
+        <Paragraph>
           {rules.approved && `${t("network.upgrade-approved")} `}
           {t("network.upgrade-progress", { weight: rules.approving_weight, needed: quorum.needed })}
-        </p>
+        </Paragraph>
       )}
       {rules.can_approve && (
         <Button
@@ -35,7 +35,7 @@ export function RulesUpgradeBanner(props: { page: NetworkPage }) {
           {t("network.upgrade-approve", sets)}
         </Button>
       )}
-      {approve.error && <ErrorBanner error={approve.error} />}
+      <ErrorBanner error={approve.error} />
     </Banner>
   );
 }

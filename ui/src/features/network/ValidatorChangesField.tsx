@@ -3,13 +3,12 @@
 
 import { ActionIcon, Autocomplete, Button, FileButton, Select, TextInput } from "@mantine/core";
 import { IconFileImport, IconPlus, IconTrash } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError, ValidatorEndpoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { useListEntryFocus } from "../../components/focus";
 import type { CustomFieldProps } from "../../shared/form/spec";
-import { shortId, useFormats } from "../../shared/format";
+import { shortId, useLocale } from "../../shared/format";
 import { usePartyName } from "./names";
 import { CHANGE_ACTIONS, type ChangeAction, type ChangeEntry, mapErrorToLine } from "./validatorChanges";
 
@@ -26,7 +25,7 @@ interface ChangeLineProps {
 }
 
 function useFieldError(props: ChangeLineProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (field: keyof ChangeEntry) => {
     const found = props.problems.find((p) => p.field === `${props.path}.${field}`);
     return found && errorMessage(t, found);
@@ -35,8 +34,7 @@ function useFieldError(props: ChangeLineProps) {
 
 /** Selects a current validator and fills in its party and weight. */
 function ValidatorSelect(props: ChangeLineProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const fieldError = useFieldError(props);
   const { entry, page } = props;
   const data = (page?.validators ?? []).map((v) => ({
@@ -62,7 +60,7 @@ function ValidatorSelect(props: ChangeLineProps) {
 
 /** Reads the key and party from the validator file supplied by the new validator's operator. */
 function ValidatorFileButton(props: ChangeLineProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const read = async (file: File | null) => {
     if (!file) return;
     try {
@@ -105,7 +103,7 @@ function ValidatorFileButton(props: ChangeLineProps) {
 }
 
 function NewValidatorInputs(props: ChangeLineProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const fieldError = useFieldError(props);
   const names = usePartyName();
   const { entry, set } = props;
@@ -140,7 +138,7 @@ function NewValidatorInputs(props: ChangeLineProps) {
 }
 
 function WeightInput(props: ChangeLineProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const fieldError = useFieldError(props);
   return (
     <TextInput
@@ -156,7 +154,7 @@ function WeightInput(props: ChangeLineProps) {
 }
 
 function ChangeLine(props: ChangeLineProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const fieldError = useFieldError(props);
   const { entry, path, set } = props;
   const { what } = entry;
@@ -200,7 +198,7 @@ function ChangeLine(props: ChangeLineProps) {
 }
 
 export function ValidatorChangesField(props: CustomFieldProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const page = useCall({ call: "network" });
   const entries = (props.value as ChangeEntry[] | undefined) ?? [];
   const problems = props.problems.map((p) => mapErrorToLine(p, props.path, entries, FORM_ERROR_CODES.has(p.code)));

@@ -2,11 +2,10 @@
 
 import { Button, Menu } from "@mantine/core";
 import { IconDots } from "@tabler/icons-react";
-import { useTranslation } from "react-i18next";
 import type { NetworkPage, ValidatorLine } from "../../api/generated";
-import { Section } from "../../components/Blocks";
+import { PlainList, Section, Soft } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
-import { shortId, useFormats } from "../../shared/format";
+import { shortId, useLocale } from "../../shared/format";
 import { recordUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
@@ -16,7 +15,7 @@ import type { ChangeAction } from "./validatorChanges";
 const PROPOSAL_ACTIONS: ChangeAction[] = ["weight", "replace", "remove"];
 
 function ValidatorActions(props: { validator: ValidatorLine; name: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { key, party, weight } = props.validator;
   const propose = (action: ChangeAction) => {
     const change = { key, party, weight: action === "remove" ? 0 : weight, what: action };
@@ -48,12 +47,11 @@ function ValidatorActions(props: { validator: ValidatorLine; name: string }) {
 
 /** Double votes: each opens the record that proves it. */
 function Offences(props: { validator: ValidatorLine }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { offences } = props.validator;
-  if (!offences.length) return <span className="sr-soft">{t("network.no-offence")}</span>;
+  if (!offences.length) return <Soft>{t("network.no-offence")}</Soft>;
   return (
-    <ul className="sr-plain">
+    <PlainList>
       {offences.map((offence) => (
         <li key={offence.record}>
           <a className="sr-link sr-net-offence" href={recordUrl(offence.record)} data-testid="offence">
@@ -61,7 +59,7 @@ function Offences(props: { validator: ValidatorLine }) {
           </a>
         </li>
       ))}
-    </ul>
+    </PlainList>
   );
 }
 
@@ -73,8 +71,7 @@ function validatorStatus(validator: ValidatorLine): string {
 }
 
 export function ValidatorsSection(props: { page: NetworkPage; showActions: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { locked } = useSession();
   const { page } = props;
   const showActions = props.showActions && page.operator && !locked;
@@ -103,7 +100,7 @@ export function ValidatorsSection(props: { page: NetworkPage; showActions: boole
               return (
                 <tr key={v.key} data-testid={`validator-${v.key}`}>
                   <th scope="row">
-                    {name} {v.mine && <span className="sr-soft">{t("network.mine")}</span>}
+                    {name} {v.mine && <Soft>{t("network.mine")}</Soft>}
                     <small className="sr-mono sr-soft sr-block" title={v.key}>
                       {shortId(v.key)}
                     </small>

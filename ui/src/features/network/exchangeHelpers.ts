@@ -1,10 +1,9 @@
 // Helpers shared by the sections of the direct exchange page: its mutations and record titles.
 
 import { useQueryClient } from "@tanstack/react-query";
-import { useTranslation } from "react-i18next";
 import type { Call, DirectExchangeOverview, Payload, Row } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { shortId, useFormats } from "../../shared/format";
+import { shortId, useLocale } from "../../shared/format";
 import { kindOf } from "../../shared/payload";
 
 /** The page's path, for forms that return to it. */
@@ -16,7 +15,7 @@ export type ExchangeCall<N extends ExchangeCallName> = Extract<Call, { call: N }
 /** Runs one of the page's mutations. The reply is the updated page, which replaces the cached one. */
 export function useExchangeMutation<N extends ExchangeCallName>(onSuccess?: (page: DirectExchangeOverview) => void) {
   const client = useQueryClient();
-  return useCallMutation<ExchangeCall<N>>(async (page) => {
+  return useCallMutation<N>(async (page) => {
     // Cancel queries in flight so that a stale reply cannot overwrite the update.
     await client.cancelQueries({ queryKey: ["desks"] });
     client.setQueryData(["desks", { call: "desks" }], page);
@@ -27,8 +26,7 @@ export function useExchangeMutation<N extends ExchangeCallName>(onSuccess?: (pag
 
 /** Formats the titles of a record's kind and subject. */
 export function useRecordTitles() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const subject = (row: Row) => {
     const name = f.local(row.name);
     const number = row.type === "party" || row.type === "alliance" ? shortId(row.number) : row.number;

@@ -4,6 +4,7 @@ import { Radio } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCall } from "../../api/hooks";
+import { Paragraph } from "../../components/Blocks";
 import type { CustomField, CustomFieldProps, Field, Form, FormValues } from "../../shared/form/spec";
 import { usePartyName } from "./names";
 import { ProposalBody } from "./Proposals";
@@ -67,8 +68,8 @@ function MemberVoteHint(props: { values: FormValues }) {
   const { standing } = props.values;
   return (
     <div className="sr-soft sr-note" data-testid="member-whom">
-      {party.startsWith("did:key:") && <p className="sr-tight">{t("network.whom", { name: names(party) })}</p>}
-      {typeof standing === "string" && <p className="sr-tight">{t(`network.bound.${standing}`)}</p>}
+      {party.startsWith("did:key:") && <Paragraph>{t("network.whom", { name: names(party) })}</Paragraph>}
+      {typeof standing === "string" && <Paragraph>{t(`network.bound.${standing}`)}</Paragraph>}
     </div>
   );
 }

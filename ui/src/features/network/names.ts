@@ -1,13 +1,12 @@
 // Hooks that give display names for the network's parties and describe validator changes.
 
-import { useTranslation } from "react-i18next";
 import type { ValidatorChange } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { shortId, useFormats } from "../../shared/format";
+import { shortId, useLocale } from "../../shared/format";
 
 /** Looks up a party's name by its did:key, falling back to the shortened key. */
 export function usePartyName(): (party: string) => string {
-  const f = useFormats();
+  const { f } = useLocale();
   const page = useCall({ call: "network" }).data;
   const parties = useCall({ call: "parties" }).data;
   return (party) => {
@@ -19,8 +18,7 @@ export function usePartyName(): (party: string) => string {
 
 /** Describes a validator change in one sentence. */
 export function useChangeText(): (change: ValidatorChange) => string {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const names = usePartyName();
   const page = useCall({ call: "network" }).data;
   return (change) => {

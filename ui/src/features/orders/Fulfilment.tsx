@@ -1,12 +1,11 @@
 // The fulfilment sections of an order: its shipments, contract, invoices and returns.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import type { Detail, InvoiceView, Money, OrderShipmentView, OrderView, ReturnView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Section } from "../../components/Blocks";
+import { Hint, Section, Soft } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { orderValue } from "../../shared/orderValue";
 import { SubjectLink } from "../../shared/RecordBody";
@@ -17,8 +16,7 @@ import { privateField } from "./prefill";
 const RECEIPT_KIND = "marketplace.received";
 
 function ShipmentItem(props: { detail: Detail; shipment: OrderShipmentView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, shipment } = props;
   const row = detail.names[shipment.subject];
   const eta = row?.expected ?? row?.due;
@@ -31,11 +29,11 @@ function ShipmentItem(props: { detail: Detail; shipment: OrderShipmentView }) {
       <SubjectLink id={shipment.subject} names={detail.names} />
       {row && <RowStates row={row} />}
       {shipment.late && !(row && lateness(row) === "late") && <StateChip state="late" id="shipment-late" />}
-      <span className="sr-soft">
+      <Soft>
         {shipment.arrived
           ? t("orders.there-since", { time: f.zoned(shipment.arrived) })
           : eta && t("orders.expected", { time: f.zoned(eta) })}
-      </span>
+      </Soft>
       {mayCount && (
         <WhenUnlocked>
           <Button
@@ -53,7 +51,7 @@ function ShipmentItem(props: { detail: Detail; shipment: OrderShipmentView }) {
 }
 
 export function OrderShipments(props: { detail: Detail; view: OrderView }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { detail, view } = props;
   if (!view.shipments.length) return null;
   return (
@@ -69,8 +67,7 @@ export function OrderShipments(props: { detail: Detail; view: OrderView }) {
 
 /** The order's contract, with the amounts its clauses have accrued so far. */
 export function OrderContract(props: { detail: Detail; view: OrderView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   const contract = useCall({ call: "open", subject: view.contract ?? "" }, { enabled: view.contract !== null });
   if (!view.contract) return null;
@@ -91,7 +88,7 @@ export function OrderContract(props: { detail: Detail; view: OrderView }) {
             <li key={n}>
               <span>{f.local(clause.title)}</span>
               <span className="sr-num">
-                {[f.share(share), value && f.money(applyBasisPoints(value, share))].filter(Boolean).join(" · ")}
+                {joinParts(f.share(share), value && f.money(applyBasisPoints(value, share)))}
               </span>
             </li>
           );
@@ -102,8 +99,7 @@ export function OrderContract(props: { detail: Detail; view: OrderView }) {
 }
 
 function InvoiceItem(props: { detail: Detail; invoice: InvoiceView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, invoice } = props;
   const amount = privateField<Money>(detail, invoice.record, "amount");
   return (
@@ -111,16 +107,14 @@ function InvoiceItem(props: { detail: Detail; invoice: InvoiceView }) {
       <SubjectLink id={invoice.subject} names={detail.names} />
       <StateChip state={invoice.standing} />
       {invoice.overdue && <StateChip state="late" subjectType="invoice" />}
-      {invoice.standing !== "settled" && (
-        <span className="sr-soft">{t("orders.due", { time: f.zoned(invoice.due) })}</span>
-      )}
+      {invoice.standing !== "settled" && <Soft>{t("orders.due", { time: f.zoned(invoice.due) })}</Soft>}
       {amount && <span className="sr-num">{f.money(amount)}</span>}
     </li>
   );
 }
 
 export function OrderInvoices(props: { detail: Detail; view: OrderView }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   if (!props.view.invoices.length) return null;
   return (
     <Section title={t("tables.invoices")} id="order-invoices">
@@ -134,8 +128,7 @@ export function OrderInvoices(props: { detail: Detail; view: OrderView }) {
 }
 
 function ReturnItem(props: { detail: Detail; goodsReturn: ReturnView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, goodsReturn } = props;
   return (
     <li>
@@ -148,25 +141,22 @@ function ReturnItem(props: { detail: Detail; goodsReturn: ReturnView }) {
         ))}
       </span>
       <StateChip state={`return-${goodsReturn.standing}`} />
-      <span className="sr-soft">
+      <Soft>
         {[t(`values.reason.${goodsReturn.reason}`), f.zoned(goodsReturn.asked)].join(" · ")}
         {goodsReturn.refund !== null && ` · ${t("orders.refunded", { share: f.share(goodsReturn.refund) })}`}
-      </span>
+      </Soft>
       {goodsReturn.shipment && <SubjectLink id={goodsReturn.shipment} names={detail.names} />}
     </li>
   );
 }
 
 export function OrderReturns(props: { detail: Detail; view: OrderView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   if (!view.returns.length && !view.withdrawal_until) return null;
   return (
     <Section title={t("orders.returns")} id="order-returns">
-      {view.withdrawal_until && (
-        <p className="sr-soft sr-tight">{t("orders.withdrawal-until", { time: f.zoned(view.withdrawal_until) })}</p>
-      )}
+      {view.withdrawal_until && <Hint>{t("orders.withdrawal-until", { time: f.zoned(view.withdrawal_until) })}</Hint>}
       <ul className="sr-plain sr-trade-list">
         {view.returns.map((one) => (
           <ReturnItem key={one.record} detail={detail} goodsReturn={one} />

@@ -1,12 +1,12 @@
 // Form fields for quantities per order line, shown beside a reference quantity. Used for goods receipts and returns.
 
 import { TextInput } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { JsonValue, Quantity, Unit, UserError } from "../../api/generated";
+import { Hint } from "../../components/Blocks";
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../shared/form/spec";
-import { nameOf, shortId, useFormats } from "../../shared/format";
+import { nameOf, shortId, useLocale } from "../../shared/format";
 import type { Body } from "../../shared/payload";
 
 interface QuantityRow {
@@ -77,8 +77,7 @@ function mergeQuantities(defaults: unknown, prefill: unknown): LineQuantities {
 }
 
 function QuantityTable(props: CustomFieldProps & { members: readonly string[]; referenceLabel: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { members, path, problems, detail } = props;
   const count = (props.value ?? { rows: [] }) as LineQuantities;
   const names = detail?.names ?? {};
@@ -93,7 +92,7 @@ function QuantityTable(props: CustomFieldProps & { members: readonly string[]; r
   return (
     <fieldset className="sr-list-field" data-testid={`field-${path}`}>
       <legend>{count.shipment ? t("orders.came-with", { number: shortId(count.shipment) }) : props.label}</legend>
-      {count.isRecount && <p className="sr-soft sr-tight">{t("orders.count-again")}</p>}
+      {count.isRecount && <Hint>{t("orders.count-again")}</Hint>}
       <table className="sr-prices">
         <thead>
           <tr>
@@ -146,7 +145,7 @@ function QuantityTable(props: CustomFieldProps & { members: readonly string[]; r
 const RECEIPT_COLUMNS = ["received", "rejected"] as const;
 export const receiptField: CustomField = {
   Input: function Came(props) {
-    const { t } = useTranslation();
+    const { t } = useLocale();
     return <QuantityTable {...props} members={RECEIPT_COLUMNS} referenceLabel={t("orders.in-shipment")} />;
   },
   parse: (value, path) => parseQuantities(RECEIPT_COLUMNS, value, path),
@@ -158,7 +157,7 @@ export const receiptField: CustomField = {
 const RETURN_COLUMNS = ["quantity"] as const;
 export const returnField: CustomField = {
   Input: function GoesBack(props) {
-    const { t } = useTranslation();
+    const { t } = useLocale();
     return <QuantityTable {...props} members={RETURN_COLUMNS} referenceLabel={t("orders.there")} />;
   },
   parse: (value, path) => parseQuantities(RETURN_COLUMNS, value, path),

@@ -1,8 +1,7 @@
 // The table of an order's lines: quantities ordered, in transit, received, rejected and returned, with prices.
 
-import { useTranslation } from "react-i18next";
 import type { Detail, OrderView, Quantity } from "../../api/generated";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { totalPrice } from "../../shared/PrivateFields";
 import { SubjectLink } from "../../shared/RecordBody";
 import { pricesOf } from "./prefill";
@@ -27,8 +26,7 @@ interface QuantityColumn {
 }
 
 export function OrderLines(props: { detail: Detail; view: OrderView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail, view } = props;
   const prices = pricesOf(detail, view);
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";

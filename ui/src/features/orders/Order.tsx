@@ -1,18 +1,17 @@
 // The detail view of an order: status, the party to act next, lines, shipments, contract, invoices and returns.
 
-import { useTranslation } from "react-i18next";
 import type { OrderView, PartyRef, PdfKind } from "../../api/generated";
-import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
+import { Banner, DetailTop, Facts, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
 import { currentTime } from "../../shared/clock";
-import { idOf, nameOf, useFormats } from "../../shared/format";
+import { idOf, nameOf, useLocale } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
 import { PartyLink } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { OrderContract, OrderInvoices, OrderReturns, OrderShipments } from "./Fulfilment";
 import { OrderLines, quantityInTransit } from "./Lines";
 import { ChangeComparison } from "./OrderChange";
@@ -24,7 +23,7 @@ const DAY_MS = 86_400_000;
 
 /** Describes the days left until the delivery date, or the days overdue. */
 function useDeliveryCountdown(): (view: OrderView) => string | null {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (view) => {
     if (view.stage !== "agreed" || view.complete) return null;
     const days = (Date.parse(view.by) - currentTime().getTime()) / DAY_MS;
@@ -62,7 +61,7 @@ function suggestedActions(
 }
 
 function OrderFacts(props: DetailProps & { view: OrderView }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const terms = useFormatDelivery();
   const periods = usePeriodFacts();
   const days = useDeliveryCountdown()(props.view);
@@ -90,8 +89,7 @@ function OrderFacts(props: DetailProps & { view: OrderView }) {
 
 /** Shows a proposed change beside the current terms. */
 function ProposedChange(props: DetailProps & { view: OrderView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { party } = useSession();
   const { detail, view } = props;
   if (!view.change) return null;
@@ -107,8 +105,7 @@ function ProposedChange(props: DetailProps & { view: OrderView }) {
 }
 
 export function OrderPage(props: DetailProps & { view: OrderView }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { party } = useSession();
   const { detail, view } = props;
   const sides = [view.buyer, view.seller].map(idOf);
@@ -125,14 +122,14 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         title={`${t("types.order")} ${view.number}`}
         subtitle={t(`orders.${role}`, { name: nameOf(other, detail.names, f.language), buyer, seller })}
       />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <RowStates row={detail.row} />
-      </div>
+      </StateRow>
       <UnconfirmedNotice detail={detail} />
       <OrderStepper view={view} />
       <AwaitingAction detail={detail} />
       <Actions detail={detail} {...suggestedActions(view, detail, party)} pdfs={availablePdfs(view, quoted)} />
-      <div className="sr-detail-top">
+      <DetailTop>
         {pricesHidden && <PricesHiddenBanner by={nameOf(other, detail.names, f.language)} />}
         {view.in_vain && view.shipments.every((sent) => sent.counted || !sent.arrived) && (
           <Banner tone="late" id="in-vain" title={t("orders.in-vain")}>
@@ -141,7 +138,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         )}
         <ProposedChange {...props} />
         <OrderLines detail={detail} view={view} />
-      </div>
+      </DetailTop>
       <div className="sr-above">
         <OrderFacts {...props} />
       </div>
@@ -149,9 +146,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <OrderContract detail={detail} view={view} />
       <OrderInvoices detail={detail} view={view} />
       <OrderReturns detail={detail} view={view} />
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={detail.names} />
-      </Section>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

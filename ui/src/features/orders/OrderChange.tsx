@@ -2,14 +2,14 @@
 // answers.
 
 import { Radio, SegmentedControl } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Change, Detail, JsonValue, Line, Money, OrderView, Prices } from "../../api/generated";
+import { Paragraph, TableHead } from "../../components/Blocks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
 import type { CustomField, CustomFieldProps, Field, FormValues, ParsedField } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { totalPrice } from "../../shared/PrivateFields";
 import type { Body } from "../../shared/payload";
 import { SubjectLink } from "../../shared/RecordBody";
@@ -35,7 +35,7 @@ export function initialChange(view: OrderView): ChangeInput {
 
 export const changeField: CustomField = {
   Input: function ChangeField(props) {
-    const { t } = useTranslation();
+    const { t } = useLocale();
     const value = props.value as ChangeInput;
     return (
       <fieldset className="sr-list-field" data-testid={`field-${props.path}`}>
@@ -81,8 +81,7 @@ interface ComparisonRow {
 }
 
 function useComparisonRows(detail: Detail, view: OrderView, next: Change): ComparisonRow[] {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const terms = useFormatDelivery();
   if ("delivery" in next)
     return [
@@ -94,7 +93,7 @@ function useComparisonRows(detail: Detail, view: OrderView, next: Change): Compa
   const price = (prices: Prices | undefined, n: number): Money | undefined =>
     prices && n >= 0 ? { amount: prices.lines[n] ?? 0, currency: prices.currency } : undefined;
   const describeLine = (line: Pick<Line, "quantity"> | undefined, money: Money | undefined) =>
-    line ? [f.quantity(line.quantity), money && f.money(money)].filter(Boolean).join(" · ") : t("common.none");
+    line ? joinParts(f.quantity(line.quantity), money && f.money(money)) : t("common.none");
   const lines = view.lines.map((line) => ({ product: line.product, quantity: line.ordered }));
   const products = new Set([...lines, ...next.lines].map((line) => line.product));
   const total = (prices: Prices | undefined) =>
@@ -113,18 +112,12 @@ function useComparisonRows(detail: Detail, view: OrderView, next: Change): Compa
 
 /** Shows current and proposed terms side by side and highlights the differences. */
 export function ChangeComparison(props: { detail: Detail; view: OrderView; next: Change }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const rows = useComparisonRows(props.detail, props.view, props.next);
-  if (!rows.length) return <p className="sr-tight">{t("orders.to-cancel")}</p>;
+  if (!rows.length) return <Paragraph>{t("orders.to-cancel")}</Paragraph>;
   return (
     <table className="sr-trade" data-testid="change-compared">
-      <thead>
-        <tr>
-          <td />
-          <th scope="col">{t("orders.stands")}</th>
-          <th scope="col">{t("orders.wanted")}</th>
-        </tr>
-      </thead>
+      <TableHead columns={[null, t("orders.stands"), t("orders.wanted")]} />
       <tbody>
         {rows.map((row, n) => (
           <tr key={n}>
@@ -147,7 +140,7 @@ interface ChangeAnswer {
 }
 
 function AnswerField(props: CustomFieldProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const value = props.value as ChangeAnswer | undefined;
   const view = orderOf(props);
   const problem = props.problems[0];

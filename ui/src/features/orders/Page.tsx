@@ -7,8 +7,6 @@ import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { OrderTabs } from "../../shared/PageTabs";
-import { replaceRoute } from "../../shared/route";
-import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { OrdersDetail } from "./Detail";
 
@@ -65,12 +63,7 @@ export function OrdersPage(props: { tab: string }) {
             </WhenUnlocked>
           )
         }
-        renderDetail={(subject) => (
-          <>
-            <PanelControls subject={subject} onClose={() => replaceRoute(path)} />
-            <SubjectLoader subject={subject}>{(detail) => <OrdersDetail detail={detail} full={false} />}</SubjectLoader>
-          </>
-        )}
+        Detail={OrdersDetail}
       />
     </div>
   );

@@ -1,12 +1,11 @@
 // Displays the terms of an order, invoice or return, on its page and above the forms that answer it.
 
-import { useTranslation } from "react-i18next";
 import type { Delivery, Detail, JsonValue, Money, Periods } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Banner, Facts, Section } from "../../components/Blocks";
+import { Banner, Facts, Hint, PlainList, Section } from "../../components/Blocks";
 import { pricedLines } from "../../shared/form/prices";
 import type { FormLayoutProps } from "../../shared/form/spec";
-import { idOf, useFormats } from "../../shared/format";
+import { idOf, useLocale } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
 import { PriceTable } from "../../shared/PrivateFields";
 import { PartyLink, SubjectLink } from "../../shared/RecordBody";
@@ -14,13 +13,13 @@ import { invoiceOf, orderOf, pricesOf, privateField } from "./prefill";
 
 /** Formats delivery terms: `DAP Duisburg (DEDUI)`. */
 export function useFormatDelivery(): (delivery: Delivery) => string {
-  const f = useFormats();
+  const { f } = useLocale();
   return (delivery) => `${delivery.incoterm} ${f.place(delivery.place)}`;
 }
 
 /** The payment and withdrawal periods, as rows for `Facts`. */
 export function usePeriodFacts(): (periods: Periods | null) => Array<[string, string | false]> {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (periods) => [
     [t("orders.payment-term"), periods !== null && t("orders.days", { count: periods.payment })],
     [t("orders.return-term"), !!periods?.withdrawal && t("orders.days", { count: periods.withdrawal })],
@@ -31,18 +30,14 @@ export function usePeriodFacts(): (periods: Periods | null) => Array<[string, st
  * Notes that the page includes unconfirmed records: what two peers agreed is shown before any validator has seen it.
  */
 export function UnconfirmedNotice(props: { detail: Detail }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   if (props.detail.timeline.every((entry) => entry.height !== null)) return null;
-  return (
-    <p className="sr-soft sr-tight" data-testid="not-final">
-      {t("orders.not-final")}
-    </p>
-  );
+  return <Hint data-testid="not-final">{t("orders.not-final")}</Hint>;
 }
 
 /** Warns that the prices are not disclosed to us, since no one should agree to prices unseen. */
 export function PricesHiddenBanner(props: { by: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <Banner tone="late" id="prices-closed" title={t("orders.prices-closed")}>
       {t("orders.prices-closed-why", { name: props.by })}
@@ -63,8 +58,7 @@ export function useInvoiceAmount(detail: Detail | null): Money | undefined {
 
 /** Shows the invoice above a form that answers it. */
 export function InvoiceFormLayout(props: FormLayoutProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail } = props.from;
   const view = invoiceOf(props.from);
   const amount = useInvoiceAmount(detail);
@@ -100,8 +94,7 @@ export function InvoiceFormLayout(props: FormLayoutProps) {
 
 /** Shows the return request and its reason above a form that answers it. */
 export function ReturnFormLayout(props: FormLayoutProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail } = props.from;
   const goodsReturn = orderOf(props.from)?.returns.find((one) => one.record === props.body.request);
   if (!goodsReturn || !detail) return props.children;
@@ -136,8 +129,7 @@ export function ReturnFormLayout(props: FormLayoutProps) {
 
 /** Shows the order's terms above a form that signs them unchanged. */
 export function TermsFormLayout(props: FormLayoutProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const terms = useFormatDelivery();
   const periods = usePeriodFacts();
   const { detail, me } = props.from;
@@ -156,13 +148,13 @@ export function TermsFormLayout(props: FormLayoutProps) {
           names={detail.names}
         />
       ) : (
-        <ul className="sr-plain">
+        <PlainList>
           {lines.map((line) => (
             <li key={line.product}>
               <SubjectLink id={line.product} names={detail.names} /> · {f.quantity(line.quantity)}
             </li>
           ))}
-        </ul>
+        </PlainList>
       )}
       <div className="sr-above">
         <Facts

@@ -1,13 +1,14 @@
 // Form definitions for orders, from enquiry to goods receipt. Invoices, payments and returns are in
 // `settlementForms.ts`.
 
-import type { Change, ListingView, Prices, Quantity } from "../../api/generated";
+import type { Change, Prices, Quantity } from "../../api/generated";
 import { assemblePrivate, dateInputInDays, nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
 import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { isProportional, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
+import { viewOf } from "../../shared/payload";
 import { AT, DELIVERY, LINES, PERIODS, PRICES } from "./fields";
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
 import { answerField, changeField, initialAnswer, initialChange } from "./OrderChange";
@@ -20,8 +21,7 @@ const NUMBER: Field = { path: "number", type: "text" };
 const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject });
 
 /** The listing from whose page the form was opened, if any. */
-const listingOf = (from: FormContext): ListingView | null =>
-  from.detail?.view.type === "listing" ? from.detail.view : null;
+const listingOf = (from: FormContext) => viewOf(from.detail, "listing");
 
 /** Initial values of a new order, taken from the listing or party being viewed. */
 function newOrderValues(from: FormContext): FormValues {
@@ -121,7 +121,7 @@ const enterOrderForm: Form = {
   fields: [{ path: "buyer", type: "who" }, { path: "seller", type: "who" }, NUMBER, LINES, DELIVERY, PERIODS],
   private: [{ ...PRICES, optional: true }, PRINTED_NOTE],
   start(from) {
-    const partner = from.detail?.view.type === "partner" ? from.detail.view.subject : undefined;
+    const partner = viewOf(from.detail, "partner")?.subject;
     return { ...newOrderValues(from), buyer: partner, seller: from.me };
   },
 };

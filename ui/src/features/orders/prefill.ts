@@ -15,11 +15,10 @@ import { subtractQuantity } from "../../shared/form/numbers";
 import type { FormContext } from "../../shared/form/spec";
 import { applyBasisPoints } from "../../shared/money";
 import { isProportional, orderValue } from "../../shared/orderValue";
+import { viewOf } from "../../shared/payload";
 
-export const orderOf = (from: { detail: Detail | null }): OrderView | null =>
-  from.detail?.view.type === "order" ? from.detail.view : null;
-export const invoiceOf = (from: { detail: Detail | null }): InvoiceView | null =>
-  from.detail?.view.type === "invoice" ? from.detail.view : null;
+export const orderOf = (from: { detail: Detail | null }): OrderView | null => viewOf(from.detail, "order");
+export const invoiceOf = (from: { detail: Detail | null }): InvoiceView | null => viewOf(from.detail, "invoice");
 
 /** Finds a record in the subject's timeline. */
 const findEntry = (detail: Detail | null, record: string | null | undefined): TimelineEntry | undefined =>

@@ -8,6 +8,7 @@ import { subtractQuantity } from "../../shared/form/numbers";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import { applyBasisPoints, toMoneyInput } from "../../shared/money";
 import type { Body } from "../../shared/payload";
+import { viewOf } from "../../shared/payload";
 import { AT } from "./fields";
 import { amountText, type LineQuantities, returnField } from "./LineQuantities";
 import {
@@ -82,7 +83,7 @@ const paymentForm: Form = {
 
 /** Payments that the buyer has reported and the payee has not confirmed. */
 function unconfirmedPayments(detail: Detail) {
-  const payments = detail.view.type === "invoice" ? detail.view.payments : [];
+  const payments = viewOf(detail, "invoice")?.payments ?? [];
   const open = payments.filter((payment) => payment.record !== null && payment.came === null);
   return open.map((payment) => ({
     id: payment.record as string,
@@ -135,7 +136,7 @@ const isOpen = (goodsReturn: ReturnView): boolean => ["asked", "agreed"].include
 const isRefund = (goodsReturn: ReturnView): boolean => ["reported", "unpaid"].includes(goodsReturn.standing);
 
 function returnOptions(detail: Detail, predicate = isOpen) {
-  const returns = detail.view.type === "order" ? detail.view.returns : [];
+  const returns = viewOf(detail, "order")?.returns ?? [];
   return returns.filter(predicate).map((goodsReturn) => ({
     id: goodsReturn.record,
     kind: "marketplace.return-asked",

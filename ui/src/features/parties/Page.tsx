@@ -1,17 +1,15 @@
 // The parties page: lists companies and trading partners and shows their details.
 
 import { Button } from "@mantine/core";
-import { useTranslation } from "react-i18next";
-import { Facts, PageHead, Section } from "../../components/Blocks";
+import { DetailTop, Facts, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { openForm } from "../../shared/form/open";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { MandateList } from "../../shared/Mandates";
-import { replaceRoute } from "../../shared/route";
 import { RowStates } from "../../shared/State";
-import { type DetailProps, PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
-import { Timeline } from "../../shared/Timeline";
+import type { DetailProps } from "../../shared/SubjectLoader";
+import { TimelineSection } from "../../shared/Timeline";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { PartyActivity } from "./PartyActivity";
 
@@ -19,7 +17,7 @@ const COLUMNS: readonly ColumnName[] = ["name", "number", "status", "country", "
 const ADD_PARTNER_KIND = "parties.partner-named";
 
 export function PartiesPage() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <div className="sr-page sr-page-list">
       <PageHead title={t("parties.title")} subtitle={t("parties.lead")}>
@@ -36,20 +34,14 @@ export function PartiesPage() {
         sort="name"
         columns={COLUMNS}
         empty={t("parties.empty")}
-        renderDetail={(subject) => (
-          <>
-            <PanelControls subject={subject} onClose={() => replaceRoute(["parties"])} />
-            <SubjectLoader subject={subject}>{(detail) => <PartyDetail detail={detail} full={false} />}</SubjectLoader>
-          </>
-        )}
+        Detail={PartyDetail}
       />
     </div>
   );
 }
 
 export function PartyDetail(props: DetailProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail } = props;
   const { view } = detail;
   if (view.type !== "party" && view.type !== "partner") return null;
@@ -59,12 +51,12 @@ export function PartyDetail(props: DetailProps) {
     <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
       <PageHead title={f.local(profile.name)} subtitle={t(`types.${view.type}`)} />
       {(detail.row.pending || detail.row.status === "archived") && (
-        <div className="sr-line sr-detail-states">
+        <StateRow>
           <RowStates row={detail.row} />
-        </div>
+        </StateRow>
       )}
       <Actions detail={detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         <Facts
           items={[
             [t("fields.country"), profile.country && `${f.country(profile.country)} (${profile.country})`],
@@ -75,16 +67,14 @@ export function PartyDetail(props: DetailProps) {
           ]}
         />
         {!view.party && <p className="sr-soft sr-note">{t("parties.no-key")}</p>}
-      </div>
+      </DetailTop>
       {view.party && <PartyActivity party={view.party} />}
       {view.mandates.length > 0 && (
         <Section title={t("parties.mandates")}>
           <MandateList mandates={view.mandates} />
         </Section>
       )}
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={detail.names} />
-      </Section>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

@@ -1,10 +1,10 @@
 // Summarises a party's activity: listings, certificates issued or held, the trade known to us, and its credit file.
 
-import { useTranslation } from "react-i18next";
 import type { Row } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, Section } from "../../components/Blocks";
-import { useFormats } from "../../shared/format";
+import { Facts, Link, PlainList, Section } from "../../components/Blocks";
+import { useLocale } from "../../shared/format";
+import { viewOf } from "../../shared/payload";
 import { subjectUrl } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 
@@ -13,21 +13,21 @@ const MAX_ROWS = 10;
 const NEWEST_FIRST = { sort: "at", descending: true, offset: 0, limit: MAX_ROWS } as const;
 
 function ShortList(props: { title: string; rows: Row[]; total: number; id: string }) {
-  const f = useFormats();
+  const { f } = useLocale();
   if (!props.total) return null;
   const count = <span className="sr-count">{f.number(props.total)}</span>;
   return (
     <Section title={props.title} actions={count} id={props.id}>
-      <ul className="sr-plain">
+      <PlainList>
         {props.rows.map((row) => (
           <li key={row.subject} className="sr-line">
-            <a className="sr-link" href={subjectUrl(row.subject)}>
+            <Link href={subjectUrl(row.subject)}>
               {f.local(row.name)} <span className="sr-unbroken">{row.number}</span>
-            </a>
+            </Link>
             <RowStates row={row} brief />
           </li>
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
@@ -36,7 +36,7 @@ function ShortList(props: { title: string; rows: Row[]; total: number; id: strin
 const CREATED_TABLES = ["orders", "contracts", "invoices", "shipments"] as const;
 
 function CreatedSubjects(props: { table: (typeof CREATED_TABLES)[number]; party: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { table, party } = props;
   const found = useCall({ call: "list", table, text: "", by: party, chip: "all", ...NEWEST_FIRST });
   return <ShortList id={table} title={t(`tables.${table}`)} rows={[]} total={0} {...found.data} />;
@@ -44,10 +44,9 @@ function CreatedSubjects(props: { table: (typeof CREATED_TABLES)[number]; party:
 
 /** Summary of the party's credit file, which exists only after its first trade. */
 function CreditSummary(props: { party: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const file = useCall({ call: "open", subject: `credit:${props.party}:self` });
-  const view = file.data?.view.type === "credit" ? file.data.view : null;
+  const view = viewOf(file.data, "credit");
   if (!view) return null;
   return (
     <Section title={t("types.credit")} id="credit">
@@ -68,7 +67,7 @@ function CreditSummary(props: { party: string }) {
 }
 
 export function PartyActivity(props: { party: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { party } = props;
   const listings = useCall({ call: "list", table: "listings", text: "", by: party, chip: "on-offer", ...NEWEST_FIRST });
   // Searching by key finds certificates that the party issued and those that cover its goods.

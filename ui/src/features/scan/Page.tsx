@@ -3,12 +3,12 @@
 import { Button, TextInput } from "@mantine/core";
 import { type Icon, IconAlertTriangle, IconCircleCheck, IconCircleX } from "@tabler/icons-react";
 import { type FormEvent, useEffect, useRef, useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { Row, SearchResults } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
+import { Link, Soft, SoftParagraph } from "../../components/Blocks";
 import { isSeparator, SEPARATOR } from "../../components/scannerInput";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { SubjectLink } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
 import { ScanWarnings } from "../../shared/ScanWarnings";
@@ -69,8 +69,7 @@ async function resolveScan(text: string, marks: string[], previous: Scan[]): Pro
 }
 
 function LatestScan(props: { scan: Scan; counting: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { scan } = props;
   const OutcomeIcon = OUTCOME_ICONS[scan.outcome];
   return (
@@ -83,11 +82,7 @@ function LatestScan(props: { scan: Scan; counting: boolean }) {
       <div>
         <strong>{t(outcomeMessageKey(scan.outcome, props.counting))}</strong>
         <p>{scan.row ? `${f.local(scan.row.name)} ${scan.row.number}` : scan.text}</p>
-        {scan.row && (
-          <a className="sr-link" href={subjectUrl(scan.row.subject)}>
-            {t("common.open")}
-          </a>
-        )}
+        {scan.row && <Link href={subjectUrl(scan.row.subject)}>{t("common.open")}</Link>}
       </div>
     </div>
   );
@@ -95,8 +90,7 @@ function LatestScan(props: { scan: Scan; counting: boolean }) {
 
 /** The ten scans before the latest. */
 function ScanHistory(props: { scans: Scan[]; counting: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return (
     <ol className="sr-plain">
       {props.scans.slice(1, 11).map((scan, n) => {
@@ -105,7 +99,7 @@ function ScanHistory(props: { scans: Scan[]; counting: boolean }) {
           <li key={props.scans.length - n} className="sr-line">
             <OutcomeIcon size={16} aria-hidden="true" className={`sr-mark-${scan.outcome}`} />
             <span>{scan.row ? f.local(scan.row.name) || scan.text : scan.text}</span>
-            <span className="sr-soft">{t(outcomeMessageKey(scan.outcome, props.counting))}</span>
+            <Soft>{t(outcomeMessageKey(scan.outcome, props.counting))}</Soft>
           </li>
         );
       })}
@@ -118,23 +112,21 @@ const MAX_MARKS_SHOWN = 12;
 
 /** Lists the packages not scanned yet. */
 function MissingPackages(props: { marks: string[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { marks } = props;
   if (!marks.length) return <p data-testid="scan-all">{t("scan.all-there")}</p>;
   const more = marks.length > MAX_MARKS_SHOWN ? ` +${f.number(marks.length - MAX_MARKS_SHOWN)}` : "";
   return (
-    <p className="sr-soft" data-testid="scan-missing">
+    <SoftParagraph data-testid="scan-missing">
       {f.pair(t("scan.missing"), "")}
       <span className="sr-num">{marks.slice(0, MAX_MARKS_SHOWN).join(" · ") + more}</span>
-    </p>
+    </SoftParagraph>
   );
 }
 
 /** Shows the scan count, with the total if known, and the undo button. */
 function ScanCounter(props: { count: number; total: number | null; undo: (() => void) | null }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { count, total, undo } = props;
   return (
     <div className="sr-line sr-scan-count">
@@ -149,7 +141,7 @@ function ScanCounter(props: { count: number; total: number | null; undo: (() => 
 }
 
 export function ScanPage(props: { initialCode: string | null; shipment: string | null; sounds: boolean }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
   const [scans, setScans] = useState<Scan[]>([]);

@@ -3,14 +3,13 @@
 import { Button, SegmentedControl, Switch } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
-import type { Call, MandateView, Settings } from "../../api/generated";
+import type { MandateView, Settings } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
+import { Banner, ButtonRow, Facts, Hint, Link, PageHead, Section, UnfoldButton } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { currentTime } from "../../shared/clock";
-import { ErrorBanner } from "../../shared/ErrorBanner";
 import { ExportResult } from "../../shared/ExportDialog";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { RepairButton } from "../../shared/Repair";
 import { routeUrl, subjectUrl } from "../../shared/route";
 import { useSession } from "../../shared/session";
@@ -22,7 +21,7 @@ export interface SettingsProps {
 }
 
 function AppearanceSection(props: SettingsProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { settings, onChange } = props;
   return (
     <Section title={t("settings.looks")}>
@@ -65,8 +64,7 @@ const EXPIRY_WARNING_MS = 30 * 24 * 60 * 60 * 1000;
  * expiry.
  */
 function ExpiringMandates(props: { mandates: MandateView[] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const now = currentTime().getTime();
   const remainingMs = (mandate: MandateView) => (mandate.until ? new Date(mandate.until).getTime() - now : Number.NaN);
   const expiring = props.mandates.filter(
@@ -90,8 +88,7 @@ function ExpiringMandates(props: { mandates: MandateView[] }) {
 }
 
 function KeysSection() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const view = session.party_view;
   const inUse = session.key_label || (session.key_standing === "root" ? t("parties.root-key") : null);
@@ -99,14 +96,7 @@ function KeysSection() {
     <Section title={t("settings.keys")}>
       <Facts
         items={[
-          [
-            t("settings.firm"),
-            view && (
-              <a className="sr-link" href={subjectUrl(view.subject)}>
-                {f.local(view.profile.name)}
-              </a>
-            ),
-          ],
+          [t("settings.firm"), view && <Link href={subjectUrl(view.subject)}>{f.local(view.profile.name)}</Link>],
           [t("settings.key-in-use"), inUse],
           [t("settings.kept-in"), t(`settings.stores.${session.key_store}`)],
         ]}
@@ -123,12 +113,12 @@ function KeysSection() {
 
 /** Exports the network's anchor. It covers the whole network, so no subject needs to be open. */
 function AnchorSection() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const exporter = useExport();
   const { run, pending } = exporter;
   return (
     <Section title={t("exports.anchor")}>
-      <p className="sr-soft sr-tight">{t("settings.anchor-why")}</p>
+      <Hint>{t("settings.anchor-why")}</Hint>
       <div className="sr-actions sr-above">
         <Button size="sm" variant="default" loading={pending} onClick={() => run("anchor")} data-testid="save-anchor">
           {t("settings.anchor-save")}
@@ -140,15 +130,14 @@ function AnchorSection() {
 }
 
 function MaintenanceSection() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const client = useQueryClient();
-  const backup = useCallMutation<Call & { call: "backup" }>(() => client.invalidateQueries({ queryKey: ["about"] }));
-  const fsck = useCallMutation<Call & { call: "fsck" }>();
+  const backup = useCallMutation<"backup">(() => client.invalidateQueries({ queryKey: ["about"] }));
+  const fsck = useCallMutation<"fsck">();
   const { sample } = useSession();
   return (
     <Section title={t("settings.safety")}>
-      <div className="sr-actions">
+      <ButtonRow>
         <Button
           size="sm"
           variant="default"
@@ -167,14 +156,14 @@ function MaintenanceSection() {
         >
           {t("settings.fsck")}
         </Button>
-      </div>
-      {backup.isError && <ErrorBanner error={backup.error} />}
+      </ButtonRow>
+      <ErrorBanner error={backup.error} />
       {backup.data && (
         <p role="status" data-testid="backup-done">
           {t("settings.backed-up", { name: backup.data.path ?? backup.data.name, size: f.bytes(backup.data.size) })}
         </p>
       )}
-      {fsck.isError && <ErrorBanner error={fsck.error} />}
+      <ErrorBanner error={fsck.error} />
       {fsck.data?.clean && (
         <p role="status" data-testid="fsck-clean">
           {t("settings.clean", { height: f.number(fsck.data.height) })}
@@ -197,8 +186,7 @@ function MaintenanceSection() {
 }
 
 function AboutSection() {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const session = useSession();
   const about = useCall({ call: "about" });
   const [shown, setShown] = useState(false);
@@ -216,9 +204,9 @@ function AboutSection() {
           [t("settings.last-backup"), about.data.last_backup ? f.time(about.data.last_backup) : t("settings.never")],
         ]}
       />
-      <button type="button" className="sr-unfold" aria-expanded={shown} onClick={() => setShown(!shown)}>
+      <UnfoldButton aria-expanded={shown} onClick={() => setShown(!shown)}>
         {t("settings.support")}
-      </button>
+      </UnfoldButton>
       {shown && (
         <Facts
           items={[
@@ -243,7 +231,7 @@ function AboutSection() {
 }
 
 export function SettingsPage(props: SettingsProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (
     <div className="sr-page sr-page-narrow">
       <PageHead title={t("settings.title")} />

@@ -1,10 +1,19 @@
 // The detail view of a product, lot or serialised item: its data, inspections, trace and history.
 
-import { useTranslation } from "react-i18next";
 import type { Detail, InspectionView, LotView, ProductView, Row, SerialView } from "../../api/generated";
-import { Facts, PageHead, Section } from "../../components/Blocks";
+import {
+  DetailTop,
+  Facts,
+  Hint,
+  Link,
+  PageHead,
+  Paragraph,
+  PlainList,
+  Section,
+  StateRow,
+} from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
 import { RecallBanners } from "../../shared/Recalls";
 import { PartyLink, SubjectLink, type SubjectNames } from "../../shared/RecordBody";
@@ -12,42 +21,40 @@ import { recordUrl } from "../../shared/route";
 import { RowStates, StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { TariffCode } from "../../shared/Tariff";
-import { Timeline } from "../../shared/Timeline";
+import { TimelineSection } from "../../shared/Timeline";
 import { TraceView } from "./Trace";
 
 function Inspections(props: { inspections: InspectionView[]; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   if (!props.inspections.length) return null;
   return (
     <Section title={t("goods.inspections")}>
-      <ul className="sr-plain">
+      <PlainList>
         {props.inspections.map((one) => (
           <li key={one.record} className="sr-inspection">
             <StateChip state={one.outcome} />
             <div>
-              <a className="sr-link" href={recordUrl(one.record)}>
+              <Link href={recordUrl(one.record)}>
                 {one.certificate
                   ? `${one.certificate.standard} ${one.certificate.number}`
                   : t("kinds.supply-chain.inspected")}
-              </a>
+              </Link>
               <div className="sr-soft">
                 {f.when(one.at)} {one.inspector && <PartyLink who={one.inspector} names={props.names} />}{" "}
                 {one.certificate?.issuer}
                 {one.certificate && ` · ${t("goods.valid-until", { day: f.day(one.certificate.valid_until) })}`}
               </div>
-              {one.note && <p className="sr-tight">{one.note}</p>}
+              {one.note && <Paragraph>{one.note}</Paragraph>}
             </div>
           </li>
         ))}
-      </ul>
+      </PlainList>
     </Section>
   );
 }
 
 function ProductFacts(props: { view: ProductView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { view } = props;
   return (
     <Facts
@@ -68,13 +75,12 @@ function ProductFacts(props: { view: ProductView; names: SubjectNames }) {
 
 /** The current place of goods that are in a shipment. */
 function useCurrentPlace(row: Row): string | null {
-  const f = useFormats();
+  const { f } = useLocale();
   return row.shipment && f.localPart(f.local(row.place));
 }
 
 function LotFacts(props: { view: LotView; row: Row; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { view, row, names } = props;
   const currentPlace = useCurrentPlace(row);
   return (
@@ -103,8 +109,7 @@ function LotFacts(props: { view: LotView; row: Row; names: SubjectNames }) {
 }
 
 function ItemFacts(props: { view: SerialView; row: Row; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { view, row, names } = props;
   const currentPlace = useCurrentPlace(row);
   return (
@@ -136,8 +141,7 @@ function GoodsFacts(props: { detail: Detail }) {
 const DOWNSTREAM_ACTIONS = ["supply-chain.processed", "supply-chain.serial-made", "logistics.shipment-planned"];
 
 export function GoodsDetail(props: DetailProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { detail } = props;
   const { view, names, row } = detail;
   if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
@@ -145,27 +149,23 @@ export function GoodsDetail(props: DetailProps) {
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead title={f.local(row.name) || row.number} subtitle={`${t(`types.${view.type}`)} ${row.number}`} />
-      <div className="sr-line sr-detail-states">
+      <StateRow>
         <RowStates row={row} />
-      </div>
+      </StateRow>
       <Actions detail={detail} later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined} />
-      <div className="sr-detail-top">
+      <DetailTop>
         <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
         {isDuplicated && (
           <p className="sr-warn" role="status">
             {t("goods.copied", { count: view.claims })}
           </p>
         )}
-        {view.type === "lot" && view.single_sourced && (
-          <p className="sr-soft sr-tight">{t("goods.single-sourced-why")}</p>
-        )}
+        {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         <GoodsFacts detail={detail} />
-      </div>
+      </DetailTop>
       <Inspections inspections={view.inspections} names={names} />
       {view.type !== "product" && <TraceView subject={row.subject} full={props.full} />}
-      <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={names} />
-      </Section>
+      <TimelineSection detail={detail} />
     </div>
   );
 }

@@ -3,9 +3,20 @@
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { EventGoodsView, EventNamedView, EventView } from "../../api/generated";
-import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
+import {
+  Banner,
+  DetailTop,
+  Facts,
+  Hint,
+  Link,
+  PageHead,
+  Section,
+  Soft,
+  SoftParagraph,
+  UnfoldButton,
+} from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { formatDecimal, useFormats } from "../../shared/format";
+import { formatDecimal, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
 import type { DetailProps } from "../../shared/SubjectLoader";
@@ -13,7 +24,7 @@ import { Timeline } from "../../shared/Timeline";
 
 /** Translates a vocabulary term. A custom term is shown as the last segment of its URI. */
 function useVocabularyTerm() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   return (list: string, term: string) => t(`epcis.${list}.${term}`, term.slice(term.search(/[^:/#]*$/)));
 }
 
@@ -31,8 +42,7 @@ export function parseDigitalLink(id: string): Array<[string, string]> {
 
 /** Shows a GS1 key by its parts and any other identifier verbatim, linked if the subject is known. */
 function EpcisIdentifier(props: { id: string; keys?: Array<[string, string]>; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const row = props.names[props.id];
   const keys = props.keys?.length ? props.keys : parseDigitalLink(props.id);
   const parts = keys.map(([ai, value]) => `${t(`epcis.ai.${ai}`, `(${ai})`)} ${value}`).join(" · ");
@@ -40,10 +50,10 @@ function EpcisIdentifier(props: { id: string; keys?: Array<[string, string]>; na
   if (!row) return <span title={props.id}>{text}</span>;
   return (
     <>
-      <a className="sr-link" href={subjectUrl(row.subject)} title={props.id}>
+      <Link href={subjectUrl(row.subject)} title={props.id}>
         {f.local(row.name) || row.number}
-      </a>{" "}
-      <span className="sr-soft">{text}</span>
+      </Link>{" "}
+      <Soft>{text}</Soft>
     </>
   );
 }
@@ -63,15 +73,15 @@ function useFormatAmount() {
 }
 
 function EventGoods(props: { goods: EventGoodsView[]; names: SubjectNames }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const term = useVocabularyTerm();
   const amount = useFormatAmount();
-  if (!props.goods.length) return <p className="sr-soft">{t("epcis.no-goods")}</p>;
+  if (!props.goods.length) return <SoftParagraph>{t("epcis.no-goods")}</SoftParagraph>;
   return (
     <ul className="sr-plain sr-event-goods" data-testid="event-goods">
       {props.goods.map((one, n) => (
         <li key={`${one.role} ${one.id} ${n}`}>
-          <span className="sr-soft">{term("roles", one.role)}</span>
+          <Soft>{term("roles", one.role)}</Soft>
           <span>
             <EpcisIdentifier id={one.id} keys={one.key} names={props.names} />
           </span>
@@ -90,9 +100,7 @@ function IdentifierList(props: { title: string; vocabulary: string; items: Event
       <ul className="sr-plain sr-event-goods">
         {props.items.map((one) => (
           <li key={one.kind + one.id}>
-            <span className="sr-soft" title={one.kind}>
-              {term(props.vocabulary, one.kind || "document")}
-            </span>
+            <Soft title={one.kind}>{term(props.vocabulary, one.kind || "document")}</Soft>
             <span>
               <EpcisIdentifier id={one.id} names={props.names} />
             </span>
@@ -113,8 +121,7 @@ function prettyJson(text: string): string {
 }
 
 function EventFacts(props: { view: EventView; names: SubjectNames }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const term = useVocabularyTerm();
   const { view, names } = props;
   const locationLink = (id: string | null) => id && <EpcisIdentifier id={id} names={names} />;
@@ -146,27 +153,20 @@ function EventFacts(props: { view: EventView; names: SubjectNames }) {
 }
 
 function RawEvent(props: { event: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [open, setOpen] = useState(false);
   return (
     <>
-      <button
-        type="button"
-        className="sr-unfold"
-        aria-expanded={open}
-        onClick={() => setOpen(!open)}
-        data-testid="event-exact"
-      >
+      <UnfoldButton aria-expanded={open} onClick={() => setOpen(!open)} data-testid="event-exact">
         {t("epcis.exact")}
-      </button>
+      </UnfoldButton>
       {open && <pre className="sr-raw">{prettyJson(props.event)}</pre>}
     </>
   );
 }
 
 export function EventDetail(props: DetailProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const term = useVocabularyTerm();
   const { view, names, row, source, timeline } = props.detail;
   if (view.type !== "event") return null;
@@ -175,10 +175,10 @@ export function EventDetail(props: DetailProps) {
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead title={title} subtitle={`${t("types.event")} · ${term("types", view.event_type)}`} />
       <Actions detail={props.detail} />
-      <div className="sr-detail-top">
+      <DetailTop>
         {view.declares_error && <Banner tone="late" title={t("epcis.error")} id="event-error" />}
         <EventFacts view={view} names={names} />
-      </div>
+      </DetailTop>
       <Section title={t("epcis.goods")}>
         <EventGoods goods={view.goods} names={names} />
       </Section>
@@ -191,11 +191,11 @@ export function EventDetail(props: DetailProps) {
         </Section>
       )}
       <Section title={t("records.timeline")}>
-        <p className="sr-soft sr-tight">{t("epcis.why")}</p>
+        <Hint>{t("epcis.why")}</Hint>
         {source && (
-          <p className="sr-soft sr-tight" title={`${t("epcis.file-hash")}: ${source.hash}`} data-testid="event-source">
+          <Hint title={`${t("epcis.file-hash")}: ${source.hash}`} data-testid="event-source">
             {t("epcis.source", { name: source.name, time: f.stamp(source.when) })}
-          </p>
+          </Hint>
         )}
         <Timeline entries={timeline} names={names} />
         <RawEvent event={view.event} />

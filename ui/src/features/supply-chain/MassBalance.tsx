@@ -1,12 +1,11 @@
 // Compares input and output mass live in the processing form. It only sums them; the rules decide what is allowed.
 
 import { useQueries } from "@tanstack/react-query";
-import { useTranslation } from "react-i18next";
 import type { Detail } from "../../api/generated";
 import { call } from "../../api/host";
 import { parseAmount } from "../../shared/form/numbers";
 import type { FormValues } from "../../shared/form/spec";
-import { useFormats } from "../../shared/format";
+import { useLocale } from "../../shared/format";
 
 interface MassLine {
   lot?: string;
@@ -51,8 +50,7 @@ function totalMass(lines: MassLine[], details: Map<string, Detail>): { grams: nu
 }
 
 export function MassBalance(props: { values: FormValues }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const inputs = (props.values.inputs ?? []) as MassLine[];
   const outputs = (props.values.outputs ?? []) as MassLine[];
   const lots = useDetails([...new Set(inputs.flatMap((l) => (l.lot ? [l.lot] : [])))]);

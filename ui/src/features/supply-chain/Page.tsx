@@ -9,8 +9,7 @@ import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
-import { navigate, replaceRoute } from "../../shared/route";
-import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
+import { navigate } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { GoodsDetail } from "./Detail";
 
@@ -70,12 +69,7 @@ export function GoodsPage(props: { tab: string }) {
             <Button onClick={() => openForm(CREATE_KINDS[tab])}>{t(`actions.${CREATE_KINDS[tab]}`)}</Button>
           </WhenUnlocked>
         }
-        renderDetail={(subject) => (
-          <>
-            <PanelControls subject={subject} onClose={() => replaceRoute(["goods", tab])} />
-            <SubjectLoader subject={subject}>{(detail) => <GoodsDetail detail={detail} full={false} />}</SubjectLoader>
-          </>
-        )}
+        Detail={GoodsDetail}
       />
     </div>
   );

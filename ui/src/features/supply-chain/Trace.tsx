@@ -2,13 +2,12 @@
 
 import { SegmentedControl } from "@mantine/core";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { Trace, TraceEdge } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { LoadingSkeleton, Section } from "../../components/Blocks";
+import { Link, PlainList, Section, Soft, SoftParagraph } from "../../components/Blocks";
 import { type FlowEdge, FlowGraph, type FlowNode } from "../../components/FlowGraph";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { useFormats } from "../../shared/format";
+import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
 import { navigate, recordUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { TraceMap } from "./TraceMap";
@@ -16,15 +15,13 @@ import { traceLines } from "./traceLines";
 
 /** Formats an edge's quantity. For a shared input, gives the total it is part of. */
 function useEdgeLabel(form: "trace-shared" | "trace-shared-short"): (edge: TraceEdge) => string {
-  const f = useFormats();
-  const { t } = useTranslation();
+  const { t, f } = useLocale();
   return ({ quantity, shared }) =>
     shared ? t(`goods.${form}`, { quantity: f.quantity(shared.quantity), lots: shared.lots }) : f.quantity(quantity);
 }
 
 function useTraceGraph(trace: Trace, subject: string): { nodes: FlowNode[]; edges: FlowEdge[] } {
-  const f = useFormats();
-  const { t } = useTranslation();
+  const { t, f } = useLocale();
   const edgeLabel = useEdgeLabel("trace-shared-short");
   const unverifiedSubjects = new Set(trace.nodes.filter((n) => n.row.single_sourced).map((n) => n.row.subject));
   const nodes = trace.nodes.map(
@@ -48,41 +45,37 @@ function useTraceGraph(trace: Trace, subject: string): { nodes: FlowNode[]; edge
 }
 
 function TraceList(props: { trace: Trace; direction: -1 | 1; title: string }) {
-  const f = useFormats();
-  const { t } = useTranslation();
+  const { t, f } = useLocale();
   const edgeLabel = useEdgeLabel("trace-shared");
   const lines = traceLines(props.trace, props.direction);
   if (!lines.length) return null;
   return (
     <>
       <h3 className="sr-h3">{props.title}</h3>
-      <ul className="sr-plain">
+      <PlainList>
         {lines.map(({ row, depth, edge, totals }) => (
           <li key={`${edge.from} ${edge.to}`} className="sr-line" style={{ paddingLeft: depth * 24 }}>
-            <a className="sr-link" href={subjectUrl(row.subject)}>
-              {f.local(row.name) || row.number}
-            </a>
-            <span className="sr-soft">{`${t(`types.${row.type}`)} ${row.number}`}</span>
+            <Link href={subjectUrl(row.subject)}>{f.local(row.name) || row.number}</Link>
+            <Soft>{`${t(`types.${row.type}`)} ${row.number}`}</Soft>
             <a className="sr-num sr-link" href={recordUrl(edge.record)}>
               {edgeLabel(edge)}
             </a>
             {totals.length > 0 && (
-              <span className="sr-soft">
-                {t("goods.trace-total", { quantity: totals.map((total) => f.quantity(total)).join(" + ") })}
-              </span>
+              <Soft>{t("goods.trace-total", { quantity: totals.map((total) => f.quantity(total)).join(" + ") })}</Soft>
             )}
             {row.status !== "ok" && <StateChip state={row.status} />}
           </li>
         ))}
-      </ul>
+      </PlainList>
     </>
   );
 }
 
 function TraceContent(props: { trace: Trace; subject: string; mode: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { nodes, edges } = useTraceGraph(props.trace, props.subject);
-  if (props.trace.nodes.length < 2 && props.mode !== "map") return <p className="sr-soft">{t("goods.trace-alone")}</p>;
+  if (props.trace.nodes.length < 2 && props.mode !== "map")
+    return <SoftParagraph>{t("goods.trace-alone")}</SoftParagraph>;
   return (
     <>
       {props.mode === "flow" ? (
@@ -95,13 +88,13 @@ function TraceContent(props: { trace: Trace; subject: string; mode: string }) {
           <TraceList trace={props.trace} direction={1} title={t("goods.into")} />
         </>
       )}
-      {props.trace.cut && <p className="sr-soft">{t("goods.trace-cut")}</p>}
+      {props.trace.cut && <SoftParagraph>{t("goods.trace-cut")}</SoftParagraph>}
     </>
   );
 }
 
 export function TraceView(props: { subject: string; full: boolean }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [mode, setMode] = useState("flow");
   const trace = useCall({ call: "trace", subject: props.subject });
   const modeSwitch = (
@@ -115,8 +108,8 @@ export function TraceView(props: { subject: string; full: boolean }) {
   );
   return (
     <Section title={t("goods.trace")} actions={modeSwitch} id="trace">
-      {trace.isError && <ErrorBanner error={trace.error} />}
-      {trace.isPending && <LoadingSkeleton lines={4} label={t("common.loading")} />}
+      <ErrorBanner error={trace.error} />
+      {trace.isPending && <LoadingSkeleton lines={4} />}
       {trace.data && <TraceContent trace={trace.data} subject={props.subject} mode={mode} />}
     </Section>
   );

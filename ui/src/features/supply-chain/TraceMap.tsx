@@ -2,12 +2,12 @@
 
 import { useQueries } from "@tanstack/react-query";
 import { useMemo } from "react";
-import { useTranslation } from "react-i18next";
 import type { Detail, Trace } from "../../api/generated";
 import { call } from "../../api/host";
-import { LoadingSkeleton } from "../../components/Blocks";
+import { SoftParagraph } from "../../components/Blocks";
 import { WorldMap } from "../../components/WorldMap";
-import { useFormats } from "../../shared/format";
+import { LoadingSkeleton } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
 import { useLocate } from "../../shared/LocalTime";
 import { placesOf, traceGeometry } from "./traceGeometry";
 
@@ -15,8 +15,7 @@ import { placesOf, traceGeometry } from "./traceGeometry";
 const MAX_NODES = 60;
 
 export function TraceMap(props: { trace: Trace; subject: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { trace, subject } = props;
   const nearest = [...trace.nodes].sort((a, b) => Math.abs(a.step) - Math.abs(b.step)).slice(0, MAX_NODES);
   const results = useQueries({
@@ -35,8 +34,8 @@ export function TraceMap(props: { trace: Trace; subject: string }) {
     () => traceGeometry(trace, new Map(found.map((d) => [d.row.subject, d])), subject, f.town, locate),
     [trace, found, subject, f, locate],
   );
-  if (waiting) return <LoadingSkeleton lines={6} label={t("common.loading")} />;
-  if (!geometry.points.length) return <p className="sr-soft">{t("goods.map-none")}</p>;
+  if (waiting) return <LoadingSkeleton lines={6} />;
+  if (!geometry.points.length) return <SoftParagraph>{t("goods.map-none")}</SoftParagraph>;
   return (
     <>
       <WorldMap label={t("goods.map")} points={geometry.points} lines={geometry.lines} />

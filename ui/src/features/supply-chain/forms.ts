@@ -1,11 +1,11 @@
 // Form definitions for products, lots and items. The fields mirror the record bodies of the supply chain system.
 
-import type { Detail, LotView } from "../../api/generated";
+import type { Detail } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { decimalToInput } from "../../shared/form/numbers";
 import { type Field, type Form, type FormContext, standalone } from "../../shared/form/spec";
-import { kindOf } from "../../shared/payload";
+import { kindOf, viewOf } from "../../shared/payload";
 import { MassBalance } from "./MassBalance";
 import { serialNumberField } from "./SerialField";
 
@@ -20,7 +20,7 @@ const CERTIFICATE: Field[] = [
 ];
 const CORRECTION_REASONS = ["incorrect-entry", "did-not-occur", "remeasured"] as const;
 
-const lotOf = (from: FormContext): LotView | null => (from.detail?.view.type === "lot" ? from.detail.view : null);
+const lotOf = (from: FormContext) => viewOf(from.detail, "lot");
 const subjectPlace = (from: FormContext) => {
   const view = from.detail?.view;
   return view && "place" in view ? view.place : undefined;

@@ -5,15 +5,25 @@ import { Button, TextInput } from "@mantine/core";
 import { IconCheck, IconMinus, IconX } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { asUserError } from "../../api/errors";
-import type { Call, Journey, PinnedNetwork, Verdict, VerifyReport } from "../../api/generated";
+import type { Journey, PinnedNetwork, Verdict, VerifyReport } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import {
+  Banner,
+  Facts,
+  Hint,
+  Link,
+  PageHead,
+  Paragraph,
+  PlainList,
+  Section,
+  Soft,
+  SoftParagraph,
+} from "../../components/Blocks";
 import { base64Of, FileDrop } from "../../components/FileDrop";
 import { isSeparator, SEPARATOR } from "../../components/scannerInput";
-import { ErrorBanner } from "../../shared/ErrorBanner";
-import { nameOf, useFormats } from "../../shared/format";
+import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
+import { nameOf, useLocale } from "../../shared/format";
 import { RecallBanners } from "../../shared/Recalls";
 import { subjectUrl } from "../../shared/route";
 import { Timeline } from "../../shared/Timeline";
@@ -52,15 +62,14 @@ function checkState(check: VerifyCheck, firstFailed: string | null) {
 
 /** Names the record that caused the refusal, if the file contains it. */
 function RefusedRecord(props: { named: Verdict["named"] }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   if (!props.named) return null;
   const [kind, time] = props.named;
   return <p>{t("check.named", { what: t(`kinds.${kind}`, kind), time: f.stamp(time) })}</p>;
 }
 
 function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; named: Verdict["named"] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { check } = props;
   // A failed check starts expanded.
   const [open, setOpen] = useState(Boolean(check.reason));
@@ -72,7 +81,7 @@ function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; name
       <button type="button" aria-expanded={open} onClick={() => setOpen(!open)}>
         <Mark size={16} aria-hidden="true" />
         <span>{t(`check.names.${name}`, check.name)}</span>
-        <span className="sr-soft">{t(`check.${state}`)}</span>
+        <Soft>{t(`check.${state}`)}</Soft>
       </button>
       {open && (
         <div className="sr-check-more">
@@ -81,7 +90,7 @@ function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; name
             <>
               <p>{t(`check.means.${name}`, "")}</p>
               <RefusedRecord named={props.named} />
-              <p className="sr-soft">{t("check.reason")}</p>
+              <SoftParagraph>{t("check.reason")}</SoftParagraph>
               <p className="sr-mono" lang="en">
                 {check.reason}
               </p>
@@ -97,8 +106,7 @@ function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; name
 const RECALLABLE = /^(product|lot|item|event|shipment):/;
 
 function VerdictBanner(props: { verdict: Verdict }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { report, name, maker, recalls, about } = props.verdict;
   const noRecallKey = about && !RECALLABLE.test(about) ? "check.as-of" : "check.no-recall";
   const known = report.verdict === "accepted" || report.verdict === "consistent";
@@ -130,8 +138,7 @@ function VerdictBanner(props: { verdict: Verdict }) {
 
 /** Summarises the shipment that the evidence covers. */
 function ShipmentSummary(props: { journey: Journey }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { goods, ends, consignor, consignee } = props.journey;
   // List each product once, with the number of its lots and items in the file.
   const counts = new Map<string, number>();
@@ -161,8 +168,7 @@ function ShipmentSummary(props: { journey: Journey }) {
 
 /** Names the subject of evidence that is not about goods: an order, a contract or a company. */
 function SubjectSummary(props: { about: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const type = props.about.split(":")[0] ?? "";
   return (
     <Section title={t("check.about")} id="verify-about">
@@ -172,7 +178,7 @@ function SubjectSummary(props: { about: string }) {
 }
 
 function VerificationResult(props: { verdict: Verdict }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { verdict } = props;
   const { report } = verdict;
   return (
@@ -201,9 +207,7 @@ function VerificationResult(props: { verdict: Verdict }) {
       )}
       {verdict.about && report.verdict !== "refused" && (
         <p>
-          <a className="sr-link" href={subjectUrl(verdict.about)}>
-            {t("check.open")}
-          </a>
+          <Link href={subjectUrl(verdict.about)}>{t("check.open")}</Link>
         </p>
       )}
       {verdict.timeline.length > 0 && (
@@ -216,23 +220,23 @@ function VerificationResult(props: { verdict: Verdict }) {
 }
 
 function PinnedNetworks() {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const pinned = useCall({ call: "pinned" });
-  const change = useCallMutation<Call & { call: "pin-network" | "unpin-network" }>(() => pinned.refetch());
+  const change = useCallMutation<"pin-network">(() => pinned.refetch());
   const pin = async (file: File | undefined) => {
     if (file) change.mutate({ call: "pin-network", anchor: await base64Of(file) });
   };
   return (
     <Section title={t("check.networks")}>
-      <p className="sr-soft sr-tight">{t("check.networks-why")}</p>
-      {change.isError && <ErrorBanner error={change.error} />}
-      <ul className="sr-plain" data-testid="pinned">
+      <Hint>{t("check.networks-why")}</Hint>
+      <ErrorBanner error={change.error} />
+      <PlainList data-testid="pinned">
         {(pinned.data ?? []).map((network: PinnedNetwork) => (
           <li key={network.network} className="sr-line">
             <strong>{network.name}</strong>
             <span className="sr-mono sr-soft">{network.network.slice(0, 16)}…</span>
             {network.own ? (
-              <span className="sr-soft">{t("check.own")}</span>
+              <Soft>{t("check.own")}</Soft>
             ) : (
               <Button
                 size="compact-xs"
@@ -244,7 +248,7 @@ function PinnedNetworks() {
             )}
           </li>
         ))}
-      </ul>
+      </PlainList>
       <label className="sr-file-button">
         {t("check.pin")}
         <input type="file" onChange={(e) => pin(e.currentTarget.files?.[0])} data-testid="pin-file" />
@@ -255,21 +259,21 @@ function PinnedNetworks() {
 
 /** Explains a recognised file that is not evidence. */
 function NonEvidenceFile(props: { known: KnownFileKind; file: File }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const client = useQueryClient();
-  const pin = useCallMutation<Call & { call: "pin-network" }>(() => client.invalidateQueries({ queryKey: ["pinned"] }));
+  const pin = useCallMutation<"pin-network">(() => client.invalidateQueries({ queryKey: ["pinned"] }));
   const { known, file } = props;
   const add = async () => pin.mutate({ call: "pin-network", anchor: await base64Of(file) });
   return (
     <Banner tone="signed" title={t(`check.known.${known}`)} id={`verify-known-${known}`}>
-      <p className="sr-tight">{t(`check.known-more.${known}`)}</p>
+      <Paragraph>{t(`check.known-more.${known}`)}</Paragraph>
       {known === "anchor" && !pin.isSuccess && (
         <Button size="xs" loading={pin.isPending} onClick={add} data-testid="verify-pin">
           {t("check.pin-this")}
         </Button>
       )}
       {pin.isSuccess && <p role="status">{t("check.pinned")}</p>}
-      {pin.isError && <ErrorBanner error={pin.error} />}
+      <ErrorBanner error={pin.error} />
     </Banner>
   );
 }
@@ -287,10 +291,10 @@ function VerificationError(props: { error: unknown; code: string }) {
 }
 
 export function VerifyPage(props: { code: string | null }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [code, setCode] = useState(props.code ?? "");
   const [name, setName] = useState("");
-  const mutation = useCallMutation<Call & { call: "verify" | "verify-code" }>();
+  const mutation = useCallMutation<"verify">();
   const [otherFile, setOtherFile] = useState<{ known: KnownFileKind; file: File } | null>(null);
   const verifyFile = async (file: File) => {
     setName(file.name);

@@ -3,15 +3,14 @@
 import { Button, FileButton } from "@mantine/core";
 import { IconPaperclip } from "@tabler/icons-react";
 import { useRef, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { AttachedFile } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Section } from "../../components/Blocks";
+import { Hint, Section } from "../../components/Blocks";
 import { base64Of } from "../../components/FileDrop";
 import { FileTypeIcon } from "../Documents";
-import { useFormats } from "../format";
+import { useLocale } from "../format";
 
 /** Limits on the bytes per file and the files per record. The core enforces them too. */
 const MAX_FILE_BYTES = 47 * 1_048_576;
@@ -22,7 +21,7 @@ const IDLE: UploadState = { busy: null, problem: null, notice: null };
 
 /** Uploads files in order and stops at the first failure. */
 function useAttachmentUpload(attachments: AttachedFile[], set: (next: AttachedFile[]) => void) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const [uploadState, setUploadState] = useState<UploadState>(IDLE);
   const latest = useRef(attachments);
   latest.current = attachments;
@@ -71,15 +70,14 @@ function useAttachmentUpload(attachments: AttachedFile[], set: (next: AttachedFi
 }
 
 export function AttachmentsField(props: { attachments: AttachedFile[]; set(next: AttachedFile[]): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { uploadState, upload, detach } = useAttachmentUpload(props.attachments, props.set);
   const exchange = useCall({ call: "desks" });
   // A solo ledger has no peer to send a document to.
   if (!exchange.data || exchange.data.card === null) return null;
   return (
     <Section title={t("documents.attach")} id="attach">
-      <p className="sr-soft sr-tight">{t("documents.attach-why")}</p>
+      <Hint>{t("documents.attach-why")}</Hint>
       <ul className="sr-plain sr-docs">
         {props.attachments.map((one) => (
           <li key={one.id} className="sr-doc sr-doc-row" data-testid="attached">

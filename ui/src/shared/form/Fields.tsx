@@ -7,7 +7,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Detail, LocalText, Row, UserError } from "../../api/generated";
 import { useListEntryFocus } from "../../components/focus";
-import { useFormats } from "../format";
+import { joinParts, useFormats } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, payload } from "../payload";
 import { RecordMember } from "../RecordBody";
@@ -111,7 +111,7 @@ function RecordField(props: { c: FieldControl; field: Field; kind: string; detai
   }
   const data = candidates.map((r) => ({
     value: r.id,
-    label: [t(`kinds.${r.kind}`, r.kind), r.note].filter(Boolean).join(" · "),
+    label: joinParts(t(`kinds.${r.kind}`, r.kind), r.note),
   }));
   return (
     <Select

@@ -5,6 +5,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { call } from "../../api/host";
+import { QuietButton, Soft } from "../../components/Blocks";
 import type { Draft } from "./draft";
 import "./footer.css";
 
@@ -40,15 +41,15 @@ export function FormFooter(props: FormFooterProps) {
       >
         {t("forms.review")}
       </Button>
-      <Button variant="subtle" color="gray" onClick={() => history.back()} data-testid="leave">
+      <QuietButton onClick={() => history.back()} data-testid="leave">
         {t("forms.leave")}
-      </Button>
+      </QuietButton>
       {props.mayDiscard && (
         <DiscardButton draft={props.draft} resubmits={props.resubmits} onDiscarded={props.onDiscarded} />
       )}
-      <span className="sr-soft" role="status" data-testid="draft-state">
+      <Soft role="status" data-testid="draft-state">
         {props.draft.saved !== null ? t("forms.draft-kept") : ""}
-      </span>
+      </Soft>
     </footer>
   );
 }
@@ -66,9 +67,9 @@ function DiscardButton(props: { draft: Draft; resubmits?: string; onDiscarded():
   };
   if (!confirming) {
     return (
-      <Button variant="subtle" color="gray" onClick={() => setConfirming(true)} data-testid="discard">
+      <QuietButton onClick={() => setConfirming(true)} data-testid="discard">
         {t("forms.discard")}
-      </Button>
+      </QuietButton>
     );
   }
   return (

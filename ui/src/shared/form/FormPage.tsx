@@ -8,11 +8,11 @@ import { asUserError, errorMessage } from "../../api/errors";
 import type { AttachedFile, CheckResult, Detail, Payload, Review, Row, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../components/focus";
 import { useShortcuts } from "../../components/shortcuts";
 import { useActionLabel } from "../actionLabel";
-import { ErrorBanner } from "../ErrorBanner";
+import { ErrorBanner, LoadingSkeleton, QueryError } from "../CallStatus";
 import { shortId, useFormats } from "../format";
 import { type Body, payload } from "../payload";
 import { RecordBody, RecordMember, useRecordMembers } from "../RecordBody";
@@ -46,7 +46,6 @@ export interface FormPageProps {
 
 /** Loads the form's context and initial values, then renders it. */
 export function FormPage(props: FormPageProps) {
-  const { t } = useTranslation();
   const session = useSession();
   const savedDraft = props.savedDraft as StoredDraft | null;
   const [prefill] = useState(() => parsePrefill(props));
@@ -61,9 +60,8 @@ export function FormPage(props: FormPageProps) {
   const related = useRelatedSubject(props.form, detail.data, !savedDraft && !origin.again);
   // A record received from a peer may concern a subject that is not on the ledger yet.
   const unknown = detail.error?.code === "unknown-subject" && origin.fixed !== undefined;
-  if (about && detail.isError && !unknown) return <ErrorBanner error={detail.error} onRetry={() => detail.refetch()} />;
-  if ((about && !detail.data && !unknown) || related === undefined)
-    return <LoadingSkeleton label={t("common.loading")} />;
+  if (about && detail.isError && !unknown) return <QueryError query={detail} />;
+  if ((about && !detail.data && !unknown) || related === undefined) return <LoadingSkeleton />;
   const start = { detail: detail.data ?? null, related, me: session.party ?? "", prefill: origin.fixed };
   // A resubmission starts from the rejected record's values only, without defaults.
   const defaults = origin.again ? {} : props.form.start?.(start);
@@ -385,8 +383,8 @@ function FormErrors(props: {
   );
   return (
     <>
-      {props.failed && <ErrorBanner error={props.failed} />}
-      {props.draftFailed && <ErrorBanner error={props.draftFailed} />}
+      <ErrorBanner error={props.failed} />
+      <ErrorBanner error={props.draftFailed} />
       {[...formLevel, ...unshownNested].map((p) => (
         <Banner key={`${p.code}${p.field}`} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
       ))}

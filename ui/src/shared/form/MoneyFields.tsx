@@ -1,10 +1,10 @@
 // Money inputs: an amount with its currency, and the prices of an order's lines.
 
 import { Select, TextInput } from "@mantine/core";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
-import { useFormats } from "../format";
+import { Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
+import { joinParts, useLocale } from "../format";
 import {
   CURRENCIES,
   type MoneyInput,
@@ -23,7 +23,7 @@ function useDefaultCurrency(): string {
 }
 
 function CurrencyField(props: { fieldLabel: string; value: string; set(currency: string): void }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const data = CURRENCIES.includes(props.value) ? CURRENCIES : [props.value, ...CURRENCIES];
   const choose = (next: string | null) => {
     if (next === null) return;
@@ -68,10 +68,10 @@ interface PricesProps {
 }
 
 function useLineName(names: SubjectNames): (line: PricedOrderLine) => string {
-  const f = useFormats();
+  const { f } = useLocale();
   return (line) => {
     const number = line.product.slice(line.product.lastIndexOf(":") + 1);
-    return [decodeURIComponent(number), f.local(names[line.product]?.name)].filter(Boolean).join(" · ");
+    return joinParts(decodeURIComponent(number), f.local(names[line.product]?.name));
   };
 }
 
@@ -81,8 +81,7 @@ function useLineName(names: SubjectNames): (line: PricedOrderLine) => string {
 function PriceLine(
   props: PricesProps & { line: PricedOrderLine; n: number; currency: string; set(price: PriceInput): void },
 ) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const { line, n, currency, set } = props;
   const name = useLineName(props.names)(line);
   const input = ((props.c.value ?? { lines: {} }) as PricesInput).lines[line.key] ?? {};
@@ -97,7 +96,7 @@ function PriceLine(
     <tr>
       <th scope="row">
         {name}
-        {line.quantity && <small className="sr-soft sr-block">{f.quantity(line.quantity)}</small>}
+        {line.quantity && <Subline>{f.quantity(line.quantity)}</Subline>}
       </th>
       <td>
         <TextInput
@@ -136,8 +135,7 @@ function runningTotal(value: PricesInput, lines: PricedOrderLine[]): number {
 }
 
 export function PricesField(props: PricesProps) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const defaultCurrency = useDefaultCurrency();
   const { c } = props;
   const value: PricesInput = { currency: defaultCurrency, lines: {}, ...(c.value as Partial<PricesInput> | undefined) };
@@ -145,19 +143,13 @@ export function PricesField(props: PricesProps) {
   const freight = props.problems.find((p) => p.field === `${c.path}.freight`);
   // Rule errors about the prices as a whole appear below the table.
   const fieldError = props.problems.find((p) => p.field === c.path);
-  if (!lines.length) return <p className="sr-soft">{t("forms.prices-later")}</p>;
+  if (!lines.length) return <SoftParagraph>{t("forms.prices-later")}</SoftParagraph>;
   const setPrice = (key: string, price: PriceInput) => c.set({ ...value, lines: { ...value.lines, [key]: price } });
   return (
     <fieldset className="sr-list-field" data-testid={`field-${c.path}`}>
       <legend>{c.label}</legend>
       <table className="sr-prices">
-        <thead>
-          <tr>
-            <td />
-            <th scope="col">{t("forms.price-each")}</th>
-            <th scope="col">{t("forms.price-line")}</th>
-          </tr>
-        </thead>
+        <TableHead columns={[null, t("forms.price-each"), t("forms.price-line")]} />
         <tbody>
           {props.lines.map(
             (line, n) =>
@@ -186,7 +178,7 @@ export function PricesField(props: PricesProps) {
         />
         <CurrencyField fieldLabel={c.label} value={value.currency} set={(currency) => c.set({ ...value, currency })} />
         <output className="sr-prices-sum" data-testid="prices-sum">
-          <span className="sr-soft">{t("forms.prices-sum")}</span>{" "}
+          <Soft>{t("forms.prices-sum")}</Soft>{" "}
           <strong className="sr-num">
             {f.money({ amount: runningTotal(value, lines), currency: value.currency })}
           </strong>

@@ -2,14 +2,13 @@
 
 import { Button, Modal, Select } from "@mantine/core";
 import { useContext, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { asUserError } from "../../api/errors";
 import type { LocalText, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
 import { DIALOG_HEADER_ATTRIBUTES } from "../../components/Blocks";
-import { ErrorBanner } from "../ErrorBanner";
-import { useFormats } from "../format";
+import { ErrorBanner } from "../CallStatus";
+import { useLocale } from "../format";
 import { type Body, payload } from "../payload";
 import { FormsContext } from "../RecordBody";
 import { useSigning } from "../signing";
@@ -28,8 +27,7 @@ interface PartyOption {
 }
 
 function NewPartnerForm(props: { values: FormValues; onAdded(partner: PartyOption): void }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const signing = useSigning();
   const fields = useContext(FormsContext).find((form) => form.kind === ADD_PARTNER_KIND)?.fields ?? [];
   const [values, setValues] = useState(props.values);
@@ -54,7 +52,7 @@ function NewPartnerForm(props: { values: FormValues; onAdded(partner: PartyOptio
   const general = problems.find((problem) => !problem.field);
   return (
     <div data-testid="new-partner">
-      {general && <ErrorBanner error={general} />}
+      <ErrorBanner error={general} />
       <Fields
         kind={ADD_PARTNER_KIND}
         fields={fields}
@@ -72,8 +70,7 @@ function NewPartnerForm(props: { values: FormValues; onAdded(partner: PartyOptio
 }
 
 export function PartyField(c: FieldControl & { withKey?: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const parties = useCall({ call: "parties" });
   const [search, setSearch] = useState("");
   const [adding, setAdding] = useState<FormValues | null>(null);

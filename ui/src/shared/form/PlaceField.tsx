@@ -3,10 +3,10 @@
 import { Autocomplete } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { Place, PlaceMatch } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { type Formats, useFormats } from "../format";
+import { Subline } from "../../components/Blocks";
+import { type Formats, joinParts, useLocale } from "../format";
 import { baseInputProps, type FieldControl } from "./pickers";
 
 function PlaceOption({ match, f }: { match: PlaceMatch; f: Formats }) {
@@ -15,14 +15,13 @@ function PlaceOption({ match, f }: { match: PlaceMatch; f: Formats }) {
   return (
     <div>
       {f.place(place)}
-      <small className="sr-soft sr-block">{details.filter(Boolean).join(" · ")}</small>
+      <Subline>{joinParts(...details)}</Subline>
     </div>
   );
 }
 
 export function PlaceField(c: FieldControl) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const current = c.value as Place | undefined;
   const displayText = current ? f.place(current) : "";
   const [active, setActive] = useState(false);

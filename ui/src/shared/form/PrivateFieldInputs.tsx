@@ -1,16 +1,14 @@
 // The inputs for a form's private fields, grouped by their readers.
 
-import { useTranslation } from "react-i18next";
 import type { LocalText } from "../../api/generated";
-import { Section } from "../../components/Blocks";
-import { useFormats } from "../format";
+import { Hint, Section } from "../../components/Blocks";
+import { useLocale } from "../format";
 import { Fields, type FieldsProps } from "./Fields";
 import { INTERNAL_NOTE } from "./notes";
 
 /** The readers are known once the form can be checked. */
 export function PrivateFieldInputs(props: FieldsProps & { readers: Array<LocalText> }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const names = props.readers.map((name) => f.local(name));
   const shared = props.fields.filter((field) => field !== INTERNAL_NOTE);
   return (
@@ -22,13 +20,13 @@ export function PrivateFieldInputs(props: FieldsProps & { readers: Array<LocalTe
           }
           id="private"
         >
-          <p className="sr-soft sr-tight">{t("forms.private-why")}</p>
+          <Hint>{t("forms.private-why")}</Hint>
           <Fields {...props} fields={shared} />
         </Section>
       )}
       {props.fields.includes(INTERNAL_NOTE) && (
         <Section title={t("review.private-ours")} id="internal">
-          <p className="sr-soft sr-tight">{t("review.private-ours-why")}</p>
+          <Hint>{t("review.private-ours-why")}</Hint>
           <Fields {...props} fields={[INTERNAL_NOTE]} />
         </Section>
       )}

@@ -2,15 +2,14 @@
 
 import { Autocomplete } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { useTranslation } from "react-i18next";
 import type { TariffLine } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { useFormats } from "../format";
+import { useLocale } from "../format";
 import { describeTariffLine, formatTariffCode } from "../Tariff";
 import { baseInputProps, type FieldControl } from "./pickers";
 
 function TariffOption(props: { line: TariffLine }) {
-  const f = useFormats();
+  const { f } = useLocale();
   const { line } = props;
   const { name, rest } = describeTariffLine(line, f.language);
   return (
@@ -28,8 +27,7 @@ function TariffOption(props: { line: TariffLine }) {
 }
 
 export function TariffField(c: FieldControl) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const text = String(c.value ?? "");
   const [debounced] = useDebouncedValue(text.trim(), 150);
   const digits = text.replace(/[\s.]/g, "");

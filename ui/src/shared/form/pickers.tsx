@@ -4,10 +4,9 @@ import { ActionIcon, Button, MultiSelect, Select, Textarea, TextInput } from "@m
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconClock, IconX } from "@tabler/icons-react";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { displayNumber, useFormats } from "../format";
+import { displayNumber, joinParts, useLocale } from "../format";
 import { useLocalClock } from "./localClock";
 
 export interface FieldControl {
@@ -32,7 +31,7 @@ export const baseInputProps = (c: FieldControl) => ({
 });
 
 export function DateTimeField(c: FieldControl) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { text, zone, setText, setZone, setNow } = useLocalClock(c);
   const zones = ZONES.includes(zone) ? ZONES : [zone, ...ZONES];
   return (
@@ -62,7 +61,7 @@ export function DateTimeField(c: FieldControl) {
 }
 
 export function QuantityField(c: FieldControl) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const current = (c.value ?? {}) as { text?: string; unit?: string };
   const unit = current.unit ?? "KGM";
   return (
@@ -88,8 +87,7 @@ export function QuantityField(c: FieldControl) {
 
 /** Selects several parties that have their own keys. */
 export function PartiesField(c: FieldControl) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const parties = useCall({ call: "parties" });
   const data = (parties.data ?? []).flatMap((p) =>
     p.party ? [{ value: p.party, label: f.local(p.profile.name) }] : [],
@@ -127,16 +125,13 @@ function useSubjectSearch(from: readonly Table[], text: string): Row[] {
 }
 
 export function useRowLabel(): (row: Row) => string {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   return (row) =>
-    [
+    joinParts(
       displayNumber(row),
       f.local(row.name),
       row.type === "lot" && row.quantity && t("forms.lot-left", { quantity: f.quantity(row.quantity) }),
-    ]
-      .filter(Boolean)
-      .join(" · ");
+    );
 }
 
 /** Subject types whose table name is not the type plus `s`. */
@@ -158,8 +153,7 @@ interface SubjectControl extends FieldControl {
 }
 
 export function SubjectField(c: SubjectControl & { placeholder?: string }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const label = useRowLabel();
   const [text, setText] = useState("");
   const rows = useSubjectSearch(c.from, text);
@@ -193,7 +187,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
 
 /** Selects several subjects, listing each on its own line. */
 export function SubjectsField(c: FieldControl & { from: readonly Table[]; known: Row[] }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const label = useRowLabel();
   const list = (c.value as string[]) ?? [];
   return (
@@ -245,8 +239,7 @@ function TextBox(props: TextBoxProps) {
 
 /** Text in up to three languages. The user's language comes first and the others expand. */
 export function LocalTextField(c: FieldControl & { long?: boolean; abroad?: boolean }) {
-  const { t } = useTranslation();
-  const f = useFormats();
+  const { t, f } = useLocale();
   const current = (c.value ?? {}) as Record<string, string>;
   const others = ["en", "zh", "de"].filter((tag) => tag !== f.language);
   const [expanded, setExpanded] = useState(c.abroad === true && f.language !== "en");

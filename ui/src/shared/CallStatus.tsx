@@ -1,0 +1,47 @@
+// Shows the state of a call to the core that has no reply: a placeholder while it runs, a banner if it failed.
+
+import { Button } from "@mantine/core";
+import type { UseQueryResult } from "@tanstack/react-query";
+import { useTranslation } from "react-i18next";
+import { asUserError, errorMessage } from "../api/errors";
+import { Banner } from "../components/Blocks";
+import { RepairButton } from "./Repair";
+
+/** Shows a translated error, if there is one, with a retry button if retrying may help. */
+export function ErrorBanner(props: { error: unknown; onRetry?: () => void }) {
+  const { t } = useTranslation();
+  if (!props.error) return null;
+  const error = asUserError(props.error);
+  return (
+    <Banner tone="refused" title={errorMessage(t, error)} id="problem">
+      {error.code === "node.damaged" && <RepairButton />}
+      {props.onRetry && error.retry && (
+        <Button size="xs" variant="default" mt={8} onClick={props.onRetry}>
+          {t("common.again")}
+        </Button>
+      )}
+    </Banner>
+  );
+}
+
+/** A placeholder shown while data loads. */
+export function LoadingSkeleton(props: { lines?: number; label?: string }) {
+  const { t } = useTranslation();
+  return (
+    <div className="sr-shape" role="status" aria-label={props.label ?? t("common.loading")}>
+      {Array.from({ length: props.lines ?? 6 }, (_, n) => (
+        <span key={n} style={{ width: `${60 + ((n * 37) % 40)}%` }} />
+      ))}
+    </div>
+  );
+}
+
+/** A query's error, if it has one. */
+export function QueryError({ query }: { query: UseQueryResult<unknown, unknown> }) {
+  return <ErrorBanner error={query.error} onRetry={() => query.refetch()} />;
+}
+
+/** A placeholder while a query loads, then its error, if it has one. */
+export function QueryStatus({ query, lines }: { query: UseQueryResult<unknown, unknown>; lines?: number }) {
+  return query.isPending ? <LoadingSkeleton lines={lines} /> : <QueryError query={query} />;
+}
