@@ -1,9 +1,9 @@
 // Banner for a firm that has joined a network but is not yet admitted. It shows the party id to send to an operator.
 
-import { Button, CopyButton } from "@mantine/core";
-import { IconCheck, IconCopy } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../api/hooks";
+import { Mono } from "../components/Blocks";
+import { CopyTextButton } from "../shared/controls";
 import { membershipStatus } from "../shared/network";
 import { useSession } from "../shared/session";
 
@@ -22,22 +22,14 @@ export function Admission() {
     <div className="sr-waiting" role="status" data-testid="admission">
       <strong>{t("admission.waiting", { name })}</strong>
       <span>{t("admission.give")}</span>
-      <span className="sr-mono" data-testid="admission-party">
-        {party}
-      </span>
-      <CopyButton value={party}>
-        {({ copied, copy }) => (
-          <Button
-            size="compact-sm"
-            variant="default"
-            onClick={copy}
-            leftSection={copied ? <IconCheck size={14} /> : <IconCopy size={14} />}
-            data-testid="admission-copy"
-          >
-            {t(copied ? "admission.copied" : "admission.copy")}
-          </Button>
-        )}
-      </CopyButton>
+      <Mono data-testid="admission-party">{party}</Mono>
+      <CopyTextButton
+        text={party}
+        label={t("admission.copy")}
+        size="compact-sm"
+        variant="default"
+        data-testid="admission-copy"
+      />
     </div>
   );
 }

@@ -68,7 +68,7 @@ function useSettings() {
 }
 
 function AppContent() {
-  const { t, i18n } = useTranslation();
+  const { i18n } = useTranslation();
   const { setColorScheme } = useMantineColorScheme();
   const session = useCall({ call: "session" });
   const repairResult = useRepairResult();

@@ -50,11 +50,10 @@ function DraftPage(props: { id: string }) {
   return <FormPage key={draft.id} form={form} about={null} draft={draft.id} savedDraft={draft.form} />;
 }
 
-function FormRoute(props: { kind: string; query: URLSearchParams }) {
-  const { query } = props;
+function FormRoute({ query, kind }: { kind: string; query: URLSearchParams }) {
   // Restore a draft that is in the URL on mount, as after a reload or back navigation.
   const [opened] = useState(query.get("draft"));
-  const form = FORMS.find((f) => f.kind === props.kind);
+  const form = FORMS.find((f) => f.kind === kind);
   if (!form) return <NotFoundPage />;
   if (opened) return <DraftPage id={opened} />;
   return (

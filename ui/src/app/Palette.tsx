@@ -146,9 +146,8 @@ function SearchField(props: SearchFieldProps) {
 }
 
 /** Shows a command's result or error, and how the search text was interpreted. */
-function PaletteFeedback(props: { commands: ReturnType<typeof useCommands>; readAs: string }) {
+function PaletteFeedback({ commands, readAs }: { commands: ReturnType<typeof useCommands>; readAs: string }) {
   const { t } = useLocale();
-  const { commands, readAs } = props;
   return (
     <>
       <ExportDialog exporter={commands.file} />

@@ -2,7 +2,7 @@
 
 import { Button, type ButtonProps, type ElementProps } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { type ComponentProps, type ReactNode, useId } from "react";
+import { type ComponentProps, type FormEvent, type ReactNode, useId } from "react";
 import { useHeadingFocus } from "./focus";
 
 export function PageHead(props: { title: ReactNode; subtitle?: ReactNode; children?: ReactNode }) {
@@ -108,10 +108,10 @@ export const UnfoldButton = (props: ComponentProps<"button">) => (
   <button type="button" className="sr-unfold" {...props} />
 );
 
+type NativeButtonProps = ButtonProps & ElementProps<"button", keyof ButtonProps>;
+
 /** A button for the way out of a form, such as Back or Cancel. */
-export const QuietButton = (props: ButtonProps & ElementProps<"button", keyof ButtonProps>) => (
-  <Button variant="subtle" color="gray" {...props} />
-);
+export const QuietButton = (props: NativeButtonProps) => <Button variant="subtle" color="gray" {...props} />;
 
 /** A table's header row. `null` gives an empty corner cell. */
 export function TableHead(props: { columns: Array<string | null> }) {
@@ -130,4 +130,31 @@ export function TableHead(props: { columns: Array<string | null> }) {
       </tr>
     </thead>
   );
+}
+
+export const Warning = (props: ComponentProps<"p">) => <p className="sr-warn" {...props} />;
+
+export const Mono = (props: ComponentProps<"span">) => <span className="sr-mono" {...props} />;
+
+export const FormFoot = (props: ComponentProps<"div">) => <div className="sr-form-foot" {...props} />;
+
+/** A compact button for an action within a row or section. */
+export const SecondaryButton = (props: NativeButtonProps) => <Button size="compact-sm" variant="default" {...props} />;
+
+/** The frame of a subject's page or panel. */
+export function DetailPage(props: { subject: string; children: ReactNode }) {
+  return (
+    <div className="sr-detail" data-testid={`detail-${props.subject}`}>
+      {props.children}
+    </div>
+  );
+}
+
+/** A form that calls `onSubmit` instead of reloading the page. */
+export function SubmitForm({ onSubmit, ...rest }: ComponentProps<"form"> & { onSubmit(): void }) {
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    onSubmit();
+  };
+  return <form onSubmit={submit} {...rest} />;
 }

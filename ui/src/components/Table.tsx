@@ -105,8 +105,15 @@ function ColumnPicker<R>(props: {
   );
 }
 
-function HeaderCell<R>(props: { column: Column<R>; sort: TableProps<R>["sort"]; onSort?: (key: string) => void }) {
-  const { column, sort } = props;
+function HeaderCell<R>({
+  column,
+  sort,
+  onSort,
+}: {
+  column: Column<R>;
+  sort: TableProps<R>["sort"];
+  onSort?: (key: string) => void;
+}) {
   const on = sort?.key === column.key;
   const direction = on ? (sort.descending ? "descending" : "ascending") : "none";
   const Arrow = sort?.descending ? IconArrowDown : IconArrowUp;
@@ -117,8 +124,8 @@ function HeaderCell<R>(props: { column: Column<R>; sort: TableProps<R>["sort"]; 
       aria-sort={column.sortable ? direction : undefined}
       className={column.right ? "sr-right" : undefined}
     >
-      {column.sortable && props.onSort ? (
-        <button type="button" onClick={() => props.onSort?.(column.key)}>
+      {column.sortable && onSort ? (
+        <button type="button" onClick={() => onSort?.(column.key)}>
           {column.label}
           {on && <Arrow size={13} aria-hidden="true" />}
         </button>

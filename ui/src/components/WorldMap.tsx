@@ -83,12 +83,11 @@ function placeLabels(points: MapPoint[], projection: ReturnType<typeof geoMercat
   });
 }
 
-export function WorldMap(props: { label: string; points: MapPoint[]; lines: MapLine[] }) {
-  const { points, lines } = props;
+export function WorldMap({ points, lines, label }: { label: string; points: MapPoint[]; lines: MapLine[] }) {
   const { projection, path } = useMemo(() => fitProjection(points, lines), [points, lines]);
   const labels = useMemo(() => placeLabels(points, projection), [points, projection]);
   return (
-    <svg className="sr-map" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={props.label} data-testid="map">
+    <svg className="sr-map" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={label} data-testid="map">
       <rect className="sr-map-sea" width={WIDTH} height={HEIGHT} />
       <path className="sr-map-grid" d={path(geoGraticule10()) ?? ""} />
       <path className="sr-map-land" d={path(world) ?? ""} />

@@ -4,7 +4,7 @@ import { IconChevronDown } from "@tabler/icons-react";
 import { useState } from "react";
 import type { CreditFacts, CreditPart, CreditReport, CreditRole, RecordDetail } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts, Link, Paragraph, PlainList, Soft, SoftParagraph, UnfoldButton } from "../components/Blocks";
+import { Facts, Link, Mono, Paragraph, PlainList, Soft, SoftParagraph, UnfoldButton } from "../components/Blocks";
 import { joinParts, useLocale } from "./format";
 import { kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
@@ -36,7 +36,7 @@ function RecordLine(props: { id: string; own: boolean }) {
   return (
     <li>
       <Link href={recordUrl(props.id)} title={props.id}>
-        {labelParts ? joinParts(...labelParts) : <span className="sr-mono">{props.id.slice(0, 16)}</span>}
+        {labelParts ? joinParts(...labelParts) : <Mono>{props.id.slice(0, 16)}</Mono>}
       </Link>
       {props.own && subject && (
         <Link href={subjectUrl(subject)} data-testid="dispute">
@@ -69,10 +69,9 @@ function FactorRecords(props: { ids: string[]; own: boolean }) {
 }
 
 /** One score factor as a waterfall bar that starts where the previous one ends. */
-function ScoreFactor(props: { part: CreditPart; offset: number; own: boolean }) {
+function ScoreFactor({ part, offset, own }: { part: CreditPart; offset: number; own: boolean }) {
   const { f } = useLocale();
   const [open, setOpen] = useState(false);
-  const { part, offset } = props;
   const expandable = part.records.length > 0;
   const size = Math.abs(part.points);
   const line = (
@@ -104,7 +103,7 @@ function ScoreFactor(props: { part: CreditPart; offset: number; own: boolean }) 
       ) : (
         <div>{line}</div>
       )}
-      {open && <FactorRecords ids={part.records} own={props.own} />}
+      {open && <FactorRecords ids={part.records} own={own} />}
     </li>
   );
 }
@@ -143,9 +142,8 @@ function RoleScore(props: { name: "merchant" | "buyer"; role: CreditRole; own: b
 }
 
 /** With `own`, the report is ours and its records can be disputed. */
-export function CreditReportView(props: { report: CreditReport; own?: boolean }) {
+export function CreditReportView({ report, own = false }: { report: CreditReport; own?: boolean }) {
   const { t, f } = useLocale();
-  const { report, own = false } = props;
   return (
     <div className="sr-report" data-testid="credit-report">
       <div className="sr-scores">

@@ -2,11 +2,11 @@
 
 import { Button, Progress, TextInput } from "@mantine/core";
 import { IconDownload, IconFile, IconFileTypePdf, IconPhoto } from "@tabler/icons-react";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { errorMessage } from "../api/errors";
 import type { DocumentLine, ReviewDocument, UserError } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
-import { ButtonRow, Hint, Link, Paragraph, Soft } from "../components/Blocks";
+import { ButtonRow, Hint, Link, Paragraph, SecondaryButton, Soft, SubmitForm, Warning } from "../components/Blocks";
 import { useLocale } from "./format";
 import { recordUrl } from "./route";
 
@@ -34,11 +34,10 @@ function useTransferErrorText() {
 }
 
 /** The delivery status of a document we sent. */
-function DeliveryProgress(props: { doc: DocumentLine }) {
+function DeliveryProgress({ doc }: { doc: DocumentLine }) {
   const { t } = useLocale();
   const joinNames = useJoinNames();
   const errorText = useTransferErrorText();
-  const { doc } = props;
   return (
     <>
       {doc.fetched_by.length > 0 && (
@@ -50,16 +49,15 @@ function DeliveryProgress(props: { doc: DocumentLine }) {
       {doc.fetched_by.length + doc.shown_to.length === 0 && !doc.refused && (
         <p className="sr-tight sr-soft">{t("documents.unsent")}</p>
       )}
-      {doc.refused && <p className="sr-warn">{t("documents.refused", { why: errorText(doc.refused) })}</p>}
+      {doc.refused && <Warning>{t("documents.refused", { why: errorText(doc.refused) })}</Warning>}
     </>
   );
 }
 
 /** The download progress of a peer's document. */
-function DownloadProgress(props: { doc: DocumentLine }) {
+function DownloadProgress({ doc }: { doc: DocumentLine }) {
   const { t, f } = useLocale();
   const errorText = useTransferErrorText();
-  const { doc } = props;
   const statusText =
     doc.standing === "coming"
       ? t("documents.coming", { have: f.bytes(doc.have), of: f.bytes(doc.of) })
@@ -81,22 +79,18 @@ function DownloadProgress(props: { doc: DocumentLine }) {
 }
 
 /** Decrypts the document and saves it to a path the user chooses. */
-function SaveAs(props: { doc: DocumentLine }) {
+function SaveAs({ doc }: { doc: DocumentLine }) {
   const { t } = useLocale();
-  const { doc } = props;
   const [open, setOpen] = useState(false);
   const [to, setTo] = useState("");
   const mutation = useCallMutation<"document-save">(() => setOpen(false));
-  const save = (event: FormEvent) => {
-    event.preventDefault();
+  const save = () => {
     mutation.mutate({ call: "document-save", record: doc.record, place: doc.place, to: to.trim() || null });
   };
   if (!open) {
     return (
       <ButtonRow>
-        <Button
-          size="compact-sm"
-          variant="default"
+        <SecondaryButton
           leftSection={<IconDownload size={14} />}
           aria-label={t("documents.save-name", { name: doc.name })}
           onClick={() => {
@@ -106,7 +100,7 @@ function SaveAs(props: { doc: DocumentLine }) {
           data-testid={`document-save-${doc.place}`}
         >
           {t("documents.save")}
-        </Button>
+        </SecondaryButton>
         {mutation.isSuccess && (
           <span className="sr-doc-saved" role="status" data-testid="document-saved">
             {t("documents.saved", { path: mutation.data.path ?? mutation.data.name })}
@@ -116,7 +110,7 @@ function SaveAs(props: { doc: DocumentLine }) {
     );
   }
   return (
-    <form className="sr-doc-save" onSubmit={save} noValidate>
+    <SubmitForm className="sr-doc-save" onSubmit={save} noValidate>
       <TextInput
         label={t("documents.save-to")}
         value={to}
@@ -136,18 +130,15 @@ function SaveAs(props: { doc: DocumentLine }) {
         <Button type="submit" size="compact-sm" loading={mutation.isPending} data-testid="document-save-do">
           {t("documents.save-do")}
         </Button>
-        <Button size="compact-sm" variant="default" onClick={() => setOpen(false)}>
-          {t("documents.save-not")}
-        </Button>
+        <SecondaryButton onClick={() => setOpen(false)}>{t("documents.save-not")}</SecondaryButton>
       </ButtonRow>
-    </form>
+    </SubmitForm>
   );
 }
 
 /** A document's icon, name and size. */
-function DocumentName(props: { doc: Pick<ReviewDocument, "name" | "media_type" | "size"> }) {
+function DocumentName({ doc }: { doc: Pick<ReviewDocument, "name" | "media_type" | "size"> }) {
   const { f } = useLocale();
-  const { doc } = props;
   return (
     <span className="sr-doc-name">
       <FileTypeIcon type={doc.media_type} />
@@ -159,10 +150,9 @@ function DocumentName(props: { doc: Pick<ReviewDocument, "name" | "media_type" |
   );
 }
 
-function DocumentItem(props: { doc: DocumentLine; linked?: boolean }) {
+function DocumentItem({ doc, linked }: { doc: DocumentLine; linked?: boolean }) {
   const { t, f } = useLocale();
   const joinNames = useJoinNames();
-  const { doc } = props;
   return (
     <li className="sr-doc" data-testid={`document-${doc.place}`}>
       <DocumentName doc={doc} />
@@ -170,7 +160,7 @@ function DocumentItem(props: { doc: DocumentLine; linked?: boolean }) {
         {doc.mine ? t("documents.ours") : t("documents.from", { name: f.local(doc.author) })}
         {" · "}
         {t("documents.readers", { names: joinNames(doc.readers) })}
-        {props.linked && (
+        {linked && (
           <>
             {" · "}
             <Link href={recordUrl(doc.record)}>{t("documents.record")}</Link>

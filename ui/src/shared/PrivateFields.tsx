@@ -92,9 +92,18 @@ const labelKeys = (kind: string, name: string): string[] => [
 /** Imported fields stored as decimal text; the weight is in kilograms. */
 const DECIMAL_FIELDS = ["weight", "volume", "quantity", "freight"];
 
-function PrivateFieldValue(props: { name: string; value: unknown; payload: Payload; names: SubjectNames }) {
+function PrivateFieldValue({
+  name,
+  value,
+  payload,
+  names,
+}: {
+  name: string;
+  value: unknown;
+  payload: Payload;
+  names: SubjectNames;
+}) {
   const { f } = useLocale();
-  const { name, value, payload, names } = props;
   const kind = kindOf(payload);
   const form = useContext(FormsContext).find((one) => one.kind === kind);
   const body = bodyOf(payload);

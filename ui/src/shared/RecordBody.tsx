@@ -16,7 +16,7 @@ import type {
   Row,
 } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts, Link, Subline } from "../components/Blocks";
+import { Facts, Link, Mono, Subline } from "../components/Blocks";
 import type { Field, Form } from "./form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
@@ -90,8 +90,7 @@ const isSubject = (text: string) => /^[a-z]+:did:key:/.test(text) || text.starts
 
 const comma = (f: Formats) => (f.language === "zh" ? "，" : ", ");
 
-function PlaceText(props: { place: Place; f: Formats }) {
-  const { place, f } = props;
+function PlaceText({ place, f }: { place: Place; f: Formats }) {
   const country = place.country ? comma(f) + f.country(place.country) : "";
   return <>{`${f.place(place)}${country}`}</>;
 }
@@ -113,7 +112,7 @@ export function RecordLink(props: { id: string }) {
   const { t, f } = useLocale();
   const record = useCall({ call: "record", id: props.id });
   const entry = record.data?.entry;
-  if (!entry) return <span className="sr-mono">{props.id}</span>;
+  if (!entry) return <Mono>{props.id}</Mono>;
   const body = bodyOf(entry.payload);
   const at = body.at as unknown as EventTime | undefined;
   const place = body.place as unknown as Place | undefined;
@@ -130,7 +129,13 @@ export function RecordLink(props: { id: string }) {
   );
 }
 
-function TextValue(props: {
+function TextValue({
+  name,
+  text,
+  names,
+  day,
+  place,
+}: {
   name: string;
   text: string;
   names: SubjectNames;
@@ -140,21 +145,20 @@ function TextValue(props: {
 }) {
   const { t, i18n } = useTranslation();
   const { f } = useLocale();
-  const { name, text } = props;
-  if (name === "key" || name === "node") return <span className="sr-mono">{text}</span>;
+  if (name === "key" || name === "node") return <Mono>{text}</Mono>;
   // Show the full key, since a user who votes on or links a company must compare all of it.
   if (name === "party" && text.startsWith("did:key:"))
     return (
       <>
-        <SubjectLink id={text} names={props.names} />
+        <SubjectLink id={text} names={names} />
         <span className="sr-mono sr-soft sr-block">{text}</span>
       </>
     );
-  if (isSubject(text)) return <SubjectLink id={text} names={props.names} />;
+  if (isSubject(text)) return <SubjectLink id={text} names={names} />;
   if (/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/.test(text))
     return (
       <time dateTime={text} title={text}>
-        {props.day ? f.date(text) : <LocalTime time={text} place={props.place} />}
+        {day ? f.date(text) : <LocalTime time={text} place={place} />}
       </time>
     );
   const pack = name === "rules" && /^([a-z]{2})-(\d{4}-\d\d-\d\d)$/.exec(text);
@@ -168,7 +172,7 @@ function TextValue(props: {
   if (isRecordReference(name, text)) return <RecordLink id={text} />;
   if (COMMITMENT_MEMBERS.includes(name) && /^[0-9a-f]{64}$/.test(text))
     return <span title={text}>{t("records.sealed")}</span>;
-  if (/^[0-9a-f]{64}$/.test(text)) return <span className="sr-mono">{text}</span>;
+  if (/^[0-9a-f]{64}$/.test(text)) return <Mono>{text}</Mono>;
   if (name === "event") return <pre className="sr-raw">{text}</pre>;
   return <>{text}</>;
 }
@@ -258,14 +262,13 @@ export function MemberValue(props: MemberValueProps): ReactNode {
 }
 
 /** Shows when a migrated record was first made on its original ledger, which this network did not witness. */
-function MigrationProvenance(props: { provenance: Provenance }) {
+function MigrationProvenance({ provenance }: { provenance: Provenance }) {
   const { t, f } = useLocale();
-  const { provenance } = props;
   return (
     <span data-testid="first-recorded">
       {t("records.brought", { time: f.stamp(provenance.time) })}
       <Subline>
-        {t("records.brought-evidence")} <span className="sr-mono">{provenance.evidence}</span>
+        {t("records.brought-evidence")} <Mono>{provenance.evidence}</Mono>
       </Subline>
     </span>
   );
@@ -400,8 +403,7 @@ export function useRecordMembers(): {
 }
 
 /** Renders one member of a body, for side-by-side comparisons. */
-export function RecordMember(props: { payload: Payload; name: string; names: SubjectNames }) {
-  const { payload, name, names } = props;
+export function RecordMember({ payload, name, names }: { payload: Payload; name: string; names: SubjectNames }) {
   const kind = kindOf(payload);
   const fields = useContext(FormsContext).find((form) => form.kind === kind)?.fields ?? [];
   const field = fields.find((one) => one.path === name);

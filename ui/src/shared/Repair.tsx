@@ -77,10 +77,9 @@ function useRepairSummary(result: RepairResult): string[] {
   return sentences.filter((one) => typeof one === "string");
 }
 
-export function RepairSummary(props: { result: RepairResult }) {
+export function RepairSummary({ result }: { result: RepairResult }) {
   const { t } = useLocale();
   const client = useQueryClient();
-  const { result } = props;
   const sentences = useRepairSummary(result);
   const title = result.clean ? (result.found ? "repair.mended" : "repair.nothing") : "repair.not-mended";
   const dismiss = () => {

@@ -14,7 +14,7 @@ import type {
   Row,
   SigningEffect,
 } from "../api/generated";
-import { Banner, Hint, Link, PageHead, PlainList, Section, Soft, UnfoldButton } from "../components/Blocks";
+import { Banner, Hint, Link, PageHead, PlainList, Section, Soft, UnfoldButton, Warning } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
 import { AttachmentPreview } from "./Documents";
@@ -105,10 +105,10 @@ function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payl
           <Hint>{t("review.private-printed")}</Hint>
           <PrivateFieldList payload={props.payload} fields={Object.fromEntries(shared)} names={props.names} />
           {unknown.length > 0 && (
-            <p className="sr-warn" data-testid="review-unknown">
+            <Warning data-testid="review-unknown">
               {t("review.private-unknown", { names: f.list(local(unknown)) })}{" "}
               <Link href={routeUrl(["network", "desks"])}>{t("review.private-meet")}</Link>
-            </p>
+            </Warning>
           )}
         </Section>
       )}

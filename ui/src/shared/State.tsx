@@ -143,16 +143,15 @@ interface StateChipProps {
   hasProblem?: boolean;
 }
 
-export function StateChip(props: StateChipProps) {
+export function StateChip({ state, subjectType, place, hasProblem, title, id }: StateChipProps) {
   const { t } = useLocale();
-  const { state, subjectType, place } = props;
   const [tone, icon] = STATE_STYLES[`${subjectType}.${state}`] ?? STATE_STYLES[state] ?? ["draft", IconCircleDashed];
   return (
     <Chip
-      tone={props.hasProblem && tone === "confirmed" ? "late" : tone}
+      tone={hasProblem && tone === "confirmed" ? "late" : tone}
       icon={icon}
-      title={props.title}
-      id={props.id ?? `state-${state}`}
+      title={title}
+      id={id ?? `state-${state}`}
     >
       {place ? t(`states-at.${state}`, { place }) : t([`states.${subjectType}.${state}`, `states.${state}`], state)}
     </Chip>
@@ -160,9 +159,8 @@ export function StateChip(props: StateChipProps) {
 }
 
 /** A record's confirmation status. The tooltip gives its author, claimed time, witnessed time and block. */
-export function RecordStateChip(props: { entry: TimelineEntry }) {
+export function RecordStateChip({ entry }: { entry: TimelineEntry }) {
   const { t, f } = useLocale();
-  const { entry } = props;
   const lines = [
     t("records.by", { name: f.local(entry.party_name) }),
     t("records.claimed", { time: f.stamp(entry.claimed) }),
@@ -246,9 +244,8 @@ function useProblemChips(row: Row): ReactNode[] {
 }
 
 /** All status chips of a row. With `brief`, only the status and the most serious problem. */
-export function RowStates(props: { row: Row; brief?: boolean; place?: string }) {
+export function RowStates({ row, brief, place }: { row: Row; brief?: boolean; place?: string }) {
   const { f } = useLocale();
-  const { row } = props;
   const findings = useProblemChips(row);
   if (row.type === "review") return <Stars count={Number(row.status)} />;
   // Reported damage or shortage has its own chip.
@@ -262,7 +259,7 @@ export function RowStates(props: { row: Row; brief?: boolean; place?: string }) 
     ...findings,
     ...more.map((state) => <StateChip key={state} state={state} subjectType={row.type} />),
   ];
-  const showPlace = extraChips.length === 0 && !props.brief && row.status === "at-place";
+  const showPlace = extraChips.length === 0 && !brief && row.status === "at-place";
   const isCompany = (row.type === "party" || row.type === "partner") && row.status !== "archived";
   const state = isCompany ? (row.type === "party" ? "own-key" : "no-key") : currentStatus(row);
   // Green would suggest that nothing is wrong.
@@ -273,12 +270,12 @@ export function RowStates(props: { row: Row; brief?: boolean; place?: string }) 
         <StateChip
           state={state}
           subjectType={row.type}
-          place={props.place ?? (showPlace ? f.localPart(f.local(row.place)) : undefined)}
+          place={place ?? (showPlace ? f.localPart(f.local(row.place)) : undefined)}
           hasProblem={hasProblem}
         />
       )}
       {row.pending && <StateChip state="pending" />}
-      {props.brief ? extraChips.slice(0, 1) : extraChips}
+      {brief ? extraChips.slice(0, 1) : extraChips}
     </>
   );
 }

@@ -54,10 +54,19 @@ export function ClockGap(props: { entry: TimelineEntry }) {
   );
 }
 
-function TimelineItem(props: { entry: TimelineEntry; names: SubjectNames; awaited: boolean; previous?: Payload }) {
+function TimelineItem({
+  entry,
+  previous,
+  awaited,
+  names,
+}: {
+  entry: TimelineEntry;
+  names: SubjectNames;
+  awaited: boolean;
+  previous?: Payload;
+}) {
   const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
-  const { entry, previous } = props;
   const kind = kindOf(entry.payload);
   const at = bodyOf(entry.payload).at as EventTime | undefined;
   const happened = at?.time ?? entry.claimed;
@@ -71,7 +80,7 @@ function TimelineItem(props: { entry: TimelineEntry; names: SubjectNames; awaite
         <RecordStateChip entry={entry} />
         {entry.suspected && <StateChip state="suspected" title={t("records.suspected")} />}
         {entry.sources > 1 && <SourceCount count={entry.sources} />}
-        {props.awaited && (
+        {awaited && (
           <StateChip
             state="single-sourced"
             title={onBehalfName ? t("records.on-behalf", { name: onBehalfName }) : t("records.sources-one")}
@@ -91,11 +100,11 @@ function TimelineItem(props: { entry: TimelineEntry; names: SubjectNames; awaite
         {summariseEntry(entry, f, t) && ` · ${summariseEntry(entry, f, t)}`}
       </div>
       <ClockGap entry={entry} />
-      {previous && <AmendmentChanges previous={previous} amendment={entry.payload} names={props.names} />}
+      {previous && <AmendmentChanges previous={previous} amendment={entry.payload} names={names} />}
       {open && (
         <div className="sr-entry-more">
-          <RecordBody payload={entry.payload} names={props.names} />
-          <PrivateFields entry={entry} names={props.names} />
+          <RecordBody payload={entry.payload} names={names} />
+          <PrivateFields entry={entry} names={names} />
           <Link href={recordUrl(entry.id)} data-testid={`proof-${entry.id}`}>
             {t("records.see-proof")}
           </Link>
@@ -133,10 +142,17 @@ function groupRuns(entries: TimelineEntry[], awaited: (entry: TimelineEntry) => 
 }
 
 /** A run of similar records, newest first, as one expandable line. */
-function CollapsedRun(props: { entries: TimelineEntry[]; newest: TimelineEntry; names: SubjectNames }) {
+function CollapsedRun({
+  entries,
+  newest,
+  names,
+}: {
+  entries: TimelineEntry[];
+  newest: TimelineEntry;
+  names: SubjectNames;
+}) {
   const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
-  const { entries, newest } = props;
   const kind = kindOf(newest.payload);
   const at = (entry: TimelineEntry | undefined) => {
     const when = entry && (bodyOf(entry.payload).at as EventTime | undefined);
@@ -156,7 +172,7 @@ function CollapsedRun(props: { entries: TimelineEntry[]; newest: TimelineEntry; 
       {open && (
         <ol className="sr-timeline sr-above">
           {entries.map((entry) => (
-            <TimelineItem key={entry.id} entry={entry} names={props.names} awaited={false} />
+            <TimelineItem key={entry.id} entry={entry} names={names} awaited={false} />
           ))}
         </ol>
       )}
@@ -167,10 +183,17 @@ function CollapsedRun(props: { entries: TimelineEntry[]; newest: TimelineEntry; 
 /** The number of lines shown initially; a busy company's history has thousands. */
 const INITIAL_LINES = 30;
 
-export function Timeline(props: { entries: TimelineEntry[]; names: SubjectNames; awaited?: readonly string[] }) {
+export function Timeline({
+  entries,
+  awaited,
+  names,
+}: {
+  entries: TimelineEntry[];
+  names: SubjectNames;
+  awaited?: readonly string[];
+}) {
   const { t } = useLocale();
   const [limit, setLimit] = useState(INITIAL_LINES);
-  const { entries, awaited } = props;
   const isAwaited = (entry: TimelineEntry) => (awaited ? awaited.includes(entry.id) : awaitsConfirmation(entry));
   const runs = groupRuns([...entries].reverse(), isAwaited);
   const previous = previousVersions(entries);
@@ -181,12 +204,12 @@ export function Timeline(props: { entries: TimelineEntry[]; names: SubjectNames;
         {runs.slice(0, limit).map((run) => {
           const newest = run[0] as TimelineEntry;
           return run.length > 1 ? (
-            <CollapsedRun key={newest.id} entries={run} newest={newest} names={props.names} />
+            <CollapsedRun key={newest.id} entries={run} newest={newest} names={names} />
           ) : (
             <TimelineItem
               key={newest.id}
               entry={newest}
-              names={props.names}
+              names={names}
               awaited={isAwaited(newest)}
               previous={previous.get(newest.id)}
             />

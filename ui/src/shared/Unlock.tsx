@@ -3,11 +3,11 @@
 import { Button, Modal, PasswordInput } from "@mantine/core";
 import { IconLock } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
-import { type FormEvent, type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import { useCallMutation } from "../api/hooks";
-import { DIALOG_HEADER_ATTRIBUTES, Empty, Link } from "../components/Blocks";
+import { DIALOG_HEADER_ATTRIBUTES, Empty, Link, SubmitForm } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { routeUrl } from "./route";
 import { useSession } from "./session";
@@ -32,12 +32,11 @@ function UnlockForm(props: { onDone(): void }) {
     client.invalidateQueries();
     props.onDone();
   });
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     if (passphrase) mutation.mutate({ call: "unlock", passphrase });
   };
   return (
-    <form onSubmit={submit}>
+    <SubmitForm onSubmit={submit}>
       <PasswordInput
         visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
         label={t("first.passphrase")}
@@ -51,7 +50,7 @@ function UnlockForm(props: { onDone(): void }) {
       <Button type="submit" mt={16} loading={mutation.isPending} data-testid="unlock">
         {t("locked.unlock")}
       </Button>
-    </form>
+    </SubmitForm>
   );
 }
 

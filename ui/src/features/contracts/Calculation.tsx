@@ -8,10 +8,17 @@ import { useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { RecordLink } from "../../shared/RecordBody";
 
-export function Calculation(props: { evaluation: ExplainedOutcome; share: number; value: Money | null }) {
+export function Calculation({
+  evaluation,
+  share,
+  value,
+}: {
+  evaluation: ExplainedOutcome;
+  share: number;
+  value: Money | null;
+}) {
   const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
-  const { evaluation, share, value } = props;
   const records = evaluation.outcome.records;
   const points = t("contracts.points", { count: share });
   return (

@@ -15,9 +15,8 @@ export function useShareFormatter(value: Money | null): (share: number) => strin
 }
 
 /** Shows the originally claimed share next to the current one. */
-function ClaimChange(props: { claim: ContractClaimView; amount(share: number): string }) {
+function ClaimChange({ claim, amount }: { claim: ContractClaimView; amount(share: number): string }) {
   const { t } = useLocale();
-  const { claim, amount } = props;
   if (claim.claimed === claim.share) return claim.settled && <Paragraph>{t("contracts.settled")}</Paragraph>;
   const values = { before: amount(claim.claimed), now: amount(claim.share) };
   return (
@@ -27,9 +26,16 @@ function ClaimChange(props: { claim: ContractClaimView; amount(share: number): s
   );
 }
 
-function SettlementOffer(props: { claim: ContractClaimView; names: SubjectNames; amount(share: number): string }) {
+function SettlementOffer({
+  claim,
+  amount,
+  names,
+}: {
+  claim: ContractClaimView;
+  names: SubjectNames;
+  amount(share: number): string;
+}) {
   const { t } = useLocale();
-  const { claim, amount } = props;
   if (!claim.offer) return null;
   return (
     <dl className="sr-side-panel-offer" data-testid="settlement">
@@ -39,7 +45,7 @@ function SettlementOffer(props: { claim: ContractClaimView; names: SubjectNames;
       </div>
       <div>
         <dt>
-          {t("contracts.offered-by")} <SubjectLink id={claim.offer.by} names={props.names} />
+          {t("contracts.offered-by")} <SubjectLink id={claim.offer.by} names={names} />
         </dt>
         <dd>{amount(claim.offer.share)}</dd>
       </div>
@@ -47,14 +53,18 @@ function SettlementOffer(props: { claim: ContractClaimView; names: SubjectNames;
   );
 }
 
-export function Claim(props: {
+export function Claim({
+  clause,
+  claim,
+  value,
+  names,
+}: {
   clause: ClauseView;
   claim: ContractClaimView;
   names: SubjectNames;
   value: Money | null;
 }) {
   const { t, f } = useLocale();
-  const { clause, claim, value } = props;
   const amount = useShareFormatter(value);
   return (
     <div className="sr-claim" data-testid="claim">
@@ -78,7 +88,7 @@ export function Claim(props: {
           </Link>
         </p>
       ))}
-      <SettlementOffer claim={claim} names={props.names} amount={amount} />
+      <SettlementOffer claim={claim} names={names} amount={amount} />
       <Calculation evaluation={claim.reckoned} share={claim.reckoned.outcome.share} value={value} />
     </div>
   );

@@ -62,11 +62,10 @@ export interface ClauseProps {
   steps: ClauseAction[];
 }
 
-export function ClauseItem(props: ClauseProps) {
+export function ClauseItem({ clause, index: place, value, contract, bound, names, steps }: ClauseProps) {
   const { t, f } = useLocale();
-  const { clause, index: place, value, contract } = props;
   const amount = useShareFormatter(value);
-  const state = props.bound ? stateOf(clause) : null;
+  const state = bound ? stateOf(clause) : null;
   const { now, without } = clause;
   // An unconditional payment shows no gauge before it is due.
   const showGauge = now.outcome.share > 0 || !("due" in clause.clause.when);
@@ -78,19 +77,19 @@ export function ClauseItem(props: ClauseProps) {
         {state && <StateChip state={state} />}
       </div>
       <p className="sr-clause-text">{f.local(clause.text)}</p>
-      {props.bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
-      {props.bound && certified && <Paragraph>{t("contracts.certified")}</Paragraph>}
+      {bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
+      {bound && certified && <Paragraph>{t("contracts.certified")}</Paragraph>}
       {without && (
         <Paragraph data-testid="without">{t("contracts.without", { share: amount(without.outcome.share) })}</Paragraph>
       )}
-      {clause.claim && <Claim clause={clause} claim={clause.claim} names={props.names} value={value} />}
-      {!clause.claim && props.bound && now.lines.length > 0 && (
+      {clause.claim && <Claim clause={clause} claim={clause.claim} names={names} value={value} />}
+      {!clause.claim && bound && now.lines.length > 0 && (
         <Calculation evaluation={now} share={now.outcome.share} value={value} />
       )}
       <WhenUnlocked>
-        {props.steps.length > 0 && (
+        {steps.length > 0 && (
           <div className="sr-line">
-            {props.steps.map(({ kind, target, share }) => (
+            {steps.map(({ kind, target, share }) => (
               <Button
                 key={kind}
                 size="xs"

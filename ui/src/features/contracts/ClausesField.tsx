@@ -40,9 +40,8 @@ function ClauseErrors(props: { path: string; problems: UserError[] }) {
   ));
 }
 
-function ClauseParameters(props: ClauseRowProps) {
+function ClauseParameters({ row, path, detail, problems, set }: ClauseRowProps) {
   const session = useSession();
-  const { row, path, detail, problems, set } = props;
   return (
     <>
       <Fields
@@ -97,22 +96,21 @@ function ClauseRow(props: ClauseRowProps) {
   );
 }
 
-export function ClausesField(props: CustomFieldProps) {
+export function ClausesField({ detail, path, problems, value, set, label }: CustomFieldProps) {
   const { t } = useLocale();
-  const { detail, path, problems } = props;
   const order = detail?.view.type === "order" ? detail.row.subject : null;
-  const saved = props.value as ClauseDraft[] | undefined;
+  const saved = value as ClauseDraft[] | undefined;
   const templates = useCall({ call: "contract-templates", order: order ?? "" }, { enabled: order !== null && !saved });
   const rows = saved ?? templates.data?.map(draftFromTemplate);
   const own = problems.find((problem) => problem.field === path);
   if (templates.isError) return <QueryError query={templates} />;
   if (!rows) return <LoadingSkeleton />;
   const put = (place: number, ...next: ClauseDraft[]) =>
-    props.set([...rows.slice(0, place), ...next, ...rows.slice(place + 1)]);
+    set([...rows.slice(0, place), ...next, ...rows.slice(place + 1)]);
   let chosen = 0;
   return (
     <fieldset className="sr-list-field" data-testid={`field-${path}`}>
-      <legend>{props.label}</legend>
+      <legend>{label}</legend>
       <PlainList>
         {rows.map((row, n) => {
           // Error paths index only the chosen clauses; the others get a negative index that no rule reports.

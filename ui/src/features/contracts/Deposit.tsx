@@ -62,9 +62,16 @@ function useProposal(values: FormValues, known: boolean) {
   return { problems, proposal: page.data?.proposal };
 }
 
-export function Deposit(props: { order: Detail; side: "buyer" | "seller"; onApply(share: unknown): void }) {
+export function Deposit({
+  order,
+  side,
+  onApply,
+}: {
+  order: Detail;
+  side: "buyer" | "seller";
+  onApply(share: unknown): void;
+}) {
   const { t, f } = useLocale();
-  const { order, side } = props;
   const [typed, setTyped] = useState<FormValues>({});
   const [open, setOpen] = useState(false);
   const view = viewOf(order, "order");
@@ -87,7 +94,7 @@ export function Deposit(props: { order: Detail; side: "buyer" | "seller"; onAppl
             <Button
               size="xs"
               variant="default"
-              onClick={() => props.onApply(fill([SHARE], { share }).share)}
+              onClick={() => onApply(fill([SHARE], { share }).share)}
               data-testid="deposit-take"
             >
               {t("contracts.deposit-take")}

@@ -1,6 +1,6 @@
 // The contract detail page: parties, facts, clauses with their claims, and history.
 
-import { DetailTop, PageHead, Section, StateRow } from "../../components/Blocks";
+import { DetailPage, DetailTop, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
 import { nameOf, useLocale } from "../../shared/format";
@@ -14,10 +14,9 @@ import { availableActions } from "./actions";
 import { ClauseItem } from "./Clause";
 import { ContractFacts } from "./ContractTerms";
 
-export function ContractsDetail(props: DetailProps) {
+export function ContractsDetail({ detail }: DetailProps) {
   const { t, f } = useLocale();
   const me = useSession().party ?? "";
-  const { detail } = props;
   const view = viewOf(detail, "contract");
   const value = useOrderValue(view?.order ?? "");
   if (!view) return null;
@@ -27,7 +26,7 @@ export function ContractsDetail(props: DetailProps) {
   const bound = view.stage === "binding" || view.stage === "cancelled";
   const owing = bound && view.clauses.some((clause) => clause.claim || clause.now.outcome.share > 0);
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead title={`${t("types.contract")} ${view.number}`} subtitle={sides.join(" → ")} />
       <StateRow>
         <StateChip state={row.status} />
@@ -55,6 +54,6 @@ export function ContractsDetail(props: DetailProps) {
         </ol>
       </Section>
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

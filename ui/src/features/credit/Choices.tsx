@@ -6,7 +6,7 @@ import type { ReactNode } from "react";
 import { errorMessage } from "../../api/errors";
 import type { GuaranteeView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, Hint, Paragraph } from "../../components/Blocks";
+import { Facts, Hint, Paragraph, Warning } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
 import type { CustomFieldProps, FormContext } from "../../shared/form/spec";
@@ -54,9 +54,7 @@ function ReportPreview(props: { inquiry: string }) {
     <section className="sr-card" aria-label={t("credit.sent")}>
       <Paragraph>{t("credit.sent")}</Paragraph>
       {credit.data.missing > 0 && (
-        <p className="sr-warn" role="status">
-          {t("credit.missing", { count: credit.data.missing })}
-        </p>
+        <Warning role="status">{t("credit.missing", { count: credit.data.missing })}</Warning>
       )}
       <CreditReportView report={credit.data.report} />
     </section>

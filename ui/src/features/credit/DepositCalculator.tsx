@@ -50,9 +50,8 @@ interface SliderProps {
   set(value: number): void;
 }
 
-function Slider(props: SliderProps) {
+function Slider({ name, value, set }: SliderProps) {
   const { t, f } = useLocale();
-  const { name, value } = props;
   const { from, to, step } = RANGES[name];
   const id = useId();
   return (
@@ -72,7 +71,7 @@ function Slider(props: SliderProps) {
         value={value}
         aria-valuetext={formatInput(name, value, f)}
         aria-describedby={`${id}-why`}
-        onChange={(e) => props.set(Number(e.currentTarget.value))}
+        onChange={(e) => set(Number(e.currentTarget.value))}
         data-testid={`slider-${name}`}
       />
       <small id={`${id}-why`} className="sr-soft">
@@ -102,9 +101,8 @@ interface ChartProps {
 /**
  * Plots the deposit against the last changed input. The chart is draggable; the sliders are its keyboard equivalent.
  */
-function Chart(props: ChartProps) {
+function Chart({ curve, dragged, value, deposit, set }: ChartProps) {
   const { t, f } = useLocale();
-  const { curve, dragged, value, deposit } = props;
   const { from, to, step } = RANGES[dragged];
   const top = axisMaximum(Math.max(...curve.map((point) => point.deposit)) / UNIT);
   const x = (at: number) => BOX.left + ((at - from) / (to - from)) * INNER.width;
@@ -119,7 +117,7 @@ function Chart(props: ChartProps) {
     const box = event.currentTarget.getBoundingClientRect();
     const part = (((event.clientX - box.left) / box.width) * BOX.width - BOX.left) / INNER.width;
     const at = from + Math.min(1, Math.max(0, part)) * (to - from);
-    props.set(Math.round(at / step) * step);
+    set(Math.round(at / step) * step);
   };
   const label = t("promise.chart", {
     deposit: f.number(deposit),

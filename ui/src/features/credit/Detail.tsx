@@ -1,7 +1,7 @@
 // The detail page for credit subjects: a credit file, an inquiry, a guarantee or invoice financing.
 
 import type { CreditFileView } from "../../api/generated";
-import { DetailTop, Facts, PageHead, Section } from "../../components/Blocks";
+import { DetailPage, DetailTop, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { useLocale } from "../../shared/format";
 import type { DetailProps } from "../../shared/SubjectLoader";
@@ -12,9 +12,8 @@ import { Inquiry } from "./Inquiry";
 import { InquiryList } from "./OwnFile";
 
 /** The public part of a firm's credit file. The score is disclosed only with the firm's consent. */
-function CreditFile(props: DetailProps & { view: CreditFileView }) {
+function CreditFile({ detail, view }: DetailProps & { view: CreditFileView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   return (
     <>
       <PageHead title={f.local(detail.row.name)} subtitle={t("types.credit")} />
@@ -53,9 +52,9 @@ function DetailByType(props: DetailProps) {
 export function CreditDetail(props: DetailProps) {
   const { detail } = props;
   return (
-    <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
+    <DetailPage subject={detail.row.subject}>
       <DetailByType {...props} />
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

@@ -20,9 +20,8 @@ import type { DetailProps } from "../../shared/SubjectLoader";
 import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
 
 /** The checks that make an invoice eligible for a loan, based on the buyer's own records. */
-function InvoiceEligibility(props: { view: FinanceView }) {
+function InvoiceEligibility({ view }: { view: FinanceView }) {
   const { t } = useLocale();
-  const { view } = props;
   const facts: Array<[string, boolean]> = [
     ["owed", view.obstacle !== "credit.invoice-not-owed"],
     ["received", view.received],
@@ -45,10 +44,9 @@ function InvoiceEligibility(props: { view: FinanceView }) {
   );
 }
 
-function OfferCard(props: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
+function OfferCard({ offer, detail, taken }: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
   const { t, f } = useLocale();
-  const worth = useInvoiceShareFormatter(props.detail);
-  const { offer, detail } = props;
+  const worth = useInvoiceShareFormatter(detail);
   return (
     <li className="sr-card" data-testid={`offer-${offer.lender}`}>
       <Facts
@@ -59,7 +57,7 @@ function OfferCard(props: { offer: FinanceOfferView; detail: Detail; taken: bool
           [t("credit.rest"), worth(10_000 - offer.advance - offer.fee)],
           [
             t("credit.offer-until"),
-            !props.taken && (offer.over ? <StateChip key="o" state="expired" /> : f.zoned(offer.until)),
+            !taken && (offer.over ? <StateChip key="o" state="expired" /> : f.zoned(offer.until)),
           ],
         ]}
       />
@@ -67,9 +65,8 @@ function OfferCard(props: { offer: FinanceOfferView; detail: Detail; taken: bool
   );
 }
 
-export function Finance(props: DetailProps & { view: FinanceView }) {
+export function Finance({ detail, view }: DetailProps & { view: FinanceView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const amount = invoiceAmountOf(detail);
   const requested = view.stage === "asked";
   const closed = requested && view.obstacle !== null;

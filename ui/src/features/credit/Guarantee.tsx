@@ -63,9 +63,8 @@ function GuaranteeCalls(props: { view: GuaranteeView }) {
   );
 }
 
-export function Guarantee(props: DetailProps & { view: GuaranteeView }) {
+export function Guarantee({ detail, view }: DetailProps & { view: GuaranteeView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const { names } = detail;
   const name = (party: string) => f.local(names[party]?.name);
   const open = view.stage === "offered" || view.stage === "standing";

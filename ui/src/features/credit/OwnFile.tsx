@@ -2,7 +2,7 @@
 
 import type { CreditFileView, CreditReport, Detail } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Link, Section, SoftParagraph } from "../../components/Blocks";
+import { Link, Section, SoftParagraph, Warning } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
 import { useLocale } from "../../shared/format";
@@ -83,9 +83,9 @@ export function OwnFile() {
     <div data-testid="own-file">
       <p className="sr-soft sr-lead">{t("credit.lead")}</p>
       {credit.data.missing > 0 && (
-        <p className="sr-warn" role="status" data-testid="missing">
+        <Warning role="status" data-testid="missing">
           {t("credit.missing", { count: credit.data.missing })}
-        </p>
+        </Warning>
       )}
       <CreditReportView report={credit.data.report} own />
       {file && (

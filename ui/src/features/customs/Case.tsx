@@ -9,10 +9,17 @@ import { formatTariffCode, TariffCode } from "../../shared/Tariff";
 import { translateCitation, useCellName, useHours } from "./names";
 
 /** The goods as currently declared. */
-export function DeclaredLines(props: { view: FilingView; values: Prices | undefined; names: SubjectNames }) {
+export function DeclaredLines({
+  values,
+  names,
+  view,
+}: {
+  view: FilingView;
+  values: Prices | undefined;
+  names: SubjectNames;
+}) {
   const { t, f } = useLocale();
-  const { values, names } = props;
-  const { lines } = props.view.declaration;
+  const { lines } = view.declaration;
   return (
     <div className="sr-trade-scroll">
       <table className="sr-trade sr-declared" data-testid="declared-lines">
@@ -48,10 +55,9 @@ export function DeclaredLines(props: { view: FilingView; values: Prices | undefi
   );
 }
 
-function Version(props: { version: FilingVersionView; names: SubjectNames }) {
+function Version({ version, names }: { version: FilingVersionView; names: SubjectNames }) {
   const { t, f } = useLocale();
   const name = useCellName();
-  const { version, names } = props;
   const text = (path: string, value: string | null) => {
     if (value === null) return t("common.none");
     if (value.startsWith("product:")) return <SubjectLink id={value} names={names} />;
@@ -89,9 +95,8 @@ export function Versions(props: { view: FilingView; names: SubjectNames }) {
 }
 
 /** The authority's open requests and the decision in force. */
-export function CaseStatus(props: { view: FilingView }) {
+export function CaseStatus({ view }: { view: FilingView }) {
   const { t, f } = useLocale();
-  const { view } = props;
   const last = view.decisions.at(-1);
   // A decision may be appealed after it was superseded.
   const appealed = view.decisions.findLast((one) => one.appeal);

@@ -27,22 +27,21 @@ interface RegimeOptionProps {
   choose(regime: Regime): void;
 }
 
-function RegimeOption(props: RegimeOptionProps) {
+function RegimeOption({ regime, recommended: best, title, description, subtitle, choose }: RegimeOptionProps) {
   const { t } = useLocale();
-  const { regime, recommended: best } = props;
   return (
     <li className="sr-way" data-testid={`way-${regime ?? "elsewhere"}`}>
       <div>
-        <strong>{props.title}</strong>
-        <Paragraph>{props.description}</Paragraph>
-        {props.subtitle && <small className="sr-soft">{props.subtitle}</small>}
+        <strong>{title}</strong>
+        <Paragraph>{description}</Paragraph>
+        {subtitle && <small className="sr-soft">{subtitle}</small>}
       </div>
       {regime ? (
         <Button
           size="sm"
           variant={best ? "filled" : "default"}
-          onClick={() => props.choose(regime)}
-          aria-label={`${t("customs.choose")}: ${props.title}`}
+          onClick={() => choose(regime)}
+          aria-label={`${t("customs.choose")}: ${title}`}
         >
           {t("customs.choose")}
         </Button>
@@ -139,8 +138,7 @@ function PrefillSummary({ draft }: { draft: FilingDraft }) {
   );
 }
 
-function RegimeChooser(props: { shipment: string }) {
-  const { shipment } = props;
+function RegimeChooser({ shipment }: { shipment: string }) {
   const first = useCall({ call: "filing-draft", shipment, regime: null });
   const open = ({ body, private: privateFields }: FilingDraft) =>
     openPrefilled("customs.filed", body as Body, { about: shipment, privateValues: privateFields as Body });
@@ -164,9 +162,8 @@ function RegimeChooser(props: { shipment: string }) {
   );
 }
 
-export function Declare(props: { shipment: string | null }) {
+export function Declare({ shipment }: { shipment: string | null }) {
   const { t } = useLocale();
-  const { shipment } = props;
   return (
     <div className="sr-declare">
       <SubjectField

@@ -4,7 +4,7 @@
 import { useTranslation } from "react-i18next";
 import type { CaseFile, CustomsCase, Detail, FilingView, Prices } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { DetailTop, PageHead, Section, StateRow } from "../../components/Blocks";
+import { DetailPage, DetailTop, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
 import { QueryStatus } from "../../shared/CallStatus";
@@ -59,10 +59,9 @@ function GoodsBackground({ file }: { file: CaseFile }) {
   );
 }
 
-export function CustomsDetail(props: DetailProps) {
+export function CustomsDetail({ detail }: DetailProps) {
   const { t } = useTranslation();
   const { party, locked } = useSession();
-  const { detail } = props;
   const view = viewOf(detail, "filing");
   const request = { call: "customs-check", typed: null, filing: view?.subject ?? "" } as const;
   const caseQuery = useCall(request, { enabled: view !== null });
@@ -74,7 +73,7 @@ export function CustomsDetail(props: DetailProps) {
   // Decisions have their own buttons, with their legal bases.
   const others = { ...detail, actions: actions.filter((action) => !decides || action.kind !== "customs.decided") };
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead
         title={`${t("types.filing")} ${view.number}`}
         subtitle={t(`values.regime.${view.declaration.regime}`)}
@@ -104,6 +103,6 @@ export function CustomsDetail(props: DetailProps) {
       {one?.file && <GoodsBackground file={one.file} />}
       {view.owner === party && <CustomsFiles view={view} />}
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

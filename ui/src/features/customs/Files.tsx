@@ -8,7 +8,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { CebExport, CebParticulars, FilingView, UserError } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { Hint, Section } from "../../components/Blocks";
+import { FormFoot, Hint, Section } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { ExportResult } from "../../shared/ExportDialog";
@@ -154,7 +154,7 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
           ))}
       </ul>
       <ErrorBanner error={exportMutation.error} />
-      <div className="sr-form-foot">
+      <FormFoot>
         <Button onClick={run} loading={exportMutation.isPending} data-testid="ceb-make">
           {t("customs.ceb-make")}
         </Button>
@@ -165,7 +165,7 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
               : t("customs.ceb-unsaved")}
           </span>
         )}
-      </div>
+      </FormFoot>
     </div>
   );
 }

@@ -29,10 +29,9 @@ export function LevelChip(props: { level: FindingLevel; count?: number }) {
 }
 
 /** A finding's message, with a link to the record of the contradicting document. */
-export function FindingText(props: { finding: CaseFinding; documents: Papers | undefined }) {
+export function FindingText({ finding, documents }: { finding: CaseFinding; documents: Papers | undefined }) {
   const { t, f } = useLocale();
   const name = useCellName();
-  const { finding, documents } = props;
   const record = documents && finding.against && recordAt(documents, finding.against);
   return (
     <>
@@ -61,9 +60,8 @@ export function FieldFinding(props: { finding: CaseFinding; documents: Papers | 
   );
 }
 
-function Weight(props: { points: number; total: number }) {
+function Weight({ points, total }: { points: number; total: number }) {
   const { t } = useLocale();
-  const { points, total } = props;
   return (
     <span className="sr-weight" title={t("customs.points", { count: points })}>
       <strong className="sr-num">{points}</strong>

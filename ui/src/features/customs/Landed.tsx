@@ -16,9 +16,8 @@ const TARIFF_RULE = "eu-tariff";
 const euros = (amount: number) => ({ amount, currency: "EUR" });
 
 /** One charge. `hasRateField` is true if the user can enter the missing rate. */
-function ChargeRow(props: { charge: Charge; hasRateField: boolean }) {
+function ChargeRow({ charge, hasRateField }: { charge: Charge; hasRateField: boolean }) {
   const { t, f } = useLocale();
-  const { charge } = props;
   const how = [
     charge.count !== undefined && `× ${f.number(charge.count)}`,
     charge.rate !== undefined && f.share(charge.rate),
@@ -39,7 +38,7 @@ function ChargeRow(props: { charge: Charge; hasRateField: boolean }) {
       </th>
       <td>
         {charge.amount === null
-          ? t(props.hasRateField ? "customs.unknown" : "customs.left-out")
+          ? t(hasRateField ? "customs.unknown" : "customs.left-out")
           : f.money(euros(charge.amount))}
       </td>
     </tr>
@@ -88,9 +87,8 @@ function LandingInputs(props: LandedProps & { set(choices: LandedCostOptions): v
   );
 }
 
-function DutyRate(props: LandedProps & { set(choices: LandedCostOptions): void; code: string }) {
+function DutyRate({ choices, set, code }: LandedProps & { set(choices: LandedCostOptions): void; code: string }) {
   const { t } = useLocale();
-  const { choices, set, code } = props;
   const read = (text: string) => {
     const { [code]: _before, ...rates } = choices.rates;
     const percent = parseDecimal(text.replace(/[%％]/, ""));
@@ -115,9 +113,16 @@ function totalLabelKey(cost: LandedCost, documents: Papers | undefined): string 
   return declared?.regime === "eu-h1" && !declared.customs_value ? "customs.total-estimated" : "customs.total-least";
 }
 
-function CostTable(props: { cost: LandedCost; documents: Papers | undefined; hasRateField: boolean }) {
+function CostTable({
+  cost,
+  hasRateField,
+  documents,
+}: {
+  cost: LandedCost;
+  documents: Papers | undefined;
+  hasRateField: boolean;
+}) {
   const { t, f } = useLocale();
-  const { cost, hasRateField } = props;
   return (
     <table className="sr-landed">
       <tbody>
@@ -126,9 +131,7 @@ function CostTable(props: { cost: LandedCost; documents: Papers | undefined; has
           <td>{f.money(euros(cost.goods))}</td>
         </tr>
         <tr>
-          <th scope="row">
-            {t(props.documents?.declaration?.adjustments?.length ? "customs.adjusted" : "fields.freight")}
-          </th>
+          <th scope="row">{t(documents?.declaration?.adjustments?.length ? "customs.adjusted" : "fields.freight")}</th>
           <td>{f.money(euros(cost.freight))}</td>
         </tr>
         {cost.charges.map((charge) => (
@@ -137,7 +140,7 @@ function CostTable(props: { cost: LandedCost; documents: Papers | undefined; has
       </tbody>
       <tfoot>
         <tr>
-          <th scope="row">{t(totalLabelKey(cost, props.documents))}</th>
+          <th scope="row">{t(totalLabelKey(cost, documents))}</th>
           <td data-testid="landed-total">{f.money(euros(cost.total))}</td>
         </tr>
       </tfoot>

@@ -42,9 +42,8 @@ function useLedgerDraft(shipment: string | undefined, body: Body) {
   return draft.data;
 }
 
-function ValueSource(props: { code: string | null; record: string | null }) {
+function ValueSource({ code, record }: { code: string | null; record: string | null }) {
   const { t } = useTranslation();
-  const { code, record } = props;
   // Show EU data element numbers, which users know, but not the member names of messages.
   const element = code && /^\d/.test(code) ? code : null;
   if (!element && !record) return null;

@@ -1,8 +1,8 @@
 // The flow for joining a network: read the invitation, review it, then set up the firm.
 
 import { Button, TextInput } from "@mantine/core";
-import { type FormEvent, useState } from "react";
-import { Banner, Facts, QuietButton } from "../../components/Blocks";
+import { useState } from "react";
+import { Banner, Facts, FormFoot, QuietButton, SubmitForm, Warning } from "../../components/Blocks";
 import { FileDrop } from "../../components/FileDrop";
 import { useStepFocus } from "../../components/focus";
 import { shortId, useLocale } from "../../shared/format";
@@ -10,14 +10,18 @@ import { type Invitation, readInvitation } from "./invitation";
 import { JoinExisting } from "./JoinExisting";
 import { SetUp } from "./SetUp";
 
-function InvitationSummary(props: {
+function InvitationSummary({
+  invitation,
+  onJoinAsNew,
+  onJoinAsExisting,
+  onBack,
+}: {
   invitation: Invitation;
   onJoinAsNew(): void;
   onJoinAsExisting(): void;
   onBack(): void;
 }) {
   const { t, f } = useLocale();
-  const { invitation } = props;
   return (
     <div data-testid="invitation">
       <h1 tabIndex={-1}>{invitation.name}</h1>
@@ -41,18 +45,18 @@ function InvitationSummary(props: {
           <li key={what}>{t(`first.means.${what}`)}</li>
         ))}
       </ul>
-      <p className="sr-warn">{t("first.trust")}</p>
-      <div className="sr-form-foot">
-        <Button onClick={props.onJoinAsNew} data-testid="join-go">
+      <Warning>{t("first.trust")}</Warning>
+      <FormFoot>
+        <Button onClick={onJoinAsNew} data-testid="join-go">
           {t("first.join-go")}
         </Button>
-        <Button variant="default" onClick={props.onJoinAsExisting} data-testid="join-known">
+        <Button variant="default" onClick={onJoinAsExisting} data-testid="join-known">
           {t("first.join-known")}
         </Button>
-        <QuietButton onClick={props.onBack} data-testid="join-other">
+        <QuietButton onClick={onBack} data-testid="join-other">
           {t("common.back")}
         </QuietButton>
-      </div>
+      </FormFoot>
     </div>
   );
 }
@@ -62,14 +66,13 @@ function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBac
   const { t } = useLocale();
   const [text, setText] = useState("");
   const [wrong, setWrong] = useState(false);
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
+  const submit = async () => {
     const found = await readInvitation(new Blob([text]));
     setWrong(!found);
     if (found) props.onRead(found);
   };
   return (
-    <form onSubmit={submit} noValidate>
+    <SubmitForm onSubmit={submit} noValidate>
       <TextInput
         mt={16}
         label={t("first.join-text")}
@@ -84,15 +87,15 @@ function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBac
         }}
         data-testid="join-text"
       />
-      <div className="sr-form-foot">
+      <FormFoot>
         <Button type="submit" disabled={!text.trim()} data-testid="join-read">
           {t("first.join-read")}
         </Button>
         <QuietButton onClick={props.onBack} data-testid="join-back">
           {t("common.back")}
         </QuietButton>
-      </div>
-    </form>
+      </FormFoot>
+    </SubmitForm>
   );
 }
 

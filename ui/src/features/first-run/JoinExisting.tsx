@@ -1,17 +1,16 @@
 // The form for joining as a firm that is already on the network, with a new key for this device: a clerk's key, or the
 // next root key via the recovery kit.
 
-import { Button, PasswordInput, TextInput } from "@mantine/core";
-import { type FormEvent, useState } from "react";
+import { Button, TextInput } from "@mantine/core";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCallMutation } from "../../api/hooks";
-import { QuietButton } from "../../components/Blocks";
+import { FormFoot, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
 import type { Invitation } from "./invitation";
 import { useEnterLedger } from "./SetUp";
-
-const MIN_PASSPHRASE_LENGTH = 8;
 
 /**
  * Extracts the party from the text of a recovery kit's QR code, so that it can be pasted whole. The recovery words are
@@ -22,23 +21,21 @@ export function partyFromKitCode(text: string): string {
   return form === "sealroad-kit.1" && party ? party : text;
 }
 
-export function JoinExisting(props: { invitation: Invitation; onBack(): void }) {
+export function JoinExisting({ invitation, onBack }: { invitation: Invitation; onBack(): void }) {
   const { t } = useTranslation();
   const enter = useEnterLedger("#/keys");
   const [party, setParty] = useState("");
   const [secret, setSecret] = useState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"join-firm">(enter);
-  const { invitation } = props;
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     setSubmitted(true);
     if (!party.trim() || secret.length < MIN_PASSPHRASE_LENGTH) return;
     mutation.mutate({ call: "join-firm", invitation: invitation.content, party: party.trim(), passphrase: secret });
   };
   const refused = (field: string) => (mutation.error?.field === field ? errorMessage(t, mutation.error) : null);
   return (
-    <form onSubmit={submit} className="sr-set-up" data-testid="form-known">
+    <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-known">
       <h1>{t("first.join-as", { name: invitation.name })}</h1>
       <p className="sr-soft sr-first-lead">{t("first.known-lead")}</p>
       {mutation.isError && !["party", "passphrase"].includes(mutation.error.field ?? "") && (
@@ -57,12 +54,9 @@ export function JoinExisting(props: { invitation: Invitation; onBack(): void }) 
         }}
         data-testid="field-party"
       />
-      <PasswordInput
-        visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+      <NewPassphraseInput
         mt={16}
         label={t("first.passphrase")}
-        description={t("first.passphrase-why", { least: MIN_PASSPHRASE_LENGTH })}
-        withAsterisk
         value={secret}
         error={
           refused("passphrase") ??
@@ -71,15 +65,13 @@ export function JoinExisting(props: { invitation: Invitation; onBack(): void }) 
             : null)
         }
         onChange={(e) => setSecret(e.currentTarget.value)}
-        data-testid="field-passphrase"
-        autoComplete="new-password"
       />
-      <div className="sr-form-foot">
+      <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="known-do">
           {t("first.join-do")}
         </Button>
-        <QuietButton onClick={props.onBack}>{t("common.back")}</QuietButton>
-      </div>
-    </form>
+        <QuietButton onClick={onBack}>{t("common.back")}</QuietButton>
+      </FormFoot>
+    </SubmitForm>
   );
 }

@@ -1,11 +1,11 @@
 // The form for restoring a ledger from a backup folder on this computer.
 
 import { Button, TextInput } from "@mantine/core";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCallMutation } from "../../api/hooks";
-import { QuietButton } from "../../components/Blocks";
+import { FormFoot, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useEnterLedger } from "./SetUp";
 
@@ -15,14 +15,13 @@ export function Restore(props: { onBack(): void }) {
   const [folder, setFolder] = useState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"restore">(enter);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     setSubmitted(true);
     if (folder.trim()) mutation.mutate({ call: "restore", folder: folder.trim() });
   };
   const refused = mutation.error?.field === "folder" ? errorMessage(t, mutation.error) : null;
   return (
-    <form onSubmit={submit} className="sr-set-up" data-testid="form-restore">
+    <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-restore">
       <h1>{t("first.restore")}</h1>
       <p className="sr-soft sr-first-lead">{t("first.restore-lead")}</p>
       {mutation.isError && !refused && <ErrorBanner error={mutation.error} />}
@@ -38,12 +37,12 @@ export function Restore(props: { onBack(): void }) {
         }}
         data-testid="field-folder"
       />
-      <div className="sr-form-foot">
+      <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="restore-do">
           {t("first.restore-do")}
         </Button>
         <QuietButton onClick={props.onBack}>{t("common.back")}</QuietButton>
-      </div>
-    </form>
+      </FormFoot>
+    </SubmitForm>
   );
 }

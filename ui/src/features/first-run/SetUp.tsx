@@ -1,14 +1,15 @@
 // The form for setting up a firm, on a solo ledger or in an alliance.
 
-import { Button, PasswordInput } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Profile, Session, UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { QuietButton } from "../../components/Blocks";
+import { FormFoot, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
@@ -24,7 +25,6 @@ const FIELDS: Field[] = [
     options: ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector"],
   },
 ];
-const MIN_PASSPHRASE_LENGTH = 8;
 
 /** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
 export function useEnterLedger(page = "#/") {
@@ -40,21 +40,19 @@ export function useEnterLedger(page = "#/") {
  * Collects the firm's profile and passphrase. With an invitation it joins that network; otherwise it creates a solo
  * ledger.
  */
-export function SetUp(props: { invitation: Invitation | null; onBack(): void }) {
+export function SetUp({ invitation, onBack }: { invitation: Invitation | null; onBack(): void }) {
   const { t } = useTranslation();
   const enter = useEnterLedger();
   const [values, setValues] = useState<FormValues>({ roles: ["exporter"] });
   const [secret, setSecret] = useState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"set-up">(enter);
-  const { invitation } = props;
   const assembled = assemble(FIELDS, values);
   const short = secret.length < MIN_PASSPHRASE_LENGTH;
   const refused: UserError[] = mutation.error?.field
     ? [{ ...mutation.error, field: mutation.error.field.replace(/^profile\./, "") }]
     : [];
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     setSubmitted(true);
     if (assembled.problems.length || short) return;
     const profile = { ...assembled.body, identifiers: [] } as unknown as Profile;
@@ -72,7 +70,7 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
         ? errorMessage(t, mutation.error)
         : null;
   return (
-    <form onSubmit={submit} className="sr-set-up" data-testid="form-set-up">
+    <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-set-up">
       <h1>{invitation ? t("first.join-as", { name: invitation.name }) : t("first.set-up")}</h1>
       <p className="sr-soft sr-first-lead">{t(invitation ? "first.join-lead" : "first.set-up-lead")}</p>
       {mutation.isError && !mutation.error.field && <ErrorBanner error={mutation.error} />}
@@ -85,26 +83,21 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
         me=""
         set={setValues}
       />
-      <PasswordInput
-        visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+      <NewPassphraseInput
         mt={16}
         label={t("first.passphrase")}
-        description={t("first.passphrase-why", { least: MIN_PASSPHRASE_LENGTH })}
-        withAsterisk
         value={secret}
         error={problem}
         onChange={(e) => setSecret(e.currentTarget.value)}
-        data-testid="field-passphrase"
-        autoComplete="new-password"
       />
-      <div className="sr-form-foot">
+      <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="set-up">
           {t(invitation ? "first.join-do" : "first.found")}
         </Button>
-        <QuietButton onClick={props.onBack} data-testid="set-up-back">
+        <QuietButton onClick={onBack} data-testid="set-up-back">
           {t("common.back")}
         </QuietButton>
-      </div>
-    </form>
+      </FormFoot>
+    </SubmitForm>
   );
 }

@@ -81,11 +81,10 @@ interface DraftValues {
   profile?: { name?: LocalText };
 }
 
-function EntryItem(props: { entry: HomeEntry }) {
+function EntryItem({ entry }: { entry: HomeEntry }) {
   const { t, f } = useLocale();
   const typed = useDraftName();
   const sentence = useEntryText();
-  const { entry } = props;
   const page = pageOf(entry);
   const state = ENTRY_STATES[entry.values.exception ?? entry.code];
   const inside = (

@@ -2,15 +2,14 @@
 
 import { Select } from "@mantine/core";
 import type { ImportPreview, Mapping } from "../../api/generated";
-import { Section } from "../../components/Blocks";
+import { Section, Warning } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 
 /** Sample rows shown under the columns: only one, so that the preview below stays in view. */
 const SAMPLE_ROWS = 1;
 
-export function MappingGrid(props: { preview: ImportPreview; onChange(mapping: Mapping): void }) {
+export function MappingGrid({ preview, onChange }: { preview: ImportPreview; onChange(mapping: Mapping): void }) {
   const { t, f } = useLocale();
-  const { preview } = props;
   const { mapping } = preview;
   const taken = Object.values(mapping.columns);
   const missing = preview.fields.filter(
@@ -22,20 +21,16 @@ export function MappingGrid(props: { preview: ImportPreview; onChange(mapping: M
     const columns = Object.fromEntries(others);
     if (field) columns[column] = field;
     else delete columns[column];
-    props.onChange({ ...mapping, columns });
+    onChange({ ...mapping, columns });
   };
   return (
     <Section title={t("import.mapping")} id="import-mapping">
       {missing.length > 0 && (
-        <p className="sr-warn" role="status">
+        <Warning role="status">
           {t("import.missing", { fields: f.list(missing.map(([field]) => t(`import.fields.${field}`, field))) })}
-        </p>
+        </Warning>
       )}
-      {unread && (
-        <p className="sr-warn" data-testid="import-unread">
-          {t("import.unread", { columns: unread.value })}
-        </p>
-      )}
+      {unread && <Warning data-testid="import-unread">{t("import.unread", { columns: unread.value })}</Warning>}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
       <div className="sr-grid-box" tabIndex={0} role="group" aria-label={t("import.mapping")}>
         <table className="sr-grid">

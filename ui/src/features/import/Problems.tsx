@@ -4,7 +4,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { CorrectedCell, ImportPreview, RowProblem } from "../../api/generated";
-import { Section, SoftParagraph } from "../../components/Blocks";
+import { Mono, Section, SoftParagraph } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 
 const MAX_LINES = 200;
@@ -51,26 +51,31 @@ function useProblemMessage(): (problem: RowProblem, field: string) => string {
   };
 }
 
-function ProblemGroupRow(props: { problem: RowProblem; rows: number; onOpen(): void }) {
+function ProblemGroupRow({ problem, onOpen, rows }: { problem: RowProblem; rows: number; onOpen(): void }) {
   const { t, f } = useLocale();
   const reason = useProblemMessage();
-  const { problem } = props;
   const field = problem.field ? t(`import.fields.${problem.field}`, problem.field) : "";
   return (
     <tr className="sr-warning">
       <td colSpan={2}>
-        <Button size="compact-xs" variant="default" onClick={props.onOpen}>
+        <Button size="compact-xs" variant="default" onClick={onOpen}>
           {t("import.show-rows")}
         </Button>
       </td>
       <td>{field}</td>
       <td className="sr-mono">{problem.value}</td>
-      <td>{t("import.same-in-rows", { total: f.number(props.rows), reason: reason(problem, field) })}</td>
+      <td>{t("import.same-in-rows", { total: f.number(rows), reason: reason(problem, field) })}</td>
     </tr>
   );
 }
 
-function ProblemRow(props: {
+function ProblemRow({
+  problem,
+  onCorrect,
+  fields,
+  correction,
+  warning,
+}: {
   problem: RowProblem;
   warning: boolean;
   correction: CorrectedCell | undefined;
@@ -78,12 +83,11 @@ function ProblemRow(props: {
   onCorrect: ((cell: CorrectedCell) => void) | null;
 }) {
   const { t, f } = useLocale();
-  const { problem, onCorrect } = props;
   const reason = useProblemMessage();
-  const correctable = onCorrect && props.fields.some(([name]) => name === problem.field);
+  const correctable = onCorrect && fields.some(([name]) => name === problem.field);
   const field = problem.field ? t(`import.fields.${problem.field}`, problem.field) : "";
   return (
-    <tr className={props.correction ? "sr-corrected" : props.warning ? "sr-warning" : "sr-bad"}>
+    <tr className={correction ? "sr-corrected" : warning ? "sr-warning" : "sr-bad"}>
       <td className="sr-right">{problem.row > 0 && f.number(problem.row)}</td>
       <td>{problem.id}</td>
       <td>{field}</td>
@@ -92,20 +96,20 @@ function ProblemRow(props: {
           <TextInput
             size="xs"
             aria-label={t("import.mend", { field, row: problem.row })}
-            defaultValue={props.correction?.value ?? problem.value}
-            error={!props.correction && !props.warning}
+            defaultValue={correction?.value ?? problem.value}
+            error={!correction && !warning}
             onBlur={(e) =>
-              e.currentTarget.value !== (props.correction?.value ?? problem.value) &&
+              e.currentTarget.value !== (correction?.value ?? problem.value) &&
               onCorrect({ row: problem.row, field: problem.field, value: e.currentTarget.value })
             }
             data-testid={`mend-${problem.row}-${problem.field}`}
           />
         ) : (
-          <span className="sr-mono">{problem.value}</span>
+          <Mono>{problem.value}</Mono>
         )}
       </td>
       <td>
-        {props.correction ? (
+        {correction ? (
           <span data-testid={`mended-${problem.row}-${problem.field}`}>{t("import.mended-check")}</span>
         ) : (
           reason(problem, field)

@@ -151,16 +151,15 @@ export function equalRows(values: ImportValues): { shown: string[]; count: numbe
   return { shown, count: values.unchanged - (unchanged.length - shown.length) };
 }
 
-export function ImportValueTables(props: { values: ImportValues; fields: ImportPreview["fields"] }) {
+export function ImportValueTables({ values, fields }: { values: ImportValues; fields: ImportPreview["fields"] }) {
   const { t } = useLocale();
-  const { values } = props;
   const rows = (state: string) => values.rows.filter((row) => row.state === state);
   const unchanged = equalRows(values);
   return (
     <>
       {values.partners?.length ? <NewPartners partners={values.partners} /> : null}
       {values.changed > 0 && <ChangedRows rows={rows("changed")} count={values.changed} />}
-      {values.new > 0 && <NewRows rows={rows("new")} count={values.new} fields={props.fields} />}
+      {values.new > 0 && <NewRows rows={rows("new")} count={values.new} fields={fields} />}
       {unchanged.count > 0 && (
         <Section title={t("import.unchanged-title")} id="import-unchanged">
           <SoftParagraph>{unchanged.shown.join(", ")}</SoftParagraph>

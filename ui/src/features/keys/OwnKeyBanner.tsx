@@ -1,12 +1,12 @@
 // Warns when this installation's key may not sign for the company, and offers two remedies: have it authorised, or
 // recover.
 
-import { Button, CopyButton } from "@mantine/core";
-import { IconCheck, IconCopy } from "@tabler/icons-react";
+import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { KeysPage } from "../../api/generated";
 import { Banner, ButtonRow, Paragraph } from "../../components/Blocks";
 import { QrCode } from "../../components/QrCode";
+import { CopyTextButton } from "../../shared/controls";
 import { navigate } from "../../shared/route";
 
 export function OwnKeyBanner(props: { page: KeysPage }) {
@@ -26,18 +26,7 @@ export function OwnKeyBanner(props: { page: KeysPage }) {
             {ownKey.key}
           </p>
           <ButtonRow>
-            <CopyButton value={ownKey.key}>
-              {({ copied, copy }) => (
-                <Button
-                  size="compact-sm"
-                  variant="default"
-                  onClick={copy}
-                  leftSection={copied ? <IconCheck size={14} /> : <IconCopy size={14} />}
-                >
-                  {t(copied ? "admission.copied" : "admission.copy")}
-                </Button>
-              )}
-            </CopyButton>
+            <CopyTextButton text={ownKey.key} label={t("admission.copy")} size="compact-sm" variant="default" />
             <Button size="compact-sm" onClick={() => navigate(["keys", "recover"])} data-testid="own-recover">
               {t("keyring.recover")}
             </Button>

@@ -12,6 +12,7 @@ import {
   Link,
   PageHead,
   PlainList,
+  SecondaryButton,
   Section,
   Soft,
   SoftParagraph,
@@ -49,19 +50,14 @@ function KeyActions(props: { line: KeyLine }) {
         </Button>
       )}
       {standing !== "revoked" && (
-        <Button
-          size="compact-sm"
-          variant="default"
-          onClick={() => openPrefilled("parties.mandate-revoked", { key })}
-          data-testid="key-revoke"
-        >
+        <SecondaryButton onClick={() => openPrefilled("parties.mandate-revoked", { key })} data-testid="key-revoke">
           {t("keyring.revoke")}
-        </Button>
+        </SecondaryButton>
       )}
       {(standing === "expired" || standing === "revoked") && (
-        <Button size="compact-sm" variant="default" onClick={grantAgain} data-testid="key-again">
+        <SecondaryButton onClick={grantAgain} data-testid="key-again">
           {t("keyring.grant-again")}
-        </Button>
+        </SecondaryButton>
       )}
     </ButtonRow>
   );
@@ -109,14 +105,13 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
   );
 }
 
-function KeyList(props: { page: KeysReply; mayGrant: boolean }) {
+function KeyList({ page, mayGrant }: { page: KeysReply; mayGrant: boolean }) {
   const { t } = useLocale();
-  const { page } = props;
   return (
     <Section
       title={t("keyring.others")}
       actions={
-        props.mayGrant && (
+        mayGrant && (
           <Button size="sm" onClick={() => openForm("parties.mandate-granted")} data-testid="grant">
             {t("actions.parties.mandate-granted")}
           </Button>
@@ -127,7 +122,7 @@ function KeyList(props: { page: KeysReply; mayGrant: boolean }) {
       {page.keys.length === 0 && <p data-testid="keys-none">{t("keyring.none")}</p>}
       <ul className="sr-plain sr-keys" data-testid="keys-list">
         {page.keys.map((key) => (
-          <KeyItem key={key.key + key.height} line={key} inUse={key.key === page.ours?.key} mayGrant={props.mayGrant} />
+          <KeyItem key={key.key + key.height} line={key} inUse={key.key === page.ours?.key} mayGrant={mayGrant} />
         ))}
       </ul>
     </Section>

@@ -1,15 +1,16 @@
 // Recovers the company's identity with the recovery kit: takes the phrase and a reason, then opens the usual review and
 // signing screen.
 
-import { Button, PasswordInput, TextInput } from "@mantine/core";
+import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, PageHead, QuietButton } from "../../components/Blocks";
+import { Banner, FormFoot, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
@@ -19,7 +20,6 @@ import { useSession } from "../../shared/session";
 import { RecoveryPhraseInput } from "./RecoveryPhraseInput";
 
 const SUSPECTED_SINCE_FIELDS: Field[] = [{ path: "suspected_since", type: "time", optional: true }];
-const MIN_PASSPHRASE_LENGTH = 8;
 
 interface RecoveryInput {
   phrase: string;
@@ -49,8 +49,7 @@ function useRecovery() {
     setFormInput({ ...formInput, ...next });
     mutation.reset();
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     setSubmitted(true);
     if (assembled.problems.length || !formInput.phrase.trim() || !formInput.reason.trim()) return;
     if (locked && formInput.passphrase.length < MIN_PASSPHRASE_LENGTH) return;
@@ -82,11 +81,8 @@ function NewPassphrase(props: { recovery: Recovery }) {
   const { formInput, submitted, mutation, change } = props.recovery;
   const tooShort = submitted && formInput.passphrase.length < MIN_PASSPHRASE_LENGTH;
   return (
-    <PasswordInput
-      visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+    <NewPassphraseInput
       label={t("keyring.new-passphrase")}
-      description={t("first.passphrase-why", { least: MIN_PASSPHRASE_LENGTH })}
-      withAsterisk
       value={formInput.passphrase}
       error={
         mutation.error?.field === "passphrase"
@@ -94,8 +90,6 @@ function NewPassphrase(props: { recovery: Recovery }) {
           : tooShort && t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })
       }
       onChange={(e) => change({ passphrase: e.currentTarget.value })}
-      data-testid="field-passphrase"
-      autoComplete="new-password"
     />
   );
 }
@@ -106,7 +100,7 @@ function RecoverForm(props: { recovery: Recovery }) {
   const { formInput, submitted, mutation, problems, change, submit } = props.recovery;
   const noReason = submitted && !formInput.reason.trim() && t("errors.required");
   return (
-    <form onSubmit={submit} className="sr-recover">
+    <SubmitForm onSubmit={submit} className="sr-recover">
       <RecoveryPhraseInput
         value={formInput.phrase}
         error={mutation.error?.field === "words" ? mutation.error : null}
@@ -131,13 +125,13 @@ function RecoverForm(props: { recovery: Recovery }) {
         set={(since) => change({ since })}
       />
       {locked && <NewPassphrase recovery={props.recovery} />}
-      <div className="sr-form-foot">
+      <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="recover-review">
           {t("forms.review")}
         </Button>
         <QuietButton onClick={() => navigate(["keys"])}>{t("common.back")}</QuietButton>
-      </div>
-    </form>
+      </FormFoot>
+    </SubmitForm>
   );
 }
 

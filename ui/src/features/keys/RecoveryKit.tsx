@@ -2,12 +2,12 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { KeysPage, KitLine } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, Facts, Paragraph, Section } from "../../components/Blocks";
+import { Banner, Facts, Mono, Paragraph, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -29,12 +29,11 @@ function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreate
     invalidate();
     props.onCreated();
   });
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     mutation.mutate({ call: "kit-make", to: folder.trim() || null, language: i18n.language });
   };
   return (
-    <form onSubmit={submit} className="sr-kit-make" data-testid="kit-make-form">
+    <SubmitForm onSubmit={submit} className="sr-kit-make" data-testid="kit-make-form">
       <TextInput
         label={t("keyring.kit-folder")}
         description={t("keyring.kit-folder-why")}
@@ -46,7 +45,7 @@ function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreate
       <Button type="submit" size="sm" mt={10} loading={mutation.isPending} data-testid="kit-make">
         {t(props.isReplacement ? "keyring.kit-make-new" : "keyring.kit-make")}
       </Button>
-    </form>
+    </SubmitForm>
   );
 }
 
@@ -61,8 +60,7 @@ function TestKitForm(props: { kit: KitLine }) {
     setPassed(true);
     invalidate();
   });
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     if (phrase.trim()) mutation.mutate({ call: "kit-try", words: phrase });
   };
   if (passed) {
@@ -73,7 +71,7 @@ function TestKitForm(props: { kit: KitLine }) {
     );
   }
   return (
-    <form onSubmit={submit} data-testid="kit-try-form">
+    <SubmitForm onSubmit={submit} data-testid="kit-try-form">
       <RecoveryPhraseInput
         value={phrase}
         error={mutation.isError ? mutation.error : null}
@@ -85,7 +83,7 @@ function TestKitForm(props: { kit: KitLine }) {
       <Button type="submit" size="sm" mt={10} loading={mutation.isPending} data-testid="kit-try">
         {t("keyring.kit-try")}
       </Button>
-    </form>
+    </SubmitForm>
   );
 }
 
@@ -99,24 +97,21 @@ function KitFileWarning(props: { kit: KitLine }) {
   return (
     <Banner tone={tried ? "refused" : "signed"} title={t("keyring.kit-file", { path: file })} id="kit-file">
       <Paragraph>{t(tried ? "keyring.kit-file-delete" : "keyring.kit-file-print")}</Paragraph>
-      <Button
-        size="compact-sm"
-        variant="default"
+      <SecondaryButton
         loading={mutation.isPending}
         onClick={() => mutation.mutate({ call: "kit-forget" })}
         data-testid="kit-forget"
       >
         {t("keyring.kit-forget")}
-      </Button>
+      </SecondaryButton>
       <ErrorBanner error={mutation.error} />
     </Banner>
   );
 }
 
 /** The kit registered on the ledger. */
-function RegisteredKit(props: { kit: KitLine; canManage: boolean }) {
+function RegisteredKit({ kit }: { kit: KitLine; canManage: boolean }) {
   const { t, f } = useLocale();
-  const { kit } = props;
   const [testing, setTesting] = useState(!kit.tried);
   return (
     <div data-testid="kit-standing">
@@ -125,8 +120,7 @@ function RegisteredKit(props: { kit: KitLine; canManage: boolean }) {
           [
             t("keyring.fingerprint"),
             <span key="f">
-              <span className="sr-mono">{kit.fingerprint}</span>{" "}
-              <StateChip state={kit.tried ? "kit-tried" : "kit-untried"} />
+              <Mono>{kit.fingerprint}</Mono> <StateChip state={kit.tried ? "kit-tried" : "kit-untried"} />
             </span>,
           ],
           [t("keyring.kit-named"), kit.named && f.time(kit.named)],
@@ -152,13 +146,12 @@ function RegisteredKit(props: { kit: KitLine; canManage: boolean }) {
 }
 
 /** A kit that is created but not yet registered: print, test, register. */
-function UnregisteredKit(props: { kit: KitLine; isPending: boolean }) {
+function UnregisteredKit({ kit, isPending }: { kit: KitLine; isPending: boolean }) {
   const { t } = useLocale();
-  const { kit } = props;
   return (
     <div className="sr-kit-new" data-testid="kit-new">
       <h3>
-        {t("keyring.kit-new")} <span className="sr-mono">{kit.fingerprint}</span>
+        {t("keyring.kit-new")} <Mono>{kit.fingerprint}</Mono>
       </h3>
       <KitFileWarning kit={kit} />
       {!kit.tried && <p>{t("keyring.kit-type-back")}</p>}
@@ -166,9 +159,9 @@ function UnregisteredKit(props: { kit: KitLine; isPending: boolean }) {
       {kit.tried && (
         <>
           <p role="status" data-testid="kit-to-name">
-            {t(props.isPending ? "keyring.kit-waits" : "keyring.kit-good-name")}
+            {t(isPending ? "keyring.kit-waits" : "keyring.kit-good-name")}
           </p>
-          {!props.isPending && (
+          {!isPending && (
             <Button
               size="sm"
               onClick={() => openPrefilled("parties.recovery-named", { key: kit.key })}
@@ -183,9 +176,8 @@ function UnregisteredKit(props: { kit: KitLine; isPending: boolean }) {
   );
 }
 
-export function RecoveryKit(props: { page: KeysPage; canManage: boolean }) {
+export function RecoveryKit({ page, canManage }: { page: KeysPage; canManage: boolean }) {
   const { t } = useLocale();
-  const { page, canManage } = props;
   const [creating, setCreating] = useState(false);
   const isPending = page.pending.some((one) => one.key === page.new_kit?.key);
   const showCreateForm = canManage && !page.new_kit && (creating || !page.kit);

@@ -1,11 +1,11 @@
 // Renews an expiring mandate. Granting it again with only a later expiry extends the same mandate.
 
 import { Button } from "@mantine/core";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { KeyLine } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { PageHead, QuietButton } from "../../components/Blocks";
+import { FormFoot, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
@@ -23,8 +23,7 @@ function RenewForm(props: { line: KeyLine }) {
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"review">();
   const assembled = assemble(EXPIRY_FIELDS, values);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     setSubmitted(true);
     if (assembled.problems.length) return;
     const granted = { key, label, holder, kinds, until: assembled.body.until };
@@ -43,7 +42,7 @@ function RenewForm(props: { line: KeyLine }) {
     );
   }
   return (
-    <form onSubmit={submit} data-testid="renew">
+    <SubmitForm onSubmit={submit} data-testid="renew">
       <PageHead title={t("keyring.renew-title", { label })} subtitle={t("keyring.renew-why")} />
       <ErrorBanner error={mutation.error} />
       <div className="sr-recover">
@@ -57,13 +56,13 @@ function RenewForm(props: { line: KeyLine }) {
           set={setValues}
         />
       </div>
-      <div className="sr-form-foot">
+      <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="renew-review">
           {t("forms.review")}
         </Button>
         <QuietButton onClick={() => navigate(["keys"])}>{t("common.back")}</QuietButton>
-      </div>
-    </form>
+      </FormFoot>
+    </SubmitForm>
   );
 }
 

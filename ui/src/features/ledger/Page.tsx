@@ -4,7 +4,7 @@ import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { BlockRow, LocalText, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, Link, PageHead, PlainList, Section, Soft } from "../../components/Blocks";
+import { Empty, Link, Mono, PageHead, PlainList, Section, Soft } from "../../components/Blocks";
 import { type Column, Table } from "../../components/Table";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../shared/CallStatus";
 import { parseInstant } from "../../shared/form/assemble";
@@ -45,11 +45,7 @@ function useBlockColumns(): Column<BlockRow>[] {
       label: t("ledger.id"),
       width: "minmax(120px, 1fr)",
       extra: true,
-      cell: (b) => (
-        <span className="sr-mono" title={b.id}>
-          {b.id.slice(0, 16)}…
-        </span>
-      ),
+      cell: (b) => <Mono title={b.id}>{b.id.slice(0, 16)}…</Mono>,
     },
   ];
 }
@@ -115,9 +111,8 @@ function summariseReferences(entry: TimelineEntry, f: Formats): string {
   return list.slice(0, MAX_LISTED_IDS).map(shortId).join(", ") + more;
 }
 
-function RecordLine(props: { entry: TimelineEntry }) {
+function RecordLine({ entry }: { entry: TimelineEntry }) {
   const { t, f } = useLocale();
-  const { entry } = props;
   return (
     <li className="sr-record-line" data-testid={`record-${entry.id}`}>
       <span>
@@ -137,9 +132,8 @@ function RecordLine(props: { entry: TimelineEntry }) {
 const parseLocalTime = (text: string): string | null =>
   text.trim() ? parseInstant(text, utcOffset(new Date())) : null;
 
-function Pager(props: { offset: number; total: number; set(offset: number): void }) {
+function Pager({ offset, total, set }: { offset: number; total: number; set(offset: number): void }) {
   const { t, f } = useLocale();
-  const { offset, total, set } = props;
   const last = Math.min(total, offset + PAGE_SIZE);
   return (
     <div className="sr-line">
@@ -161,9 +155,8 @@ interface TimeRange {
 const UNBOUNDED_RANGE: TimeRange = { from: "", to: "" };
 
 /** Inputs for the start (inclusive) and end (exclusive) of the time filter, in the local time zone. */
-function RangeFields(props: { range: TimeRange; set(range: TimeRange): void }) {
+function RangeFields({ range, set }: { range: TimeRange; set(range: TimeRange): void }) {
   const { t } = useLocale();
-  const { range, set } = props;
   const [from, to] = [parseLocalTime(range.from), parseLocalTime(range.to)];
   const reversed = from !== null && to !== null && to <= from;
   const errorFor = (end: "from" | "to") => {

@@ -188,9 +188,8 @@ function Responses(props: { recordId: string; responses: ResponseRecord[] }) {
   );
 }
 
-export function RecordEffectsSection(props: { entry: TimelineEntry }) {
+export function RecordEffectsSection({ entry }: { entry: TimelineEntry }) {
   const { t } = useLocale();
-  const { entry } = props;
   const query = useCall({ call: "consequences", record: entry.id }, { enabled: entry.height !== null });
   if (!query.data?.moved.length) return null;
   const moved = sortEffects(query.data.moved);

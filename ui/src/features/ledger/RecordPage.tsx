@@ -18,10 +18,9 @@ import { useSession } from "../../shared/session";
 import { awaitsConfirmation, ClockGap } from "../../shared/Timeline";
 import { RecordEffectsSection } from "./RecordEffects";
 
-function ProofStepItem(props: { step: ProofStep }) {
+function ProofStepItem({ step }: { step: ProofStep }) {
   const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
-  const { step } = props;
   const values = f.values(step);
   // The plural count: the possible number of block signatures, otherwise the number of records.
   const count = Number(values.of ?? values.count ?? 0);
@@ -37,9 +36,8 @@ function ProofStepItem(props: { step: ProofStep }) {
   );
 }
 
-function RecordFacts(props: { entry: TimelineEntry; subjects: Row[]; names: SubjectNames }) {
+function RecordFacts({ entry, subjects, names }: { entry: TimelineEntry; subjects: Row[]; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const { entry, subjects, names } = props;
   return (
     <Facts
       items={[

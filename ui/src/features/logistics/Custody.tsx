@@ -10,9 +10,8 @@ import type { SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
 import { SourceCount } from "../../shared/State";
 
-export function CustodyChain(props: { view: ShipmentView; names: SubjectNames }) {
+export function CustodyChain({ view, names }: { view: ShipmentView; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const { view, names } = props;
   const name = (who: PartyRef) => nameOf(idOf(who), names, f.language);
   return (
     <ol className="sr-custody" data-testid="custody-chain">

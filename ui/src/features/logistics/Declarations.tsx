@@ -9,10 +9,9 @@ import { navigate } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 import { useSession } from "../../shared/session";
 
-export function ShipmentDeclarations(props: { view: ShipmentView; names: SubjectNames }) {
+export function ShipmentDeclarations({ view, names }: { view: ShipmentView; names: SubjectNames }) {
   const { t, f } = useLocale();
   const { party, locked } = useSession();
-  const { view, names } = props;
   // The planner, shipper, consignee and current holder may declare the goods.
   const canDeclare = [view.owner, ...[view.consignor, view.consignee, view.holder].map(idOf)].includes(party ?? "");
   if (!view.filings.length && !canDeclare) return null;

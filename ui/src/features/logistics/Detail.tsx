@@ -1,7 +1,17 @@
 // The detail view of a shipment: planned and actual route, map, custody, contents and exceptions.
 
 import type { ExceptionView, MovementView, Place, Row, ShipmentView, TimelineEntry } from "../../api/generated";
-import { Banner, DetailTop, Facts, Link, PageHead, Paragraph, Section, StateRow } from "../../components/Blocks";
+import {
+  Banner,
+  DetailPage,
+  DetailTop,
+  Facts,
+  Link,
+  PageHead,
+  Paragraph,
+  Section,
+  StateRow,
+} from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { idOf, joinParts, useLocale } from "../../shared/format";
 import { useZone } from "../../shared/LocalTime";
@@ -38,9 +48,8 @@ function ExceptionBanner({ exception, place }: { exception: ExceptionView; place
 /** One hour in milliseconds. Deviation from the agreed date is shown in whole days, or whole hours below one day. */
 const HOUR_MS = 3_600_000;
 
-function DeliverySummary(props: { move: MovementView; due: string | null }) {
+function DeliverySummary({ move, due }: { move: MovementView; due: string | null }) {
   const { t, f } = useLocale();
-  const { move, due } = props;
   const hours = due === null ? null : (new Date(due).getTime() - new Date(move.at.time).getTime()) / HOUR_MS;
   const zone = useZone(move.place);
   const onTheDay = due !== null && asDateOnly(due) !== null && hours !== null && hours >= 0 && hours < 24;
@@ -74,13 +83,12 @@ function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
 /**
  * Shows shortages and exceptions. A delay or hold ends with delivery; problems with the goods remain until resolved.
  */
-function ShipmentProblems(props: { view: ShipmentView; row: Row; timeline: TimelineEntry[] }) {
+function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Row; timeline: TimelineEntry[] }) {
   const { t, f } = useLocale();
-  const { view, row } = props;
   const endedByDelivery = (one: ExceptionView) =>
     view.stage === "delivered" && (one.code === "delay" || one.code === "held");
   const placeOf = (one: ExceptionView) => {
-    const entry = props.timeline.find(({ id }) => id === one.record);
+    const entry = timeline.find(({ id }) => id === one.record);
     return entry && (bodyOf(entry.payload).place as Place | undefined);
   };
   const missing = row.discrepancy?.missing ?? 0;
@@ -100,13 +108,20 @@ function ShipmentProblems(props: { view: ShipmentView; row: Row; timeline: Timel
   );
 }
 
-function ShipmentFacts(props: { view: ShipmentView; names: SubjectNames; timeline: TimelineEntry[] }) {
+function ShipmentFacts({
+  view,
+  names,
+  timeline,
+}: {
+  view: ShipmentView;
+  names: SubjectNames;
+  timeline: TimelineEntry[];
+}) {
   const { t, f } = useLocale();
-  const { view, names } = props;
   const { plan } = view;
   const cargo = plan?.cargo;
   const zone = useZone(view.legs.at(-1)?.to);
-  const imported = (name: string) => shipmentField(props.timeline, name);
+  const imported = (name: string) => shipmentField(timeline, name);
   return (
     <Facts
       items={[
@@ -161,9 +176,8 @@ function secondaryActions(view: ShipmentView): string[] {
   return idOf(view.holder) === idOf(view.consignee) ? stated : [...stated, "logistics.delivered"];
 }
 
-export function ShipmentDetail(props: DetailProps) {
+export function ShipmentDetail({ detail }: DetailProps) {
   const { t, f } = useLocale();
-  const { detail } = props;
   const { view, names, row } = detail;
   if (view.type !== "shipment") return null;
   const first = view.legs[0];
@@ -176,7 +190,7 @@ export function ShipmentDetail(props: DetailProps) {
   const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
   const title = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead title={title} subtitle={`${t("types.shipment")} ${row.number}`} />
       <StateRow>
         <RowStates row={{ ...row, status: view.stage, recalled }} place={currentPlace} />
@@ -218,6 +232,6 @@ export function ShipmentDetail(props: DetailProps) {
       )}
       <ShipmentDeclarations view={view} names={names} />
       <TimelineSection detail={detail} awaited={awaited} />
-    </div>
+    </DetailPage>
   );
 }

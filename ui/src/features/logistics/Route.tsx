@@ -17,9 +17,8 @@ const MODE_ICONS: Record<Mode, Icon> = {
   air: IconPlane,
 };
 
-function StopTimes(props: { f: Formats; stop: Stop; actual: boolean }) {
+function StopTimes({ f, stop, actual }: { f: Formats; stop: Stop; actual: boolean }) {
   const { t } = useLocale();
-  const { f, stop, actual } = props;
   const { arrived, departed, delivered } = stop;
   const late = arrived && stop.arrives && new Date(arrived.at.time) > new Date(stop.arrives);
   // Planned and actual times use one time zone so they can be compared: the place's, otherwise that of the reported

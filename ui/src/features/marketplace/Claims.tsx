@@ -26,9 +26,8 @@ const CLAIM_STYLES: Record<ClaimStatus, [Tone, Icon]> = {
   contradicted: ["refused", IconAlertTriangle],
 };
 
-function ClaimEvidence(props: { claim: Claim; view: ClaimView; names: SubjectNames }) {
+function ClaimEvidence({ claim, view, names }: { claim: Claim; view: ClaimView; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const { claim, view, names } = props;
   const parts: Array<[string, ReactNode]> = [
     ["market.claim-by", view.by.length > 0 && <SubjectLinks ids={view.by} names={names} />],
     ["market.claim-against", view.against.length > 0 && <SubjectLinks ids={view.against} names={names} />],

@@ -2,7 +2,7 @@
 
 import { IconCircleCheck, IconCircleX, IconClock } from "@tabler/icons-react";
 import type { CertificateView, ReviewView, Validity } from "../../api/generated";
-import { Banner, DetailTop, Facts, PageHead, StateRow } from "../../components/Blocks";
+import { Banner, DetailPage, DetailTop, Facts, PageHead, StateRow } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
 import { Actions } from "../../shared/Actions";
 import { useLocale } from "../../shared/format";
@@ -20,13 +20,12 @@ const VALIDITY_STYLES: Record<Validity, [Tone, typeof IconClock]> = {
   revoked: ["refused", IconCircleX],
 };
 
-function CertificateDetail(props: DetailProps & { view: CertificateView }) {
+function CertificateDetail({ detail, view }: DetailProps & { view: CertificateView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const { names } = detail;
   const [tone, icon] = VALIDITY_STYLES[view.validity];
   return (
-    <div className="sr-detail" data-testid={`detail-${view.subject}`}>
+    <DetailPage subject={view.subject}>
       <PageHead title={view.standard} subtitle={`${t("types.certificate")} ${view.number}`} />
       <StateRow>
         <Chip tone={tone} icon={icon} id={`validity-${view.validity}`}>
@@ -61,16 +60,15 @@ function CertificateDetail(props: DetailProps & { view: CertificateView }) {
         />
       </DetailTop>
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }
 
-function ReviewDetail(props: DetailProps & { view: ReviewView }) {
+function ReviewDetail({ detail, view }: DetailProps & { view: ReviewView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const { names, row } = detail;
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead
         title={f.local(row.name) || t("types.review")}
         subtitle={
@@ -84,7 +82,7 @@ function ReviewDetail(props: DetailProps & { view: ReviewView }) {
         <ReviewCard review={view} names={names} />
       </DetailTop>
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }
 

@@ -52,15 +52,14 @@ function ChapterFilter(props: Pick<FilterSelectProps, "value" | "set">) {
   return <FilterSelect {...props} id="chapter" label={t("market.chapter")} data={data} onSearch={setText} />;
 }
 
-export function ListingFilters(props: { filter: OfferFilter; set(next: OfferFilter): void }) {
+export function ListingFilters({ filter, set }: { filter: OfferFilter; set(next: OfferFilter): void }) {
   const { t, f } = useLocale();
   const countries = useMemo(() => countryChoices(f), [f]);
   const stars = useStarOptions().slice(1);
-  const { filter } = props;
   // Drop unset filters.
   const update = (more: OfferFilter) => {
     const all = Object.entries({ ...filter, ...more }).filter(([, value]) => value !== undefined);
-    props.set(Object.fromEntries(all));
+    set(Object.fromEntries(all));
   };
   const topics = CLAIM_TOPICS.map((about) => ({
     value: about,
@@ -98,7 +97,7 @@ export function ListingFilters(props: { filter: OfferFilter; set(next: OfferFilt
         set={(least) => update({ stars: least ? Number(least) : undefined })}
       />
       {Object.keys(filter).length > 0 && (
-        <Button size="compact-xs" variant="subtle" onClick={() => props.set({})} data-testid="filter-none">
+        <Button size="compact-xs" variant="subtle" onClick={() => set({})} data-testid="filter-none">
           {t("market.no-filter")}
         </Button>
       )}

@@ -2,7 +2,17 @@
 
 import type { ListingView, Material, Operator } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { DetailTop, Facts, Hint, PageHead, Section, StateRow, Subline } from "../../components/Blocks";
+import {
+  DetailPage,
+  DetailTop,
+  Facts,
+  Hint,
+  PageHead,
+  Section,
+  StateRow,
+  Subline,
+  Warning,
+} from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { joinParts, useLocale } from "../../shared/format";
 import { RecallBanners } from "../../shared/Recalls";
@@ -50,10 +60,9 @@ function OperatorText(props: { operator: Operator }) {
   );
 }
 
-function ListingFacts(props: { view: ListingView; names: SubjectNames }) {
+function ListingFacts({ view, names }: { view: ListingView; names: SubjectNames }) {
   const { t, f } = useLocale();
   const material = (one: Material) => `${f.local(one.name)} ${f.share(one.percent * 100)}`;
-  const { view, names } = props;
   const { page, identifiers } = view;
   return (
     <Facts
@@ -96,14 +105,13 @@ function MissingInformation(props: { view: ListingView }) {
   );
 }
 
-export function ListingDetail(props: DetailProps & { view: ListingView }) {
+export function ListingDetail({ detail, view }: DetailProps & { view: ListingView }) {
   const { t, f } = useLocale();
   const session = useSession();
-  const { detail, view } = props;
   const { row, names } = detail;
   const { page } = view;
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead title={f.local(view.name) || view.number} subtitle={joinParts(page.brand, view.number)} />
       <StateRow>
         <RowStates row={row} />
@@ -116,9 +124,9 @@ export function ListingDetail(props: DetailProps & { view: ListingView }) {
         <ListingPictures view={view} />
         {page.text && <p className="sr-market-text">{f.local(page.text)}</p>}
         {page.warnings && (
-          <p className="sr-warn" data-testid="warnings">
+          <Warning data-testid="warnings">
             <strong>{t("fields.warnings") + t("market.colon")}</strong> {f.local(page.warnings)}
-          </p>
+          </Warning>
         )}
       </DetailTop>
       <ClaimList claims={page.claims} assessments={view.claims} names={names} />
@@ -128,6 +136,6 @@ export function ListingDetail(props: DetailProps & { view: ListingView }) {
       <MissingInformation view={view} />
       <Reviews reviews={view.reviews} canReply={view.seller === session.party && !session.locked} names={names} />
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

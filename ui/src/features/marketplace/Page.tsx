@@ -40,9 +40,8 @@ function OwnOnlySwitch(props: { tab: Tab; on: boolean; set(on: boolean): void })
   );
 }
 
-function MarketList(props: { tab: Tab }) {
+function MarketList({ tab }: { tab: Tab }) {
   const { t } = useTranslation();
-  const { tab } = props;
   const { party } = useSession();
   const [ownOnly, setOwnOnly] = useState(false);
   // Stored per session so that the filters survive opening a listing and going back.

@@ -1,13 +1,14 @@
 // Displays listing pictures and provides the form field that uploads them. A listing references pictures by hash.
 
-import { ActionIcon, Button, FileButton } from "@mantine/core";
-import { IconPhoto, IconPhotoPlus, IconTrash } from "@tabler/icons-react";
+import { Button, FileButton } from "@mantine/core";
+import { IconPhoto, IconPhotoPlus } from "@tabler/icons-react";
 import { useRef, useState } from "react";
 import { asUserError, errorMessage } from "../../api/errors";
 import type { JsonValue, Picture, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
 import { base64Of } from "../../components/FileDrop";
+import { RemoveButton } from "../../shared/controls";
 import { assemble } from "../../shared/form/assemble";
 import { problemAt } from "../../shared/form/Fields";
 import { LocalTextField } from "../../shared/form/pickers";
@@ -28,9 +29,8 @@ interface ListingPictureProps {
   alt: string;
 }
 
-export function ListingPicture(props: ListingPictureProps) {
+export function ListingPicture({ hash, seller, alt: shows }: ListingPictureProps) {
   const { t } = useLocale();
-  const { hash, seller, alt: shows } = props;
   const found = useCall(
     { call: "picture", hash, seller },
     { pollMs: RETRY_INTERVAL_MS, pollUntil: (answer) => answer.address !== null },
@@ -136,15 +136,7 @@ function PictureEntry(props: PictureEntryProps) {
         value={picture.shows}
         set={(shows) => props.set([{ ...picture, shows: shows as Picture["shows"] }])}
       />
-      <ActionIcon
-        variant="subtle"
-        color="gray"
-        aria-label={`${t("forms.remove")} ${n + 1}`}
-        title={t("forms.remove")}
-        onClick={() => props.set([])}
-      >
-        <IconTrash size={16} />
-      </ActionIcon>
+      <RemoveButton index={n} onClick={() => props.set([])} />
     </div>
   );
 }

@@ -12,9 +12,8 @@ import { Stars } from "../../shared/State";
 
 const REPLY_KIND = "marketplace.review-answered";
 
-export function ReviewCard(props: { review: ReviewView; names: SubjectNames }) {
+export function ReviewCard({ review, names }: { review: ReviewView; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const { review, names } = props;
   return (
     <div className="sr-review">
       <div className="sr-line">

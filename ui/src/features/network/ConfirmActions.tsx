@@ -10,10 +10,9 @@ import { DIRECT_EXCHANGE_ROUTE, useRecordTitles } from "./exchangeHelpers";
 
 const EXCEPTION_KIND = "logistics.exception-raised";
 
-export function ConfirmActions(props: { line: PendingRecordLine; confirmation: Payload }) {
+export function ConfirmActions({ line, confirmation }: { line: PendingRecordLine; confirmation: Payload }) {
   const { t } = useTranslation();
   const titles = useRecordTitles();
-  const { line, confirmation } = props;
   const { shipment } = bodyOf(confirmation);
   const open = (kind: string, body: Body) => () =>
     openPrefilled(kind, body, { about: line.subject.subject, back: DIRECT_EXCHANGE_ROUTE });

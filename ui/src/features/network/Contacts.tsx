@@ -1,23 +1,34 @@
 // Manages contacts for direct exchange: lists known peers, adds and removes them, and shows our own contact card.
 
-import { Button, CopyButton, TextInput } from "@mantine/core";
-import { IconCheck, IconCopy, IconQrcode } from "@tabler/icons-react";
-import { type FormEvent, useState } from "react";
+import { Button, TextInput } from "@mantine/core";
+import { IconQrcode } from "@tabler/icons-react";
+import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { ContactLine, DirectExchangeOverview } from "../../api/generated";
-import { ButtonRow, Hint, Paragraph, Section, Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
+import {
+  ButtonRow,
+  Hint,
+  Paragraph,
+  SecondaryButton,
+  Section,
+  Soft,
+  SoftParagraph,
+  Subline,
+  SubmitForm,
+  TableHead,
+} from "../../components/Blocks";
 import { QrCode } from "../../components/QrCode";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { CopyTextButton } from "../../shared/controls";
 import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { useDurationFormat } from "./duration";
 import { useExchangeMutation } from "./exchangeHelpers";
 
 /** Our contact card, as text to copy and as a QR code. */
-function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
+function OwnContactCard({ page, card }: { page: DirectExchangeOverview; card: string }) {
   const { t } = useLocale();
   const [shown, setShown] = useState(false);
-  const { page, card } = props;
   return (
     <section className="sr-card sr-exchange-card" aria-label={t("desks.own")}>
       <strong>{t("desks.own")}</strong>
@@ -27,18 +38,7 @@ function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
       </p>
       <Hint>{page.listening ? t("desks.own-address", { address: page.listening }) : t("desks.own-no-address")}</Hint>
       <ButtonRow>
-        <CopyButton value={card}>
-          {({ copied, copy }) => (
-            <Button
-              size="sm"
-              onClick={copy}
-              leftSection={copied ? <IconCheck size={14} /> : <IconCopy size={14} />}
-              data-testid="own-card-copy"
-            >
-              {t(copied ? "admission.copied" : "desks.copy")}
-            </Button>
-          )}
-        </CopyButton>
+        <CopyTextButton text={card} label={t("desks.copy")} size="sm" data-testid="own-card-copy" />
         <Button
           size="sm"
           variant="default"
@@ -62,8 +62,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
   const [invalid, setInvalid] = useState(false);
   const mutation = useExchangeMutation<"desk-listen">();
   const { listening } = props.page;
-  const start = (event: FormEvent) => {
-    event.preventDefault();
+  const start = () => {
     const text = port.trim();
     const portNumber = Number(text || "0");
     const isValid = /^\d{0,5}$/.test(text) && portNumber <= 65_535;
@@ -93,7 +92,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
           </ButtonRow>
         </>
       ) : (
-        <form className="sr-exchange-form" onSubmit={start} noValidate>
+        <SubmitForm className="sr-exchange-form" onSubmit={start} noValidate>
           <TextInput
             label={t("desks.port")}
             description={t("desks.port-hint")}
@@ -106,7 +105,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
           <Button type="submit" size="sm" variant="default" loading={mutation.isPending} data-testid="listen-start">
             {t("desks.listen-start")}
           </Button>
-        </form>
+        </SubmitForm>
       )}
     </section>
   );
@@ -123,15 +122,14 @@ function AddContactForm(props: { page: DirectExchangeOverview }) {
     setAddedName(found ? f.local(found.name) : "");
     setCard("");
   });
-  const send = (event: FormEvent) => {
-    event.preventDefault();
+  const send = () => {
     if (card.trim()) mutation.mutate({ call: "desk-meet", card: card.trim() });
   };
   return (
     <section className="sr-card sr-exchange-card" aria-label={t("desks.meet")}>
       <strong>{t("desks.meet")}</strong>
       <Hint>{t("desks.meet-why")}</Hint>
-      <form className="sr-exchange-form" onSubmit={send} noValidate>
+      <SubmitForm className="sr-exchange-form" onSubmit={send} noValidate>
         <TextInput
           label={t("desks.meet-card")}
           placeholder="sealroad-desk:…"
@@ -150,7 +148,7 @@ function AddContactForm(props: { page: DirectExchangeOverview }) {
         <Button type="submit" size="sm" disabled={!card.trim()} loading={mutation.isPending} data-testid="meet">
           {t("desks.meet-do")}
         </Button>
-      </form>
+      </SubmitForm>
       {addedName !== null && (
         <p className="sr-net-well" role="status" data-testid="met">
           {addedName ? t("desks.met", { name: addedName }) : t("desks.met-again")}
@@ -160,22 +158,19 @@ function AddContactForm(props: { page: DirectExchangeOverview }) {
   );
 }
 
-function RemoveContactButton(props: { contact: ContactLine; name: string }) {
+function RemoveContactButton({ contact, name }: { contact: ContactLine; name: string }) {
   const { t } = useLocale();
-  const { contact, name } = props;
   const [confirming, setConfirming] = useState(false);
   const mutation = useExchangeMutation<"desk-forget">();
   if (!confirming) {
     return (
-      <Button
-        size="compact-sm"
-        variant="default"
+      <SecondaryButton
         onClick={() => setConfirming(true)}
         aria-label={t("desks.forget-name", { name })}
         data-testid={`forget-${contact.node}`}
       >
         {t("desks.forget")}
-      </Button>
+      </SecondaryButton>
     );
   }
   return (
@@ -202,10 +197,9 @@ function RemoveContactButton(props: { contact: ContactLine; name: string }) {
   );
 }
 
-function ContactRow(props: { contact: ContactLine }) {
+function ContactRow({ contact }: { contact: ContactLine }) {
   const { t, f } = useLocale();
   const duration = useDurationFormat();
-  const { contact } = props;
   const name = f.local(contact.name) || shortId(contact.party);
   const state = contact.failed !== null ? "unreached" : contact.heard === null ? "not-heard" : "heard";
   return (
@@ -250,9 +244,8 @@ function ContactTable(props: { contacts: ContactLine[] }) {
   );
 }
 
-export function ContactsSection(props: { page: DirectExchangeOverview }) {
+export function ContactsSection({ page }: { page: DirectExchangeOverview }) {
   const { t } = useLocale();
-  const { page } = props;
   return (
     <div data-part="desktops" tabIndex={-1}>
       <Section title={t("desks.desktops")} id="desktops">

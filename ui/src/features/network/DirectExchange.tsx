@@ -32,9 +32,8 @@ function useScrollToSection(section: string | null, ready: boolean) {
   return containerRef;
 }
 
-function ExchangeSections(props: { page: DirectExchangeOverview }) {
+function ExchangeSections({ page }: { page: DirectExchangeOverview }) {
   const { t } = useTranslation();
-  const { page } = props;
   const offers = page.waiting.filter((line) => line.to_answer);
   const others = page.waiting.filter((line) => !line.to_answer);
   return (

@@ -21,11 +21,10 @@ function toQrText(content: string): string {
   }
 }
 
-export function InviteDialog(props: { open: boolean; onClose(): void }) {
+export function InviteDialog({ open, onClose }: { open: boolean; onClose(): void }) {
   const { t, f } = useLocale();
   const [saved, setSaved] = useState<string | null>(null);
   const { mutate, ...mutation } = useCallMutation<"invite">();
-  const { open } = props;
   useEffect(() => {
     setSaved(null);
     if (open) mutate({ call: "invite" });
@@ -41,7 +40,7 @@ export function InviteDialog(props: { open: boolean; onClose(): void }) {
   return (
     <Modal
       opened={open}
-      onClose={props.onClose}
+      onClose={onClose}
       title={t("network.invite")}
       size="lg"
       closeButtonProps={{ "aria-label": t("common.close") }}

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { MemberLine, NetworkPage } from "../../api/generated";
-import { Hint, Link, PlainList, Section, Soft } from "../../components/Blocks";
+import { Hint, Link, PlainList, SecondaryButton, Section, Soft } from "../../components/Blocks";
 import { openForm, openPrefilled } from "../../shared/form/open";
 import { shortId, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
@@ -46,23 +46,20 @@ function MemberActions(props: { member: MemberLine; party: string; name: string 
         </Button>
       )}
       {ownVote !== "suspended" && (
-        <Button
-          size="compact-sm"
-          variant="default"
+        <SecondaryButton
           onClick={() => vote("suspended")}
           aria-label={t("network.suspend-name", { name: props.name })}
           data-testid={`suspend-${member.party}`}
         >
           {t("network.suspend")}
-        </Button>
+        </SecondaryButton>
       )}
     </div>
   );
 }
 
-function MemberRow(props: { member: MemberLine; page: NetworkPage; showActions: boolean }) {
+function MemberRow({ member, page, showActions }: { member: MemberLine; page: NetworkPage; showActions: boolean }) {
   const { t, f } = useLocale();
-  const { member, page } = props;
   const registeredName = f.local(member.name);
   const name = registeredName || t("network.not-registered");
   return (
@@ -80,7 +77,7 @@ function MemberRow(props: { member: MemberLine; page: NetworkPage; showActions: 
       <td>
         <MemberVotes member={member} />
       </td>
-      {props.showActions && (
+      {showActions && (
         <td>
           <MemberActions member={member} party={page.party} name={registeredName || shortId(member.party)} />
         </td>
@@ -89,10 +86,9 @@ function MemberRow(props: { member: MemberLine; page: NetworkPage; showActions: 
   );
 }
 
-export function MembersSection(props: { page: NetworkPage }) {
+export function MembersSection({ page }: { page: NetworkPage }) {
   const { t } = useLocale();
   const { locked } = useSession();
-  const { page } = props;
   const showActions = page.operator && !locked;
   // Candidates awaiting a vote come first.
   const order = { proposed: 0, suspended: 1, authority: 2, admitted: 3 };
@@ -103,14 +99,9 @@ export function MembersSection(props: { page: NetworkPage }) {
       id="members"
       actions={
         showActions && (
-          <Button
-            size="compact-sm"
-            variant="default"
-            onClick={() => openForm("alliance.member-voted")}
-            data-testid="member-new"
-          >
+          <SecondaryButton onClick={() => openForm("alliance.member-voted")} data-testid="member-new">
             {t("network.admit-new")}
-          </Button>
+          </SecondaryButton>
         )
       }
     >

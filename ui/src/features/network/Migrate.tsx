@@ -2,11 +2,11 @@
 // result.
 
 import { Button, Checkbox, TextInput } from "@mantine/core";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { MigrationLine, MigrationPreview, MigrationResult } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, Empty, PageHead, PlainList, Section, Subline } from "../../components/Blocks";
+import { Banner, Empty, FormFoot, PageHead, PlainList, Section, Subline, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { routeUrl } from "../../shared/route";
@@ -18,9 +18,8 @@ interface MigrationRowProps {
   choose(chosen: boolean): void;
 }
 
-function MigrationRow(props: MigrationRowProps) {
+function MigrationRow({ line, chosen, choose }: MigrationRowProps) {
   const { t, f } = useLocale();
-  const { line, chosen } = props;
   const { row, along } = line;
   const ready = line.state === "ready";
   return (
@@ -30,7 +29,7 @@ function MigrationRow(props: MigrationRowProps) {
           checked={chosen && ready}
           disabled={!ready}
           aria-label={row.number}
-          onChange={(e) => props.choose(e.currentTarget.checked)}
+          onChange={(e) => choose(e.currentTarget.checked)}
         />
       </td>
       <th scope="row">
@@ -47,9 +46,16 @@ function MigrationRow(props: MigrationRowProps) {
   );
 }
 
-function GoodsSelection(props: { page: MigrationPreview; busy: boolean; onMigrate(subjects: string[]): void }) {
+function GoodsSelection({
+  page,
+  busy,
+  onMigrate,
+}: {
+  page: MigrationPreview;
+  busy: boolean;
+  onMigrate(subjects: string[]): void;
+}) {
   const { t } = useLocale();
-  const { page } = props;
   const ready = page.lines.filter((line) => line.state === "ready").map((line) => line.row.subject);
   const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
   const chosen = ready.filter((subject) => !excluded.has(subject));
@@ -94,16 +100,11 @@ function GoodsSelection(props: { page: MigrationPreview; busy: boolean; onMigrat
           </tbody>
         </table>
       </div>
-      <div className="sr-form-foot">
-        <Button
-          loading={props.busy}
-          disabled={!chosen.length}
-          onClick={() => props.onMigrate(chosen)}
-          data-testid="bring-do"
-        >
+      <FormFoot>
+        <Button loading={busy} disabled={!chosen.length} onClick={() => onMigrate(chosen)} data-testid="bring-do">
           {t("bring.do", { count: chosen.length })}
         </Button>
-      </div>
+      </FormFoot>
     </Section>
   );
 }
@@ -138,15 +139,14 @@ function MigrationSteps() {
   const [page, setPage] = useState<MigrationPreview | null>(null);
   const preview = useCallMutation<"bring-look">(setPage);
   const migrate = useCallMutation<"bring">((done) => setPage(done.page));
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     migrate.reset();
     preview.mutate({ call: "bring-look", folder: folder.trim() });
   };
   const refused = preview.error?.field === "folder" ? errorMessage(t, preview.error) : null;
   return (
     <>
-      <form onSubmit={submit} className="sr-migrate-from" data-testid="bring-from">
+      <SubmitForm onSubmit={submit} className="sr-migrate-from" data-testid="bring-from">
         <TextInput
           label={t("bring.folder")}
           description={t("bring.folder-why")}
@@ -167,7 +167,7 @@ function MigrationSteps() {
         >
           {t("bring.look")}
         </Button>
-      </form>
+      </SubmitForm>
       {preview.isError && !refused && <ErrorBanner error={preview.error} />}
       <ErrorBanner error={migrate.error} />
       {migrate.data && <MigrationSummary result={migrate.data} />}

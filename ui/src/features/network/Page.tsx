@@ -31,10 +31,9 @@ const PROPOSE_KIND = "alliance.validators-proposed";
  * Shows how many more validators may fail. The latest block's signers cannot answer this, because no block follows once
  * quorum is lost.
  */
-function FaultMargin(props: { page: NetworkReply }) {
+function FaultMargin({ page }: { page: NetworkReply }) {
   const { t, f } = useLocale();
   const duration = useDurationFormat();
-  const { page } = props;
   const margin = quorumMargin(page);
   const values = { agree: f.number(margin.agree), all: f.number(margin.all), needed: f.number(margin.needed) };
   const measure = margin.weighed ? "weighed" : "counted";
@@ -67,10 +66,9 @@ function FaultMargin(props: { page: NetworkReply }) {
   );
 }
 
-function SyncFacts(props: { page: NetworkReply }) {
+function SyncFacts({ page }: { page: NetworkReply }) {
   const { t, f } = useLocale();
   const duration = useDurationFormat();
-  const { page } = props;
   return (
     <Facts
       items={[
@@ -154,14 +152,13 @@ function DirectExchangeLink() {
   );
 }
 
-function NetworkContent(props: { page: NetworkReply; onInvite(): void }) {
+function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): void }) {
   const { t } = useLocale();
   const { locked } = useSession();
-  const { page } = props;
   const isAlliance = page.profile === "alliance" || page.validators.length > 1;
   const operator = page.operator && isAlliance && !locked;
   useShortcuts({
-    i: () => isAlliance && props.onInvite(),
+    i: () => isAlliance && onInvite(),
     d: () => isAlliance && navigate(DIRECT_EXCHANGE_PATH),
     p: () => operator && openForm(PROPOSE_KIND),
   });
@@ -169,12 +166,7 @@ function NetworkContent(props: { page: NetworkReply; onInvite(): void }) {
     <>
       <PageHead title={t("network.title")} subtitle={page.name}>
         {isAlliance && (
-          <Button
-            size="sm"
-            leftSection={<IconMailForward size={16} />}
-            onClick={props.onInvite}
-            data-testid="invite-open"
-          >
+          <Button size="sm" leftSection={<IconMailForward size={16} />} onClick={onInvite} data-testid="invite-open">
             {t("network.invite")}
           </Button>
         )}

@@ -6,10 +6,9 @@ import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { useDurationFormat } from "./duration";
 
-function PeerRow(props: { peer: PeerLine }) {
+function PeerRow({ peer }: { peer: PeerLine }) {
   const { t } = useLocale();
   const duration = useDurationFormat();
-  const { peer } = props;
   return (
     <tr data-testid={`peer-${peer.key}`}>
       <th scope="row">
@@ -49,9 +48,8 @@ function useRefusals(page: NetworkPage): string[] {
   ];
 }
 
-export function PeersSection(props: { page: NetworkPage }) {
+export function PeersSection({ page }: { page: NetworkPage }) {
   const { t } = useLocale();
-  const { page } = props;
   const refusals = useRefusals(page);
   return (
     <>

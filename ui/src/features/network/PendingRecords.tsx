@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { PendingRecordLine } from "../../api/generated";
-import { ButtonRow, Hint, Link, UnfoldButton } from "../../components/Blocks";
+import { ButtonRow, Hint, Link, UnfoldButton, Warning } from "../../components/Blocks";
 import { DocumentList } from "../../shared/Documents";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -31,10 +31,9 @@ function useProgressText(): (line: PendingRecordLine) => string {
 }
 
 /** Accepts or declines an offer by opening its form directly, since the shipment may not be on the ledger yet. */
-function OfferActions(props: { line: PendingRecordLine }) {
+function OfferActions({ line }: { line: PendingRecordLine }) {
   const { t } = useLocale();
   const titles = useRecordTitles();
-  const { line } = props;
   const { shipment, packages } = bodyOf(line.payload);
   if (kindOf(line.payload) !== "logistics.handover-offered")
     return (
@@ -72,11 +71,10 @@ function OfferActions(props: { line: PendingRecordLine }) {
   );
 }
 
-function PendingRecordCard(props: { line: PendingRecordLine }) {
+function PendingRecordCard({ line }: { line: PendingRecordLine }) {
   const { t, f } = useLocale();
   const titles = useRecordTitles();
   const progress = useProgressText();
-  const { line } = props;
   const [open, setOpen] = useState(line.to_answer);
   const names = { [line.subject.subject]: line.subject };
   const kind = titles.kind(line.payload);
@@ -106,9 +104,7 @@ function PendingRecordCard(props: { line: PendingRecordLine }) {
         {progress(line)}
       </Hint>
       {line.not_kept && (
-        <p className="sr-warn" data-testid="not-kept">
-          {t("desks.not-kept", { why: errorMessage(t, line.not_kept) })}
-        </p>
+        <Warning data-testid="not-kept">{t("desks.not-kept", { why: errorMessage(t, line.not_kept) })}</Warning>
       )}
       <div className="sr-exchange-foot">
         <UnfoldButton aria-expanded={open} onClick={() => setOpen(!open)}>

@@ -13,11 +13,10 @@ import { useChangeText, usePartyName } from "./names";
 const quorumWeight = (weight: number): number => Math.floor((weight * 2) / 3) + 1;
 
 /** A proposal's changes, its author and the current tally. */
-export function ProposalBody(props: { proposal: ProposalView }) {
+export function ProposalBody({ proposal }: { proposal: ProposalView }) {
   const { t, f } = useLocale();
   const names = usePartyName();
   const text = useChangeText();
-  const { proposal } = props;
   const list = (parties: string[]) => parties.map(names).join(", ");
   const tally = (weight: number, parties: string[]) => joinParts(f.number(weight), list(parties));
   return (
@@ -46,9 +45,8 @@ export function ProposalBody(props: { proposal: ProposalView }) {
   );
 }
 
-function VoteButtons(props: { proposal: ProposalView; party: string }) {
+function VoteButtons({ proposal, party }: { proposal: ProposalView; party: string }) {
   const { t } = useLocale();
-  const { proposal, party } = props;
   const ownVote = proposal.yes.includes(party) ? "yes" : proposal.no.includes(party) ? "no" : null;
   const vote = (approve: boolean) => openPrefilled("alliance.validators-voted", { proposal: proposal.id, approve });
   return (
@@ -68,10 +66,9 @@ function VoteButtons(props: { proposal: ProposalView; party: string }) {
   );
 }
 
-export function ProposalsSection(props: { page: NetworkPage }) {
+export function ProposalsSection({ page }: { page: NetworkPage }) {
   const { t } = useLocale();
   const { locked } = useSession();
-  const { page } = props;
   if (!page.proposals.length && !page.pending) return null;
   return (
     <Section title={t("network.proposals")} id="proposals">

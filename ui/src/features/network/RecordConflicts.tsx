@@ -95,15 +95,14 @@ interface ConflictCardProps {
   onChosen(theirs: boolean): void;
 }
 
-function ConflictCard(props: ConflictCardProps) {
+function ConflictCard({ choice, onChosen }: ConflictCardProps) {
   const { t } = useLocale();
   const titles = useRecordTitles();
-  const { choice } = props;
   const [pendingChoice, setPendingChoice] = useState<boolean | null>(null);
   const mutation = useExchangeMutation<"desk-choose">();
   const choose = (theirs: boolean) => {
     setPendingChoice(theirs);
-    const callbacks = { onSuccess: () => props.onChosen(theirs) };
+    const callbacks = { onSuccess: () => onChosen(theirs) };
     mutation.mutate({ call: "desk-choose", rival: choice.theirs.id, theirs }, callbacks);
   };
   const about = titles.subject(choice.ours.subject);

@@ -5,7 +5,7 @@ import { Button } from "@mantine/core";
 import { useContext, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { RejectedRecordLine } from "../../api/generated";
-import { ButtonRow, Hint, Link, Paragraph, Section, UnfoldButton } from "../../components/Blocks";
+import { ButtonRow, Hint, Link, Paragraph, Section, UnfoldButton, Warning } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -15,9 +15,8 @@ import { recordUrl } from "../../shared/route";
 import { DIRECT_EXCHANGE_ROUTE, isOnLedger, useExchangeMutation, useRecordTitles } from "./exchangeHelpers";
 
 /** Dismisses a rejected record after one confirmation. */
-function DismissButton(props: { line: RejectedRecordLine; title: string }) {
+function DismissButton({ line, title }: { line: RejectedRecordLine; title: string }) {
   const { t } = useLocale();
-  const { line, title } = props;
   const [confirming, setConfirming] = useState(false);
   const mutation = useExchangeMutation<"aside-done">();
   if (!confirming) {
@@ -57,10 +56,9 @@ function DismissButton(props: { line: RejectedRecordLine; title: string }) {
   );
 }
 
-function RejectedRecordCard(props: { line: RejectedRecordLine }) {
+function RejectedRecordCard({ line }: { line: RejectedRecordLine }) {
   const { t, f } = useLocale();
   const titles = useRecordTitles();
-  const { line } = props;
   const [open, setOpen] = useState(false);
   const kind = kindOf(line.payload);
   const hasForm = useContext(FormsContext).some((form) => form.kind === kind);
@@ -92,7 +90,7 @@ function RejectedRecordCard(props: { line: RejectedRecordLine }) {
           {f.ago(line.at)}
         </time>
       </div>
-      <p className="sr-warn">{errorMessage(t, line.why)}</p>
+      <Warning>{errorMessage(t, line.why)}</Warning>
       <div className="sr-exchange-foot">
         {line.instead && (
           <Link href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>

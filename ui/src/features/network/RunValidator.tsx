@@ -2,11 +2,11 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, ButtonRow, Paragraph, Section } from "../../components/Blocks";
+import { Banner, ButtonRow, Paragraph, Section, SubmitForm } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
@@ -16,9 +16,16 @@ import { useSession } from "../../shared/session";
 const OPENING_CONSEQUENCES = ["listens", "reads", "kit", "stays"];
 
 /** Input for the address at which peers reach this computer, with its error. */
-function AddressInput(props: { address: string; error: UserError | null; set(address: string): void }) {
+function AddressInput({
+  error,
+  address,
+  set,
+}: {
+  address: string;
+  error: UserError | null;
+  set(address: string): void;
+}) {
   const { t } = useLocale();
-  const { error } = props;
   const isAddressError = error?.field === "address";
   return (
     <>
@@ -27,9 +34,9 @@ function AddressInput(props: { address: string; error: UserError | null; set(add
         description={t("network.reached-at-why")}
         autoComplete="off"
         spellCheck={false}
-        value={props.address}
+        value={address}
         error={isAddressError ? errorMessage(t, error) : undefined}
-        onChange={(event) => props.set(event.currentTarget.value)}
+        onChange={(event) => set(event.currentTarget.value)}
         data-testid="field-address"
       />
       {error && !isAddressError && <ErrorBanner error={error} />}
@@ -42,12 +49,11 @@ function OpenLedgerForm() {
   const client = useQueryClient();
   const [address, setAddress] = useState("");
   const mutation = useCallMutation<"open-to-others">(() => client.invalidateQueries());
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     if (address.trim()) mutation.mutate({ call: "open-to-others", address: address.trim() });
   };
   return (
-    <form className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="open-form">
+    <SubmitForm className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="open-form">
       <Paragraph>{t("network.open-lead")}</Paragraph>
       <ul className="sr-means">
         {OPENING_CONSEQUENCES.map((what) => (
@@ -60,7 +66,7 @@ function OpenLedgerForm() {
           {t("network.open-do")}
         </Button>
       </ButtonRow>
-    </form>
+    </SubmitForm>
   );
 }
 
@@ -100,13 +106,12 @@ function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
   const [name, setName] = useState(f.local(party_view?.profile.name));
   const [address, setAddress] = useState("");
   const mutation = useCallMutation<"seat-make">();
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     mutation.mutate({ call: "seat-make", name: name.trim(), address: address.trim() });
   };
   const file = mutation.data;
   return (
-    <form className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="keep-form">
+    <SubmitForm className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="keep-form">
       <TextInput
         label={t("network.keep-name")}
         maxLength={100}
@@ -133,7 +138,7 @@ function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
           </Button>
         )}
       </ButtonRow>
-    </form>
+    </SubmitForm>
   );
 }
 

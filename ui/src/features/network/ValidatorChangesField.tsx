@@ -1,12 +1,13 @@
 // Form field for the lines of a validator-set proposal: add or remove a validator, change its weight or replace its
 // key.
 
-import { ActionIcon, Autocomplete, Button, FileButton, Select, TextInput } from "@mantine/core";
-import { IconFileImport, IconPlus, IconTrash } from "@tabler/icons-react";
+import { Autocomplete, Button, FileButton, Select, TextInput } from "@mantine/core";
+import { IconFileImport, IconPlus } from "@tabler/icons-react";
 import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError, ValidatorEndpoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { useListEntryFocus } from "../../components/focus";
+import { RemoveButton } from "../../shared/controls";
 import type { CustomFieldProps } from "../../shared/form/spec";
 import { shortId, useLocale } from "../../shared/format";
 import { usePartyName } from "./names";
@@ -184,15 +185,7 @@ function ChangeLine(props: ChangeLineProps) {
           />
         )}
       </div>
-      <ActionIcon
-        variant="subtle"
-        color="gray"
-        aria-label={`${t("forms.remove")} ${Number(path.split(".").at(-1)) + 1}`}
-        title={t("forms.remove")}
-        onClick={props.remove}
-      >
-        <IconTrash size={16} />
-      </ActionIcon>
+      <RemoveButton index={Number(path.split(".").at(-1))} onClick={props.remove} />
     </div>
   );
 }

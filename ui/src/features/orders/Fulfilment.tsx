@@ -15,9 +15,8 @@ import { privateField } from "./prefill";
 
 const RECEIPT_KIND = "marketplace.received";
 
-function ShipmentItem(props: { detail: Detail; shipment: OrderShipmentView }) {
+function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShipmentView }) {
   const { t, f } = useLocale();
-  const { detail, shipment } = props;
   const row = detail.names[shipment.subject];
   const eta = row?.expected ?? row?.due;
   // Hide the button when the goods receipt action is refused for this user.
@@ -50,9 +49,8 @@ function ShipmentItem(props: { detail: Detail; shipment: OrderShipmentView }) {
   );
 }
 
-export function OrderShipments(props: { detail: Detail; view: OrderView }) {
+export function OrderShipments({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t } = useLocale();
-  const { detail, view } = props;
   if (!view.shipments.length) return null;
   return (
     <Section title={t("shipments.title")} id="order-shipments">
@@ -66,9 +64,8 @@ export function OrderShipments(props: { detail: Detail; view: OrderView }) {
 }
 
 /** The order's contract, with the amounts its clauses have accrued so far. */
-export function OrderContract(props: { detail: Detail; view: OrderView }) {
+export function OrderContract({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const contract = useCall({ call: "open", subject: view.contract ?? "" }, { enabled: view.contract !== null });
   if (!view.contract) return null;
   const contractView = contract.data?.view;
@@ -98,9 +95,8 @@ export function OrderContract(props: { detail: Detail; view: OrderView }) {
   );
 }
 
-function InvoiceItem(props: { detail: Detail; invoice: InvoiceView }) {
+function InvoiceItem({ detail, invoice }: { detail: Detail; invoice: InvoiceView }) {
   const { t, f } = useLocale();
-  const { detail, invoice } = props;
   const amount = privateField<Money>(detail, invoice.record, "amount");
   return (
     <li>
@@ -127,9 +123,8 @@ export function OrderInvoices(props: { detail: Detail; view: OrderView }) {
   );
 }
 
-function ReturnItem(props: { detail: Detail; goodsReturn: ReturnView }) {
+function ReturnItem({ detail, goodsReturn }: { detail: Detail; goodsReturn: ReturnView }) {
   const { t, f } = useLocale();
-  const { detail, goodsReturn } = props;
   return (
     <li>
       <span>
@@ -150,9 +145,8 @@ function ReturnItem(props: { detail: Detail; goodsReturn: ReturnView }) {
   );
 }
 
-export function OrderReturns(props: { detail: Detail; view: OrderView }) {
+export function OrderReturns({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   if (!view.returns.length && !view.withdrawal_until) return null;
   return (
     <Section title={t("orders.returns")} id="order-returns">

@@ -3,6 +3,7 @@
 import type { Detail, InvoiceView, Money, PaymentView } from "../../api/generated";
 import {
   Banner,
+  DetailPage,
   DetailTop,
   Facts,
   Hint,
@@ -26,9 +27,8 @@ import { amountOutstanding, privateField } from "./prefill";
 import { UnconfirmedNotice, useInvoiceAmount } from "./Terms";
 
 /** One payment, as reported by the buyer and as confirmed by the payee. */
-function PaymentItem(props: { detail: Detail; payment: PaymentView }) {
+function PaymentItem({ payment, detail }: { detail: Detail; payment: PaymentView }) {
   const { t, f } = useLocale();
-  const { payment, detail } = props;
   const amount = privateField<Money>(detail, payment.record, "amount");
   return (
     <li>
@@ -39,9 +39,8 @@ function PaymentItem(props: { detail: Detail; payment: PaymentView }) {
   );
 }
 
-function InvoiceAmount(props: { detail: Detail; view: InvoiceView }) {
+function InvoiceAmount({ detail, view }: { detail: Detail; view: InvoiceView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const amount = useInvoiceAmount(detail);
   const outstanding = amountOutstanding(detail, view);
   if (!amount) return <Hint>{t("orders.amount-closed")}</Hint>;
@@ -55,9 +54,8 @@ function InvoiceAmount(props: { detail: Detail; view: InvoiceView }) {
   );
 }
 
-export function InvoicePage(props: DetailProps & { view: InvoiceView }) {
+export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const { names, row } = detail;
   const name = (id: string) => nameOf(id, names, f.language);
   const { party } = useSession();
@@ -65,7 +63,7 @@ export function InvoicePage(props: DetailProps & { view: InvoiceView }) {
   const payee = view.lender ?? view.seller;
   const pledged = isBuyer ? "orders.pledged" : "orders.pledged-others";
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead
         title={`${t("types.invoice")} ${view.number}`}
         subtitle={t("orders.invoice-between", { seller: name(view.seller), buyer: name(idOf(view.buyer)) })}
@@ -105,6 +103,6 @@ export function InvoicePage(props: DetailProps & { view: InvoiceView }) {
         </Section>
       )}
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

@@ -25,9 +25,8 @@ interface QuantityColumn {
   always?: boolean;
 }
 
-export function OrderLines(props: { detail: Detail; view: OrderView }) {
+export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
-  const { detail, view } = props;
   const prices = pricesOf(detail, view);
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
   const all: QuantityColumn[] = [

@@ -1,7 +1,7 @@
 // The detail view of an order: status, the party to act next, lines, shipments, contract, invoices and returns.
 
 import type { OrderView, PartyRef, PdfKind } from "../../api/generated";
-import { Banner, DetailTop, Facts, PageHead, Section, StateRow } from "../../components/Blocks";
+import { Banner, DetailPage, DetailTop, Facts, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
 import { currentTime } from "../../shared/clock";
@@ -60,13 +60,12 @@ function suggestedActions(
   };
 }
 
-function OrderFacts(props: DetailProps & { view: OrderView }) {
+function OrderFacts({ view, detail }: DetailProps & { view: OrderView }) {
   const { t } = useLocale();
   const terms = useFormatDelivery();
   const periods = usePeriodFacts();
-  const days = useDeliveryCountdown()(props.view);
+  const days = useDeliveryCountdown()(view);
   const { party } = useSession();
-  const { view, detail } = props;
   const other = (who: PartyRef) => idOf(who) !== party && <PartyLink key="w" who={who} names={detail.names} />;
   return (
     <Facts
@@ -88,10 +87,9 @@ function OrderFacts(props: DetailProps & { view: OrderView }) {
 }
 
 /** Shows a proposed change beside the current terms. */
-function ProposedChange(props: DetailProps & { view: OrderView }) {
+function ProposedChange({ detail, view }: DetailProps & { view: OrderView }) {
   const { t, f } = useLocale();
   const { party } = useSession();
-  const { detail, view } = props;
   if (!view.change) return null;
   const isOwnOffer = view.change.by === party;
   const name = nameOf(view.change.by, detail.names, f.language);
@@ -117,7 +115,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   );
   const pricesHidden = view.prices !== null && !pricesOf(detail, view) && sides.includes(party ?? "");
   return (
-    <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
+    <DetailPage subject={detail.row.subject}>
       <PageHead
         title={`${t("types.order")} ${view.number}`}
         subtitle={t(`orders.${role}`, { name: nameOf(other, detail.names, f.language), buyer, seller })}
@@ -147,6 +145,6 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <OrderInvoices detail={detail} view={view} />
       <OrderReturns detail={detail} view={view} />
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

@@ -1,7 +1,7 @@
 // The parties page: lists companies and trading partners and shows their details.
 
 import { Button } from "@mantine/core";
-import { DetailTop, Facts, PageHead, Section, StateRow } from "../../components/Blocks";
+import { DetailPage, DetailTop, Facts, Mono, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { openForm } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -40,15 +40,14 @@ export function PartiesPage() {
   );
 }
 
-export function PartyDetail(props: DetailProps) {
+export function PartyDetail({ detail }: DetailProps) {
   const { t, f } = useLocale();
-  const { detail } = props;
   const { view } = detail;
   if (view.type !== "party" && view.type !== "partner") return null;
   const { profile } = view;
   const listed = view.mandates.some((mandate) => mandate.key === view.party);
   return (
-    <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
+    <DetailPage subject={detail.row.subject}>
       <PageHead title={f.local(profile.name)} subtitle={t(`types.${view.type}`)} />
       {(detail.row.pending || detail.row.status === "archived") && (
         <StateRow>
@@ -63,7 +62,7 @@ export function PartyDetail(props: DetailProps) {
             [t("fields.address"), profile.address],
             [t("fields.roles"), f.list(profile.roles.map((role) => t(`values.roles.${role}`)))],
             ...profile.identifiers.map((id): [string, string] => [t(`values.scheme.${id.scheme}`), id.value]),
-            [t("fields.key"), !listed && view.party && <span className="sr-mono">{view.party}</span>],
+            [t("fields.key"), !listed && view.party && <Mono>{view.party}</Mono>],
           ]}
         />
         {!view.party && <p className="sr-soft sr-note">{t("parties.no-key")}</p>}
@@ -75,6 +74,6 @@ export function PartyDetail(props: DetailProps) {
         </Section>
       )}
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

@@ -35,9 +35,8 @@ function ShortList(props: { title: string; rows: Row[]; total: number; id: strin
 /** The tables whose subjects a party creates itself. */
 const CREATED_TABLES = ["orders", "contracts", "invoices", "shipments"] as const;
 
-function CreatedSubjects(props: { table: (typeof CREATED_TABLES)[number]; party: string }) {
+function CreatedSubjects({ table, party }: { table: (typeof CREATED_TABLES)[number]; party: string }) {
   const { t } = useLocale();
-  const { table, party } = props;
   const found = useCall({ call: "list", table, text: "", by: party, chip: "all", ...NEWEST_FIRST });
   return <ShortList id={table} title={t(`tables.${table}`)} rows={[]} total={0} {...found.data} />;
 }
@@ -66,9 +65,8 @@ function CreditSummary(props: { party: string }) {
   );
 }
 
-export function PartyActivity(props: { party: string }) {
+export function PartyActivity({ party }: { party: string }) {
   const { t } = useLocale();
-  const { party } = props;
   const listings = useCall({ call: "list", table: "listings", text: "", by: party, chip: "on-offer", ...NEWEST_FIRST });
   // Searching by key finds certificates that the party issued and those that cover its goods.
   const certificates = useCall({ call: "list", table: "certificates", text: party, chip: "all", ...NEWEST_FIRST });

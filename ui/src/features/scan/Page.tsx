@@ -2,11 +2,11 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { type Icon, IconAlertTriangle, IconCircleCheck, IconCircleX } from "@tabler/icons-react";
-import { type FormEvent, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { Row, SearchResults } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Link, Soft, SoftParagraph } from "../../components/Blocks";
+import { Link, Soft, SoftParagraph, SubmitForm } from "../../components/Blocks";
 import { isSeparator, SEPARATOR } from "../../components/scannerInput";
 import { useLocale } from "../../shared/format";
 import { SubjectLink } from "../../shared/RecordBody";
@@ -68,9 +68,8 @@ async function resolveScan(text: string, marks: string[], previous: Scan[]): Pro
   return { text, outcome: searchResult.recalls?.length ? "recalled" : okOrDuplicate(text), row, answer: searchResult };
 }
 
-function LatestScan(props: { scan: Scan; counting: boolean }) {
+function LatestScan({ scan, counting }: { scan: Scan; counting: boolean }) {
   const { t, f } = useLocale();
-  const { scan } = props;
   const OutcomeIcon = OUTCOME_ICONS[scan.outcome];
   return (
     <div
@@ -80,7 +79,7 @@ function LatestScan(props: { scan: Scan; counting: boolean }) {
     >
       <OutcomeIcon size={56} stroke={1.6} aria-hidden="true" />
       <div>
-        <strong>{t(outcomeMessageKey(scan.outcome, props.counting))}</strong>
+        <strong>{t(outcomeMessageKey(scan.outcome, counting))}</strong>
         <p>{scan.row ? `${f.local(scan.row.name)} ${scan.row.number}` : scan.text}</p>
         {scan.row && <Link href={subjectUrl(scan.row.subject)}>{t("common.open")}</Link>}
       </div>
@@ -111,9 +110,8 @@ function ScanHistory(props: { scans: Scan[]; counting: boolean }) {
 const MAX_MARKS_SHOWN = 12;
 
 /** Lists the packages not scanned yet. */
-function MissingPackages(props: { marks: string[] }) {
+function MissingPackages({ marks }: { marks: string[] }) {
   const { t, f } = useLocale();
-  const { marks } = props;
   if (!marks.length) return <p data-testid="scan-all">{t("scan.all-there")}</p>;
   const more = marks.length > MAX_MARKS_SHOWN ? ` +${f.number(marks.length - MAX_MARKS_SHOWN)}` : "";
   return (
@@ -125,9 +123,8 @@ function MissingPackages(props: { marks: string[] }) {
 }
 
 /** Shows the scan count, with the total if known, and the undo button. */
-function ScanCounter(props: { count: number; total: number | null; undo: (() => void) | null }) {
+function ScanCounter({ count, total, undo }: { count: number; total: number | null; undo: (() => void) | null }) {
   const { t, f } = useLocale();
-  const { count, total, undo } = props;
   return (
     <div className="sr-line sr-scan-count">
       <strong data-testid="scan-count">
@@ -159,8 +156,7 @@ export function ScanPage(props: { initialCode: string | null; shipment: string |
     started.current = true;
     handleScan(props.initialCode);
   });
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     const code = text.trim();
     setText("");
     if (code) handleScan(code);
@@ -173,7 +169,7 @@ export function ScanPage(props: { initialCode: string | null; shipment: string |
           <SubjectLink id={row.subject} names={{ [row.subject]: row }} />
         </p>
       )}
-      <form onSubmit={submit}>
+      <SubmitForm onSubmit={submit}>
         <TextInput
           ref={field}
           size="xl"
@@ -191,7 +187,7 @@ export function ScanPage(props: { initialCode: string | null; shipment: string |
           }
           data-testid="scan-field"
         />
-      </form>
+      </SubmitForm>
       <ScanWarnings found={scans[0]?.answer} />
       {scans[0] ? (
         <LatestScan scan={scans[0]} counting={counting} />

@@ -20,9 +20,8 @@ export interface SettingsProps {
   onChange(settings: Settings): void;
 }
 
-function AppearanceSection(props: SettingsProps) {
+function AppearanceSection({ settings, onChange }: SettingsProps) {
   const { t } = useLocale();
-  const { settings, onChange } = props;
   return (
     <Section title={t("settings.looks")}>
       <div className="sr-settings-lines">

@@ -2,6 +2,7 @@
 
 import type { Detail, InspectionView, LotView, ProductView, Row, SerialView } from "../../api/generated";
 import {
+  DetailPage,
   DetailTop,
   Facts,
   Hint,
@@ -11,6 +12,7 @@ import {
   PlainList,
   Section,
   StateRow,
+  Warning,
 } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { useLocale } from "../../shared/format";
@@ -53,9 +55,8 @@ function Inspections(props: { inspections: InspectionView[]; names: SubjectNames
   );
 }
 
-function ProductFacts(props: { view: ProductView; names: SubjectNames }) {
+function ProductFacts({ view, names }: { view: ProductView; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const { view } = props;
   return (
     <Facts
       items={[
@@ -66,8 +67,8 @@ function ProductFacts(props: { view: ProductView; names: SubjectNames }) {
         [t("fields.hs"), view.hs && <TariffCode key="h" code={view.hs} />],
         [t("fields.tariff"), view.tariff],
         [t("fields.description"), f.local(view.description)],
-        [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={props.names} />],
-        [t("types.listing"), view.listing && <SubjectLink key="p" id={view.listing} names={props.names} />],
+        [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={names} />],
+        [t("types.listing"), view.listing && <SubjectLink key="p" id={view.listing} names={names} />],
       ]}
     />
   );
@@ -79,9 +80,8 @@ function useCurrentPlace(row: Row): string | null {
   return row.shipment && f.localPart(f.local(row.place));
 }
 
-function LotFacts(props: { view: LotView; row: Row; names: SubjectNames }) {
+function LotFacts({ view, row, names }: { view: LotView; row: Row; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const { view, row, names } = props;
   const currentPlace = useCurrentPlace(row);
   return (
     <Facts
@@ -108,9 +108,8 @@ function LotFacts(props: { view: LotView; row: Row; names: SubjectNames }) {
   );
 }
 
-function ItemFacts(props: { view: SerialView; row: Row; names: SubjectNames }) {
+function ItemFacts({ view, row, names }: { view: SerialView; row: Row; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const { view, row, names } = props;
   const currentPlace = useCurrentPlace(row);
   return (
     <Facts
@@ -140,14 +139,13 @@ function GoodsFacts(props: { detail: Detail }) {
 /** Actions that must not be suggested first for recalled goods. */
 const DOWNSTREAM_ACTIONS = ["supply-chain.processed", "supply-chain.serial-made", "logistics.shipment-planned"];
 
-export function GoodsDetail(props: DetailProps) {
+export function GoodsDetail({ detail, full }: DetailProps) {
   const { t, f } = useLocale();
-  const { detail } = props;
   const { view, names, row } = detail;
   if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
   const isDuplicated = view.type === "item" && view.claims > 1;
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead title={f.local(row.name) || row.number} subtitle={`${t(`types.${view.type}`)} ${row.number}`} />
       <StateRow>
         <RowStates row={row} />
@@ -155,17 +153,13 @@ export function GoodsDetail(props: DetailProps) {
       <Actions detail={detail} later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined} />
       <DetailTop>
         <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
-        {isDuplicated && (
-          <p className="sr-warn" role="status">
-            {t("goods.copied", { count: view.claims })}
-          </p>
-        )}
+        {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         <GoodsFacts detail={detail} />
       </DetailTop>
       <Inspections inspections={view.inspections} names={names} />
-      {view.type !== "product" && <TraceView subject={row.subject} full={props.full} />}
+      {view.type !== "product" && <TraceView subject={row.subject} full={full} />}
       <TimelineSection detail={detail} />
-    </div>
+    </DetailPage>
   );
 }

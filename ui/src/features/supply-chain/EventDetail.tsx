@@ -5,10 +5,12 @@ import { useTranslation } from "react-i18next";
 import type { EventGoodsView, EventNamedView, EventView } from "../../api/generated";
 import {
   Banner,
+  DetailPage,
   DetailTop,
   Facts,
   Hint,
   Link,
+  Mono,
   PageHead,
   Section,
   Soft,
@@ -120,10 +122,9 @@ function prettyJson(text: string): string {
   }
 }
 
-function EventFacts(props: { view: EventView; names: SubjectNames }) {
+function EventFacts({ view, names }: { view: EventView; names: SubjectNames }) {
   const { t, f } = useLocale();
   const term = useVocabularyTerm();
-  const { view, names } = props;
   const locationLink = (id: string | null) => id && <EpcisIdentifier id={id} names={names} />;
   return (
     <Facts
@@ -140,7 +141,7 @@ function EventFacts(props: { view: EventView; names: SubjectNames }) {
         [t("epcis.read-point"), locationLink(view.read_point)],
         [t("epcis.location"), locationLink(view.biz_location)],
         [t("epcis.captured-by"), <SubjectLink key="o" id={view.owner} names={names} />],
-        [t("epcis.id"), view.event_id && <span className="sr-mono">{view.event_id}</span>],
+        [t("epcis.id"), view.event_id && <Mono>{view.event_id}</Mono>],
         [
           t("epcis.hash"),
           <span key="h" className="sr-mono">
@@ -172,7 +173,7 @@ export function EventDetail(props: DetailProps) {
   if (view.type !== "event") return null;
   const title = view.biz_step ? term("steps", view.biz_step) : term("types", view.event_type);
   return (
-    <div className="sr-detail" data-testid={`detail-${row.subject}`}>
+    <DetailPage subject={row.subject}>
       <PageHead title={title} subtitle={`${t("types.event")} · ${term("types", view.event_type)}`} />
       <Actions detail={props.detail} />
       <DetailTop>
@@ -200,6 +201,6 @@ export function EventDetail(props: DetailProps) {
         <Timeline entries={timeline} names={names} />
         <RawEvent event={view.event} />
       </Section>
-    </div>
+    </DetailPage>
   );
 }

@@ -14,9 +14,8 @@ import { placesOf, traceGeometry } from "./traceGeometry";
 /** Maximum number of trace nodes to locate, nearest first. */
 const MAX_NODES = 60;
 
-export function TraceMap(props: { trace: Trace; subject: string }) {
+export function TraceMap({ trace, subject }: { trace: Trace; subject: string }) {
   const { t, f } = useLocale();
-  const { trace, subject } = props;
   const nearest = [...trace.nodes].sort((a, b) => Math.abs(a.step) - Math.abs(b.step)).slice(0, MAX_NODES);
   const results = useQueries({
     queries: nearest.map(({ row }) => ({

@@ -4,7 +4,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { IconCheck, IconMinus, IconX } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { asUserError } from "../../api/errors";
 import type { Journey, PinnedNetwork, Verdict, VerifyReport } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
@@ -19,6 +19,7 @@ import {
   Section,
   Soft,
   SoftParagraph,
+  SubmitForm,
 } from "../../components/Blocks";
 import { base64Of, FileDrop } from "../../components/FileDrop";
 import { isSeparator, SEPARATOR } from "../../components/scannerInput";
@@ -68,12 +69,19 @@ function RefusedRecord(props: { named: Verdict["named"] }) {
   return <p>{t("check.named", { what: t(`kinds.${kind}`, kind), time: f.stamp(time) })}</p>;
 }
 
-function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; named: Verdict["named"] }) {
+function CheckLine({
+  check,
+  firstFailed,
+  named,
+}: {
+  check: VerifyCheck;
+  firstFailed: string | null;
+  named: Verdict["named"];
+}) {
   const { t } = useLocale();
-  const { check } = props;
   // A failed check starts expanded.
   const [open, setOpen] = useState(Boolean(check.reason));
-  const state = checkState(check, props.firstFailed);
+  const state = checkState(check, firstFailed);
   const Mark = { passed: IconCheck, failed: IconX, "not-run": IconMinus }[state];
   const name = check.name.replaceAll(" ", "-");
   return (
@@ -89,7 +97,7 @@ function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; name
           {check.reason && (
             <>
               <p>{t(`check.means.${name}`, "")}</p>
-              <RefusedRecord named={props.named} />
+              <RefusedRecord named={named} />
               <SoftParagraph>{t("check.reason")}</SoftParagraph>
               <p className="sr-mono" lang="en">
                 {check.reason}
@@ -177,9 +185,8 @@ function SubjectSummary(props: { about: string }) {
   );
 }
 
-function VerificationResult(props: { verdict: Verdict }) {
+function VerificationResult({ verdict }: { verdict: Verdict }) {
   const { t } = useLocale();
-  const { verdict } = props;
   const { report } = verdict;
   return (
     <>
@@ -222,7 +229,7 @@ function VerificationResult(props: { verdict: Verdict }) {
 function PinnedNetworks() {
   const { t } = useLocale();
   const pinned = useCall({ call: "pinned" });
-  const change = useCallMutation<"pin-network">(() => pinned.refetch());
+  const change = useCallMutation<"pin-network" | "unpin-network">(() => pinned.refetch());
   const pin = async (file: File | undefined) => {
     if (file) change.mutate({ call: "pin-network", anchor: await base64Of(file) });
   };
@@ -258,11 +265,10 @@ function PinnedNetworks() {
 }
 
 /** Explains a recognised file that is not evidence. */
-function NonEvidenceFile(props: { known: KnownFileKind; file: File }) {
+function NonEvidenceFile({ known, file }: { known: KnownFileKind; file: File }) {
   const { t } = useLocale();
   const client = useQueryClient();
   const pin = useCallMutation<"pin-network">(() => client.invalidateQueries({ queryKey: ["pinned"] }));
-  const { known, file } = props;
   const add = async () => pin.mutate({ call: "pin-network", anchor: await base64Of(file) });
   return (
     <Banner tone="signed" title={t(`check.known.${known}`)} id={`verify-known-${known}`}>
@@ -294,7 +300,7 @@ export function VerifyPage(props: { code: string | null }) {
   const { t } = useLocale();
   const [code, setCode] = useState(props.code ?? "");
   const [name, setName] = useState("");
-  const mutation = useCallMutation<"verify">();
+  const mutation = useCallMutation<"verify" | "verify-code">();
   const [otherFile, setOtherFile] = useState<{ known: KnownFileKind; file: File } | null>(null);
   const verifyFile = async (file: File) => {
     setName(file.name);
@@ -303,8 +309,7 @@ export function VerifyPage(props: { code: string | null }) {
     if (known) return;
     mutation.mutate({ call: "verify", file: await base64Of(file), anchor: null, not_before: null });
   };
-  const verifyCode = (event: FormEvent) => {
-    event.preventDefault();
+  const verifyCode = () => {
     setName(code.trim());
     setOtherFile(null);
     if (code.trim()) mutation.mutate({ call: "verify-code", code: code.trim() });
@@ -319,7 +324,7 @@ export function VerifyPage(props: { code: string | null }) {
         accept=".json,.sealroad,application/json"
         onFile={verifyFile}
       >
-        <form onSubmit={verifyCode} className="sr-line sr-nowrap sr-code">
+        <SubmitForm onSubmit={verifyCode} className="sr-line sr-nowrap sr-code">
           <TextInput
             placeholder={t("check.code")}
             aria-label={t("check.code")}
@@ -332,7 +337,7 @@ export function VerifyPage(props: { code: string | null }) {
           <Button type="submit" variant="default" data-testid="verify-code-go">
             {t("check.look")}
           </Button>
-        </form>
+        </SubmitForm>
       </FileDrop>
       {otherFile && (
         <>

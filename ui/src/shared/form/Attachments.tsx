@@ -7,7 +7,7 @@ import { errorMessage } from "../../api/errors";
 import type { AttachedFile } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Hint, Section } from "../../components/Blocks";
+import { Hint, SecondaryButton, Section, Warning } from "../../components/Blocks";
 import { base64Of } from "../../components/FileDrop";
 import { FileTypeIcon } from "../Documents";
 import { useLocale } from "../format";
@@ -86,14 +86,9 @@ export function AttachmentsField(props: { attachments: AttachedFile[]; set(next:
               <strong>{one.name}</strong>
               <small className="sr-soft">{f.bytes(one.size)}</small>
             </span>
-            <Button
-              size="compact-sm"
-              variant="default"
-              onClick={() => detach(one)}
-              aria-label={t("documents.detach-name", { name: one.name })}
-            >
+            <SecondaryButton onClick={() => detach(one)} aria-label={t("documents.detach-name", { name: one.name })}>
               {t("documents.detach")}
-            </Button>
+            </SecondaryButton>
           </li>
         ))}
       </ul>
@@ -119,9 +114,9 @@ export function AttachmentsField(props: { attachments: AttachedFile[]; set(next:
         {uploadState.busy !== null ? t("documents.attaching", { name: uploadState.busy }) : uploadState.notice}
       </p>
       {uploadState.problem !== null && (
-        <p className="sr-warn" role="alert" data-testid="attach-problem">
+        <Warning role="alert" data-testid="attach-problem">
           {uploadState.problem}
-        </p>
+        </Warning>
       )}
     </Section>
   );

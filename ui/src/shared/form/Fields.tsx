@@ -1,12 +1,13 @@
 // Renders a form's fields, choosing the input by field type.
 
-import { ActionIcon, Button, Checkbox, Input, MultiSelect, Select, Textarea, TextInput } from "@mantine/core";
-import { IconPlus, IconTrash } from "@tabler/icons-react";
+import { Button, Checkbox, Input, MultiSelect, Select, Textarea, TextInput } from "@mantine/core";
+import { IconPlus } from "@tabler/icons-react";
 import { useContext } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Detail, LocalText, Row, UserError } from "../../api/generated";
 import { useListEntryFocus } from "../../components/focus";
+import { RemoveButton } from "../controls";
 import { joinParts, useFormats } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, payload } from "../payload";
@@ -70,9 +71,8 @@ function CountryField(c: FieldControl) {
   );
 }
 
-function ChoiceField(props: { c: FieldControl; field: Field }) {
+function ChoiceField({ c, field }: { c: FieldControl; field: Field }) {
   const { t } = useTranslation();
-  const { c, field } = props;
   const keyPrefix = field.optionPrefix ?? `values.${field.path}`;
   const data = (field.options ?? []).map((value) => ({ value, label: t(`${keyPrefix}.${value}`) }));
   const inputProps = {
@@ -94,13 +94,24 @@ function ChoiceField(props: { c: FieldControl; field: Field }) {
   );
 }
 
-function RecordField(props: { c: FieldControl; field: Field; kind: string; detail: Detail | null; me: string }) {
+function RecordField({
+  c,
+  detail,
+  field,
+  me,
+  kind,
+}: {
+  c: FieldControl;
+  field: Field;
+  kind: string;
+  detail: Detail | null;
+  me: string;
+}) {
   const { t } = useTranslation();
-  const { c, detail, field } = props;
-  const candidates = detail && field.candidates ? field.candidates(detail, props.me) : [];
+  const candidates = detail && field.candidates ? field.candidates(detail, me) : [];
   if (typeof c.value === "string" && candidates.every((r) => r.id !== c.value)) {
     // A prefilled record id may not be in any timeline yet.
-    const prefilled = payload(props.kind, { [field.path]: c.value });
+    const prefilled = payload(kind, { [field.path]: c.value });
     return (
       <Input.Wrapper label={c.label} labelElement="div" error={c.error} data-testid={`field-${c.path}`}>
         <div>
@@ -127,9 +138,8 @@ function RecordField(props: { c: FieldControl; field: Field; kind: string; detai
   );
 }
 
-function TextField(props: { c: FieldControl; field: Field }) {
+function TextField({ c, field }: { c: FieldControl; field: Field }) {
   const { t } = useTranslation();
-  const { c, field } = props;
   const common = {
     label: c.label,
     withAsterisk: c.required,
@@ -164,15 +174,7 @@ function ListField(props: FieldsProps & { field: Field; path: string; label: str
             prefix={`${path}.${n}.`}
             set={(next) => update(list.map((e, m) => (m === n ? next : e)))}
           />
-          <ActionIcon
-            variant="subtle"
-            color="gray"
-            aria-label={`${t("forms.remove")} ${n + 1}`}
-            title={t("forms.remove")}
-            onClick={() => update(list.filter((_, m) => m !== n))}
-          >
-            <IconTrash size={16} />
-          </ActionIcon>
+          <RemoveButton index={n} onClick={() => update(list.filter((_, m) => m !== n))} />
         </div>
       ))}
       {listError && <p className="sr-field-error">{errorMessage(t, listError)}</p>}

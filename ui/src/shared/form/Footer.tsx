@@ -20,9 +20,8 @@ interface FormFooterProps {
   onDiscarded(): void;
 }
 
-export function FormFooter(props: FormFooterProps) {
+export function FormFooter({ busy, save, onReview, mayDiscard, draft, resubmits, onDiscarded }: FormFooterProps) {
   const { t } = useTranslation();
-  const { busy, save } = props;
   const loader = busy ? <Loader size={12} /> : null;
   return (
     <footer className={save ? "sr-form-foot sr-pinned-foot" : "sr-form-foot"}>
@@ -33,7 +32,7 @@ export function FormFooter(props: FormFooterProps) {
       )}
       <Button
         variant={save ? "default" : "filled"}
-        onClick={props.onReview}
+        onClick={onReview}
         // A natively disabled button would lose the focus and not regain it when the review fails.
         data-disabled={busy}
         rightSection={save ? null : loader}
@@ -44,11 +43,9 @@ export function FormFooter(props: FormFooterProps) {
       <QuietButton onClick={() => history.back()} data-testid="leave">
         {t("forms.leave")}
       </QuietButton>
-      {props.mayDiscard && (
-        <DiscardButton draft={props.draft} resubmits={props.resubmits} onDiscarded={props.onDiscarded} />
-      )}
+      {mayDiscard && <DiscardButton draft={draft} resubmits={resubmits} onDiscarded={onDiscarded} />}
       <Soft role="status" data-testid="draft-state">
-        {props.draft.saved !== null ? t("forms.draft-kept") : ""}
+        {draft.saved !== null ? t("forms.draft-kept") : ""}
       </Soft>
     </footer>
   );

@@ -323,10 +323,9 @@ function AllFields({ form, start, values, problems, body, privateBody, checked, 
 }
 
 /** Shows the number and name of the form's subject, so that the user does not act on the wrong one. */
-function SubjectHeading(props: { row: Row }) {
+function SubjectHeading({ row }: { row: Row }) {
   const label = useRowLabel();
   const f = useFormats();
-  const { row } = props;
   const isParty = row.type === "party" || row.type === "partner";
   return (
     <p className="sr-form-about" data-testid="form-about">

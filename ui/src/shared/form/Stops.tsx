@@ -21,12 +21,11 @@ interface StopInputProps {
   set(stop: FormValues): void;
 }
 
-function StopInput(props: StopInputProps) {
+function StopInput({ n, stop, set, c, problems, last }: StopInputProps) {
   const { t } = useTranslation();
-  const { n, stop, set } = props;
   const control = (path: string, required: boolean): FieldControl => {
-    const fullPath = `${props.c.path}.${n ?? "via"}.${path}`;
-    const problem = problemAt(props.problems, fullPath, true);
+    const fullPath = `${c.path}.${n ?? "via"}.${path}`;
+    const problem = problemAt(problems, fullPath, true);
     const error = problem && errorMessage(t, problem);
     return {
       label: t(`fields.${path}`),
@@ -40,7 +39,7 @@ function StopInput(props: StopInputProps) {
   };
   const mode = control("mode", true);
   const hasIncomingLeg = n !== null && n > 0;
-  const role = n === null ? "new" : n === 0 ? "first" : props.last ? "last" : "via";
+  const role = n === null ? "new" : n === 0 ? "first" : last ? "last" : "via";
   return (
     <div className="sr-stop">
       <PlaceField {...control("place", n !== null)} label={t(`forms.stop.${role}`)} />
@@ -55,7 +54,7 @@ function StopInput(props: StopInputProps) {
         />
       )}
       {hasIncomingLeg && <DateTimeField {...control("arrives", false)} />}
-      {n !== null && !props.last && <DateTimeField {...control("departs", false)} />}
+      {n !== null && !last && <DateTimeField {...control("departs", false)} />}
     </div>
   );
 }
@@ -99,8 +98,7 @@ function StopButtons({
   );
 }
 
-export function StopsField(props: FieldsProps & { c: FieldControl }) {
-  const { c } = props;
+export function StopsField({ c, problems }: FieldsProps & { c: FieldControl }) {
   const stops = (c.value as FormValues[] | undefined) ?? [{}, { mode: "rail" }];
   const last = stops.length - 1;
   // The empty stop before the destination becomes a real one under the same React key, so it keeps the focus while
@@ -118,7 +116,7 @@ export function StopsField(props: FieldsProps & { c: FieldControl }) {
             last={n === last}
             c={c}
             stop={n === null ? { mode: stops[last]?.mode } : (stops[n] ?? {})}
-            problems={props.problems}
+            problems={problems}
             set={(stop) => set(n, stop)}
           />
           {n !== null && <StopButtons n={n} stops={stops} onChange={c.set} />}

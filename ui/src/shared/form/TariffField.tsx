@@ -8,9 +8,8 @@ import { useLocale } from "../format";
 import { describeTariffLine, formatTariffCode } from "../Tariff";
 import { baseInputProps, type FieldControl } from "./pickers";
 
-function TariffOption(props: { line: TariffLine }) {
+function TariffOption({ line }: { line: TariffLine }) {
   const { f } = useLocale();
-  const { line } = props;
   const { name, rest } = describeTariffLine(line, f.language);
   return (
     <div>
