@@ -60,6 +60,11 @@ export function useCall<C extends Call>(
   });
 }
 
+/** Loads a subject, if there is one to load. */
+export function useSubject(subject: string | null | undefined) {
+  return useCall({ call: "open", subject: subject ?? "" }, { enabled: typeof subject === "string" });
+}
+
 type CallNamed<N extends Call["call"]> = Extract<Call, { call: N }>;
 
 /** Runs the call named `N` as a mutation. */

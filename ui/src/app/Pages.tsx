@@ -5,7 +5,7 @@ import { Suspense, useLayoutEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail, Settings } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Empty, PageHead } from "../components/Blocks";
+import { Empty, PageFrame, PageHead } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { QueryStatus } from "../shared/CallStatus";
 import { lazyComponent } from "../shared/feature";
@@ -27,9 +27,9 @@ function NotFoundPage() {
   );
 }
 
-function SubjectDetail(props: { detail: Detail }) {
-  const DetailComponent = DETAILS[props.detail.view.type];
-  return <DetailComponent detail={props.detail} full />;
+function SubjectDetail({ detail }: { detail: Detail }) {
+  const DetailComponent = DETAILS[detail.view.type];
+  return <DetailComponent detail={detail} full />;
 }
 
 function SubjectPage(props: { id: string }) {
@@ -124,25 +124,25 @@ function RouteSwitch(props: PagesProps & Route & { formKey: number }) {
   switch (page) {
     case "form":
       return (
-        <div className="sr-page sr-page-narrow">
+        <PageFrame layout="narrow">
           <WhenUnlocked fallback={<LockedForm />}>
             <FormRoute key={formKey} kind={id} query={query} />
           </WhenUnlocked>
-        </div>
+        </PageFrame>
       );
     case "draft":
       return (
-        <div className="sr-page sr-page-narrow">
+        <PageFrame layout="narrow">
           <WhenUnlocked fallback={<LockedForm />}>
             <DraftPage id={id} />
           </WhenUnlocked>
-        </div>
+        </PageFrame>
       );
     case "subject":
       return (
-        <div className="sr-page sr-page-wide">
+        <PageFrame layout="wide">
           <SubjectPage key={id} id={id} />
-        </div>
+        </PageFrame>
       );
     default: {
       const render = PAGES.get(`${page}/${id}`) ?? PAGES.get(page);

@@ -123,7 +123,7 @@ type SearchFieldProps = {
   onText(text: string): void;
 };
 
-function SearchField(props: SearchFieldProps) {
+function SearchField({ text, onText, onPress, active }: SearchFieldProps) {
   const { t } = useLocale();
   return (
     <TextInput
@@ -133,14 +133,14 @@ function SearchField(props: SearchFieldProps) {
       px={16}
       placeholder={t("search.hint")}
       aria-label={t("search.hint")}
-      value={props.text}
-      onKeyDown={(e) => (isSeparator(e) ? props.onText(props.text + SEPARATOR) : props.onPress(e))}
+      value={text}
+      onKeyDown={(e) => (isSeparator(e) ? onText(text + SEPARATOR) : onPress(e))}
       data-testid="palette-field"
       role="combobox"
       aria-expanded
       aria-controls="palette-hits"
-      aria-activedescendant={props.active}
-      onChange={(e) => props.onText(e.currentTarget.value)}
+      aria-activedescendant={active}
+      onChange={(e) => onText(e.currentTarget.value)}
     />
   );
 }

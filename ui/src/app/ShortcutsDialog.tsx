@@ -1,8 +1,7 @@
 // The dialog that lists the keyboard shortcuts.
 
-import { Modal } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { DIALOG_HEADER_ATTRIBUTES } from "../components/Blocks";
+import { Dialog } from "../shared/controls";
 
 const SHORTCUTS: Array<[string, string]> = [
   ["Ctrl K", "search"],
@@ -29,13 +28,7 @@ const SHORTCUTS: Array<[string, string]> = [
 export function ShortcutsDialog(props: { open: boolean; onClose(): void }) {
   const { t } = useTranslation();
   return (
-    <Modal
-      opened={props.open}
-      onClose={props.onClose}
-      title={t("keys.title")}
-      closeButtonProps={{ "aria-label": t("common.close") }}
-      attributes={DIALOG_HEADER_ATTRIBUTES}
-    >
+    <Dialog opened={props.open} onClose={props.onClose} title={t("keys.title")}>
       <dl className="sr-keys" data-testid="key-list">
         {SHORTCUTS.map(([key, action]) => (
           <div key={key}>
@@ -46,6 +39,6 @@ export function ShortcutsDialog(props: { open: boolean; onClose(): void }) {
           </div>
         ))}
       </dl>
-    </Modal>
+    </Dialog>
   );
 }

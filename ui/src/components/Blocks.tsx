@@ -5,17 +5,25 @@ import { IconAlertTriangle } from "@tabler/icons-react";
 import { type ComponentProps, type FormEvent, type ReactNode, useId } from "react";
 import { useHeadingFocus } from "./focus";
 
-export function PageHead(props: { title: ReactNode; subtitle?: ReactNode; children?: ReactNode }) {
+export function PageHead({
+  title,
+  subtitle,
+  children,
+}: {
+  title: ReactNode;
+  subtitle?: ReactNode;
+  children?: ReactNode;
+}) {
   const heading = useHeadingFocus();
   return (
     <header className="sr-head">
       <div className="sr-head-text">
         <h1 ref={heading} tabIndex={-1}>
-          {props.title}
+          {title}
         </h1>
-        {props.subtitle && <SoftParagraph>{props.subtitle}</SoftParagraph>}
+        {subtitle && <SoftParagraph>{subtitle}</SoftParagraph>}
       </div>
-      {props.children && <ButtonRow>{props.children}</ButtonRow>}
+      {children && <ButtonRow>{children}</ButtonRow>}
     </header>
   );
 }
@@ -49,25 +57,27 @@ export function Facts(props: { items: Array<[string, ReactNode]> }) {
   );
 }
 
-export function Banner(props: {
+export function Banner({
+  tone,
+  id,
+  title,
+  children,
+}: {
   tone: "refused" | "late" | "agreed" | "signed";
   title: ReactNode;
   children?: ReactNode;
   id?: string;
 }) {
   return (
-    <div className={`sr-banner sr-tone-${props.tone}`} data-testid={props.id} role="status">
+    <div className={`sr-banner sr-tone-${tone}`} data-testid={id} role="status">
       <IconAlertTriangle size={18} aria-hidden="true" />
       <div>
-        <strong>{props.title}</strong>
-        {props.children && <div className="sr-banner-more">{props.children}</div>}
+        <strong>{title}</strong>
+        {children && <div className="sr-banner-more">{children}</div>}
       </div>
     </div>
   );
 }
-
-/** Dialog attributes that stop its header from becoming a second page banner landmark. */
-export const DIALOG_HEADER_ATTRIBUTES = { header: { role: "none" } };
 
 export function Empty(props: { children: ReactNode; action?: ReactNode }) {
   return (
@@ -157,4 +167,18 @@ export function SubmitForm({ onSubmit, ...rest }: ComponentProps<"form"> & { onS
     onSubmit();
   };
   return <form onSubmit={submit} {...rest} />;
+}
+
+export function PageFrame({ layout, ...rest }: ComponentProps<"div"> & { layout: "narrow" | "wide" | "list" }) {
+  return <div className={`sr-page sr-page-${layout}`} {...rest} />;
+}
+
+/** The frame of a form field that has several inputs. */
+export function Fieldset(props: { path: string; legend: ReactNode; children: ReactNode }) {
+  return (
+    <fieldset className="sr-list-field" data-testid={`field-${props.path}`}>
+      <legend>{props.legend}</legend>
+      {props.children}
+    </fieldset>
+  );
 }

@@ -15,7 +15,7 @@ export async function base64Of(file: Blob): Promise<string> {
 
 /** Saves base64 content as a download. */
 export function saveFile(name: string, content: string): void {
-  const bytes = Uint8Array.from(atob(content), (c) => c.charCodeAt(0));
+  const bytes = fromBase64(content);
   const address = URL.createObjectURL(new Blob([bytes]));
   const link = document.createElement("a");
   link.href = address;
@@ -68,3 +68,5 @@ export function FileDrop(props: {
     </fieldset>
   );
 }
+
+export const fromBase64 = (content: string) => Uint8Array.from(atob(content), (c) => c.charCodeAt(0));

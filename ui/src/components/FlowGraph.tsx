@@ -154,25 +154,35 @@ function NodeBox(props: NodeBoxProps) {
   );
 }
 
-export function FlowGraph(props: { label: string; nodes: FlowNode[]; edges: FlowEdge[]; onOpen(id: string): void }) {
-  const { positions, width, height } = layOutNodes(props.nodes);
-  const places = props.nodes.map((node) => positions.get(node.id) ?? { x: 0, y: 0 });
+export function FlowGraph({
+  nodes,
+  label,
+  edges,
+  onOpen,
+}: {
+  label: string;
+  nodes: FlowNode[];
+  edges: FlowEdge[];
+  onOpen(id: string): void;
+}) {
+  const { positions, width, height } = layOutNodes(nodes);
+  const places = nodes.map((node) => positions.get(node.id) ?? { x: 0, y: 0 });
   const first = Math.max(
     0,
-    props.nodes.findIndex((node) => node.self),
+    nodes.findIndex((node) => node.self),
   );
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
-    <div className="sr-flow" tabIndex={0} role="group" aria-label={props.label}>
+    <div className="sr-flow" tabIndex={0} role="group" aria-label={label}>
       <svg
         width={width}
         height={height}
         viewBox={`0 0 ${width} ${height}`}
         role="group"
-        aria-label={props.label}
+        aria-label={label}
         data-testid="trace-flow"
       >
-        {props.edges.map((edge, n) => {
+        {edges.map((edge, n) => {
           const a = positions.get(edge.from);
           const b = positions.get(edge.to);
           if (!a || !b) return null;
@@ -187,7 +197,7 @@ export function FlowGraph(props: { label: string; nodes: FlowNode[]; edges: Flow
             </g>
           );
         })}
-        {props.nodes.map((node, n) => {
+        {nodes.map((node, n) => {
           const at = places[n] as NodePosition;
           return (
             <NodeBox
@@ -195,7 +205,7 @@ export function FlowGraph(props: { label: string; nodes: FlowNode[]; edges: Flow
               node={node}
               at={at}
               isTabStop={n === first}
-              open={() => props.onOpen(node.id)}
+              open={() => onOpen(node.id)}
               next={(key) => nextNodeIndex(places, at, key)}
             />
           );

@@ -27,15 +27,15 @@ export function qrPath(text: string): { path: string; size: number } | null {
 }
 
 /** Always dark on light, since some scanners cannot read inverted codes. */
-export function QrCode(props: { text: string; label: string; fallback: string }) {
-  const drawn = useMemo(() => qrPath(props.text), [props.text]);
-  if (!drawn) return <SoftParagraph>{props.fallback}</SoftParagraph>;
+export function QrCode({ text, fallback, label }: { text: string; label: string; fallback: string }) {
+  const drawn = useMemo(() => qrPath(text), [text]);
+  if (!drawn) return <SoftParagraph>{fallback}</SoftParagraph>;
   return (
     <svg
       viewBox={`0 0 ${drawn.size} ${drawn.size}`}
       className="sr-qr"
       role="img"
-      aria-label={props.label}
+      aria-label={label}
       shapeRendering="crispEdges"
       data-testid="qr"
     >

@@ -73,7 +73,12 @@ function useColumns<R>(id: string, columns: Column<R>[]) {
   return { shown, toggle };
 }
 
-function ColumnPicker<R>(props: {
+function ColumnPicker<R>({
+  label,
+  columns,
+  shown,
+  toggle,
+}: {
   label: string;
   columns: Column<R>[];
   shown: Column<R>[];
@@ -82,21 +87,21 @@ function ColumnPicker<R>(props: {
   return (
     <Popover position="bottom-end" withArrow shadow="md" trapFocus returnFocus>
       <Popover.Target>
-        <ActionIcon variant="subtle" aria-label={props.label} title={props.label} className="sr-table-choose">
+        <ActionIcon variant="subtle" aria-label={label} title={label} className="sr-table-choose">
           <IconColumns3 size={16} />
         </ActionIcon>
       </Popover.Target>
       <Popover.Dropdown>
         <div className="sr-stack">
-          {props.columns
+          {columns
             .filter((c) => !c.always)
             .map((c) => (
               <Checkbox
                 key={c.key}
                 size="xs"
                 label={c.label}
-                checked={props.shown.some((s) => s.key === c.key)}
-                onChange={() => props.toggle(c.key)}
+                checked={shown.some((s) => s.key === c.key)}
+                onChange={() => toggle(c.key)}
               />
             ))}
         </div>

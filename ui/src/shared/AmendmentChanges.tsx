@@ -19,15 +19,23 @@ function RouteText({ legs }: { legs: Leg[] }) {
   return <>{[legs[0] && f.town(legs[0].from), ...stops].join(" › ")}</>;
 }
 
-export function AmendmentChanges(props: { previous: Payload; amendment: Payload; names: SubjectNames }) {
+export function AmendmentChanges({
+  amendment,
+  names,
+  previous,
+}: {
+  previous: Payload;
+  amendment: Payload;
+  names: SubjectNames;
+}) {
   const { t } = useLocale();
-  const kind = kindOf(props.amendment);
+  const kind = kindOf(amendment);
   const renderValue = (name: string, value: JsonValue | undefined): ReactNode => {
     if (value === undefined) return t("common.none");
     if (name === "legs") return <RouteText legs={value as unknown as Leg[]} />;
-    return <MemberValue name={name} value={value} names={props.names} kind={kind} field={undefined} />;
+    return <MemberValue name={name} value={value} names={names} kind={kind} field={undefined} />;
   };
-  const changes = diffVersions(props.previous, props.amendment).map(({ path, before, after }): [string, ReactNode] => {
+  const changes = diffVersions(previous, amendment).map(({ path, before, after }): [string, ReactNode] => {
     const name = path.at(-1) ?? "";
     return [
       t([`fields.${path.join(".")}`, `fields.${name}`]),
@@ -37,7 +45,7 @@ export function AmendmentChanges(props: { previous: Payload; amendment: Payload;
       </div>,
     ];
   });
-  const reason = bodyOf(props.amendment).reason as string | undefined;
+  const reason = bodyOf(amendment).reason as string | undefined;
   return (
     <div data-testid="changes">
       <Facts items={[...changes, [t("fields.reason"), reason]]} />

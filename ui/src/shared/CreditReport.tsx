@@ -47,16 +47,16 @@ function RecordLine(props: { id: string; own: boolean }) {
   );
 }
 
-function FactorRecords(props: { ids: string[]; own: boolean }) {
+function FactorRecords({ ids, own }: { ids: string[]; own: boolean }) {
   const { t } = useLocale();
   const [limit, setLimit] = useState(INITIAL_RECORDS);
-  const more = props.ids.length - limit;
+  const more = ids.length - limit;
   return (
     <div className="sr-part-records">
-      {props.own && <SoftParagraph>{t("report.dispute-why")}</SoftParagraph>}
+      {own && <SoftParagraph>{t("report.dispute-why")}</SoftParagraph>}
       <PlainList>
-        {props.ids.slice(0, limit).map((id) => (
-          <RecordLine key={id} id={id} own={props.own} />
+        {ids.slice(0, limit).map((id) => (
+          <RecordLine key={id} id={id} own={own} />
         ))}
       </PlainList>
       {more > 0 && (
@@ -117,18 +117,18 @@ function CreditStatistics(props: { facts: CreditFacts }) {
   return <Facts items={[...facts, [t("report.facts.in_time"), in_time === null ? null : f.share(in_time)]]} />;
 }
 
-function RoleScore(props: { name: "merchant" | "buyer"; role: CreditRole; own: boolean }) {
+function RoleScore({ role, own, name }: { name: "merchant" | "buyer"; role: CreditRole; own: boolean }) {
   const { t, f } = useLocale();
-  const { score, facts } = props.role;
+  const { score, facts } = role;
   let offset = 0;
   const parts = score.parts.map((part, n) => {
-    const row = <ScoreFactor key={n} part={part} offset={offset} own={props.own} />;
+    const row = <ScoreFactor key={n} part={part} offset={offset} own={own} />;
     offset += part.points;
     return row;
   });
   return (
-    <section className="sr-score" aria-label={t(`report.${props.name}`)} data-testid={`score-${props.name}`}>
-      <Paragraph>{t(`report.${props.name}`)}</Paragraph>
+    <section className="sr-score" aria-label={t(`report.${name}`)} data-testid={`score-${name}`}>
+      <Paragraph>{t(`report.${name}`)}</Paragraph>
       <p className="sr-score-points">
         <strong>{f.number(score.score)}</strong> <Soft>{t("report.of", { most: f.number(MAX_SCORE) })}</Soft>
       </p>

@@ -11,9 +11,8 @@ import { useLocale } from "./format";
 import { recordUrl } from "./route";
 
 /** The icon for a media type. */
-export function FileTypeIcon(props: { type: string }) {
-  const TypeIcon =
-    props.type === "application/pdf" ? IconFileTypePdf : props.type.startsWith("image/") ? IconPhoto : IconFile;
+export function FileTypeIcon({ type }: { type: string }) {
+  const TypeIcon = type === "application/pdf" ? IconFileTypePdf : type.startsWith("image/") ? IconPhoto : IconFile;
   return <TypeIcon size={18} stroke={1.5} aria-hidden="true" />;
 }
 

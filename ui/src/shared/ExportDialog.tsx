@@ -1,10 +1,11 @@
 // Confirmation dialog before an export: shows what the file discloses and how evidence is opened.
 
-import { Button, Modal } from "@mantine/core";
+import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { DisclosedFirm, DisclosedGroup, Disclosure } from "../api/generated";
-import { ButtonRow, DIALOG_HEADER_ATTRIBUTES, Facts, Hint, Paragraph, Section } from "../components/Blocks";
+import { ButtonRow, Facts, Hint, Paragraph, Section } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
+import { Dialog } from "./controls";
 import { isReadableNumber, useLocale } from "./format";
 import { type ExportCall, type ExportState, useExport } from "./useExport";
 
@@ -79,14 +80,7 @@ export function ExportDialog(props: { exporter: ExportState }) {
   const { unconfirmed, confirm, reset } = props.exporter;
   if (!unconfirmed) return null;
   return (
-    <Modal
-      opened
-      onClose={reset}
-      title={t("exports.reveals")}
-      size="lg"
-      closeButtonProps={{ "aria-label": t("common.close") }}
-      attributes={DIALOG_HEADER_ATTRIBUTES}
-    >
+    <Dialog opened onClose={reset} title={t("exports.reveals")} size="lg">
       <div className="sr-stack" data-testid="export-dialog">
         <DisclosureSummary disclosure={unconfirmed.disclosure} />
         <ButtonRow>
@@ -99,19 +93,19 @@ export function ExportDialog(props: { exporter: ExportState }) {
         </ButtonRow>
         {containsEvidence(unconfirmed.call) && <HowToOpen />}
       </div>
-    </Modal>
+    </Dialog>
   );
 }
 
 /** Renders the outcome of an export request: the confirmation dialog, then the file name or the error. */
-export function ExportResult(props: { exporter: ExportState; id?: string }) {
+export function ExportResult({ exporter, id }: { exporter: ExportState; id?: string }) {
   const { t } = useLocale();
-  const { saved, error } = props.exporter;
+  const { saved, error } = exporter;
   return (
     <>
-      <ExportDialog exporter={props.exporter} />
+      <ExportDialog exporter={exporter} />
       {saved && (
-        <span role="status" className="sr-soft" data-testid={props.id ?? "exported"}>
+        <span role="status" className="sr-soft" data-testid={id ?? "exported"}>
           {t("common.saved-as", { name: saved })}
         </span>
       )}

@@ -228,7 +228,13 @@ function usePagedRows(
 /** Chips that any list shows while they have matching rows. */
 const CONDITIONAL_CHIPS = ["recalled", "pending"];
 
-function StatusChips(props: {
+function StatusChips({
+  table,
+  chips,
+  counts,
+  selected,
+  set,
+}: {
   table: TableName;
   chips: readonly string[];
   selected: string;
@@ -237,23 +243,21 @@ function StatusChips(props: {
 }) {
   const { t, f } = useLocale();
   // A chip uses the same wording as its rows: a shipment is late, an invoice overdue.
-  const type = props.table.replace(/s$/, "");
-  const conditional = CONDITIONAL_CHIPS.filter(
-    (chip) => !props.chips.includes(chip) && (props.counts[chip] || chip === props.selected),
-  );
+  const type = table.replace(/s$/, "");
+  const conditional = CONDITIONAL_CHIPS.filter((chip) => !chips.includes(chip) && (counts[chip] || chip === selected));
   return (
     <fieldset className="sr-chips" aria-label={t("lists.chips")}>
-      {[...props.chips, ...conditional].map((chip) => {
-        const count = props.counts[chip] ?? 0;
+      {[...chips, ...conditional].map((chip) => {
+        const count = counts[chip] ?? 0;
         const label = chip === "all" ? t("lists.all") : t([`states.${type}.${chip}`, `states.${chip}`]);
         return (
           <FilterChip
             key={chip}
             id={`chip-${chip}`}
-            pressed={chip === props.selected}
+            pressed={chip === selected}
             label={label}
             count={f.number(count)}
-            onClick={() => props.set(chip)}
+            onClick={() => set(chip)}
           />
         );
       })}

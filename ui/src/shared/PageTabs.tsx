@@ -9,7 +9,12 @@ import { navigate } from "./route";
 let lastSelectedTab: string | null = null;
 
 /** `labelPrefix` is the i18n key prefix of the tab labels. */
-export function PageTabs(props: {
+export function PageTabs({
+  tab,
+  open,
+  tabs,
+  labelPrefix,
+}: {
   tabs: readonly string[];
   tab: string;
   labelPrefix: string;
@@ -17,21 +22,21 @@ export function PageTabs(props: {
 }) {
   const { t } = useTranslation();
   useEffect(() => {
-    if (lastSelectedTab === props.tab)
+    if (lastSelectedTab === tab)
       document.querySelector<HTMLElement>('#page [role="tab"][aria-selected="true"]')?.focus();
     lastSelectedTab = null;
-  }, [props.tab]);
+  }, [tab]);
   const choose = (next: string | null) => {
     if (next === null) return;
     lastSelectedTab = next;
-    props.open(next);
+    open(next);
   };
   return (
-    <Tabs value={props.tab} onChange={choose} mb={12}>
+    <Tabs value={tab} onChange={choose} mb={12}>
       <Tabs.List>
-        {props.tabs.map((name) => (
+        {tabs.map((name) => (
           <Tabs.Tab key={name} value={name} data-testid={`tab-${name}`}>
-            {t(`${props.labelPrefix}.${name}`)}
+            {t(`${labelPrefix}.${name}`)}
           </Tabs.Tab>
         ))}
       </Tabs.List>

@@ -11,17 +11,17 @@ import { useExport } from "./useExport";
 const LANGUAGES = ["en", "zh", "de"] as const;
 
 /** Evidence is opt-in because it discloses much more than the PDF does. */
-function EvidenceToggle(props: { checked: boolean; onChange(checked: boolean): void }) {
+function EvidenceToggle({ checked, onChange }: { checked: boolean; onChange(checked: boolean): void }) {
   const { t } = useLocale();
   return (
     <>
       <Menu.Divider />
       <Menu.Item
         role="menuitemcheckbox"
-        aria-checked={props.checked}
+        aria-checked={checked}
         closeMenuOnClick={false}
-        rightSection={props.checked ? <IconCheck size={14} /> : null}
-        onClick={() => props.onChange(!props.checked)}
+        rightSection={checked ? <IconCheck size={14} /> : null}
+        onClick={() => onChange(!checked)}
         data-testid="paper-evidence"
       >
         {t("papers.evidence")}

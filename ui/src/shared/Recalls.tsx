@@ -1,10 +1,10 @@
 // Warning banners for recalled goods.
 
 import type { RecallView } from "../api/generated";
-import { Banner, Link, Paragraph } from "../components/Blocks";
+import { Banner, Paragraph } from "../components/Blocks";
+import { ProofLink } from "./controls";
 import { useLocale } from "./format";
 import { SubjectLink, type SubjectNames } from "./RecordBody";
-import { recordUrl } from "./route";
 
 /** Shows the active recalls of a subject, both its own and those inherited from its inputs. */
 export function RecallBanners(props: {
@@ -38,7 +38,7 @@ export function RecallBanners(props: {
                 {t("records.recall-of")} <SubjectLink id={subject} names={props.names} />{" "}
               </>
             )}
-            <Link href={recordUrl(recall.record)}>{t("records.see-proof")}</Link>
+            <ProofLink record={recall.record} />
           </Paragraph>
         </Banner>
       ))}

@@ -42,23 +42,23 @@ export function useCodeText(): (text: string) => string {
 }
 
 /** A subject or party by its name, as a link to its page. */
-export function SubjectLink(props: { id: string; names: SubjectNames }) {
+export function SubjectLink({ names, id }: { id: string; names: SubjectNames }) {
   const { t, f } = useLocale();
-  const known = props.names[props.id];
-  const isParty = props.id.startsWith("did:key:") || /^part(y|ner):/.test(props.id);
+  const known = names[id];
+  const isParty = id.startsWith("did:key:") || /^part(y|ner):/.test(id);
   const parties = useCall({ call: "parties" }, { enabled: !known && isParty });
   // Goods first mentioned in a draft are missing from `names`, so they are fetched.
-  const goods = useCall({ call: "open", subject: props.id }, { enabled: !known && /^(product|lot):/.test(props.id) });
+  const goods = useCall({ call: "open", subject: id }, { enabled: !known && /^(product|lot):/.test(id) });
   const row = known ?? goods.data?.row;
-  const party = parties.data?.find((p) => p.party === props.id || p.subject === props.id);
+  const party = parties.data?.find((p) => p.party === id || p.subject === id);
   const code = useCodeText();
-  const name = party && !row ? f.local(party.profile.name) : code(nameOf(props.id, { [props.id]: row }, f.language));
-  const subject = row?.subject ?? (props.id.startsWith("did:key:") ? `party:${props.id}:self` : props.id);
+  const name = party && !row ? f.local(party.profile.name) : code(nameOf(id, { [id]: row }, f.language));
+  const subject = row?.subject ?? (id.startsWith("did:key:") ? `party:${id}:self` : id);
   // Hide numbers that mean nothing to users: a party's key, an event's hash, and that of a per-party singleton.
   const readableNumber = row && row.type !== "event" && displayNumber(row);
   const number = readableNumber && row.type !== "code" && row.number !== name ? row.number : null;
   return (
-    <Link href={subjectUrl(subject)} title={props.id}>
+    <Link href={subjectUrl(subject)} title={id}>
       {row?.type === "event" ? t(`epcis.types.${name}`, name) : name}
       {number && " "}
       {number && <span className="sr-unbroken">{number}</span>}
@@ -202,12 +202,12 @@ const useSubjectView = (subject: unknown) =>
  * A clause's number, counted from one, with its title once the contract is loaded. For a guarantee, its contract is
  * used.
  */
-function ClauseName(props: { index: number; parent: Body | undefined }) {
+function ClauseName({ parent, index }: { index: number; parent: Body | undefined }) {
   const { f } = useLocale();
-  const guarantee = useSubjectView(props.parent?.guarantee);
-  const contract = useSubjectView(guarantee?.type === "guarantee" ? guarantee.contract : props.parent?.contract);
-  const title = contract?.type === "contract" && f.local(contract.clauses[props.index]?.title);
-  return <>{[f.number(props.index + 1), title].filter(Boolean).join(". ")}</>;
+  const guarantee = useSubjectView(parent?.guarantee);
+  const contract = useSubjectView(guarantee?.type === "guarantee" ? guarantee.contract : parent?.contract);
+  const title = contract?.type === "contract" && f.local(contract.clauses[index]?.title);
+  return <>{[f.number(index + 1), title].filter(Boolean).join(". ")}</>;
 }
 
 /** Members whose values are basis points. */

@@ -6,7 +6,7 @@ import { IconArrowsMaximize, IconX } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
-import { useCall } from "../api/hooks";
+import { useSubject } from "../api/hooks";
 import { QueryStatus } from "./CallStatus";
 import { subjectUrl } from "./route";
 
@@ -17,7 +17,7 @@ export interface DetailProps {
 }
 
 export function SubjectLoader(props: { subject: string; children(detail: Detail): ReactNode }) {
-  const detail = useCall({ call: "open", subject: props.subject });
+  const detail = useSubject(props.subject);
   if (!detail.isSuccess) return <QueryStatus query={detail} lines={8} />;
   return props.children(detail.data);
 }

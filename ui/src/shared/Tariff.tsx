@@ -16,17 +16,17 @@ export function describeTariffLine(line: TariffLine, language: string): { name: 
 }
 
 /** A tariff code preceded by its description. */
-export function TariffCode(props: { code: string }) {
+export function TariffCode({ code }: { code: string }) {
   const f = useFormats();
   // The HS list has six digits; further digits are national.
-  const hsCode = props.code.slice(0, 6);
+  const hsCode = code.slice(0, 6);
   const found = useCall({ call: "tariff", text: hsCode, limit: 1 });
   const line = found.data?.find((one) => one.code === hsCode);
-  if (!line) return <span className="sr-unbroken">{formatTariffCode(props.code)}</span>;
+  if (!line) return <span className="sr-unbroken">{formatTariffCode(code)}</span>;
   const { name, rest } = describeTariffLine(line, f.language);
   return (
     <>
-      {name} <span className="sr-unbroken">({formatTariffCode(props.code)})</span>
+      {name} <span className="sr-unbroken">({formatTariffCode(code)})</span>
       {rest && <Subline lang="en">{rest}</Subline>}
     </>
   );

@@ -1,14 +1,15 @@
 // UI for a locked ledger, which can be read but not signed on until the passphrase is entered.
 
-import { Button, Modal, PasswordInput } from "@mantine/core";
+import { Button, PasswordInput } from "@mantine/core";
 import { IconLock } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import { useCallMutation } from "../api/hooks";
-import { DIALOG_HEADER_ATTRIBUTES, Empty, Link, SubmitForm } from "../components/Blocks";
+import { Empty, Link, SubmitForm } from "../components/Blocks";
 import { focusPage } from "../components/focus";
+import { Dialog } from "./controls";
 import { routeUrl } from "./route";
 import { useSession } from "./session";
 
@@ -67,13 +68,7 @@ export function LockedBanner() {
       <Button size="compact-sm" onClick={() => setOpen(true)} data-testid="unlock-open">
         {t("locked.open")}
       </Button>
-      <Modal
-        opened={open}
-        onClose={() => setOpen(false)}
-        title={t("locked.open")}
-        closeButtonProps={{ "aria-label": t("common.close") }}
-        attributes={DIALOG_HEADER_ATTRIBUTES}
-      >
+      <Dialog opened={open} onClose={() => setOpen(false)} title={t("locked.open")}>
         <UnlockForm
           onDone={() => {
             setOpen(false);
@@ -86,7 +81,7 @@ export function LockedBanner() {
             {t("locked.lost")}
           </Link>
         </p>
-      </Modal>
+      </Dialog>
     </div>
   );
 }

@@ -5,11 +5,17 @@ import {
   Button,
   type ButtonProps,
   CopyButton,
+  Modal,
+  type ModalProps,
   PasswordInput,
   type PasswordInputProps,
 } from "@mantine/core";
 import { IconCheck, IconCopy, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
+import { errorMessage } from "../api/errors";
+import type { UserError } from "../api/generated";
+import { Link } from "../components/Blocks";
+import { recordUrl } from "./route";
 
 export const MIN_PASSPHRASE_LENGTH = 8;
 
@@ -56,4 +62,27 @@ export function CopyTextButton({ text, label, ...rest }: ButtonProps & { text: s
       )}
     </CopyButton>
   );
+}
+
+/** A modal dialog. Its header has no role, so that it does not become a second page banner landmark. */
+export function Dialog(props: ModalProps) {
+  const { t } = useTranslation();
+  return (
+    <Modal
+      closeButtonProps={{ "aria-label": t("common.close") }}
+      attributes={{ header: { role: "none" } }}
+      {...props}
+    />
+  );
+}
+
+/** The error of a field that has no input of its own to show it. */
+export function FieldError({ error }: { error: UserError | undefined }) {
+  const { t } = useTranslation();
+  return error && <p className="sr-field-error">{errorMessage(t, error)}</p>;
+}
+
+export function ProofLink(props: { record: string }) {
+  const { t } = useTranslation();
+  return <Link href={recordUrl(props.record)}>{t("records.see-proof")}</Link>;
 }

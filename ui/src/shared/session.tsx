@@ -6,9 +6,9 @@ import { setSimulatedTime } from "./clock";
 
 const SessionContext = createContext<Session | null>(null);
 
-export function SessionProvider(props: { session: Session; children: ReactNode }) {
-  setSimulatedTime(props.session.simulated_clock ? props.session.time : null);
-  return <SessionContext.Provider value={props.session}>{props.children}</SessionContext.Provider>;
+export function SessionProvider({ session, children }: { session: Session; children: ReactNode }) {
+  setSimulatedTime(session.simulated_clock ? session.time : null);
+  return <SessionContext.Provider value={session}>{children}</SessionContext.Provider>;
 }
 
 export function useSession(): Session {

@@ -25,19 +25,19 @@ function stateOf(clause: ClauseView): string | null {
   return clause.now.outcome.share > 0 ? "running-up" : null;
 }
 
-function AccrualGauge(props: { clause: ClauseView; amount(share: number): string }) {
+function AccrualGauge({ clause, amount }: { clause: ClauseView; amount(share: number): string }) {
   const { t, f } = useLocale();
-  const cap = capOf(props.clause);
-  const { share, grows } = props.clause.now.outcome;
-  const values = { share: props.amount(share), cap: f.share(cap) };
+  const cap = capOf(clause);
+  const { share, grows } = clause.now.outcome;
+  const values = { share: amount(share), cap: f.share(cap) };
   // A deposit is a fixed sum, so no cap is shown.
-  const whole = "due" in props.clause.clause.when && share === cap;
+  const whole = "due" in clause.clause.when && share === cap;
   const text = whole ? values.share : t(grows ? "contracts.growing" : "contracts.so-far", values);
   return (
     <div className="sr-gauge">
       <div
         role="meter"
-        aria-label={f.local(props.clause.title)}
+        aria-label={f.local(clause.title)}
         aria-valuemin={0}
         aria-valuemax={cap}
         aria-valuenow={share}

@@ -5,8 +5,9 @@ import { IconCopyPlus } from "@tabler/icons-react";
 import { errorMessage } from "../../api/errors";
 import type { Detail, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { PlainList } from "../../components/Blocks";
+import { Fieldset, PlainList } from "../../components/Blocks";
 import { LoadingSkeleton, QueryError } from "../../shared/CallStatus";
+import { FieldError } from "../../shared/controls";
 import { Fields } from "../../shared/form/Fields";
 import type { CustomFieldProps } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
@@ -28,11 +29,9 @@ interface ClauseRowProps {
 }
 
 /** Errors that concern a whole clause rather than one field. */
-function ClauseErrors(props: { path: string; problems: UserError[] }) {
+function ClauseErrors({ problems, path }: { path: string; problems: UserError[] }) {
   const { t } = useLocale();
-  const whole = props.problems.filter(({ field }) =>
-    [props.path, `${props.path}.when`, `${props.path}.owes`].includes(field ?? ""),
-  );
+  const whole = problems.filter(({ field }) => [path, `${path}.when`, `${path}.owes`].includes(field ?? ""));
   return whole.map((problem) => (
     <p key={problem.code} className="sr-field-error">
       {errorMessage(t, problem)}
@@ -97,7 +96,6 @@ function ClauseRow(props: ClauseRowProps) {
 }
 
 export function ClausesField({ detail, path, problems, value, set, label }: CustomFieldProps) {
-  const { t } = useLocale();
   const order = detail?.view.type === "order" ? detail.row.subject : null;
   const saved = value as ClauseDraft[] | undefined;
   const templates = useCall({ call: "contract-templates", order: order ?? "" }, { enabled: order !== null && !saved });
@@ -109,8 +107,7 @@ export function ClausesField({ detail, path, problems, value, set, label }: Cust
     set([...rows.slice(0, place), ...next, ...rows.slice(place + 1)]);
   let chosen = 0;
   return (
-    <fieldset className="sr-list-field" data-testid={`field-${path}`}>
-      <legend>{label}</legend>
+    <Fieldset path={path} legend={label}>
       <PlainList>
         {rows.map((row, n) => {
           // Error paths index only the chosen clauses; the others get a negative index that no rule reports.
@@ -129,7 +126,7 @@ export function ClausesField({ detail, path, problems, value, set, label }: Cust
           );
         })}
       </PlainList>
-      {own && <p className="sr-field-error">{errorMessage(t, own)}</p>}
-    </fieldset>
+      <FieldError error={own} />
+    </Fieldset>
   );
 }

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { PageHead } from "../../components/Blocks";
+import { PageFrame, PageHead } from "../../components/Blocks";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { OrderTabs } from "../../shared/PageTabs";
 import { navigate } from "../../shared/route";
@@ -15,7 +15,7 @@ const COLUMNS: readonly ColumnName[] = ["number", "other", "status", "place", "d
 export function ContractsPage() {
   const { t } = useTranslation();
   return (
-    <div className="sr-page sr-page-list">
+    <PageFrame layout="list">
       <PageHead title={t("nav.orders")} />
       <OrderTabs tab="contracts" />
       <SubjectList
@@ -27,6 +27,6 @@ export function ContractsPage() {
         emptyAction={<Button onClick={() => navigate(["orders"])}>{t("contracts.orders")}</Button>}
         Detail={ContractsDetail}
       />
-    </div>
+    </PageFrame>
   );
 }

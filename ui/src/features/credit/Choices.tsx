@@ -5,7 +5,7 @@ import { Radio } from "@mantine/core";
 import type { ReactNode } from "react";
 import { errorMessage } from "../../api/errors";
 import type { GuaranteeView } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useCall, useSubject } from "../../api/hooks";
 import { Facts, Hint, Paragraph, Warning } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
@@ -82,11 +82,11 @@ export function Answer(props: CustomFieldProps) {
 }
 
 /** Shows the invoice amount. It may be disclosed after the form opens, so it is queried here. */
-export function InvoiceAmount(props: { from: FormContext }) {
+export function InvoiceAmount({ from }: { from: FormContext }) {
   const { t, f } = useLocale();
-  const subject = props.from.detail?.row.subject;
-  const detail = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== undefined });
-  const amount = invoiceAmountOf(detail.data ?? props.from.detail);
+  const subject = from.detail?.row.subject;
+  const detail = useSubject(subject);
+  const amount = invoiceAmountOf(detail.data ?? from.detail);
   return (
     <div className="sr-card" style={{ marginTop: 16 }} role="status" data-testid="finance-amount">
       {amount ? (

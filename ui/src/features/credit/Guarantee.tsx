@@ -43,13 +43,13 @@ function CapUsage(props: { view: GuaranteeView }) {
   );
 }
 
-function GuaranteeCalls(props: { view: GuaranteeView }) {
+function GuaranteeCalls({ view }: { view: GuaranteeView }) {
   const { t, f } = useLocale();
-  const contract = useContract(props.view.contract);
+  const contract = useContract(view.contract);
   return (
     <Section title={t("credit.calls")} id="calls">
       <PlainList>
-        {props.view.calls.map((call) => (
+        {view.calls.map((call) => (
           <li key={call.clause} className="sr-line">
             <Link href={recordUrl(call.record)}>
               {f.local(contract?.clauses[call.clause]?.title) || t("credit.clause", { place: call.clause + 1 })}

@@ -1,7 +1,7 @@
 // The firm's own credit file: its scores and their reasons, advice for raising them, and the inquiries received.
 
 import type { CreditFileView, CreditReport, Detail } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useCall, useSubject } from "../../api/hooks";
 import { Link, Section, SoftParagraph, Warning } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
@@ -76,7 +76,7 @@ export function OwnFile() {
   const me = useSession().party ?? "";
   const credit = useCall({ call: "credit", about: me }, { keepPrevious: true });
   // The file does not exist before the first order or inquiry.
-  const detail = useCall({ call: "open", subject: `credit:${me}:self` });
+  const detail = useSubject(`credit:${me}:self`);
   const file = asFile(detail.data);
   if (!credit.isSuccess) return <QueryStatus query={credit} lines={8} />;
   return (

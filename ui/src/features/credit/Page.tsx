@@ -30,9 +30,9 @@ const CREATE_KINDS: Partial<Record<ListName, string>> = {
   finance: "credit.finance-asked",
 };
 
-function NewButton(props: { list: ListName | undefined }) {
+function NewButton({ list }: { list: ListName | undefined }) {
   const { t } = useTranslation();
-  const kind = props.list && CREATE_KINDS[props.list];
+  const kind = list && CREATE_KINDS[list];
   if (!kind) return null;
   return (
     <WhenUnlocked>
@@ -43,16 +43,16 @@ function NewButton(props: { list: ListName | undefined }) {
   );
 }
 
-function CreditList(props: { list: ListName }) {
+function CreditList({ list }: { list: ListName }) {
   const { t } = useTranslation();
-  const path = ["credit", props.list];
+  const path = ["credit", list];
   return (
     <SubjectList
-      table={props.list}
+      table={list}
       path={path}
-      chips={CHIPS[props.list]}
+      chips={CHIPS[list]}
       columns={COLUMNS}
-      empty={t(`credit.empty-${props.list}`)}
+      empty={t(`credit.empty-${list}`)}
       Detail={CreditDetail}
     />
   );

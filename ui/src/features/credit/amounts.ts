@@ -1,7 +1,7 @@
 // Converts shares to money for parties that know the underlying amount.
 
 import type { ContractView, Detail, Money } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useSubject } from "../../api/hooks";
 import { useFormats } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { kindOf, viewOf } from "../../shared/payload";
@@ -21,6 +21,6 @@ export function useInvoiceShareFormatter(detail: Detail | null): (share: number)
 
 /** Loads the contract that a guarantee covers; null until available. */
 export function useContract(subject: string | undefined): ContractView | null {
-  const detail = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== undefined });
+  const detail = useSubject(subject);
   return viewOf(detail.data, "contract");
 }

@@ -126,10 +126,10 @@ export function CaseStatus({ view }: { view: FilingView }) {
   );
 }
 
-function ValidityWhenDeclared(props: { validity: CaseCertificate["declared"] }) {
+function ValidityWhenDeclared({ validity }: { validity: CaseCertificate["declared"] }) {
   const { t } = useLocale();
-  const text = t("customs.then", { state: t(`customs.validity.${props.validity}`) });
-  return props.validity === "valid" ? <span>{text}</span> : <strong>{text}</strong>;
+  const text = t("customs.then", { state: t(`customs.validity.${validity}`) });
+  return validity === "valid" ? <span>{text}</span> : <strong>{text}</strong>;
 }
 
 export function Certificates(props: { file: CaseFile }) {

@@ -30,14 +30,14 @@ function valuesOf(detail: Detail, view: FilingView): Prices | undefined {
 }
 
 /** The risk findings and the comparison of the documents behind them. */
-function RiskSections(props: { customsCase: CustomsCase }) {
+function RiskSections({ customsCase }: { customsCase: CustomsCase }) {
   const { t } = useTranslation();
-  const { file, findings } = props.customsCase;
+  const { file, findings } = customsCase;
   return (
     <>
       <Section title={t("customs.reasons")} id="customs-reasons">
-        <RiskFindings customsCase={props.customsCase} />
-        <AgreedAspects customsCase={props.customsCase} />
+        <RiskFindings customsCase={customsCase} />
+        <AgreedAspects customsCase={customsCase} />
       </Section>
       {file && (
         <Section title={t("customs.compared")} id="customs-papers">

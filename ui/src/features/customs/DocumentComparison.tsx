@@ -122,13 +122,13 @@ function HeaderRow({ documents }: { documents: Papers }) {
   );
 }
 
-export function DocumentComparison(props: { file: CaseFile; findings: CaseFinding[] }) {
+export function DocumentComparison({ file, findings }: { file: CaseFile; findings: CaseFinding[] }) {
   const { t } = useLocale();
-  const { papers: documents, names } = props.file;
+  const { papers: documents, names } = file;
   const marked = useMemo(() => {
-    const contradictions = props.findings.filter((finding) => finding.level === "contradiction");
+    const contradictions = findings.filter((finding) => finding.level === "contradiction");
     return new Set(contradictions.flatMap((finding) => [finding.field, finding.against ?? ""]));
-  }, [props.findings]);
+  }, [findings]);
   const closed = documents.orders.some((order) => !order.goods);
   return (
     <>

@@ -68,29 +68,33 @@ function markRequired(fields: Field[], missed: UserError[], prefix = ""): Field[
 }
 
 /** One model field per declaration line, labelled with its goods. */
-function ModelFields(props: {
+function ModelFields({
+  view,
+  set,
+  models,
+  problems,
+}: {
   view: FilingView;
   models: string[];
   problems: UserError[];
   set(models: string[]): void;
 }) {
   const { t } = useTranslation();
-  const { lines } = props.view.declaration;
-  const put = (at: number, model: string) =>
-    props.set(lines.map((_, n) => (n === at ? model : (props.models[n] ?? ""))));
+  const { lines } = view.declaration;
+  const put = (at: number, model: string) => set(lines.map((_, n) => (n === at ? model : (models[n] ?? ""))));
   return (
     <fieldset className="sr-list-field sr-above">
       <legend>{t("fields.ceb.models")}</legend>
       <div className="sr-fields">
         {lines.map((line, n) => {
-          const problem = problemAt(props.problems, `models.${n}`, true);
+          const problem = problemAt(problems, `models.${n}`, true);
           return (
             <TextInput
               key={n}
               className="sr-field sr-wide"
               label={`${t("customs.line", { number: n + 1 })} · ${line.description}`}
               placeholder={t("fields.ceb.model")}
-              value={props.models[n] ?? ""}
+              value={models[n] ?? ""}
               error={problem && errorMessage(t, problem)}
               onChange={(e) => put(n, e.currentTarget.value)}
             />
@@ -101,11 +105,11 @@ function ModelFields(props: {
   );
 }
 
-function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
+function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExport }) {
   const { t } = useTranslation();
   const { party } = useSession();
   const name = useCellName();
-  const { particulars } = props.initial;
+  const { particulars } = initial;
   const [values, setValues] = useState(() => fill(FIELDS, particulars as unknown as Body));
   const [models, setModels] = useState(particulars.models);
   const [units, setUnits] = useState(() => formatUnitFactors(particulars.units ?? []));
@@ -121,25 +125,25 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
     setParseProblems(result.problems);
     if (result.problems.length) return exportMutation.reset();
     const entered = { ...toParticulars(assemble(FIELDS, values).body, models, particulars.at), units: result.units };
-    exportMutation.mutate({ call: "ceb-export", filing: props.view.subject, particulars: entered });
+    exportMutation.mutate({ call: "ceb-export", filing: view.subject, particulars: entered });
   };
   return (
     <div data-testid="ceb">
       <Hint>{t("customs.ceb-why")}</Hint>
       <Fields
         kind="ceb"
-        fields={markRequired(FIELDS, props.initial.problems.map(toFormProblem))}
+        fields={markRequired(FIELDS, initial.problems.map(toFormProblem))}
         values={values}
         problems={problems}
         detail={null}
         me={party ?? ""}
         set={setValues}
       />
-      <ModelFields view={props.view} models={models} problems={problems} set={setModels} />
+      <ModelFields view={view} models={models} problems={problems} set={setModels} />
       <StatutoryUnitFields
-        view={props.view}
+        view={view}
         productUnits={units}
-        reply={exportMutation.data ?? props.initial}
+        reply={exportMutation.data ?? initial}
         problems={problems}
         set={setUnits}
       />
@@ -170,17 +174,17 @@ function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
   );
 }
 
-function CebMessages(props: { view: FilingView }) {
-  const first = useCall({ call: "ceb-export", filing: props.view.subject, particulars: null });
+function CebMessages({ view }: { view: FilingView }) {
+  const first = useCall({ call: "ceb-export", filing: view.subject, particulars: null });
   if (first.isError) return <ErrorBanner error={first.error} />;
   if (!first.data) return <LoadingSkeleton />;
-  return <ParticularsForm view={props.view} initial={first.data} />;
+  return <ParticularsForm view={view} initial={first.data} />;
 }
 
-export function CustomsFiles(props: { view: FilingView }) {
+export function CustomsFiles({ view }: { view: FilingView }) {
   const { t } = useTranslation();
   const [open, setOpen] = useState(false);
-  const { subject, declaration } = props.view;
+  const { subject, declaration } = view;
   const file = useExport({ subject });
   const china = declaration.regime.startsWith("cn");
   const data = () => file.run("customs-data");
@@ -200,7 +204,7 @@ export function CustomsFiles(props: { view: FilingView }) {
         </Button>
       )}
       <ExportResult exporter={file} />
-      {open && <CebMessages view={props.view} />}
+      {open && <CebMessages view={view} />}
     </Section>
   );
 }

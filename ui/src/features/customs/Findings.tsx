@@ -17,13 +17,13 @@ const LEVEL_STYLES: Record<FindingLevel, [Tone, Icon]> = {
 };
 export const LEVELS = Object.keys(LEVEL_STYLES) as FindingLevel[];
 
-export function LevelChip(props: { level: FindingLevel; count?: number }) {
+export function LevelChip({ level, count }: { level: FindingLevel; count?: number }) {
   const { t } = useLocale();
-  const [tone, icon] = LEVEL_STYLES[props.level];
-  const label = t(`customs.levels.${props.level}`);
+  const [tone, icon] = LEVEL_STYLES[level];
+  const label = t(`customs.levels.${level}`);
   return (
-    <Chip tone={tone} icon={icon} id={`level-${props.level}`}>
-      {props.count === undefined ? label : `${props.count} × ${label}`}
+    <Chip tone={tone} icon={icon} id={`level-${level}`}>
+      {count === undefined ? label : `${count} × ${label}`}
     </Chip>
   );
 }

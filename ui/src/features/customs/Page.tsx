@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../api/hooks";
-import { PageHead } from "../../components/Blocks";
+import { PageFrame, PageHead } from "../../components/Blocks";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate, useRoute } from "../../shared/route";
@@ -54,10 +54,10 @@ export function CustomsPage(props: { tab: string }) {
   const alliance = useCall({ call: "network" });
   if (props.tab === "declare")
     return (
-      <div className="sr-page sr-page-narrow" data-testid="declare">
+      <PageFrame layout="narrow" data-testid="declare">
         <PageHead title={t("actions.customs.filed")} subtitle={t("customs.declare-why")} />
         <Declare shipment={query.get("shipment")} />
-      </div>
+      </PageFrame>
     );
   // An authority starts on its queue.
   const membership = alliance.data?.members.find((one) => one.party === party);
@@ -65,12 +65,12 @@ export function CustomsPage(props: { tab: string }) {
   const defaultTab = authority ? "desk" : "filings";
   const tab = TABS.find((name) => name === props.tab) ?? defaultTab;
   return (
-    <div className="sr-page sr-page-list">
+    <PageFrame layout="list">
       <PageHead title={t("customs.title")}>{tab === "filings" && <NewFiling />}</PageHead>
       {(authority || tab === "desk") && (
         <PageTabs tabs={TABS} tab={tab} labelPrefix="customs.tabs" open={(next) => navigate(["customs", next])} />
       )}
       {tab === "filings" ? <Filings /> : <Worklist />}
-    </div>
+    </PageFrame>
   );
 }

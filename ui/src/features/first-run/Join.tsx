@@ -100,13 +100,13 @@ function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBac
 }
 
 /** Accepts an invitation as a file or as text. */
-function InvitationInput(props: { onRead(invitation: Invitation): void; onBack(): void }) {
+function InvitationInput({ onRead, onBack }: { onRead(invitation: Invitation): void; onBack(): void }) {
   const { t } = useLocale();
   const [wrong, setWrong] = useState<string | null>(null);
   const read = async (file: File) => {
     const found = await readInvitation(file);
     setWrong(found ? null : file.name);
-    if (found) props.onRead(found);
+    if (found) onRead(found);
   };
   return (
     <div data-testid="join">
@@ -120,7 +120,7 @@ function InvitationInput(props: { onRead(invitation: Invitation): void; onBack()
         accept=".json,application/json"
         onFile={read}
       />
-      <InvitationTextForm onRead={props.onRead} onBack={props.onBack} />
+      <InvitationTextForm onRead={onRead} onBack={onBack} />
     </div>
   );
 }

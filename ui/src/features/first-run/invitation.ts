@@ -1,6 +1,6 @@
 // Parses an invitation for display before joining. The core validates it independently.
 
-import { base64Of } from "../../components/FileDrop";
+import { base64Of, fromBase64 } from "../../components/FileDrop";
 
 export interface Invitation {
   /** The file, base64. */
@@ -26,7 +26,7 @@ export async function readInvitation(file: Blob): Promise<Invitation | null> {
   if (file.size > MAX_INVITATION_BYTES) return null;
   try {
     const content = await base64Of(file);
-    const bytes = Uint8Array.from(atob(content), (c) => c.charCodeAt(0));
+    const bytes = fromBase64(content);
     const parsed = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)) as InvitationFile;
     const { genesis, seats: descriptors = [] } = parsed;
     if (parsed.form !== "sealroad-invitation.1" || !genesis?.name || !genesis.validators?.length) return null;

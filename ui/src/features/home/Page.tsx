@@ -110,24 +110,20 @@ function EntryItem({ entry }: { entry: HomeEntry }) {
   );
 }
 
-function EntryColumn(props: { id: string; entries: HomeEntry[] }) {
+function EntryColumn({ id, entries }: { id: string; entries: HomeEntry[] }) {
   const { t, f } = useLocale();
   return (
-    <section
-      className={`sr-column sr-column-${props.id}`}
-      aria-label={t(`home.${props.id}`)}
-      data-testid={`home-${props.id}`}
-    >
+    <section className={`sr-column sr-column-${id}`} aria-label={t(`home.${id}`)} data-testid={`home-${id}`}>
       <h2>
-        {t(`home.${props.id}`)} <span className="sr-count">{f.number(props.entries.length)}</span>
+        {t(`home.${id}`)} <span className="sr-count">{f.number(entries.length)}</span>
       </h2>
-      {props.entries.length === 0 ? (
+      {entries.length === 0 ? (
         <p className="sr-calm">
-          <IconCheck size={16} aria-hidden="true" /> {t(`home.${props.id}-none`)}
+          <IconCheck size={16} aria-hidden="true" /> {t(`home.${id}-none`)}
         </p>
       ) : (
         <PlainList>
-          {props.entries.map((entry, n) => (
+          {entries.map((entry, n) => (
             <EntryItem key={n} entry={entry} />
           ))}
         </PlainList>
@@ -137,13 +133,13 @@ function EntryColumn(props: { id: string; entries: HomeEntry[] }) {
 }
 
 /** The next step of the sample's guided tour. */
-function TourCard(props: { entry: HomeEntry }) {
+function TourCard({ entry }: { entry: HomeEntry }) {
   const { t, f } = useLocale();
   const sentence = useEntryText();
   const session = useSession();
   const client = useQueryClient();
-  const { values } = props.entry;
-  const form = () => openTourStep(props.entry);
+  const { values } = entry;
+  const form = () => openTourStep(entry);
   const step = useCallMutation<"step-into">((next: Session) => {
     resetQueriesForParty(client, next);
     form();
@@ -156,7 +152,7 @@ function TourCard(props: { entry: HomeEntry }) {
         <Soft>
           {t("home.thread")} · {t("home.thread-step", { place: values.place, of: values.of })}
         </Soft>
-        <p>{sentence(props.entry)}</p>
+        <p>{sentence(entry)}</p>
       </div>
       <Button
         onClick={start}
@@ -164,7 +160,7 @@ function TourCard(props: { entry: HomeEntry }) {
         rightSection={<IconArrowRight size={16} />}
         data-testid="thread-go"
       >
-        {other ? t("home.thread-as", { party: f.values(props.entry).party }) : t("home.thread-go")}
+        {other ? t("home.thread-as", { party: f.values(entry).party }) : t("home.thread-go")}
       </Button>
     </aside>
   );

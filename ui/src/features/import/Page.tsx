@@ -44,15 +44,23 @@ function Templates() {
   );
 }
 
-function FilePicker(props: { as: string | null; onTypeChange(as: string | null): void; onFile(file: File): void }) {
+function FilePicker({
+  as,
+  onTypeChange,
+  onFile,
+}: {
+  as: string | null;
+  onTypeChange(as: string | null): void;
+  onFile(file: File): void;
+}) {
   const { t } = useTranslation();
   return (
     <>
       <SegmentedControl
         mb={16}
         aria-label={t("import.kind")}
-        value={props.as ?? "guess"}
-        onChange={(v) => props.onTypeChange(v === "guess" ? null : v)}
+        value={as ?? "guess"}
+        onChange={(v) => onTypeChange(v === "guess" ? null : v)}
         data={["guess", ...KINDS].map((value) => ({ value, label: t(`import.kinds.${value}`) }))}
       />
       <FileDrop
@@ -60,9 +68,9 @@ function FilePicker(props: { as: string | null; onTypeChange(as: string | null):
         title={t("import.drop")}
         button={t("import.choose")}
         accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.htm,.html,.json,.jsonld"
-        onFile={props.onFile}
+        onFile={onFile}
       >
-        <p className="sr-soft sr-drop-hint">{t(`import.hint.${props.as ?? "guess"}`)}</p>
+        <p className="sr-soft sr-drop-hint">{t(`import.hint.${as ?? "guess"}`)}</p>
       </FileDrop>
       <Templates />
     </>

@@ -16,9 +16,9 @@ const isCoveredByQuestion = (problem: RowProblem) =>
   /^import\.(number-ambiguous|date-ambiguous|mode-assumed|row-hidden)$/.test(problem.code);
 const uncoveredProblems = (problems: RowProblem[]) => problems.filter((problem) => !isCoveredByQuestion(problem));
 
-function RowCounts(props: { preview: ImportPreview; correctedRows: number }) {
+function RowCounts({ preview, correctedRows }: { preview: ImportPreview; correctedRows: number }) {
   const { t, f } = useLocale();
-  const { report, values } = props.preview;
+  const { report, values } = preview;
   const outcome: Array<[string, number]> = values
     ? (["new", "changed", "unchanged", "conflicts"] as const).map((name) => [
         name,
@@ -26,10 +26,10 @@ function RowCounts(props: { preview: ImportPreview; correctedRows: number }) {
       ])
     : [["accepted", report.accepted]];
   const parts: Array<[string, number]> = [
-    [props.preview.as === "epcis" ? "events" : "rows", report.rows],
+    [preview.as === "epcis" ? "events" : "rows", report.rows],
     ...outcome,
-    ["refused", affectedRows(uncoveredProblems(report.refused)).size - props.correctedRows],
-    ["mended", props.correctedRows],
+    ["refused", affectedRows(uncoveredProblems(report.refused)).size - correctedRows],
+    ["mended", correctedRows],
     ["doubtful", affectedRows(uncoveredProblems(report.doubtful)).size],
   ];
   return (

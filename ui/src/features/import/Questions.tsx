@@ -7,7 +7,13 @@ import type { ImportQuestion, ImportValue } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { useFormatValue } from "./useFormatValue";
 
-export function ImportQuestions(props: { questions: ImportQuestion[]; onAnswer(field: string, format: string): void }) {
+export function ImportQuestions({
+  questions,
+  onAnswer,
+}: {
+  questions: ImportQuestion[];
+  onAnswer(field: string, format: string): void;
+}) {
   const { t } = useTranslation();
   const formatValue = useFormatValue();
   const label = (format: string, value: ImportValue) => {
@@ -16,16 +22,16 @@ export function ImportQuestions(props: { questions: ImportQuestion[]; onAnswer(f
     const isInteger = value.type === "number" && !value.value.includes(".");
     return t(`import.formats.${format}`, { value: isInteger ? value.value : formatValue(value) });
   };
-  if (props.questions.length === 0) return null;
+  if (questions.length === 0) return null;
   return (
     <Section title={t("import.questions")} id="import-questions">
-      {props.questions.map(({ field, column, example, readings, chosen }) => (
+      {questions.map(({ field, column, example, readings, chosen }) => (
         <Radio.Group
           key={field}
           mb={12}
           label={field === "mode" ? t("import.question-mode") : t("import.question", { column, example })}
           value={chosen}
-          onChange={(format) => props.onAnswer(field, format)}
+          onChange={(format) => onAnswer(field, format)}
         >
           {readings.map(([format, value]) => (
             <Radio key={format} mt={4} value={format} label={label(format, value)} />

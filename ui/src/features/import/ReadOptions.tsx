@@ -19,9 +19,17 @@ const ENCODINGS: Record<string, string> = {
   "windows-1257": "baltic",
 };
 
-export function ReadOptions(props: { state: ImportState; busy: boolean; onChange(choices: ImportOptions): void }) {
+export function ReadOptions({
+  state,
+  busy,
+  onChange,
+}: {
+  state: ImportState;
+  busy: boolean;
+  onChange(choices: ImportOptions): void;
+}) {
   const { t } = useTranslation();
-  const { choices, sheets, preview, failed } = props.state;
+  const { choices, sheets, preview, failed } = state;
   const undecided = failed?.code === "import.encoding";
   const encoding = preview?.encoding ?? choices.encoding ?? (undecided ? "" : undefined);
   const row = preview?.header_row ?? choices.header_row;
@@ -32,27 +40,27 @@ export function ReadOptions(props: { state: ImportState; busy: boolean; onChange
         <NativeSelect
           label={t("import.sheet")}
           mb={16}
-          disabled={props.busy}
+          disabled={busy}
           value={choices.sheet ?? preview?.sheet}
           data={sheets.map(({ name, hidden }) => ({
             value: name,
             label: hidden ? t("import.sheet-hidden", { name }) : name,
           }))}
-          onChange={(event) => props.onChange({ sheet: event.currentTarget.value })}
+          onChange={(event) => onChange({ sheet: event.currentTarget.value })}
         />
       )}
       {encoding !== undefined && (
         <NativeSelect
           label={t("import.encoding")}
           mb={16}
-          disabled={props.busy}
+          disabled={busy}
           value={encoding}
           data={[...new Set([...Object.keys(ENCODINGS), encoding])].map((name) => ({
             value: name,
             label: name in ENCODINGS ? `${t(`import.encodings.${ENCODINGS[name]}`)} (${name})` : name,
             disabled: name === "",
           }))}
-          onChange={(event) => props.onChange({ ...choices, encoding: event.currentTarget.value })}
+          onChange={(event) => onChange({ ...choices, encoding: event.currentTarget.value })}
         />
       )}
       {row !== undefined && (
@@ -63,13 +71,12 @@ export function ReadOptions(props: { state: ImportState; busy: boolean; onChange
           inputMode="numeric"
           maxLength={7}
           mb={16}
-          disabled={props.busy}
+          disabled={busy}
           defaultValue={row}
           onKeyDown={(event) => event.key === "Enter" && event.currentTarget.blur()}
           onBlur={(event) => {
             const chosen = Number(event.currentTarget.value.replace(/\D/g, "")) || undefined;
-            if (chosen !== row)
-              props.onChange({ ...choices, sheet: preview?.sheet ?? choices.sheet, header_row: chosen });
+            if (chosen !== row) onChange({ ...choices, sheet: preview?.sheet ?? choices.sheet, header_row: chosen });
           }}
         />
       )}

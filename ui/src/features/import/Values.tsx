@@ -17,7 +17,14 @@ function OmittedCount(props: { count: number }) {
   return <SoftParagraph>{t("import.and-more", { count: props.count, total: f.number(props.count) })}</SoftParagraph>;
 }
 
-function ValuesGrid(props: {
+function ValuesGrid({
+  title,
+  id,
+  actions,
+  heads,
+  children,
+  hiddenRows,
+}: {
   title: string;
   id: string;
   heads: string[];
@@ -26,37 +33,37 @@ function ValuesGrid(props: {
   children: ReactNode;
 }) {
   return (
-    <Section title={props.title} id={props.id} actions={props.actions}>
+    <Section title={title} id={id} actions={actions}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
-      <div className="sr-grid-box" tabIndex={0} role="group" aria-label={props.title}>
+      <div className="sr-grid-box" tabIndex={0} role="group" aria-label={title}>
         <table className="sr-grid sr-grid-values">
-          <TableHead columns={props.heads} />
-          <tbody>{props.children}</tbody>
+          <TableHead columns={heads} />
+          <tbody>{children}</tbody>
         </table>
       </div>
-      <OmittedCount count={props.hiddenRows} />
+      <OmittedCount count={hiddenRows} />
     </Section>
   );
 }
 
-export function Conflicts(props: { values: ImportValues; onChoose(choices: ImportOptions): void }) {
+export function Conflicts({ values, onChoose }: { values: ImportValues; onChoose(choices: ImportOptions): void }) {
   const { t } = useLocale();
   const formatValue = useFormatValue();
-  const rows = props.values.rows.filter((row) => row.changes.some((change) => change.conflict));
+  const rows = values.rows.filter((row) => row.changes.some((change) => change.conflict));
   const all = rows.flatMap((row) => row.changes.filter((one) => one.conflict).map((change) => ({ row, change })));
   if (all.length === 0) return null;
   const choose = (chosen: ImportChange, applied: boolean) => {
     const overwritten = all.filter(({ change }) => (change === chosen ? applied : change.applied));
-    props.onChoose({ overwrite_all: false, overwrite: overwritten.map(({ row, change }) => [row.row, change.field]) });
+    onChoose({ overwrite_all: false, overwrite: overwritten.map(({ row, change }) => [row.row, change.field]) });
   };
   return (
     <ValuesGrid
       title={t("import.conflicts-title")}
       id="import-conflicts"
       heads={["id", "field", "stored", "file"].map((name) => t(`import.head.${name}`))}
-      hiddenRows={props.values.conflicts - rows.length}
+      hiddenRows={values.conflicts - rows.length}
       actions={
-        <Button size="xs" variant="default" onClick={() => props.onChoose({ overwrite_all: true })}>
+        <Button size="xs" variant="default" onClick={() => onChoose({ overwrite_all: true })}>
           {t("import.overwrite-all")}
         </Button>
       }
@@ -82,7 +89,7 @@ export function Conflicts(props: { values: ImportValues; onChoose(choices: Impor
   );
 }
 
-function ChangedRows(props: { rows: ImportRow[]; count: number }) {
+function ChangedRows({ count, rows }: { rows: ImportRow[]; count: number }) {
   const { t, f } = useLocale();
   const formatValue = useFormatValue();
   const line = (change: ImportChange) =>
@@ -95,9 +102,9 @@ function ChangedRows(props: { rows: ImportRow[]; count: number }) {
       title={t("import.changed-title")}
       id="import-changed"
       heads={["row", "id", "changes"].map((name) => t(`import.head.${name}`))}
-      hiddenRows={props.count - props.rows.length}
+      hiddenRows={count - rows.length}
     >
-      {props.rows.map((row) => (
+      {rows.map((row) => (
         <tr key={row.row}>
           <td>{f.number(row.row)}</td>
           <td>{row.id}</td>
@@ -131,15 +138,15 @@ function NewRows(props: { rows: ImportRow[]; count: number; fields: ImportPrevie
   );
 }
 
-function NewPartners(props: { partners: NonNullable<ImportValues["partners"]> }) {
+function NewPartners({ partners }: { partners: NonNullable<ImportValues["partners"]> }) {
   const { t } = useLocale();
   const formatValue = useFormatValue();
-  const shown = props.partners.slice(0, MAX_PARTNERS_SHOWN);
+  const shown = partners.slice(0, MAX_PARTNERS_SHOWN);
   const names = shown.map(([name, country]) => formatValue({ type: "firm", value: { subject: "", name, country } }));
   return (
     <Section title={t("import.partners-title")} id="import-partners">
       <Paragraph>{names.join(" · ")}</Paragraph>
-      <OmittedCount count={props.partners.length - shown.length} />
+      <OmittedCount count={partners.length - shown.length} />
     </Section>
   );
 }

@@ -10,6 +10,7 @@ import {
   ButtonRow,
   Facts,
   Link,
+  PageFrame,
   PageHead,
   PlainList,
   SecondaryButton,
@@ -148,13 +149,13 @@ function ExpiryWarnings(props: { keys: KeyLine[] }) {
   );
 }
 
-function PendingKeyRecords(props: { page: KeysReply }) {
+function PendingKeyRecords({ page }: { page: KeysReply }) {
   const { t } = useLocale();
-  if (props.page.pending.length === 0) return null;
+  if (page.pending.length === 0) return null;
   return (
     <Section title={t("keyring.pending")} id="keys-pending">
       <PlainList>
-        {props.page.pending.map((one) => (
+        {page.pending.map((one) => (
           <li key={one.record}>
             <Link href={recordUrl(one.record)}>{t(`kinds.${one.kind}`, one.kind)}</Link> <StateChip state="signed" />
           </li>
@@ -174,7 +175,7 @@ function KeysOverview() {
   const page = keys.data;
   const isRoot = page?.ours?.standing === "root" && !session.locked;
   return (
-    <div className="sr-page sr-page-narrow" data-testid="keys-page">
+    <PageFrame layout="narrow" data-testid="keys-page">
       <PageHead title={t("keyring.title")} subtitle={f.local(session.party_view?.profile.name)} />
       <QueryStatus query={keys} />
       {page && (
@@ -205,13 +206,13 @@ function KeysOverview() {
           </Section>
         </>
       )}
-    </div>
+    </PageFrame>
   );
 }
 
-export function KeysPage(props: { tab: string }) {
+export function KeysPage({ tab }: { tab: string }) {
   const { query } = useRoute();
-  if (props.tab === "recover") return <RecoverPage />;
-  if (props.tab === "renew") return <RenewPage publicKey={query.get("key") ?? ""} />;
+  if (tab === "recover") return <RecoverPage />;
+  if (tab === "renew") return <RenewPage publicKey={query.get("key") ?? ""} />;
   return <KeysOverview />;
 }

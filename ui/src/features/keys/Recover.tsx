@@ -8,7 +8,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, FormFoot, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
+import { Banner, FormFoot, PageFrame, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
 import { assemble } from "../../shared/form/assemble";
@@ -94,10 +94,10 @@ function NewPassphrase(props: { recovery: Recovery }) {
   );
 }
 
-function RecoverForm(props: { recovery: Recovery }) {
+function RecoverForm({ recovery }: { recovery: Recovery }) {
   const { t } = useTranslation();
   const { locked } = useSession();
-  const { formInput, submitted, mutation, problems, change, submit } = props.recovery;
+  const { formInput, submitted, mutation, problems, change, submit } = recovery;
   const noReason = submitted && !formInput.reason.trim() && t("errors.required");
   return (
     <SubmitForm onSubmit={submit} className="sr-recover">
@@ -124,7 +124,7 @@ function RecoverForm(props: { recovery: Recovery }) {
         me=""
         set={(since) => change({ since })}
       />
-      {locked && <NewPassphrase recovery={props.recovery} />}
+      {locked && <NewPassphrase recovery={recovery} />}
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="recover-review">
           {t("forms.review")}
@@ -142,7 +142,7 @@ export function RecoverPage() {
   const { mutation } = recovery;
   if (mutation.data) {
     return (
-      <div className="sr-page sr-page-narrow">
+      <PageFrame layout="narrow">
         <ReviewScreen
           review={mutation.data}
           names={{}}
@@ -151,17 +151,17 @@ export function RecoverPage() {
           after={["keys"]}
           onBack={() => mutation.reset()}
         />
-      </div>
+      </PageFrame>
     );
   }
   return (
-    <div className="sr-page sr-page-narrow" data-testid="recover">
+    <PageFrame layout="narrow" data-testid="recover">
       <PageHead title={t("keyring.recover")} subtitle={t("keyring.recover-lead")} />
       {mutation.isError && isFormLevelError(mutation.error) && <ErrorBanner error={mutation.error} />}
       <Banner tone="signed" title={t("keyring.recover-first")} id="recover-says">
         {t(session.locked ? "keyring.recover-locked" : "keyring.recover-open")}
       </Banner>
       <RecoverForm recovery={recovery} />
-    </div>
+    </PageFrame>
   );
 }

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { KeyLine } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { FormFoot, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
+import { FormFoot, PageFrame, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
@@ -71,10 +71,10 @@ export function RenewPage(props: { publicKey: string }) {
   const keys = useCall({ call: "keys" });
   const found = keys.data?.keys.find((key) => key.key === props.publicKey && key.holder !== null);
   return (
-    <div className="sr-page sr-page-narrow">
+    <PageFrame layout="narrow">
       <QueryStatus query={keys} />
       {found && <RenewForm line={found} />}
       {keys.data && !found && <p>{t("keyring.none")}</p>}
-    </div>
+    </PageFrame>
   );
 }

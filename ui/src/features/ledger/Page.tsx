@@ -50,7 +50,7 @@ function useBlockColumns(): Column<BlockRow>[] {
   ];
 }
 
-function BlockTable(props: { selected: number | null; onSelect(height: number): void }) {
+function BlockTable({ selected, onSelect }: { selected: number | null; onSelect(height: number): void }) {
   const { t } = useLocale();
   const columns = useBlockColumns();
   const [below, setBelow] = useState<number | null>(null);
@@ -69,9 +69,9 @@ function BlockTable(props: { selected: number | null; onSelect(height: number): 
         count={rows.length}
         rowAt={(n) => rows[n]}
         keyOf={(b) => String(b.height)}
-        selected={props.selected === null ? null : String(props.selected)}
-        onSelect={(b) => props.onSelect(b.height)}
-        onOpen={(b) => props.onSelect(b.height)}
+        selected={selected === null ? null : String(selected)}
+        onSelect={(b) => onSelect(b.height)}
+        onOpen={(b) => onSelect(b.height)}
       />
       <div className="sr-line sr-older">
         {below !== null && (

@@ -4,7 +4,16 @@ import { IconCheck, IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ProofStep, RecordDetail, Row, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, Link, PageHead, Section, SoftParagraph, StateRow, UnfoldButton } from "../../components/Blocks";
+import {
+  Facts,
+  Link,
+  PageFrame,
+  PageHead,
+  Section,
+  SoftParagraph,
+  StateRow,
+  UnfoldButton,
+} from "../../components/Blocks";
 import { ExportMenu } from "../../shared/Actions";
 import { QueryStatus } from "../../shared/CallStatus";
 import { DocumentList } from "../../shared/Documents";
@@ -93,10 +102,10 @@ function RecordDocuments(props: { record: RecordDetail }) {
   );
 }
 
-function RecordContent(props: { record: RecordDetail }) {
+function RecordContent({ record }: { record: RecordDetail }) {
   const { t, f } = useLocale();
   const [raw, setRaw] = useState(false);
-  const { entry, subjects, proof, text } = props.record;
+  const { entry, subjects, proof, text } = record;
   const names = Object.fromEntries(subjects.map((row) => [row.subject, row]));
   const isOwn = useSession().party === entry.party;
   return (
@@ -116,7 +125,7 @@ function RecordContent(props: { record: RecordDetail }) {
         <RecordBody payload={entry.payload} names={names} />
         <PrivateFields entry={entry} names={names} />
       </Section>
-      <RecordDocuments record={props.record} />
+      <RecordDocuments record={record} />
       <RecordEffectsSection entry={entry} />
       <Section title={t("proof.title")} id="proof">
         {proof.length === 0 && <SoftParagraph>{t("proof.none")}</SoftParagraph>}
@@ -141,9 +150,9 @@ function RecordContent(props: { record: RecordDetail }) {
 export function RecordPage(props: { id: string }) {
   const record = useCall({ call: "record", id: props.id });
   return (
-    <div className="sr-page sr-page-narrow" data-testid="record-page">
+    <PageFrame layout="narrow" data-testid="record-page">
       <QueryStatus query={record} />
       {record.data && <RecordContent record={record.data} />}
-    </div>
+    </PageFrame>
   );
 }

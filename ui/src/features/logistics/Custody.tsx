@@ -3,11 +3,10 @@
 
 import { IconChevronRight } from "@tabler/icons-react";
 import type { PartyRef, ShipmentView } from "../../api/generated";
-import { Link } from "../../components/Blocks";
 import { Seal } from "../../components/Chip";
+import { ProofLink } from "../../shared/controls";
 import { idOf, nameOf, useLocale } from "../../shared/format";
 import type { SubjectNames } from "../../shared/RecordBody";
-import { recordUrl } from "../../shared/route";
 import { SourceCount } from "../../shared/State";
 
 export function CustodyChain({ view, names }: { view: ShipmentView; names: SubjectNames }) {
@@ -38,7 +37,7 @@ export function CustodyChain({ view, names }: { view: ShipmentView; names: Subje
               {link.remark && ` · ${link.remark}`}
             </span>
             {link.from && <SourceCount count={link.single_sourced ? 1 : 2} />}
-            <Link href={recordUrl(link.record)}>{t("records.see-proof")}</Link>
+            <ProofLink record={link.record} />
           </span>
         </li>
       ))}

@@ -13,12 +13,13 @@ import {
   StateRow,
 } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
+import { ProofLink } from "../../shared/controls";
 import { idOf, joinParts, useLocale } from "../../shared/format";
 import { useZone } from "../../shared/LocalTime";
 import { bodyOf } from "../../shared/payload";
 import { RecallBanners } from "../../shared/Recalls";
 import { PartyLink, type SubjectNames } from "../../shared/RecordBody";
-import { recordUrl, routeUrl } from "../../shared/route";
+import { routeUrl } from "../../shared/route";
 import { RowStates, StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { shipmentField } from "../../shared/shipmentFields";
@@ -38,8 +39,7 @@ function ExceptionBanner({ exception, place }: { exception: ExceptionView; place
     <Banner tone="late" id="exception-banner" title={t(`values.code.${exception.code}`)}>
       {exception.note}
       <div>
-        {joinParts(marks, place && f.town(place), f.when(exception.at, zone))}{" "}
-        <Link href={recordUrl(exception.record)}>{t("records.see-proof")}</Link>
+        {joinParts(marks, place && f.town(place), f.when(exception.at, zone))} <ProofLink record={exception.record} />
       </div>
     </Banner>
   );
@@ -73,7 +73,7 @@ function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
       {props.exceptions.map((one) => (
         <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
           {t("shipments.unresolved", { what: t(`values.code.${one.code}`) })} · {f.when(one.at)}{" "}
-          <Link href={recordUrl(one.record)}>{t("records.see-proof")}</Link>
+          <ProofLink record={one.record} />
         </p>
       ))}
     </>

@@ -67,12 +67,12 @@ function ContentGroupView(props: { group: ContentGroup; names: SubjectNames }) {
   );
 }
 
-export function PackageList(props: { packages: Package[]; names: SubjectNames }) {
+export function PackageList({ packages, names }: { packages: Package[]; names: SubjectNames }) {
   const { t, f } = useLocale();
-  if (!props.packages.length) return <SoftParagraph>{t("shipments.no-packages")}</SoftParagraph>;
+  if (!packages.length) return <SoftParagraph>{t("shipments.no-packages")}</SoftParagraph>;
   return (
     <PlainList data-testid="package-list">
-      {props.packages.map((one) => (
+      {packages.map((one) => (
         <li key={one.mark} className="sr-package">
           <div>
             <strong className="sr-num">{one.mark}</strong>
@@ -82,8 +82,8 @@ export function PackageList(props: { packages: Package[]; names: SubjectNames })
             </div>
           </div>
           <div>
-            {groupContents(one.contents, (subject) => nameOf(subject, props.names, f.language)).map((group) => (
-              <ContentGroupView key={group.name} group={group} names={props.names} />
+            {groupContents(one.contents, (subject) => nameOf(subject, names, f.language)).map((group) => (
+              <ContentGroupView key={group.name} group={group} names={names} />
             ))}
           </div>
         </li>

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { PageHead } from "../../components/Blocks";
+import { PageFrame, PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
@@ -31,7 +31,7 @@ const PLAN_KIND = "logistics.shipment-planned";
 export function ShipmentsPage() {
   const { t } = useTranslation();
   return (
-    <div className="sr-page sr-page-list">
+    <PageFrame layout="list">
       <PageHead title={t("shipments.title")}>
         <WhenUnlocked>
           <ImportButton label={t("shipments.import")} />
@@ -53,6 +53,6 @@ export function ShipmentsPage() {
         }
         Detail={ShipmentDetail}
       />
-    </div>
+    </PageFrame>
   );
 }

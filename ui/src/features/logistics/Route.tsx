@@ -87,11 +87,11 @@ export function RouteStrip(props: { view: ShipmentView }) {
   );
 }
 
-export function RouteMap(props: { view: ShipmentView }) {
+export function RouteMap({ view }: { view: ShipmentView }) {
   const { t, f } = useLocale();
-  const locate = useLocate(shipmentStops(props.view).map((stop) => stop.place));
+  const locate = useLocate(shipmentStops(view).map((stop) => stop.place));
   const { points, lines } = useMemo(() => {
-    const stops = shipmentStops(props.view);
+    const stops = shipmentStops(view);
     const farthestIndex = lastReachedIndex(stops);
     const mapPoints = stops.flatMap((stop, n): Array<MapPoint & { n: number }> => {
       const at = pointOf(locate(stop.place));
@@ -102,7 +102,7 @@ export function RouteMap(props: { view: ShipmentView }) {
       .slice(1)
       .map((to, n): MapLine => ({ from: mapPoints[n] as MapPoint, to, done: to.n <= farthestIndex }));
     return { points: mapPoints, lines: segments };
-  }, [props.view, f, locate]);
+  }, [view, f, locate]);
   if (points.length < 2) return <SoftParagraph>{t("shipments.no-map")}</SoftParagraph>;
   return (
     <WorldMap

@@ -14,16 +14,21 @@ async function hashFile(file: File): Promise<string> {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-function HashFileButton(props: { label: string; id: string; onHash(hash: string, name: string): void }) {
-  const hashChosenFile = async (file: File | null) => file && props.onHash(await hashFile(file), file.name);
+function HashFileButton({
+  onHash,
+  label,
+  id,
+}: {
+  label: string;
+  id: string;
+  onHash(hash: string, name: string): void;
+}) {
+  const hashChosenFile = async (file: File | null) => file && onHash(await hashFile(file), file.name);
   return (
-    <FileButton
-      onChange={hashChosenFile}
-      inputProps={{ "aria-label": props.label, "data-testid": `${props.id}-file` } as object}
-    >
+    <FileButton onChange={hashChosenFile} inputProps={{ "aria-label": label, "data-testid": `${id}-file` } as object}>
       {(button) => (
         <Button {...button} size="xs" variant="default" leftSection={<IconFileText size={14} />}>
-          {props.label}
+          {label}
         </Button>
       )}
     </FileButton>

@@ -55,14 +55,22 @@ function ClaimEvidence({ claim, view, names }: { claim: Claim; view: ClaimView; 
   );
 }
 
-export function ClaimList(props: { claims: Claim[]; assessments: ClaimView[]; names: SubjectNames }) {
+export function ClaimList({
+  claims,
+  assessments,
+  names,
+}: {
+  claims: Claim[];
+  assessments: ClaimView[];
+  names: SubjectNames;
+}) {
   const { t, f } = useLocale();
-  if (!props.claims.length) return null;
+  if (!claims.length) return null;
   return (
     <Section title={t("fields.claims")} id="claims">
       <PlainList>
-        {props.claims.map((claim, n) => {
-          const view = props.assessments[n];
+        {claims.map((claim, n) => {
+          const view = assessments[n];
           if (!view) return null;
           const [tone, icon] = CLAIM_STYLES[view.standing];
           return (
@@ -73,7 +81,7 @@ export function ClaimList(props: { claims: Claim[]; assessments: ClaimView[]; na
               <div>
                 <Soft>{t(`values.about.${claim.about}`) + t("market.colon")}</Soft>{" "}
                 <strong>{f.local(claim.text)}</strong>
-                <ClaimEvidence claim={claim} view={view} names={props.names} />
+                <ClaimEvidence claim={claim} view={view} names={names} />
               </div>
             </li>
           );

@@ -1,7 +1,7 @@
 // The detail view of a listing: product data, claims with their status, and reviews.
 
 import type { ListingView, Material, Operator } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useSubject } from "../../api/hooks";
 import {
   DetailPage,
   DetailTop,
@@ -29,7 +29,7 @@ import { AverageRating } from "./Stars";
 
 /** Shows the recalls, which are stored on the product rather than the listing. */
 function ProductRecalls(props: { product: string }) {
-  const product = useCall({ call: "open", subject: props.product });
+  const product = useSubject(props.product);
   const view = product.data?.view;
   if (view?.type !== "product") return null;
   return <RecallBanners own={view.recalls} inherited={[]} names={product.data?.names ?? {}} />;

@@ -5,7 +5,7 @@ import { useSessionStorage } from "@mantine/hooks";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { OfferFilter } from "../../api/generated";
-import { PageHead } from "../../components/Blocks";
+import { PageFrame, PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
@@ -80,7 +80,7 @@ export function MarketPage(props: { tab: string }) {
   const { t } = useTranslation();
   const tab = TABS.find((name) => name === props.tab) ?? "listings";
   return (
-    <div className="sr-page sr-page-list">
+    <PageFrame layout="list">
       <PageHead title={t("nav.market")}>
         <WhenUnlocked>
           <Button size="sm" onClick={() => openForm(CREATE_KINDS[tab])} data-testid="new">
@@ -90,6 +90,6 @@ export function MarketPage(props: { tab: string }) {
       </PageHead>
       <PageTabs tabs={TABS} tab={tab} labelPrefix="tables" open={(next) => navigate(["market", next])} />
       <MarketList key={tab} tab={tab} />
-    </div>
+    </PageFrame>
   );
 }

@@ -7,6 +7,7 @@ import { asUserError, errorMessage } from "../../api/errors";
 import type { JsonValue, Picture, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
+import { Fieldset } from "../../components/Blocks";
 import { base64Of } from "../../components/FileDrop";
 import { RemoveButton } from "../../shared/controls";
 import { assemble } from "../../shared/form/assemble";
@@ -77,8 +78,7 @@ function PicturesInput(props: CustomFieldProps) {
     }
   };
   return (
-    <fieldset className="sr-list-field" data-testid={`field-${props.path}`}>
-      <legend>{props.label}</legend>
+    <Fieldset path={props.path} legend={props.label}>
       {pictures.map((picture, n) => (
         <PictureEntry
           key={picture.hash}
@@ -108,7 +108,7 @@ function PicturesInput(props: CustomFieldProps) {
           )}
         </FileButton>
       )}
-    </fieldset>
+    </Fieldset>
   );
 }
 

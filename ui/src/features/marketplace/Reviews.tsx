@@ -59,16 +59,16 @@ interface ReviewsProps {
   names: SubjectNames;
 }
 
-export function Reviews(props: ReviewsProps) {
+export function Reviews({ reviews, names, canReply }: ReviewsProps) {
   const { t } = useLocale();
   return (
     <Section title={t("market.reviews")} id="reviews">
-      {props.reviews.length === 0 && <SoftParagraph>{t("market.no-reviews")}</SoftParagraph>}
+      {reviews.length === 0 && <SoftParagraph>{t("market.no-reviews")}</SoftParagraph>}
       <PlainList>
-        {props.reviews.map((review) => (
+        {reviews.map((review) => (
           <li key={review.subject}>
-            <ReviewCard review={review} names={props.names} />
-            {props.canReply && !review.reply && (
+            <ReviewCard review={review} names={names} />
+            {canReply && !review.reply && (
               <Button
                 data-testid="reply"
                 size="compact-sm"

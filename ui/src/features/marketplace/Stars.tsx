@@ -39,11 +39,11 @@ export const starsField: CustomField = {
 };
 
 /** The average rating with the number of reviews. */
-export function AverageRating(props: { histogram: number[] }) {
+export function AverageRating({ histogram }: { histogram: number[] }) {
   const { t, f } = useLocale();
-  const count = props.histogram.reduce((sum, one) => sum + one, 0);
+  const count = histogram.reduce((sum, one) => sum + one, 0);
   if (!count) return null;
-  const totalStars = props.histogram.reduce((sum, one, n) => sum + one * (n + 1), 0);
+  const totalStars = histogram.reduce((sum, one, n) => sum + one * (n + 1), 0);
   // Not rounded up: 3.96 is not 4.
   const average = Math.floor((totalStars * 10) / count) / 10;
   return (

@@ -24,6 +24,7 @@ import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { useDurationFormat } from "./duration";
 import { useExchangeMutation } from "./exchangeHelpers";
+import { NetworkTable } from "./NetworkTable";
 
 /** Our contact card, as text to copy and as a QR code. */
 function OwnContactCard({ page, card }: { page: DirectExchangeOverview; card: string }) {
@@ -227,20 +228,18 @@ function ContactRow({ contact }: { contact: ContactLine }) {
   );
 }
 
-function ContactTable(props: { contacts: ContactLine[] }) {
+function ContactTable({ contacts }: { contacts: ContactLine[] }) {
   const { t } = useLocale();
-  if (!props.contacts.length) return <SoftParagraph>{t("desks.none")}</SoftParagraph>;
+  if (!contacts.length) return <SoftParagraph>{t("desks.none")}</SoftParagraph>;
   return (
-    <div className="sr-net-scroll">
-      <table className="sr-net-table">
-        <TableHead columns={[t("network.member"), t("network.last-contact"), t("network.stands"), null]} />
-        <tbody>
-          {props.contacts.map((contact) => (
-            <ContactRow key={contact.node} contact={contact} />
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <NetworkTable>
+      <TableHead columns={[t("network.member"), t("network.last-contact"), t("network.stands"), null]} />
+      <tbody>
+        {contacts.map((contact) => (
+          <ContactRow key={contact.node} contact={contact} />
+        ))}
+      </tbody>
+    </NetworkTable>
   );
 }
 

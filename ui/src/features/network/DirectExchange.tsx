@@ -4,7 +4,7 @@ import { useEffect, useRef } from "react";
 import { useTranslation } from "react-i18next";
 import type { DirectExchangeOverview } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Hint, PageHead, Section, SoftParagraph } from "../../components/Blocks";
+import { Hint, PageFrame, PageHead, Section, SoftParagraph } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { DocumentList } from "../../shared/Documents";
 import { routeUrl } from "../../shared/route";
@@ -76,13 +76,13 @@ export function DirectExchangeScreen(props: { section: string | null }) {
   const page = useCall({ call: "desks" }, { pollMs: POLL_INTERVAL_MS });
   const containerRef = useScrollToSection(props.section, page.data !== undefined);
   return (
-    <div className="sr-page sr-page-wide" data-testid="desks-page">
+    <PageFrame layout="wide" data-testid="desks-page">
       <a className="sr-link sr-exchange-up" href={routeUrl(["network"])} data-testid="desks-up">
         {t("network.title")}
       </a>
       <PageHead title={t("desks.title")} subtitle={t("desks.lead")} />
       <QueryStatus query={page} />
       <div ref={containerRef}>{page.data && <ExchangeSections page={page.data} />}</div>
-    </div>
+    </PageFrame>
   );
 }

@@ -1,17 +1,18 @@
 // Dialog that creates an invitation for a new member, as a file and as a QR code.
 
-import { Button, Modal } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { useEffect, useMemo, useState } from "react";
 import { useCallMutation } from "../../api/hooks";
-import { ButtonRow, DIALOG_HEADER_ATTRIBUTES, Hint, Paragraph, Soft, SoftParagraph } from "../../components/Blocks";
-import { saveFile } from "../../components/FileDrop";
+import { ButtonRow, Hint, Paragraph, Soft, SoftParagraph } from "../../components/Blocks";
+import { fromBase64, saveFile } from "../../components/FileDrop";
 import { QrCode } from "../../components/QrCode";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { Dialog } from "../../shared/controls";
 import { useLocale } from "../../shared/format";
 
 /** The QR code's content: the invitation minified and without its checkpoint, which would not fit. */
 function toQrText(content: string): string {
-  const bytes = Uint8Array.from(atob(content), (c) => c.charCodeAt(0));
+  const bytes = fromBase64(content);
   const text = new TextDecoder().decode(bytes);
   try {
     const { checkpoint: _, ...invitation } = JSON.parse(text) as Record<string, unknown>;
@@ -38,14 +39,7 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose(): void
     setSaved(file.name);
   };
   return (
-    <Modal
-      opened={open}
-      onClose={onClose}
-      title={t("network.invite")}
-      size="lg"
-      closeButtonProps={{ "aria-label": t("common.close") }}
-      attributes={DIALOG_HEADER_ATTRIBUTES}
-    >
+    <Dialog opened={open} onClose={onClose} title={t("network.invite")} size="lg">
       <div className="sr-stack sr-net-invite" data-testid="invite">
         <Paragraph>{t("network.invite-why")}</Paragraph>
         <ErrorBanner error={mutation.error} />
@@ -66,6 +60,6 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose(): void
         )}
         <SoftParagraph>{t("network.invite-next")}</SoftParagraph>
       </div>
-    </Modal>
+    </Dialog>
   );
 }

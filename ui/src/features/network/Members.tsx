@@ -8,6 +8,7 @@ import { shortId, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
+import { NetworkTable } from "./NetworkTable";
 import { usePartyName } from "./names";
 
 function MemberVotes(props: { member: MemberLine }) {
@@ -107,27 +108,25 @@ export function MembersSection({ page }: { page: NetworkPage }) {
     >
       <Hint>{t("network.members-why")}</Hint>
       {members.length > 0 && (
-        <div className="sr-net-scroll">
-          <table className="sr-net-table">
-            <thead>
-              <tr>
-                <th scope="col">{t("network.member")}</th>
-                <th scope="col">{t("network.stands")}</th>
-                <th scope="col">{t("network.votes")}</th>
-                {showActions && (
-                  <th scope="col">
-                    <span className="sr-visually-hidden">{t("network.steps")}</span>
-                  </th>
-                )}
-              </tr>
-            </thead>
-            <tbody>
-              {members.map((member) => (
-                <MemberRow key={member.party} member={member} page={page} showActions={showActions} />
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <NetworkTable>
+          <thead>
+            <tr>
+              <th scope="col">{t("network.member")}</th>
+              <th scope="col">{t("network.stands")}</th>
+              <th scope="col">{t("network.votes")}</th>
+              {showActions && (
+                <th scope="col">
+                  <span className="sr-visually-hidden">{t("network.steps")}</span>
+                </th>
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {members.map((member) => (
+              <MemberRow key={member.party} member={member} page={page} showActions={showActions} />
+            ))}
+          </tbody>
+        </NetworkTable>
       )}
     </Section>
   );

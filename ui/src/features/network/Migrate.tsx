@@ -6,11 +6,22 @@ import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { MigrationLine, MigrationPreview, MigrationResult } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Banner, Empty, FormFoot, PageHead, PlainList, Section, Subline, SubmitForm } from "../../components/Blocks";
+import {
+  Banner,
+  Empty,
+  FormFoot,
+  PageFrame,
+  PageHead,
+  PlainList,
+  Section,
+  Subline,
+  SubmitForm,
+} from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { routeUrl } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
+import { NetworkTable } from "./NetworkTable";
 
 interface MigrationRowProps {
   line: MigrationLine;
@@ -67,39 +78,37 @@ function GoodsSelection({
   if (!page.lines.length) return <Empty>{t("bring.nothing")}</Empty>;
   return (
     <Section title={t("bring.goods", { name: page.network })} id="bring-goods">
-      <div className="sr-net-scroll">
-        <table className="sr-net-table">
-          <thead>
-            <tr>
-              <th scope="col" className="sr-migrate-box">
-                <Checkbox
-                  checked={ready.length > 0 && chosen.length === ready.length}
-                  indeterminate={chosen.length > 0 && chosen.length < ready.length}
-                  disabled={!ready.length}
-                  aria-label={t("bring.all")}
-                  onChange={(e) => choose(ready, e.currentTarget.checked)}
-                />
-              </th>
-              <th scope="col">{t("bring.number")}</th>
-              <th scope="col">{t("bring.what")}</th>
-              <th scope="col" className="sr-right">
-                {t("bring.amount")}
-              </th>
-              <th scope="col">{t("bring.stands")}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {page.lines.map((line) => (
-              <MigrationRow
-                key={line.row.subject}
-                line={line}
-                chosen={!excluded.has(line.row.subject)}
-                choose={(include) => choose([line.row.subject], include)}
+      <NetworkTable>
+        <thead>
+          <tr>
+            <th scope="col" className="sr-migrate-box">
+              <Checkbox
+                checked={ready.length > 0 && chosen.length === ready.length}
+                indeterminate={chosen.length > 0 && chosen.length < ready.length}
+                disabled={!ready.length}
+                aria-label={t("bring.all")}
+                onChange={(e) => choose(ready, e.currentTarget.checked)}
               />
-            ))}
-          </tbody>
-        </table>
-      </div>
+            </th>
+            <th scope="col">{t("bring.number")}</th>
+            <th scope="col">{t("bring.what")}</th>
+            <th scope="col" className="sr-right">
+              {t("bring.amount")}
+            </th>
+            <th scope="col">{t("bring.stands")}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {page.lines.map((line) => (
+            <MigrationRow
+              key={line.row.subject}
+              line={line}
+              chosen={!excluded.has(line.row.subject)}
+              choose={(include) => choose([line.row.subject], include)}
+            />
+          ))}
+        </tbody>
+      </NetworkTable>
       <FormFoot>
         <Button loading={busy} disabled={!chosen.length} onClick={() => onMigrate(chosen)} data-testid="bring-do">
           {t("bring.do", { count: chosen.length })}
@@ -185,7 +194,7 @@ function MigrationSteps() {
 export function MigratePage() {
   const { t } = useLocale();
   return (
-    <div className="sr-page sr-page-wide" data-testid="bring-page">
+    <PageFrame layout="wide" data-testid="bring-page">
       <a className="sr-link sr-exchange-up" href={routeUrl(["network"])}>
         {t("network.title")}
       </a>
@@ -194,6 +203,6 @@ export function MigratePage() {
       <WhenUnlocked>
         <MigrationSteps />
       </WhenUnlocked>
-    </div>
+    </PageFrame>
   );
 }

@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconArrowsExchange, IconMailForward } from "@tabler/icons-react";
 import type { NetworkPage as NetworkReply } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Banner, Facts, Link, PageHead } from "../../components/Blocks";
+import { Banner, Facts, Link, PageFrame, PageHead } from "../../components/Blocks";
 import { useShortcuts } from "../../components/shortcuts";
 import { QueryStatus } from "../../shared/CallStatus";
 import { openForm } from "../../shared/form/open";
@@ -212,10 +212,10 @@ export function NetworkPage() {
   const page = useCall({ call: "network" }, { pollMs: POLL_INTERVAL_MS });
   const inviting = query.get("invite") !== null;
   return (
-    <div className="sr-page sr-page-wide" data-testid="network-page">
+    <PageFrame layout="wide" data-testid="network-page">
       <QueryStatus query={page} />
       {page.data && <NetworkContent page={page.data} onInvite={() => navigate(["network"], { invite: "1" })} />}
       <InviteDialog open={inviting} onClose={() => replaceRoute(["network"])} />
-    </div>
+    </PageFrame>
   );
 }

@@ -5,6 +5,7 @@ import { Hint, PlainList, Section, Soft, SoftParagraph, Subline, TableHead } fro
 import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { useDurationFormat } from "./duration";
+import { NetworkTable } from "./NetworkTable";
 
 function PeerRow({ peer }: { peer: PeerLine }) {
   const { t } = useLocale();
@@ -57,16 +58,14 @@ export function PeersSection({ page }: { page: NetworkPage }) {
         {page.listen && <Hint>{t("network.listens", { address: page.listen })}</Hint>}
         {page.peers.length === 0 && <SoftParagraph>{t("network.no-peers")}</SoftParagraph>}
         {page.peers.length > 0 && (
-          <div className="sr-net-scroll">
-            <table className="sr-net-table">
-              <TableHead columns={[t("network.peer"), t("network.last-contact"), t("network.stands")]} />
-              <tbody>
-                {page.peers.map((peer) => (
-                  <PeerRow key={peer.key} peer={peer} />
-                ))}
-              </tbody>
-            </table>
-          </div>
+          <NetworkTable>
+            <TableHead columns={[t("network.peer"), t("network.last-contact"), t("network.stands")]} />
+            <tbody>
+              {page.peers.map((peer) => (
+                <PeerRow key={peer.key} peer={peer} />
+              ))}
+            </tbody>
+          </NetworkTable>
         )}
       </Section>
       <Section title={t("network.refused")} id="refused">

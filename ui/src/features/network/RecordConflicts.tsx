@@ -58,13 +58,13 @@ function useComparisonRows(choice: ConflictLine): ComparisonRow[] {
   return pairs.filter((pair) => pair.differs || !["about", "shipment"].includes(pair.key));
 }
 
-function ComparisonTable(props: { choice: ConflictLine }) {
+function ComparisonTable({ choice }: { choice: ConflictLine }) {
   const { t, f } = useLocale();
-  const pairs = useComparisonRows(props.choice);
+  const pairs = useComparisonRows(choice);
   return (
     <div className="sr-net-scroll">
       <table className="sr-net-table sr-exchange-pairs">
-        <TableHead columns={[null, t("desks.ours"), t("desks.theirs", { name: f.local(props.choice.theirs.name) })]} />
+        <TableHead columns={[null, t("desks.ours"), t("desks.theirs", { name: f.local(choice.theirs.name) })]} />
         <tbody>
           {pairs.map((pair) => (
             <tr
@@ -137,10 +137,10 @@ function ConflictCard({ choice, onChosen }: ConflictCardProps) {
   );
 }
 
-export function RecordConflicts(props: { conflicts: ConflictLine[] }) {
+export function RecordConflicts({ conflicts }: { conflicts: ConflictLine[] }) {
   const { t } = useLocale();
   const [chosen, setChosen] = useState<boolean | null>(null);
-  if (!props.conflicts.length && chosen === null) return null;
+  if (!conflicts.length && chosen === null) return null;
   return (
     <Section title={t("desks.choices")} id="desk-choices">
       {chosen !== null && (
@@ -148,9 +148,9 @@ export function RecordConflicts(props: { conflicts: ConflictLine[] }) {
           {t(chosen ? "desks.took-theirs" : "desks.kept-ours")}
         </p>
       )}
-      {props.conflicts.length > 0 && <Hint>{t("desks.choices-why")}</Hint>}
+      {conflicts.length > 0 && <Hint>{t("desks.choices-why")}</Hint>}
       <div className="sr-stack">
-        {props.conflicts.map((choice) => (
+        {conflicts.map((choice) => (
           <ConflictCard key={choice.theirs.id} choice={choice} onChosen={setChosen} />
         ))}
       </div>

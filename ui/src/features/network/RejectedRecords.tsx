@@ -119,14 +119,14 @@ function RejectedRecordCard({ line }: { line: RejectedRecordLine }) {
   );
 }
 
-export function RejectedRecords(props: { lines: RejectedRecordLine[] }) {
+export function RejectedRecords({ lines }: { lines: RejectedRecordLine[] }) {
   const { t } = useLocale();
-  if (!props.lines.length) return null;
+  if (!lines.length) return null;
   return (
     <Section title={t("desks.aside")} id="desk-aside">
       <Hint>{t("desks.aside-why")}</Hint>
       <div className="sr-stack">
-        {props.lines.map((line) => (
+        {lines.map((line) => (
           <RejectedRecordCard key={line.id} line={line} />
         ))}
       </div>

@@ -7,7 +7,7 @@ import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError, ValidatorEndpoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { useListEntryFocus } from "../../components/focus";
-import { RemoveButton } from "../../shared/controls";
+import { FieldError, RemoveButton } from "../../shared/controls";
 import type { CustomFieldProps } from "../../shared/form/spec";
 import { shortId, useLocale } from "../../shared/format";
 import { usePartyName } from "./names";
@@ -60,7 +60,7 @@ function ValidatorSelect(props: ChangeLineProps) {
 }
 
 /** Reads the key and party from the validator file supplied by the new validator's operator. */
-function ValidatorFileButton(props: ChangeLineProps) {
+function ValidatorFileButton({ set, entry }: ChangeLineProps) {
   const { t } = useLocale();
   const read = async (file: File | null) => {
     if (!file) return;
@@ -71,15 +71,15 @@ function ValidatorFileButton(props: ChangeLineProps) {
       } & ValidatorEndpoint;
       const { addresses, name, node } = descriptor;
       const endpoint = node ? { addresses, name, node } : undefined;
-      props.set({
-        ...props.entry,
+      set({
+        ...entry,
         key: String(descriptor.vote ?? ""),
         party: String(descriptor.party ?? ""),
         seat: endpoint,
       });
     } catch {
       // Not JSON: clear the fields so that they report what is missing.
-      props.set({ ...props.entry, key: "", party: "", seat: undefined });
+      set({ ...entry, key: "", party: "", seat: undefined });
     }
   };
   return (
@@ -211,7 +211,7 @@ export function ValidatorChangesField(props: CustomFieldProps) {
           remove={() => props.set(entries.filter((_, m) => m !== n))}
         />
       ))}
-      {listError && <p className="sr-field-error">{errorMessage(t, listError)}</p>}
+      <FieldError error={listError} />
       <Button
         variant="default"
         size="xs"

@@ -9,6 +9,7 @@ import { shortId, useLocale } from "../../shared/format";
 import { recordUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
+import { NetworkTable } from "./NetworkTable";
 import type { ChangeAction } from "./validatorChanges";
 
 /** The changes an operator may propose for a current validator. */
@@ -77,50 +78,48 @@ export function ValidatorsSection(props: { page: NetworkPage; showActions: boole
   const showActions = props.showActions && page.operator && !locked;
   return (
     <Section title={t("network.validators")} id="validators">
-      <div className="sr-net-scroll">
-        <table className="sr-net-table">
-          <thead>
-            <tr>
-              <th scope="col">{t("network.who")}</th>
-              <th scope="col" className="sr-right">
-                {t("network.weight")}
+      <NetworkTable>
+        <thead>
+          <tr>
+            <th scope="col">{t("network.who")}</th>
+            <th scope="col" className="sr-right">
+              {t("network.weight")}
+            </th>
+            <th scope="col">{t("network.now")}</th>
+            <th scope="col">{t("network.offences")}</th>
+            {showActions && (
+              <th scope="col">
+                <span className="sr-visually-hidden">{t("network.steps")}</span>
               </th>
-              <th scope="col">{t("network.now")}</th>
-              <th scope="col">{t("network.offences")}</th>
-              {showActions && (
-                <th scope="col">
-                  <span className="sr-visually-hidden">{t("network.steps")}</span>
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {[...page.validators, ...page.removed].map((v) => {
+            const name = f.local(v.name) || shortId(v.party);
+            return (
+              <tr key={v.key} data-testid={`validator-${v.key}`}>
+                <th scope="row">
+                  {name} {v.mine && <Soft>{t("network.mine")}</Soft>}
+                  <small className="sr-mono sr-soft sr-block" title={v.key}>
+                    {shortId(v.key)}
+                  </small>
                 </th>
-              )}
-            </tr>
-          </thead>
-          <tbody>
-            {[...page.validators, ...page.removed].map((v) => {
-              const name = f.local(v.name) || shortId(v.party);
-              return (
-                <tr key={v.key} data-testid={`validator-${v.key}`}>
-                  <th scope="row">
-                    {name} {v.mine && <Soft>{t("network.mine")}</Soft>}
-                    <small className="sr-mono sr-soft sr-block" title={v.key}>
-                      {shortId(v.key)}
-                    </small>
-                  </th>
-                  <td className="sr-right">{f.number(v.weight)}</td>
-                  <td>
-                    <StateChip state={validatorStatus(v)} />
-                  </td>
-                  <td>
-                    <Offences validator={v} />
-                  </td>
-                  {showActions && (
-                    <td className="sr-right">{v.weight > 0 && <ValidatorActions validator={v} name={name} />}</td>
-                  )}
-                </tr>
-              );
-            })}
-          </tbody>
-        </table>
-      </div>
+                <td className="sr-right">{f.number(v.weight)}</td>
+                <td>
+                  <StateChip state={validatorStatus(v)} />
+                </td>
+                <td>
+                  <Offences validator={v} />
+                </td>
+                {showActions && (
+                  <td className="sr-right">{v.weight > 0 && <ValidatorActions validator={v} name={name} />}</td>
+                )}
+              </tr>
+            );
+          })}
+        </tbody>
+      </NetworkTable>
     </Section>
   );
 }

@@ -5,6 +5,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCall } from "../../api/hooks";
 import { Paragraph } from "../../components/Blocks";
+import { FieldError } from "../../shared/controls";
 import type { CustomField, CustomFieldProps, Field, Form, FormValues } from "../../shared/form/spec";
 import { usePartyName } from "./names";
 import { ProposalBody } from "./Proposals";
@@ -22,7 +23,7 @@ function ChosenProposal(props: CustomFieldProps) {
   return (
     <section className="sr-card sr-net-chosen" aria-label={props.label} data-testid="field-proposal">
       {proposal ? <ProposalBody proposal={proposal} /> : page.data && <p>{t("network.proposal-gone")}</p>}
-      {problem && <p className="sr-field-error">{errorMessage(t, problem)}</p>}
+      <FieldError error={problem} />
     </section>
   );
 }
@@ -61,11 +62,11 @@ const approveField: CustomField = {
 };
 
 /** Shows the name behind the entered did:key and the threshold that applies to the vote. */
-function MemberVoteHint(props: { values: FormValues }) {
+function MemberVoteHint({ values }: { values: FormValues }) {
   const { t } = useTranslation();
   const names = usePartyName();
-  const party = String(props.values.party ?? "").trim();
-  const { standing } = props.values;
+  const party = String(values.party ?? "").trim();
+  const { standing } = values;
   return (
     <div className="sr-soft sr-note" data-testid="member-whom">
       {party.startsWith("did:key:") && <Paragraph>{t("network.whom", { name: names(party) })}</Paragraph>}

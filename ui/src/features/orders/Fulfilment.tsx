@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { Detail, InvoiceView, Money, OrderShipmentView, OrderView, ReturnView } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useSubject } from "../../api/hooks";
 import { Hint, Section, Soft } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
 import { joinParts, useLocale } from "../../shared/format";
@@ -66,7 +66,7 @@ export function OrderShipments({ detail, view }: { detail: Detail; view: OrderVi
 /** The order's contract, with the amounts its clauses have accrued so far. */
 export function OrderContract({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
-  const contract = useCall({ call: "open", subject: view.contract ?? "" }, { enabled: view.contract !== null });
+  const contract = useSubject(view.contract);
   if (!view.contract) return null;
   const contractView = contract.data?.view;
   const clauses = contractView?.type === "contract" ? contractView.clauses : [];
@@ -109,14 +109,14 @@ function InvoiceItem({ detail, invoice }: { detail: Detail; invoice: InvoiceView
   );
 }
 
-export function OrderInvoices(props: { detail: Detail; view: OrderView }) {
+export function OrderInvoices({ view, detail }: { detail: Detail; view: OrderView }) {
   const { t } = useLocale();
-  if (!props.view.invoices.length) return null;
+  if (!view.invoices.length) return null;
   return (
     <Section title={t("tables.invoices")} id="order-invoices">
       <ul className="sr-plain sr-trade-list">
-        {props.view.invoices.map((one) => (
-          <InvoiceItem key={one.subject} detail={props.detail} invoice={one} />
+        {view.invoices.map((one) => (
+          <InvoiceItem key={one.subject} detail={detail} invoice={one} />
         ))}
       </ul>
     </Section>

@@ -3,7 +3,8 @@
 import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { JsonValue, Quantity, Unit, UserError } from "../../api/generated";
-import { Hint } from "../../components/Blocks";
+import { Fieldset, Hint } from "../../components/Blocks";
+import { FieldError } from "../../shared/controls";
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../shared/form/spec";
 import { nameOf, shortId, useLocale } from "../../shared/format";
@@ -90,8 +91,10 @@ function QuantityTable(props: CustomFieldProps & { members: readonly string[]; r
   };
   const lineOf = (at: number) => count.rows.slice(0, at).filter(hasQuantity).length;
   return (
-    <fieldset className="sr-list-field" data-testid={`field-${path}`}>
-      <legend>{count.shipment ? t("orders.came-with", { number: shortId(count.shipment) }) : props.label}</legend>
+    <Fieldset
+      path={path}
+      legend={count.shipment ? t("orders.came-with", { number: shortId(count.shipment) }) : props.label}
+    >
       {count.isRecount && <Hint>{t("orders.count-again")}</Hint>}
       <table className="sr-prices">
         <thead>
@@ -136,8 +139,8 @@ function QuantityTable(props: CustomFieldProps & { members: readonly string[]; r
           })}
         </tbody>
       </table>
-      {fieldError && <p className="sr-field-error">{errorMessage(t, fieldError)}</p>}
-    </fieldset>
+      <FieldError error={fieldError} />
+    </Fieldset>
   );
 }
 

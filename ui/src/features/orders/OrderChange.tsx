@@ -4,7 +4,7 @@
 import { Radio, SegmentedControl } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { Change, Detail, JsonValue, Line, Money, OrderView, Prices } from "../../api/generated";
-import { Paragraph, TableHead } from "../../components/Blocks";
+import { Fieldset, Paragraph, TableHead } from "../../components/Blocks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
@@ -38,8 +38,7 @@ export const changeField: CustomField = {
     const { t } = useLocale();
     const value = props.value as ChangeInput;
     return (
-      <fieldset className="sr-list-field" data-testid={`field-${props.path}`}>
-        <legend>{props.label}</legend>
+      <Fieldset path={props.path} legend={props.label}>
         <SegmentedControl
           aria-label={props.label}
           data={CHANGE_KINDS.map((which) => ({ value: which, label: t(`values.change.${which}`) }))}
@@ -56,7 +55,7 @@ export const changeField: CustomField = {
           me=""
           set={(values) => props.set({ ...value, values })}
         />
-      </fieldset>
+      </Fieldset>
     );
   },
   parse(value, path): ParsedField {

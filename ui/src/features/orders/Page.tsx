@@ -3,7 +3,7 @@
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import { PageHead } from "../../components/Blocks";
+import { PageFrame, PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { OrderTabs } from "../../shared/PageTabs";
@@ -26,7 +26,7 @@ export function OrdersPage(props: { tab: string }) {
   const tab = props.tab === "invoices" ? "invoices" : "orders";
   const path = tab === "orders" ? ["orders"] : ["orders", tab];
   return (
-    <div className="sr-page sr-page-list">
+    <PageFrame layout="list">
       <PageHead title={t("nav.orders")}>
         <WhenUnlocked>
           <Button size="sm" onClick={() => openForm(PRIMARY_KIND)} data-testid="new">
@@ -65,6 +65,6 @@ export function OrdersPage(props: { tab: string }) {
         }
         Detail={OrdersDetail}
       />
-    </div>
+    </PageFrame>
   );
 }

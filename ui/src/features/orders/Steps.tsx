@@ -24,13 +24,13 @@ function orderSteps(view: OrderView): Array<[string, StepStatus]> {
   return done.map(([name, isDone], n) => [name, isDone ? "done" : n === currentIndex ? "now" : "ahead"]);
 }
 
-export function OrderStepper(props: { view: OrderView }) {
+export function OrderStepper({ view }: { view: OrderView }) {
   const { t } = useTranslation();
-  const { stage } = props.view;
+  const { stage } = view;
   if (stage === "declined" || stage === "cancelled") return null;
   return (
     <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">
-      {orderSteps(props.view).map(([name, status]) => (
+      {orderSteps(view).map(([name, status]) => (
         <li key={name} className={`sr-step-${status}`} aria-current={status === "now" ? "step" : undefined}>
           <i aria-hidden="true">{status === "done" && <IconCheck size={12} stroke={3} />}</i>
           <span>{t(`orders.step.${name}`)}</span>

@@ -57,18 +57,18 @@ export function useInvoiceAmount(detail: Detail | null): Money | undefined {
 }
 
 /** Shows the invoice above a form that answers it. */
-export function InvoiceFormLayout(props: FormLayoutProps) {
+export function InvoiceFormLayout({ from, children, body }: FormLayoutProps) {
   const { t, f } = useLocale();
-  const { detail } = props.from;
-  const view = invoiceOf(props.from);
+  const { detail } = from;
+  const view = invoiceOf(from);
   const amount = useInvoiceAmount(detail);
-  if (!view || !detail) return props.children;
-  const paid = privateField<Money>(detail, props.body.payment as string | undefined, "amount");
+  if (!view || !detail) return children;
+  const paid = privateField<Money>(detail, body.payment as string | undefined, "amount");
   // State that the paid amount is hidden, or the invoice amount would be mistaken for it.
   const reported = paid ? (
     <strong data-testid="invoice-reported">{f.money(paid)}</strong>
   ) : (
-    Boolean(props.body.payment) && t("orders.reported-closed")
+    Boolean(body.payment) && t("orders.reported-closed")
   );
   return (
     <>
@@ -87,17 +87,17 @@ export function InvoiceFormLayout(props: FormLayoutProps) {
           ]}
         />
       </section>
-      {props.children}
+      {children}
     </>
   );
 }
 
 /** Shows the return request and its reason above a form that answers it. */
-export function ReturnFormLayout(props: FormLayoutProps) {
+export function ReturnFormLayout({ from, body, children }: FormLayoutProps) {
   const { t, f } = useLocale();
-  const { detail } = props.from;
-  const goodsReturn = orderOf(props.from)?.returns.find((one) => one.record === props.body.request);
-  if (!goodsReturn || !detail) return props.children;
+  const { detail } = from;
+  const goodsReturn = orderOf(from)?.returns.find((one) => one.record === body.request);
+  if (!goodsReturn || !detail) return children;
   const refund = detail.timeline.find(
     ({ payload }) => payload.kind === "marketplace.return-closed.1" && payload.body.request === goodsReturn.record,
   );
@@ -122,19 +122,19 @@ export function ReturnFormLayout(props: FormLayoutProps) {
           ]}
         />
       </section>
-      {props.children}
+      {children}
     </>
   );
 }
 
 /** Shows the order's terms above a form that signs them unchanged. */
-export function TermsFormLayout(props: FormLayoutProps) {
+export function TermsFormLayout({ from, children }: FormLayoutProps) {
   const { t, f } = useLocale();
   const terms = useFormatDelivery();
   const periods = usePeriodFacts();
-  const { detail, me } = props.from;
-  const view = orderOf(props.from);
-  if (!view || !detail) return props.children;
+  const { detail, me } = from;
+  const view = orderOf(from);
+  if (!view || !detail) return children;
   const prices = pricesOf(detail, view);
   const lines = view.lines.map(({ product, ordered }) => ({ product, quantity: ordered }));
   const other = [view.buyer, view.seller].map(idOf).find((id) => id !== me) ?? "";
@@ -170,7 +170,7 @@ export function TermsFormLayout(props: FormLayoutProps) {
   return (
     <>
       <div className="sr-trade-part">{termsSection}</div>
-      {props.children}
+      {children}
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The parties page: lists companies and trading partners and shows their details.
 
 import { Button } from "@mantine/core";
-import { DetailPage, DetailTop, Facts, Mono, PageHead, Section, StateRow } from "../../components/Blocks";
+import { DetailPage, DetailTop, Facts, Mono, PageFrame, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { openForm } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -19,7 +19,7 @@ const ADD_PARTNER_KIND = "parties.partner-named";
 export function PartiesPage() {
   const { t } = useLocale();
   return (
-    <div className="sr-page sr-page-list">
+    <PageFrame layout="list">
       <PageHead title={t("parties.title")} subtitle={t("parties.lead")}>
         <WhenUnlocked>
           <Button size="sm" onClick={() => openForm(ADD_PARTNER_KIND)} data-testid="new">
@@ -36,7 +36,7 @@ export function PartiesPage() {
         empty={t("parties.empty")}
         Detail={PartyDetail}
       />
-    </div>
+    </PageFrame>
   );
 }
 

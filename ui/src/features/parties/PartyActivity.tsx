@@ -1,7 +1,7 @@
 // Summarises a party's activity: listings, certificates issued or held, the trade known to us, and its credit file.
 
 import type { Row } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useCall, useSubject } from "../../api/hooks";
 import { Facts, Link, PlainList, Section } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 import { viewOf } from "../../shared/payload";
@@ -12,14 +12,14 @@ import { RowStates } from "../../shared/State";
 const MAX_ROWS = 10;
 const NEWEST_FIRST = { sort: "at", descending: true, offset: 0, limit: MAX_ROWS } as const;
 
-function ShortList(props: { title: string; rows: Row[]; total: number; id: string }) {
+function ShortList({ total, title, id, rows }: { title: string; rows: Row[]; total: number; id: string }) {
   const { f } = useLocale();
-  if (!props.total) return null;
-  const count = <span className="sr-count">{f.number(props.total)}</span>;
+  if (!total) return null;
+  const count = <span className="sr-count">{f.number(total)}</span>;
   return (
-    <Section title={props.title} actions={count} id={props.id}>
+    <Section title={title} actions={count} id={id}>
       <PlainList>
-        {props.rows.map((row) => (
+        {rows.map((row) => (
           <li key={row.subject} className="sr-line">
             <Link href={subjectUrl(row.subject)}>
               {f.local(row.name)} <span className="sr-unbroken">{row.number}</span>
@@ -44,7 +44,7 @@ function CreatedSubjects({ table, party }: { table: (typeof CREATED_TABLES)[numb
 /** Summary of the party's credit file, which exists only after its first trade. */
 function CreditSummary(props: { party: string }) {
   const { t, f } = useLocale();
-  const file = useCall({ call: "open", subject: `credit:${props.party}:self` });
+  const file = useSubject(`credit:${props.party}:self`);
   const view = viewOf(file.data, "credit");
   if (!view) return null;
   return (

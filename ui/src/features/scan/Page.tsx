@@ -4,7 +4,7 @@ import { Button, TextInput } from "@mantine/core";
 import { type Icon, IconAlertTriangle, IconCircleCheck, IconCircleX } from "@tabler/icons-react";
 import { useEffect, useRef, useState } from "react";
 import type { Row, SearchResults } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
 import { Link, Soft, SoftParagraph, SubmitForm } from "../../components/Blocks";
 import { isSeparator, SEPARATOR } from "../../components/scannerInput";
@@ -39,7 +39,7 @@ const OUTCOME_TONES: Record<ScanOutcome, string> = {
 
 /** The shipment that is being counted, and the marks of its packages. */
 function useShipmentMarks(shipment: string | null): { row: Row | undefined; marks: string[] } {
-  const detail = useCall({ call: "open", subject: shipment ?? "" }, { enabled: shipment !== null });
+  const detail = useSubject(shipment);
   const view = detail.data?.view;
   return { row: detail.data?.row, marks: view?.type === "shipment" ? view.packages.map((p) => p.mark) : [] };
 }
@@ -88,17 +88,17 @@ function LatestScan({ scan, counting }: { scan: Scan; counting: boolean }) {
 }
 
 /** The ten scans before the latest. */
-function ScanHistory(props: { scans: Scan[]; counting: boolean }) {
+function ScanHistory({ scans, counting }: { scans: Scan[]; counting: boolean }) {
   const { t, f } = useLocale();
   return (
     <ol className="sr-plain">
-      {props.scans.slice(1, 11).map((scan, n) => {
+      {scans.slice(1, 11).map((scan, n) => {
         const OutcomeIcon = OUTCOME_ICONS[scan.outcome];
         return (
-          <li key={props.scans.length - n} className="sr-line">
+          <li key={scans.length - n} className="sr-line">
             <OutcomeIcon size={16} aria-hidden="true" className={`sr-mark-${scan.outcome}`} />
             <span>{scan.row ? f.local(scan.row.name) || scan.text : scan.text}</span>
-            <Soft>{t(outcomeMessageKey(scan.outcome, props.counting))}</Soft>
+            <Soft>{t(outcomeMessageKey(scan.outcome, counting))}</Soft>
           </li>
         );
       })}
@@ -137,24 +137,32 @@ function ScanCounter({ count, total, undo }: { count: number; total: number | nu
   );
 }
 
-export function ScanPage(props: { initialCode: string | null; shipment: string | null; sounds: boolean }) {
+export function ScanPage({
+  shipment,
+  sounds,
+  initialCode,
+}: {
+  initialCode: string | null;
+  shipment: string | null;
+  sounds: boolean;
+}) {
   const { t } = useLocale();
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
   const [scans, setScans] = useState<Scan[]>([]);
-  const { row, marks } = useShipmentMarks(props.shipment);
+  const { row, marks } = useShipmentMarks(shipment);
   const counting = marks.length > 0;
   const counted = new Set(scans.filter((s) => s.outcome === "ok" || s.outcome === "recalled").map((s) => s.text));
   const handleScan = async (code: string) => {
     const scan = await resolveScan(code, marks, scans);
-    if (props.sounds) playScanSound(scan.outcome === "recalled" ? "unknown" : scan.outcome);
+    if (sounds) playScanSound(scan.outcome === "recalled" ? "unknown" : scan.outcome);
     setScans((previous) => [scan, ...previous]);
   };
   const started = useRef(false);
   useEffect(() => {
-    if (started.current || !props.initialCode) return;
+    if (started.current || !initialCode) return;
     started.current = true;
-    handleScan(props.initialCode);
+    handleScan(initialCode);
   });
   const submit = () => {
     const code = text.trim();

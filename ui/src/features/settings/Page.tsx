@@ -5,7 +5,17 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MandateView, Settings } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { Banner, ButtonRow, Facts, Hint, Link, PageHead, Section, UnfoldButton } from "../../components/Blocks";
+import {
+  Banner,
+  ButtonRow,
+  Facts,
+  Hint,
+  Link,
+  PageFrame,
+  PageHead,
+  Section,
+  UnfoldButton,
+} from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { currentTime } from "../../shared/clock";
 import { ExportResult } from "../../shared/ExportDialog";
@@ -232,13 +242,13 @@ function AboutSection() {
 export function SettingsPage(props: SettingsProps) {
   const { t } = useLocale();
   return (
-    <div className="sr-page sr-page-narrow">
+    <PageFrame layout="narrow">
       <PageHead title={t("settings.title")} />
       <AppearanceSection {...props} />
       <KeysSection />
       <MaintenanceSection />
       <AnchorSection />
       <AboutSection />
-    </div>
+    </PageFrame>
   );
 }

@@ -26,13 +26,13 @@ import { TariffCode } from "../../shared/Tariff";
 import { TimelineSection } from "../../shared/Timeline";
 import { TraceView } from "./Trace";
 
-function Inspections(props: { inspections: InspectionView[]; names: SubjectNames }) {
+function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
   const { t, f } = useLocale();
-  if (!props.inspections.length) return null;
+  if (!inspections.length) return null;
   return (
     <Section title={t("goods.inspections")}>
       <PlainList>
-        {props.inspections.map((one) => (
+        {inspections.map((one) => (
           <li key={one.record} className="sr-inspection">
             <StateChip state={one.outcome} />
             <div>
@@ -42,7 +42,7 @@ function Inspections(props: { inspections: InspectionView[]; names: SubjectNames
                   : t("kinds.supply-chain.inspected")}
               </Link>
               <div className="sr-soft">
-                {f.when(one.at)} {one.inspector && <PartyLink who={one.inspector} names={props.names} />}{" "}
+                {f.when(one.at)} {one.inspector && <PartyLink who={one.inspector} names={names} />}{" "}
                 {one.certificate?.issuer}
                 {one.certificate && ` · ${t("goods.valid-until", { day: f.day(one.certificate.valid_until) })}`}
               </div>

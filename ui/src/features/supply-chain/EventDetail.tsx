@@ -74,18 +74,18 @@ function useFormatAmount() {
   };
 }
 
-function EventGoods(props: { goods: EventGoodsView[]; names: SubjectNames }) {
+function EventGoods({ goods, names }: { goods: EventGoodsView[]; names: SubjectNames }) {
   const { t } = useLocale();
   const term = useVocabularyTerm();
   const amount = useFormatAmount();
-  if (!props.goods.length) return <SoftParagraph>{t("epcis.no-goods")}</SoftParagraph>;
+  if (!goods.length) return <SoftParagraph>{t("epcis.no-goods")}</SoftParagraph>;
   return (
     <ul className="sr-plain sr-event-goods" data-testid="event-goods">
-      {props.goods.map((one, n) => (
+      {goods.map((one, n) => (
         <li key={`${one.role} ${one.id} ${n}`}>
           <Soft>{term("roles", one.role)}</Soft>
           <span>
-            <EpcisIdentifier id={one.id} keys={one.key} names={props.names} />
+            <EpcisIdentifier id={one.id} keys={one.key} names={names} />
           </span>
           <span className="sr-num sr-right">{amount(one)}</span>
         </li>
@@ -94,17 +94,27 @@ function EventGoods(props: { goods: EventGoodsView[]; names: SubjectNames }) {
   );
 }
 
-function IdentifierList(props: { title: string; vocabulary: string; items: EventNamedView[]; names: SubjectNames }) {
+function IdentifierList({
+  items,
+  title,
+  vocabulary,
+  names,
+}: {
+  title: string;
+  vocabulary: string;
+  items: EventNamedView[];
+  names: SubjectNames;
+}) {
   const term = useVocabularyTerm();
-  if (!props.items.length) return null;
+  if (!items.length) return null;
   return (
-    <Section title={props.title}>
+    <Section title={title}>
       <ul className="sr-plain sr-event-goods">
-        {props.items.map((one) => (
+        {items.map((one) => (
           <li key={one.kind + one.id}>
-            <Soft title={one.kind}>{term(props.vocabulary, one.kind || "document")}</Soft>
+            <Soft title={one.kind}>{term(vocabulary, one.kind || "document")}</Soft>
             <span>
-              <EpcisIdentifier id={one.id} names={props.names} />
+              <EpcisIdentifier id={one.id} names={names} />
             </span>
           </li>
         ))}
@@ -166,16 +176,16 @@ function RawEvent(props: { event: string }) {
   );
 }
 
-export function EventDetail(props: DetailProps) {
+export function EventDetail({ detail }: DetailProps) {
   const { t, f } = useLocale();
   const term = useVocabularyTerm();
-  const { view, names, row, source, timeline } = props.detail;
+  const { view, names, row, source, timeline } = detail;
   if (view.type !== "event") return null;
   const title = view.biz_step ? term("steps", view.biz_step) : term("types", view.event_type);
   return (
     <DetailPage subject={row.subject}>
       <PageHead title={title} subtitle={`${t("types.event")} · ${term("types", view.event_type)}`} />
-      <Actions detail={props.detail} />
+      <Actions detail={detail} />
       <DetailTop>
         {view.declares_error && <Banner tone="late" title={t("epcis.error")} id="event-error" />}
         <EventFacts view={view} names={names} />

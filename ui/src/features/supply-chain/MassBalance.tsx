@@ -49,10 +49,10 @@ function totalMass(lines: MassLine[], details: Map<string, Detail>): { grams: nu
   };
 }
 
-export function MassBalance(props: { values: FormValues }) {
+export function MassBalance({ values }: { values: FormValues }) {
   const { t, f } = useLocale();
-  const inputs = (props.values.inputs ?? []) as MassLine[];
-  const outputs = (props.values.outputs ?? []) as MassLine[];
+  const inputs = (values.inputs ?? []) as MassLine[];
+  const outputs = (values.outputs ?? []) as MassLine[];
   const lots = useDetails([...new Set(inputs.flatMap((l) => (l.lot ? [l.lot] : [])))]);
   const lotProducts = [...lots.values()].flatMap((d) => (d.view.type === "lot" ? [d.view.product] : []));
   const products = useDetails([

@@ -4,7 +4,7 @@ import { Button, Menu } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../api/generated";
-import { PageHead } from "../../components/Blocks";
+import { PageFrame, PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
@@ -31,7 +31,7 @@ export function GoodsPage(props: { tab: string }) {
   const { t } = useTranslation();
   const tab = TABS.find((name) => name === props.tab) ?? "lots";
   return (
-    <div className="sr-page sr-page-list">
+    <PageFrame layout="list">
       <PageHead title={t("goods.title")}>
         <WhenUnlocked>
           <ImportButton label={t("goods.import")} />
@@ -71,6 +71,6 @@ export function GoodsPage(props: { tab: string }) {
         }
         Detail={GoodsDetail}
       />
-    </div>
+    </PageFrame>
   );
 }

@@ -24,26 +24,26 @@ export function looksLikeRange(input: string): boolean {
 
 const textOf = (value: SerialInput): string => (typeof value === "object" ? value.confirmed : (value ?? ""));
 
-function SerialField(props: CustomFieldProps) {
+function SerialField({ value, problems, label, set, path }: CustomFieldProps) {
   const { t } = useTranslation();
-  const text = textOf(props.value as SerialInput);
-  const [problem] = props.problems;
+  const text = textOf(value as SerialInput);
+  const [problem] = problems;
   return (
     <>
       <TextInput
-        label={props.label}
+        label={label}
         withAsterisk
         error={problem && errorMessage(t, problem)}
         value={text}
-        onChange={(event) => props.set(event.currentTarget.value)}
-        data-testid={`field-${props.path}`}
+        onChange={(event) => set(event.currentTarget.value)}
+        data-testid={`field-${path}`}
       />
       {looksLikeRange(text) && (
         <Checkbox
           mt="xs"
           label={t("forms.one-serial")}
-          checked={typeof props.value === "object"}
-          onChange={(event) => props.set(event.currentTarget.checked ? { confirmed: text } : text)}
+          checked={typeof value === "object"}
+          onChange={(event) => set(event.currentTarget.checked ? { confirmed: text } : text)}
           data-testid="one-serial"
         />
       )}

@@ -71,24 +71,23 @@ function TraceList(props: { trace: Trace; direction: -1 | 1; title: string }) {
   );
 }
 
-function TraceContent(props: { trace: Trace; subject: string; mode: string }) {
+function TraceContent({ trace, subject, mode }: { trace: Trace; subject: string; mode: string }) {
   const { t } = useLocale();
-  const { nodes, edges } = useTraceGraph(props.trace, props.subject);
-  if (props.trace.nodes.length < 2 && props.mode !== "map")
-    return <SoftParagraph>{t("goods.trace-alone")}</SoftParagraph>;
+  const { nodes, edges } = useTraceGraph(trace, subject);
+  if (trace.nodes.length < 2 && mode !== "map") return <SoftParagraph>{t("goods.trace-alone")}</SoftParagraph>;
   return (
     <>
-      {props.mode === "flow" ? (
+      {mode === "flow" ? (
         <FlowGraph label={t("goods.trace")} nodes={nodes} edges={edges} onOpen={(id) => navigate(["subject", id])} />
-      ) : props.mode === "map" ? (
-        <TraceMap trace={props.trace} subject={props.subject} />
+      ) : mode === "map" ? (
+        <TraceMap trace={trace} subject={subject} />
       ) : (
         <>
-          <TraceList trace={props.trace} direction={-1} title={t("goods.from")} />
-          <TraceList trace={props.trace} direction={1} title={t("goods.into")} />
+          <TraceList trace={trace} direction={-1} title={t("goods.from")} />
+          <TraceList trace={trace} direction={1} title={t("goods.into")} />
         </>
       )}
-      {props.trace.cut && <SoftParagraph>{t("goods.trace-cut")}</SoftParagraph>}
+      {trace.cut && <SoftParagraph>{t("goods.trace-cut")}</SoftParagraph>}
     </>
   );
 }

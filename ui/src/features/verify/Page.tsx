@@ -13,6 +13,7 @@ import {
   Facts,
   Hint,
   Link,
+  PageFrame,
   PageHead,
   Paragraph,
   PlainList,
@@ -62,10 +63,10 @@ function checkState(check: VerifyCheck, firstFailed: string | null) {
 }
 
 /** Names the record that caused the refusal, if the file contains it. */
-function RefusedRecord(props: { named: Verdict["named"] }) {
+function RefusedRecord({ named }: { named: Verdict["named"] }) {
   const { t, f } = useLocale();
-  if (!props.named) return null;
-  const [kind, time] = props.named;
+  if (!named) return null;
+  const [kind, time] = named;
   return <p>{t("check.named", { what: t(`kinds.${kind}`, kind), time: f.stamp(time) })}</p>;
 }
 
@@ -175,12 +176,12 @@ function ShipmentSummary(props: { journey: Journey }) {
 }
 
 /** Names the subject of evidence that is not about goods: an order, a contract or a company. */
-function SubjectSummary(props: { about: string }) {
+function SubjectSummary({ about }: { about: string }) {
   const { t, f } = useLocale();
-  const type = props.about.split(":")[0] ?? "";
+  const type = about.split(":")[0] ?? "";
   return (
     <Section title={t("check.about")} id="verify-about">
-      <Facts items={[[t(`types.${type}`, type), nameOf(props.about, {}, f.language)]]} />
+      <Facts items={[[t(`types.${type}`, type), nameOf(about, {}, f.language)]]} />
     </Section>
   );
 }
@@ -285,13 +286,13 @@ function NonEvidenceFile({ known, file }: { known: KnownFileKind; file: File }) 
 }
 
 /** Shows a verification error. An unknown item's lot or product may still be recalled, so recalls are shown too. */
-function VerificationError(props: { error: unknown; code: string }) {
-  const recalled = Number(asUserError(props.error).values.recalls) > 0;
-  const found = useCall({ call: "search", text: props.code, limit: 1 }, { enabled: recalled });
+function VerificationError({ error, code }: { error: unknown; code: string }) {
+  const recalled = Number(asUserError(error).values.recalls) > 0;
+  const found = useCall({ call: "search", text: code, limit: 1 }, { enabled: recalled });
   return (
     <>
       <RecallBanners own={found.data?.recalls ?? []} inherited={[]} names={{}} />
-      <ErrorBanner error={props.error} />
+      <ErrorBanner error={error} />
     </>
   );
 }
@@ -315,7 +316,7 @@ export function VerifyPage(props: { code: string | null }) {
     if (code.trim()) mutation.mutate({ call: "verify-code", code: code.trim() });
   };
   return (
-    <div className="sr-page sr-page-narrow">
+    <PageFrame layout="narrow">
       <PageHead title={t("check.title")} subtitle={t("check.lead")} />
       <FileDrop
         id="verify-drop"
@@ -354,6 +355,6 @@ export function VerifyPage(props: { code: string | null }) {
         </>
       )}
       <PinnedNetworks />
-    </div>
+    </PageFrame>
   );
 }

@@ -69,9 +69,15 @@ function useAttachmentUpload(attachments: AttachedFile[], set: (next: AttachedFi
   return { uploadState, upload, detach };
 }
 
-export function AttachmentsField(props: { attachments: AttachedFile[]; set(next: AttachedFile[]): void }) {
+export function AttachmentsField({
+  attachments,
+  set,
+}: {
+  attachments: AttachedFile[];
+  set(next: AttachedFile[]): void;
+}) {
   const { t, f } = useLocale();
-  const { uploadState, upload, detach } = useAttachmentUpload(props.attachments, props.set);
+  const { uploadState, upload, detach } = useAttachmentUpload(attachments, set);
   const exchange = useCall({ call: "desks" });
   // A solo ledger has no peer to send a document to.
   if (!exchange.data || exchange.data.card === null) return null;
@@ -79,7 +85,7 @@ export function AttachmentsField(props: { attachments: AttachedFile[]; set(next:
     <Section title={t("documents.attach")} id="attach">
       <Hint>{t("documents.attach-why")}</Hint>
       <ul className="sr-plain sr-docs">
-        {props.attachments.map((one) => (
+        {attachments.map((one) => (
           <li key={one.id} className="sr-doc sr-doc-row" data-testid="attached">
             <span className="sr-doc-name">
               <FileTypeIcon type={one.media_type} />

@@ -7,7 +7,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Detail, LocalText, Row, UserError } from "../../api/generated";
 import { useListEntryFocus } from "../../components/focus";
-import { RemoveButton } from "../controls";
+import { FieldError, RemoveButton } from "../controls";
 import { joinParts, useFormats } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, payload } from "../payload";
@@ -177,7 +177,7 @@ function ListField(props: FieldsProps & { field: Field; path: string; label: str
           <RemoveButton index={n} onClick={() => update(list.filter((_, m) => m !== n))} />
         </div>
       ))}
-      {listError && <p className="sr-field-error">{errorMessage(t, listError)}</p>}
+      <FieldError error={listError} />
       <Button
         variant="default"
         size="xs"
@@ -221,14 +221,14 @@ function GroupField(props: FieldsProps & { field: Field; path: string; label: st
 }
 
 /** Sets a subject field and copies its unit to the sibling quantity field, since a lot uses its product's unit. */
-function selectSubject(props: FieldsProps & { field: Field }, row: Row | null) {
-  const quantityField = props.fields.find((f) => f.type === "quantity");
-  const amount = quantityField && (props.values[quantityField.path] as FormValues | undefined);
+function selectSubject({ fields, values, set, field }: FieldsProps & { field: Field }, row: Row | null) {
+  const quantityField = fields.find((f) => f.type === "quantity");
+  const amount = quantityField && (values[quantityField.path] as FormValues | undefined);
   const unit = row?.quantity?.unit;
-  props.set({
-    ...props.values,
-    [props.field.path]: row?.subject,
-    ...(quantityField && unit && props.field.units ? { [quantityField.path]: { text: "", ...amount, unit } } : {}),
+  set({
+    ...values,
+    [field.path]: row?.subject,
+    ...(quantityField && unit && field.units ? { [quantityField.path]: { text: "", ...amount, unit } } : {}),
   });
 }
 

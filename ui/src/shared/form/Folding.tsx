@@ -61,19 +61,19 @@ export function useFolding(props: FieldsProps): FoldingState {
   return { facts, open, unfold: () => setUnfolded(true), containerRef };
 }
 
-export function FoldedFields(props: { facts: Fact[]; prefix: string | undefined; unfold(): void }) {
+export function FoldedFields({ prefix, facts, unfold }: { facts: Fact[]; prefix: string | undefined; unfold(): void }) {
   const { t } = useTranslation();
-  const entry = /\.(\d+)\.$/.exec(props.prefix ?? "")?.[1];
+  const entry = /\.(\d+)\.$/.exec(prefix ?? "")?.[1];
   return (
     <div className="sr-folded sr-wide">
-      <Facts items={props.facts} />
+      <Facts items={facts} />
       <Button
         size="compact-sm"
         variant="subtle"
         leftSection={<IconPencil size={14} />}
-        onClick={props.unfold}
+        onClick={unfold}
         aria-label={entry && `${t("forms.change")} ${Number(entry) + 1}`}
-        data-testid={`unfold-${props.prefix}`}
+        data-testid={`unfold-${prefix}`}
       >
         {t("forms.change")}
       </Button>

@@ -51,16 +51,16 @@ export function FormFooter({ busy, save, onReview, mayDiscard, draft, resubmits,
   );
 }
 
-function DiscardButton(props: { draft: Draft; resubmits?: string; onDiscarded(): void }) {
+function DiscardButton({ draft, resubmits, onDiscarded }: { draft: Draft; resubmits?: string; onDiscarded(): void }) {
   const { t } = useTranslation();
   const client = useQueryClient();
   const [confirming, setConfirming] = useState(false);
   const discard = async () => {
-    await props.draft.close(async (id) => id && call({ call: "discard-draft", id }));
+    await draft.close(async (id) => id && call({ call: "discard-draft", id }));
     // Ignore the error if it is already dismissed.
-    if (props.resubmits) await call({ call: "aside-done", id: props.resubmits }).catch(() => undefined);
+    if (resubmits) await call({ call: "aside-done", id: resubmits }).catch(() => undefined);
     for (const name of ["drafts", "home", "session", "desks"]) client.invalidateQueries({ queryKey: [name] });
-    props.onDiscarded();
+    onDiscarded();
   };
   if (!confirming) {
     return (
@@ -71,7 +71,7 @@ function DiscardButton(props: { draft: Draft; resubmits?: string; onDiscarded():
   }
   return (
     <Button variant="light" color="red" onClick={discard} data-testid="discard-sure">
-      {t(props.resubmits ? "forms.discard-again" : "forms.discard-sure")}
+      {t(resubmits ? "forms.discard-again" : "forms.discard-sure")}
     </Button>
   );
 }

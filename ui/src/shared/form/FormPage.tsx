@@ -6,7 +6,7 @@ import { type ReactNode, useMemo, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../../api/errors";
 import type { AttachedFile, CheckResult, Detail, Payload, Review, Row, UserError } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useCall, useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../components/focus";
@@ -56,7 +56,7 @@ export function FormPage(props: FormPageProps) {
     again: props.resubmits ?? undefined,
     back: props.back ?? undefined,
   };
-  const detail = useCall({ call: "open", subject: about ?? "" }, { enabled: about !== null });
+  const detail = useSubject(about);
   const related = useRelatedSubject(props.form, detail.data, !savedDraft && !origin.again);
   // A record received from a peer may concern a subject that is not on the ledger yet.
   const unknown = detail.error?.code === "unknown-subject" && origin.fixed !== undefined;
@@ -354,19 +354,24 @@ function PrefilledSubject(props: { kind: string; members: Body | undefined }) {
 }
 
 /** Shows the record that is about to be corrected. */
-function RecordToCorrect(props: { start: FormContext; record: unknown }) {
+function RecordToCorrect({ start, record }: { start: FormContext; record: unknown }) {
   const { t } = useTranslation();
-  const entry = props.start.detail?.timeline.find((e) => e.id === props.record);
+  const entry = start.detail?.timeline.find((e) => e.id === record);
   if (!entry) return null;
   return (
     <Section title={t("forms.present")} id="form-present">
-      <RecordBody payload={entry.payload} names={props.start.detail?.names ?? {}} />
+      <RecordBody payload={entry.payload} names={start.detail?.names ?? {}} />
     </Section>
   );
 }
 
 /** Shows errors that belong to no field, and failures of the form itself. */
-function FormErrors(props: {
+function FormErrors({
+  form,
+  problems,
+  failed,
+  draftFailed,
+}: {
   failed: UserError | null;
   draftFailed: UserError | null;
   detail: Detail | null;
@@ -374,16 +379,16 @@ function FormErrors(props: {
   form: Form;
 }) {
   const { t } = useTranslation();
-  const fields = allFields(props.form);
+  const fields = allFields(form);
   const paths = fields.map((field) => field.path);
-  const formLevel = props.problems.filter((p) => !p.field || !paths.includes(p.field.split(".")[0] ?? ""));
-  const unshownNested = props.problems.filter(
+  const formLevel = problems.filter((p) => !p.field || !paths.includes(p.field.split(".")[0] ?? ""));
+  const unshownNested = problems.filter(
     (p) => p.field && paths.includes(p.field.split(".")[0] ?? "") && !isShownByField(p, fields),
   );
   return (
     <>
-      <ErrorBanner error={props.failed} />
-      <ErrorBanner error={props.draftFailed} />
+      <ErrorBanner error={failed} />
+      <ErrorBanner error={draftFailed} />
       {[...formLevel, ...unshownNested].map((p) => (
         <Banner key={`${p.code}${p.field}`} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
       ))}

@@ -3,7 +3,8 @@
 import { Select, TextInput } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
-import { Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
+import { Fieldset, Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
+import { FieldError } from "../controls";
 import { joinParts, useLocale } from "../format";
 import {
   CURRENCIES,
@@ -22,21 +23,21 @@ function useDefaultCurrency(): string {
   return preferredCurrency(useSession().party_view?.profile.country);
 }
 
-function CurrencyField(props: { fieldLabel: string; value: string; set(currency: string): void }) {
+function CurrencyField({ value, set, fieldLabel }: { fieldLabel: string; value: string; set(currency: string): void }) {
   const { t } = useLocale();
-  const data = CURRENCIES.includes(props.value) ? CURRENCIES : [props.value, ...CURRENCIES];
+  const data = CURRENCIES.includes(value) ? CURRENCIES : [value, ...CURRENCIES];
   const choose = (next: string | null) => {
     if (next === null) return;
     rememberCurrency(next);
-    props.set(next);
+    set(next);
   };
   return (
     <Select
       label={t("forms.currency")}
-      aria-label={`${props.fieldLabel}: ${t("forms.currency")}`}
+      aria-label={`${fieldLabel}: ${t("forms.currency")}`}
       data={data}
       searchable
-      value={props.value}
+      value={value}
       allowDeselect={false}
       onChange={choose}
     />
@@ -146,8 +147,7 @@ export function PricesField(props: PricesProps) {
   if (!lines.length) return <SoftParagraph>{t("forms.prices-later")}</SoftParagraph>;
   const setPrice = (key: string, price: PriceInput) => c.set({ ...value, lines: { ...value.lines, [key]: price } });
   return (
-    <fieldset className="sr-list-field" data-testid={`field-${c.path}`}>
-      <legend>{c.label}</legend>
+    <Fieldset path={c.path} legend={c.label}>
       <table className="sr-prices">
         <TableHead columns={[null, t("forms.price-each"), t("forms.price-line")]} />
         <tbody>
@@ -184,7 +184,7 @@ export function PricesField(props: PricesProps) {
           </strong>
         </output>
       </div>
-      {fieldError && <p className="sr-field-error">{errorMessage(t, fieldError)}</p>}
-    </fieldset>
+      <FieldError error={fieldError} />
+    </Fieldset>
   );
 }

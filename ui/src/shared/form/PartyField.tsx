@@ -1,13 +1,13 @@
 // Selects a company or partner. A new partner can be added without leaving the form.
 
-import { Button, Modal, Select } from "@mantine/core";
+import { Button, Select } from "@mantine/core";
 import { useContext, useState } from "react";
 import { asUserError } from "../../api/errors";
 import type { LocalText, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
-import { DIALOG_HEADER_ATTRIBUTES } from "../../components/Blocks";
 import { ErrorBanner } from "../CallStatus";
+import { Dialog } from "../controls";
 import { useLocale } from "../format";
 import { type Body, payload } from "../payload";
 import { FormsContext } from "../RecordBody";
@@ -105,16 +105,9 @@ export function PartyField(c: FieldControl & { withKey?: boolean }) {
         nothingFoundMessage={t("forms.nothing-found")}
       />
       {adding && (
-        <Modal
-          opened
-          size="xl"
-          title={t(`actions.${ADD_PARTNER_KIND}`)}
-          onClose={() => setAdding(null)}
-          closeButtonProps={{ "aria-label": t("common.close") }}
-          attributes={DIALOG_HEADER_ATTRIBUTES}
-        >
+        <Dialog opened size="xl" title={t(`actions.${ADD_PARTNER_KIND}`)} onClose={() => setAdding(null)}>
           <NewPartnerForm values={adding} onAdded={onAdded} />
-        </Modal>
+        </Dialog>
       )}
     </>
   );

@@ -4,6 +4,7 @@ import { ActionIcon, Select } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
+import { Fieldset } from "../../components/Blocks";
 import { type FieldsProps, problemAt } from "./Fields";
 import { PlaceField } from "./PlaceField";
 import { DateTimeField, type FieldControl } from "./pickers";
@@ -107,8 +108,7 @@ export function StopsField({ c, problems }: FieldsProps & { c: FieldControl }) {
   const set = (n: number | null, stop: FormValues) =>
     c.set([...stops.slice(0, n ?? last), stop, ...stops.slice(n === null ? last : n + 1)]);
   return (
-    <fieldset className="sr-list-field" data-testid={`field-${c.path}`}>
-      <legend>{c.label}</legend>
+    <Fieldset path={c.path} legend={c.label}>
       {rows.map((n) => (
         <div key={n === last ? "last" : (n ?? last)} className="sr-list-entry">
           <StopInput
@@ -123,6 +123,6 @@ export function StopsField({ c, problems }: FieldsProps & { c: FieldControl }) {
         </div>
       ))}
       {c.error && <p className="sr-field-error">{c.error}</p>}
-    </fieldset>
+    </Fieldset>
   );
 }

@@ -2,7 +2,7 @@
 
 import { useRef } from "react";
 import type { Detail } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useSubject } from "../../api/hooks";
 import type { Form } from "./spec";
 
 /**
@@ -15,7 +15,7 @@ export function useRelatedSubject(
   isNewForm: boolean,
 ): Detail | null | undefined {
   const subject = (isNewForm && detail && form.relatedSubject?.(detail)) || null;
-  const query = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== null });
+  const query = useSubject(subject);
   // Wait for a fresh reply rather than start from the cache. Later refetches must not unmount the form.
   const loaded = useRef(false);
   if (subject && !query.isFetching) loaded.current = true;
