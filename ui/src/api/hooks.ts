@@ -75,6 +75,12 @@ export function useCallMutation<N extends Call["call"]>(onSuccess?: (reply: Repl
   });
 }
 
+/** Runs a call that may change any reply, and refetches all queries after it. */
+export function useRefreshingMutation<N extends Call["call"]>() {
+  const client = useQueryClient();
+  return useCallMutation<N>(() => client.invalidateQueries());
+}
+
 /**
  * Resets all cached queries after switching party. Invalidating alone would show the old party's data under the new
  * name until the refetch completes.
@@ -88,7 +94,7 @@ export function resetQueriesForParty(
 }
 
 /** Invalidates the queries that an event affects. */
-export function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
+function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
   if (event.event === "import") {
     client.invalidateQueries({ queryKey: ["import-progress", { call: "import-progress", import: event.import }] });
     return;

@@ -1,12 +1,12 @@
 // The application shell: navigation rail on the left, search on top, status line at the bottom.
 
-import { ActionIcon, Button, Select, Tooltip, useComputedColorScheme } from "@mantine/core";
+import { Button, Select, Tooltip, useComputedColorScheme } from "@mantine/core";
 import { IconBarcode, IconKeyboard, IconSearch, IconSun } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";
 import type { Settings } from "../api/generated";
-import { resetQueriesForParty, useCallMutation } from "../api/hooks";
-import { Banner, Paragraph, Soft } from "../components/Blocks";
+import { resetQueriesForParty, useCallMutation, useRefreshingMutation } from "../api/hooks";
+import { Banner, IconButton, Paragraph, SecondaryButton, Soft } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { useShortcuts } from "../components/shortcuts";
 import { ErrorBanner } from "../shared/CallStatus";
@@ -103,7 +103,7 @@ function SampleBanner() {
   const { t } = useLocale();
   const client = useQueryClient();
   const switchParty = useCallMutation<"step-into">((now) => resetQueriesForParty(client, now));
-  const leave = useCallMutation<"leave-sample">(() => client.invalidateQueries());
+  const leave = useRefreshingMutation<"leave-sample">();
   const [confirming, setConfirming] = useState(false);
   return (
     <section className="sr-sample" aria-label={t("sample.banner")} data-testid="sample-banner">
@@ -167,26 +167,18 @@ function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void 
         data-testid="language-switch"
       />
       <Tooltip label={t(dark ? "settings.to-light" : "settings.to-dark")}>
-        <ActionIcon
-          variant="subtle"
-          color="gray"
+        <IconButton
           aria-label={t(dark ? "settings.to-light" : "settings.to-dark")}
           onClick={() => props.onSettings({ ...props.settings, scheme: dark ? "light" : "dark" })}
           data-testid="scheme-switch"
         >
           <IconSun size={18} />
-        </ActionIcon>
+        </IconButton>
       </Tooltip>
       <Tooltip label={t("keys.title")}>
-        <ActionIcon
-          variant="subtle"
-          color="gray"
-          aria-label={t("keys.title")}
-          onClick={props.onShowShortcuts}
-          data-testid="keys"
-        >
+        <IconButton aria-label={t("keys.title")} onClick={props.onShowShortcuts} data-testid="keys">
           <IconKeyboard size={18} />
-        </ActionIcon>
+        </IconButton>
       </Tooltip>
     </header>
   );
@@ -195,22 +187,20 @@ function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void 
 /** Explains why the ledger accepts no new records, with a button where the user can fix it. */
 function HaltBanner(props: { code: string }) {
   const { t } = useLocale();
-  const client = useQueryClient();
-  const mutation = useCallMutation<"confirm-votes-lost">(() => client.invalidateQueries());
+  const mutation = useRefreshingMutation<"confirm-votes-lost">();
   return (
     <Banner tone="refused" title={t([`halted.${props.code}`, "halted.other"], { code: props.code })} id="halted">
       {props.code === "halt.votes-missing" && (
         <>
           <Paragraph>{t("halted.votes-why")}</Paragraph>
-          <Button
+          <SecondaryButton
             size="xs"
-            variant="default"
             loading={mutation.isPending}
             onClick={() => mutation.mutate({ call: "confirm-votes-lost" })}
             data-testid="confirm-votes-lost"
           >
             {t("halted.votes-confirm")}
-          </Button>
+          </SecondaryButton>
         </>
       )}
       {props.code === "halt.damaged" && <RepairButton />}
@@ -225,9 +215,9 @@ function ScanNotice(props: { text: string; onLookUp(): void; onClose(): void }) 
   return (
     <div className="sr-strip" role="status" data-testid="heard">
       <span>{t("scan.heard", { text: props.text })}</span>
-      <Button size="xs" variant="default" onClick={props.onLookUp} data-testid="heard-look">
+      <SecondaryButton size="xs" onClick={props.onLookUp} data-testid="heard-look">
         {t("scan.look")}
-      </Button>
+      </SecondaryButton>
       <Button size="xs" variant="subtle" onClick={props.onClose}>
         {t("common.close")}
       </Button>

@@ -1,8 +1,7 @@
 // The commands of the palette. Each is offered only where it is allowed, and is searchable in every language.
 
-import { useQueryClient } from "@tanstack/react-query";
 import type { Settings } from "../api/generated";
-import { useCall, useCallMutation } from "../api/hooks";
+import { useCall, useCallMutation, useRefreshingMutation } from "../api/hooks";
 import { exportFormats } from "../shared/Actions";
 import type { PaletteLink } from "../shared/feature";
 import { formPage } from "../shared/form/open";
@@ -131,12 +130,11 @@ export interface CommandsProps {
 /** Returns all pages and commands, their result, and the action that leaves the sample once confirmed. */
 export function useCommands(props: CommandsProps) {
   const { t } = useLocale();
-  const client = useQueryClient();
   const session = useSession();
   const route = useRoute();
   const files = useFileCommands();
   const appearance = useAppearanceCommands(props.settings, props.language, props.onSettings);
-  const leaveSample = useCallMutation<"leave-sample">(() => client.invalidateQueries());
+  const leaveSample = useRefreshingMutation<"leave-sample">();
   const network = useCall({ call: "network" }, { enabled: session.shared && props.open });
   const command = ({ key, labelKey, href, synonymKeys = [] }: PaletteLink): Command => {
     return { key, title: t(labelKey), page: false, termKeys: [labelKey, ...synonymKeys], href };

@@ -1,6 +1,6 @@
 // Layout primitives shared by all pages: header, section, fact list, banner, empty state and styled text.
 
-import { Button, type ButtonProps, type ElementProps } from "@mantine/core";
+import { ActionIcon, type ActionIconProps, Button, type ButtonProps, type ElementProps } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { type ComponentProps, type FormEvent, type ReactNode, useId } from "react";
 import { useHeadingFocus } from "./focus";
@@ -148,7 +148,7 @@ export const Mono = (props: ComponentProps<"span">) => <span className="sr-mono"
 
 export const FormFoot = (props: ComponentProps<"div">) => <div className="sr-form-foot" {...props} />;
 
-/** A compact button for an action within a row or section. */
+/** An outlined button for a lesser action, compact unless a size is given. */
 export const SecondaryButton = (props: NativeButtonProps) => <Button size="compact-sm" variant="default" {...props} />;
 
 /** The frame of a subject's page or panel. */
@@ -182,3 +182,7 @@ export function Fieldset(props: { path: string; legend: ReactNode; children: Rea
     </fieldset>
   );
 }
+
+export const IconButton = (props: ActionIconProps & ElementProps<"button", keyof ActionIconProps>) => (
+  <ActionIcon variant="subtle" color="gray" {...props} />
+);

@@ -7,7 +7,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type { Detail, HomeEntry, PdfKind } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { ButtonRow } from "../components/Blocks";
+import { ButtonRow, SecondaryButton } from "../components/Blocks";
 import { useActionLabel } from "./actionLabel";
 import { ExportResult } from "./ExportDialog";
 import { openEdit, openForm, openTourStep, tourStepKind } from "./form/open";
@@ -123,9 +123,9 @@ export function Actions(props: ActionsProps) {
       {(more.length > 0 || refused.length > 0 || status) && (
         <Menu position="bottom-end" shadow="md" width={320}>
           <Menu.Target>
-            <Button size="sm" variant="default" rightSection={<IconChevronDown size={14} />} data-testid="action-more">
+            <SecondaryButton size="sm" rightSection={<IconChevronDown size={14} />} data-testid="action-more">
               {t("common.more")}
-            </Button>
+            </SecondaryButton>
           </Menu.Target>
           <Menu.Dropdown mah={420} style={{ overflow: "auto" }}>
             {more.map((a) => (
@@ -170,21 +170,15 @@ export function ExportMenu(props: { subject?: string; record?: string; type: str
   return (
     <>
       {ORIGIN_PROOF_TYPES.includes(props.type) && (
-        <Button size="sm" variant="default" onClick={() => run("evidence")} data-testid="proof-of-origin">
+        <SecondaryButton size="sm" onClick={() => run("evidence")} data-testid="proof-of-origin">
           {t("exports.proof")}
-        </Button>
+        </SecondaryButton>
       )}
       <Menu position="bottom-end" shadow="md" width={300}>
         <Menu.Target>
-          <Button
-            size="sm"
-            variant="default"
-            leftSection={<IconDownload size={14} />}
-            loading={pending}
-            data-testid="export"
-          >
+          <SecondaryButton size="sm" leftSection={<IconDownload size={14} />} loading={pending} data-testid="export">
             {t("common.export")}
-          </Button>
+          </SecondaryButton>
         </Menu.Target>
         <Menu.Dropdown>
           {formats.map((format) => (

@@ -1,10 +1,9 @@
 // Shows the state of a call to the core that has no reply: a placeholder while it runs, a banner if it failed.
 
-import { Button } from "@mantine/core";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
-import { Banner } from "../components/Blocks";
+import { Banner, SecondaryButton } from "../components/Blocks";
 import { RepairButton } from "./Repair";
 
 /** Shows a translated error, if there is one, with a retry button if retrying may help. */
@@ -16,9 +15,9 @@ export function ErrorBanner(props: { error: unknown; onRetry?: () => void }) {
     <Banner tone="refused" title={errorMessage(t, error)} id="problem">
       {error.code === "node.damaged" && <RepairButton />}
       {props.onRetry && error.retry && (
-        <Button size="xs" variant="default" mt={8} onClick={props.onRetry}>
+        <SecondaryButton size="xs" mt={8} onClick={props.onRetry}>
           {t("common.again")}
-        </Button>
+        </SecondaryButton>
       )}
     </Banner>
   );

@@ -1,6 +1,7 @@
 // Lists the documents attached to records, with their readers, transfer status and a button to save a copy.
 
 import { Button, Progress, TextInput } from "@mantine/core";
+import { useInputState } from "@mantine/hooks";
 import { IconDownload, IconFile, IconFileTypePdf, IconPhoto } from "@tabler/icons-react";
 import { useState } from "react";
 import { errorMessage } from "../api/errors";
@@ -81,7 +82,7 @@ function DownloadProgress({ doc }: { doc: DocumentLine }) {
 function SaveAs({ doc }: { doc: DocumentLine }) {
   const { t } = useLocale();
   const [open, setOpen] = useState(false);
-  const [to, setTo] = useState("");
+  const [to, setTo] = useInputState("");
   const mutation = useCallMutation<"document-save">(() => setOpen(false));
   const save = () => {
     mutation.mutate({ call: "document-save", record: doc.record, place: doc.place, to: to.trim() || null });
@@ -113,7 +114,7 @@ function SaveAs({ doc }: { doc: DocumentLine }) {
       <TextInput
         label={t("documents.save-to")}
         value={to}
-        onChange={(event) => setTo(event.currentTarget.value)}
+        onChange={setTo}
         error={mutation.isError ? errorMessage(t, mutation.error) : undefined}
         autoComplete="off"
         spellCheck={false}

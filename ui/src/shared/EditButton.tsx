@@ -1,10 +1,10 @@
 // The edit button of a list row. It opens the amendment form, which returns to the list.
 
-import { ActionIcon } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
 import type { MouseEvent } from "react";
 import { useTranslation } from "react-i18next";
 import type { Row } from "../api/generated";
+import { IconButton } from "../components/Blocks";
 import { openEdit } from "./form/open";
 import { useSession } from "./session";
 
@@ -25,9 +25,7 @@ export function EditButton({ row }: { row: Row }) {
   };
   return (
     <div role="gridcell" tabIndex={-1} className="sr-row-action">
-      <ActionIcon
-        variant="subtle"
-        color="gray"
+      <IconButton
         size={24}
         // Keyboard users move by row and find the same action in the detail panel.
         tabIndex={-1}
@@ -37,7 +35,7 @@ export function EditButton({ row }: { row: Row }) {
         data-testid="row-edit"
       >
         <IconPencil size={14} />
-      </ActionIcon>
+      </IconButton>
     </div>
   );
 }

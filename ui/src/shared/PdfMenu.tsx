@@ -1,9 +1,10 @@
 // Menu that exports a subject's documents as PDF in the recipient's language.
 
-import { Button, Menu } from "@mantine/core";
+import { Menu } from "@mantine/core";
 import { IconCheck, IconFileTypePdf } from "@tabler/icons-react";
 import { useState } from "react";
 import type { PdfKind } from "../api/generated";
+import { SecondaryButton } from "../components/Blocks";
 import { ExportResult } from "./ExportDialog";
 import { useLocale } from "./format";
 import { useExport } from "./useExport";
@@ -42,15 +43,14 @@ export function PdfMenu(props: { subject: string; kinds: readonly PdfKind[] }) {
     <>
       <Menu position="bottom-end" shadow="md" width={260}>
         <Menu.Target>
-          <Button
+          <SecondaryButton
             size="sm"
-            variant="default"
             leftSection={<IconFileTypePdf size={14} />}
             loading={exporter.pending}
             data-testid="papers"
           >
             {t("papers.title")}
-          </Button>
+          </SecondaryButton>
         </Menu.Target>
         <Menu.Dropdown>
           {props.kinds.map((kind) => (

@@ -17,31 +17,27 @@ export function RecallBanners(props: {
     ...props.own.map((r): [null, RecallView] => [null, r]),
     ...props.inherited,
   ];
-  return (
-    <>
-      {all.map(([subject, recall]) => (
-        <Banner
-          key={`${recall.record}${subject}`}
-          tone="refused"
-          id="recall-banner"
-          title={
-            f.local(recall.reason)
-              ? f.pair(t(`values.hazard.${recall.hazard}`), f.local(recall.reason))
-              : t(`values.hazard.${recall.hazard}`)
-          }
-        >
-          <Paragraph>{f.local(recall.instruction) || t("records.recall-unshown")}</Paragraph>
-          <Paragraph>
-            {recall.since && `${t("records.recalled-since", { time: f.zoned(recall.since) })} `}
-            {subject && (
-              <>
-                {t("records.recall-of")} <SubjectLink id={subject} names={props.names} />{" "}
-              </>
-            )}
-            <ProofLink record={recall.record} />
-          </Paragraph>
-        </Banner>
-      ))}
-    </>
-  );
+  return all.map(([subject, recall]) => (
+    <Banner
+      key={`${recall.record}${subject}`}
+      tone="refused"
+      id="recall-banner"
+      title={
+        f.local(recall.reason)
+          ? f.pair(t(`values.hazard.${recall.hazard}`), f.local(recall.reason))
+          : t(`values.hazard.${recall.hazard}`)
+      }
+    >
+      <Paragraph>{f.local(recall.instruction) || t("records.recall-unshown")}</Paragraph>
+      <Paragraph>
+        {recall.since && `${t("records.recalled-since", { time: f.zoned(recall.since) })} `}
+        {subject && (
+          <>
+            {t("records.recall-of")} <SubjectLink id={subject} names={props.names} />{" "}
+          </>
+        )}
+        <ProofLink record={recall.record} />
+      </Paragraph>
+    </Banner>
+  ));
 }

@@ -311,7 +311,7 @@ const isEmpty = (value: JsonValue | undefined): boolean =>
 /** The members of a leg in display order. */
 const LEG_FIELDS: Field[] = ["from", "to", "mode", "departs", "arrives"].map((path) => ({ path, type: "text" }));
 
-export function MemberList(props: {
+function MemberList(props: {
   body: { [key in string]?: JsonValue };
   names: SubjectNames;
   kind: string;

@@ -7,6 +7,7 @@ import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
 import { useSubject } from "../api/hooks";
+import { IconButton } from "../components/Blocks";
 import { QueryStatus } from "./CallStatus";
 import { subjectUrl } from "./route";
 
@@ -37,15 +38,9 @@ export function PanelControls(props: { subject: string; onClose(): void }) {
       >
         <IconArrowsMaximize size={16} />
       </ActionIcon>
-      <ActionIcon
-        variant="subtle"
-        color="gray"
-        onClick={props.onClose}
-        aria-label={t("common.close")}
-        title={t("common.close")}
-      >
+      <IconButton onClick={props.onClose} aria-label={t("common.close")} title={t("common.close")}>
         <IconX size={16} />
-      </ActionIcon>
+      </IconButton>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 // UI for a locked ledger, which can be read but not signed on until the passphrase is entered.
 
 import { Button, PasswordInput } from "@mantine/core";
+import { useInputState } from "@mantine/hooks";
 import { IconLock } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
@@ -27,7 +28,7 @@ export function LockedForm() {
 function UnlockForm(props: { onDone(): void }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const [passphrase, setPassphrase] = useState("");
+  const [passphrase, setPassphrase] = useInputState("");
   const mutation = useCallMutation<"unlock">((session) => {
     client.setQueryData(["session", { call: "session" }], session);
     client.invalidateQueries();
@@ -42,7 +43,7 @@ function UnlockForm(props: { onDone(): void }) {
         visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
         label={t("first.passphrase")}
         value={passphrase}
-        onChange={(e) => setPassphrase(e.currentTarget.value)}
+        onChange={setPassphrase}
         error={mutation.isError ? errorMessage(t, mutation.error) : null}
         data-autofocus
         data-testid="field-passphrase"

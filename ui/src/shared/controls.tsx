@@ -1,7 +1,6 @@
 // Controls with translated labels that several pages use.
 
 import {
-  ActionIcon,
   Button,
   type ButtonProps,
   CopyButton,
@@ -14,7 +13,7 @@ import { IconCheck, IconCopy, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type { UserError } from "../api/generated";
-import { Link } from "../components/Blocks";
+import { IconButton, Link } from "../components/Blocks";
 import { recordUrl } from "./route";
 
 export const MIN_PASSPHRASE_LENGTH = 8;
@@ -38,15 +37,9 @@ export function RemoveButton(props: { index: number; onClick(): void }) {
   const { t } = useTranslation();
   const label = t("forms.remove");
   return (
-    <ActionIcon
-      variant="subtle"
-      color="gray"
-      aria-label={`${label} ${props.index + 1}`}
-      title={label}
-      onClick={props.onClick}
-    >
+    <IconButton aria-label={`${label} ${props.index + 1}`} title={label} onClick={props.onClick}>
       <IconTrash size={16} />
-    </ActionIcon>
+    </IconButton>
   );
 }
 

@@ -7,7 +7,7 @@ import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
 import type { SignResult, UserError } from "../api/generated";
 import { call } from "../api/host";
-import { Link } from "../components/Blocks";
+import { Link, SecondaryButton } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { navigate, recordUrl } from "./route";
 
@@ -167,9 +167,9 @@ export function SigningStrip() {
       {state.phase === "waiting" && (
         <>
           <span>{t("signing.waiting", { what: kindLabel, count: state.secondsLeft })}</span>
-          <Button size="xs" variant="default" onClick={undo} rightSection={<kbd>U</kbd>} data-testid="undo">
+          <SecondaryButton size="xs" onClick={undo} rightSection={<kbd>U</kbd>} data-testid="undo">
             {t("signing.undo")}
-          </Button>
+          </SecondaryButton>
           <Button size="xs" onClick={signNow} rightSection={<kbd>N</kbd>} data-testid="sign-now">
             {t("signing.now")}
           </Button>
@@ -203,13 +203,9 @@ export function SigningStrip() {
         <>
           <span>{errorMessage(t, state.error)}</span>
           {state.plan.draft && (
-            <Button
-              size="xs"
-              variant="default"
-              onClick={() => state.plan.draft && navigate(["draft", state.plan.draft])}
-            >
+            <SecondaryButton size="xs" onClick={() => state.plan.draft && navigate(["draft", state.plan.draft])}>
               {t("signing.back")}
-            </Button>
+            </SecondaryButton>
           )}
           <Button size="xs" variant="subtle" onClick={dismiss}>
             {t("common.close")}

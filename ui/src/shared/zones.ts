@@ -5,7 +5,7 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 
 /** `+08:00` for 480. */
-export function offsetText(minutes: number): string {
+function offsetText(minutes: number): string {
   const pad2 = (n: number) => String(Math.floor(Math.abs(n))).padStart(2, "0");
   return `${minutes < 0 ? "-" : "+"}${pad2(minutes / 60)}:${pad2(minutes % 60)}`;
 }

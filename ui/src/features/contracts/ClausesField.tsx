@@ -1,11 +1,11 @@
 // The form field for choosing and adjusting clauses, each previewed as the text that both parties will sign.
 
-import { ActionIcon, Checkbox } from "@mantine/core";
+import { Checkbox } from "@mantine/core";
 import { IconCopyPlus } from "@tabler/icons-react";
 import { errorMessage } from "../../api/errors";
 import type { Detail, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Fieldset, PlainList } from "../../components/Blocks";
+import { Fieldset, IconButton, PlainList } from "../../components/Blocks";
 import { LoadingSkeleton, QueryError } from "../../shared/CallStatus";
 import { FieldError } from "../../shared/controls";
 import { Fields } from "../../shared/form/Fields";
@@ -78,15 +78,13 @@ function ClauseRow(props: ClauseRowProps) {
           onChange={(event) => props.set({ ...row, chosen: event.currentTarget.checked })}
         />
         {row.chosen && REPEATABLE_CLAUSES.includes(row.when) && (
-          <ActionIcon
-            variant="subtle"
-            color="gray"
+          <IconButton
             onClick={props.duplicate}
             aria-label={t("contracts.again", { name })}
             title={t("contracts.again", { name })}
           >
             <IconCopyPlus size={16} />
-          </ActionIcon>
+          </IconButton>
         )}
       </div>
       {detail?.view.type === "order" && <ClauseText order={detail.row.subject} clause={clauseOf(row).clause} />}

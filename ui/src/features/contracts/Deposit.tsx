@@ -1,10 +1,9 @@
 // Proposes the deposit that makes performing a contract more profitable than breaching it, from four adjustable inputs.
 
-import { Button } from "@mantine/core";
 import { useState } from "react";
 import type { Detail, PartyRef } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Hint, Link, Paragraph, UnfoldButton } from "../../components/Blocks";
+import { Hint, Link, Paragraph, SecondaryButton, UnfoldButton } from "../../components/Blocks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
@@ -91,14 +90,13 @@ export function Deposit({
             {share > 0 ? t("contracts.deposit-of", { share: f.share(share) }) + amount : t("contracts.deposit-none")}
           </strong>
           {share > 0 && (
-            <Button
+            <SecondaryButton
               size="xs"
-              variant="default"
               onClick={() => onApply(fill([SHARE], { share }).share)}
               data-testid="deposit-take"
             >
               {t("contracts.deposit-take")}
-            </Button>
+            </SecondaryButton>
           )}
         </div>
       )}

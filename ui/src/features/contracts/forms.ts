@@ -2,6 +2,7 @@
 // calculated.
 
 import type { Clause, JsonValue, OrderView, PartyRef, Prices } from "../../api/generated";
+import { NUMBER } from "../../shared/form/commonFields";
 import { NOTE } from "../../shared/form/notes";
 import type { Form, FormContext } from "../../shared/form/spec";
 import { isProportional, orderPrices, withValueShares } from "../../shared/orderValue";
@@ -57,7 +58,7 @@ const offerContractForm: Form = {
   kind: "contracts.offered",
   home: LIST_PATH,
   fields: [
-    { path: "number", type: "text" },
+    NUMBER,
     {
       path: "clauses",
       type: "custom",

@@ -1,10 +1,9 @@
 // The credit page, with tabs for the own credit file, inquiries, guarantees, invoice financing and the deposit
 // calculator.
 
-import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
-import { openForm } from "../../shared/form/open";
+import { CreateButton } from "../../shared/CreateButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate } from "../../shared/route";
@@ -31,14 +30,11 @@ const CREATE_KINDS: Partial<Record<ListName, string>> = {
 };
 
 function NewButton({ list }: { list: ListName | undefined }) {
-  const { t } = useTranslation();
   const kind = list && CREATE_KINDS[list];
   if (!kind) return null;
   return (
     <WhenUnlocked>
-      <Button size="sm" onClick={() => openForm(kind)} data-testid="new">
-        {t(`actions.${kind}`)}
-      </Button>
+      <CreateButton kind={kind} />
     </WhenUnlocked>
   );
 }

@@ -3,19 +3,15 @@
 import { type ComponentType, lazy } from "react";
 import type { JsonValue } from "../../api/generated";
 import { dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
+import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
 import {
   type CustomField,
   type CustomFieldProps,
-  type Field,
   type Form,
   type FormContext,
   standalone,
 } from "../../shared/form/spec";
 import { viewOf } from "../../shared/payload";
-
-const AT: Field = { path: "at", type: "when" };
-const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
-const NUMBER: Field = { path: "number", type: "text" };
 
 /** The share that can be called on a guarantee for a clause, beyond the part already met. */
 export interface Callable {

@@ -1,7 +1,7 @@
 // Sections of a customs case: declared lines, amendments, status, certificates and the origin of the goods.
 
 import type { CaseCertificate, CaseFile, FilingVersionView, FilingView, Prices } from "../../api/generated";
-import { Facts, Link, PlainList, Section, Soft, Subline } from "../../components/Blocks";
+import { Facts, Link, PlainList, Section, Soft, Subline, TableHead } from "../../components/Blocks";
 import { joinParts, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
@@ -23,15 +23,11 @@ export function DeclaredLines({
   return (
     <div className="sr-trade-scroll">
       <table className="sr-trade sr-declared" data-testid="declared-lines">
-        <thead>
-          <tr>
-            {["product", "tariff", "origin", "quantity", "net_grams", "gross_grams", "values"].map((name) => (
-              <th key={name} scope="col">
-                {t([`fields.customs.filed.${name}`, `fields.${name}`])}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead
+          columns={["product", "tariff", "origin", "quantity", "net_grams", "gross_grams", "values"].map((name) =>
+            t([`fields.customs.filed.${name}`, `fields.${name}`]),
+          )}
+        />
         <tbody>
           {lines.map((line, n) => (
             <tr key={n}>

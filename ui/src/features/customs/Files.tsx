@@ -8,7 +8,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { CebExport, CebParticulars, FilingView, UserError } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { FormFoot, Hint, Section } from "../../components/Blocks";
+import { FormFoot, Hint, SecondaryButton, Section } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { ExportResult } from "../../shared/ExportDialog";
@@ -192,16 +192,15 @@ export function CustomsFiles({ view }: { view: FilingView }) {
     <Section title={t("customs.files")} id="customs-files">
       {!china && <Hint>{t("customs.data-why")}</Hint>}
       {!open && (
-        <Button
+        <SecondaryButton
           size="sm"
-          variant="default"
           leftSection={<IconDownload size={14} />}
           loading={file.pending}
           onClick={china ? () => setOpen(true) : data}
           data-testid={china ? "ceb-open" : "customs-data"}
         >
           {t(china ? "customs.ceb" : "customs.data")}
-        </Button>
+        </SecondaryButton>
       )}
       <ExportResult exporter={file} />
       {open && <CebMessages view={view} />}

@@ -17,8 +17,10 @@ import { Landed } from "./Landed";
 import { CheckedContext } from "./Valuation";
 
 /** The form's current content for checking; null until the shipment is known. */
-function useCheckInput(props: FormLayoutProps, landing: LandedCostOptions): FilingInput | null {
-  const { body, privateBody: privateFields, from } = props;
+function useCheckInput(
+  { body, privateBody: privateFields, from }: FormLayoutProps,
+  landing: LandedCostOptions,
+): FilingInput | null {
   const filing = viewOf(from.detail, "filing");
   const shipment = filing?.shipment ?? body.shipment;
   const number = filing?.number ?? body.number;

@@ -140,8 +140,7 @@ export const valuationField: CustomField = {
     costs: Object.fromEntries(costsOf(value).map(([cost, amount]) => [cost, formatDecimalInput(amount)])),
   }),
   Display({ value }) {
-    const { t } = useLocale();
-    const { f } = useLocale();
+    const { t, f } = useLocale();
     const costs = costsOf(value).map(([cost, amount]): [string, string] => [
       t(`customs.costs.${cost}`, cost),
       /^\d+(\.\d+)?$/.test(amount) ? f.digits(digitsOf(amount)) : amount,

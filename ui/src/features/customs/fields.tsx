@@ -18,17 +18,13 @@ const asIs = (value: unknown): ParsedField =>
 
 /** A read-only field for a derived value. */
 export const readOnlyField: CustomField = {
-  Input({ label, path, value, problems, detail }) {
-    const { t } = useLocale();
+  Input(props) {
+    const { path, value, problems, detail } = props;
+    const common = useInputProps(props);
     if (!value && !problems.length) return null;
     const name = path.slice(path.lastIndexOf(".") + 1);
     return (
-      <Input.Wrapper
-        label={label}
-        labelElement="div"
-        error={problems[0] && errorMessage(t, problems[0])}
-        data-testid={`field-${path}`}
-      >
+      <Input.Wrapper {...common} labelElement="div">
         {Boolean(value) && (
           <div>
             <MemberValue name={name} value={value as JsonValue} names={detail?.names ?? {}} kind="" field={undefined} />
@@ -43,16 +39,15 @@ export const readOnlyField: CustomField = {
 
 /** An exchange rate: typed in the UI locale, stored with a decimal point. */
 export const exchangeRateField: CustomField = {
-  Input({ label, path, value, problems, set }) {
-    const { t } = useLocale();
+  Input(props) {
+    const { value, set } = props;
+    const common = useInputProps(props);
     return (
       <TextInput
-        label={label}
+        {...common}
         inputMode="decimal"
         value={(value as string) ?? ""}
-        error={problems[0] && errorMessage(t, problems[0])}
         onChange={(e) => set(e.currentTarget.value)}
-        data-testid={`field-${path}`}
       />
     );
   },
@@ -74,22 +69,21 @@ export const exchangeRateField: CustomField = {
 
 /** Selects one of the authorities that the alliance has voted in. */
 export const authorityField: CustomField = {
-  Input({ label, path, value, problems, set }) {
-    const { t } = useLocale();
-    const { f } = useLocale();
+  Input(props) {
+    const { value, set } = props;
+    const common = useInputProps(props);
+    const { t, f } = useLocale();
     const alliance = useCall({ call: "network" });
     const offices = alliance.data?.members.filter((one) => one.standing === "authority") ?? [];
     const data = offices.map((one) => ({ value: one.party, label: f.local(one.name) || one.party }));
     return (
       <Select
-        label={label}
+        {...common}
         data={data}
         value={(value as string) ?? null}
         clearable
         placeholder={t("customs.no-authority")}
-        error={problems[0] && errorMessage(t, problems[0])}
         onChange={(next) => set(next ?? undefined)}
-        data-testid={`field-${path}`}
       />
     );
   },
@@ -99,16 +93,15 @@ export const authorityField: CustomField = {
 
 /** Three-character procedure codes, deduplicated and sorted as records require. */
 export const procedureCodesField: CustomField = {
-  Input({ label, path, value, problems, set }) {
-    const { t } = useLocale();
+  Input(props) {
+    const { value, set } = props;
+    const common = useInputProps(props);
     return (
       <TextInput
-        label={label}
+        {...common}
         value={(value as string) ?? ""}
         placeholder="F48"
-        error={problems[0] && errorMessage(t, problems[0])}
         onChange={(e) => set(e.currentTarget.value)}
-        data-testid={`field-${path}`}
       />
     );
   },
@@ -170,3 +163,9 @@ export const openAppeals: OptionSource = (view) =>
   (view?.decisions ?? []).flatMap(({ appeal }) =>
     appeal && appeal.upheld === null ? [{ record: appeal.record, text: appeal.grounds }] : [],
   );
+
+/** The label, error and test id that all inputs here have. */
+function useInputProps({ label, path, problems }: CustomFieldProps) {
+  const { t } = useLocale();
+  return { label, error: problems[0] && errorMessage(t, problems[0]), "data-testid": `field-${path}` };
+}

@@ -3,6 +3,7 @@
 import type { JsonValue } from "../../api/generated";
 import { currentTime } from "../../shared/clock";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
+import { AT, NUMBER, QUANTITY, REASON, UNTIL } from "../../shared/form/commonFields";
 import { fill } from "../../shared/form/fill";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
@@ -35,7 +36,7 @@ const LINES: Field = {
     { path: "description", type: "long" },
     { path: "tariff", type: "hs" },
     { path: "origin", type: "country" },
-    { path: "quantity", type: "quantity" },
+    QUANTITY,
     { path: "net_grams", type: "grams" },
     { path: "gross_grams", type: "grams" },
     { path: "procedures", type: "custom", custom: procedureCodesField },
@@ -88,7 +89,7 @@ const filingForm: Form = {
   kind: "customs.filed",
   home: LIST_PATH,
   fields: [
-    { path: "number", type: "text" },
+    NUMBER,
     { path: "shipment", type: "subject", from: ["shipments"] },
     declarationField([
       { path: "regime", type: "select", options: REGIMES },
@@ -121,7 +122,7 @@ const filingRef = (from: FormContext): Body => ({ filing: filingViewOf(from)?.su
 const amendFilingForm: Form = {
   kind: "customs.amended",
   home: LIST_PATH,
-  fields: [{ path: "reason", type: "long" }, ...AMENDMENT_FIELDS],
+  fields: [REASON, ...AMENDMENT_FIELDS],
   private: PRIVATE_FIELDS,
   start: currentValues,
   fixed: filingRef,
@@ -131,17 +132,14 @@ const amendFilingForm: Form = {
 const withdrawFilingForm: Form = {
   kind: "customs.withdrawn",
   home: LIST_PATH,
-  fields: [{ path: "reason", type: "long" }],
+  fields: [REASON],
   fixed: filingRef,
 };
 
 const requestDocumentForm: Form = {
   kind: "customs.requested",
   home: LIST_PATH,
-  fields: [
-    { path: "what", type: "local", wide: true },
-    { path: "until", type: "time", endOfDay: true },
-  ],
+  fields: [{ path: "what", type: "local", wide: true }, UNTIL],
   start: () => {
     const { zone } = nowInput();
     const last = new Date(currentTime().getTime() + ANSWER_DAYS * 86_400_000);
@@ -168,7 +166,7 @@ const decisionForm: Form = {
   home: LIST_PATH,
   fields: [
     { path: "decision", type: "select", options: ["inspect", "hold", "detain", "release", "refuse"] },
-    { path: "at", type: "when" },
+    AT,
     { path: "basis", type: "text", wide: true },
     { path: "reason", type: "local", wide: true },
     { path: "at_fault", type: "yes-no", options: ["declarant", "nobody"] },

@@ -2,6 +2,7 @@
 // next root key via the recovery kit.
 
 import { Button, TextInput } from "@mantine/core";
+import { useInputState } from "@mantine/hooks";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
@@ -16,7 +17,7 @@ import { useEnterLedger } from "./SetUp";
  * Extracts the party from the text of a recovery kit's QR code, so that it can be pasted whole. The recovery words are
  * discarded.
  */
-export function partyFromKitCode(text: string): string {
+function partyFromKitCode(text: string): string {
   const [form, , party] = text.trim().split(/\s+/);
   return form === "sealroad-kit.1" && party ? party : text;
 }
@@ -25,7 +26,7 @@ export function JoinExisting({ invitation, onBack }: { invitation: Invitation; o
   const { t } = useTranslation();
   const enter = useEnterLedger("#/keys");
   const [party, setParty] = useState("");
-  const [secret, setSecret] = useState("");
+  const [secret, setSecret] = useInputState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"join-firm">(enter);
   const submit = () => {
@@ -64,7 +65,7 @@ export function JoinExisting({ invitation, onBack }: { invitation: Invitation; o
             ? t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })
             : null)
         }
-        onChange={(e) => setSecret(e.currentTarget.value)}
+        onChange={setSecret}
       />
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="known-do">

@@ -12,7 +12,7 @@ import { Join } from "./Join";
 import { Restore } from "./Restore";
 import { SetUp, useEnterLedger } from "./SetUp";
 
-export function LanguageChoice(props: { language: string; onChange(language: string): void }) {
+function LanguageChoice(props: { language: string; onChange(language: string): void }) {
   const { t } = useTranslation();
   const data = ["en", "zh", "de"].map((value) => ({ value, label: t(`languages.own.${value}`) }));
   return (

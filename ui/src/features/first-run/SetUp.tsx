@@ -1,6 +1,7 @@
 // The form for setting up a firm, on a solo ledger or in an alliance.
 
 import { Button } from "@mantine/core";
+import { useInputState } from "@mantine/hooks";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
@@ -44,7 +45,7 @@ export function SetUp({ invitation, onBack }: { invitation: Invitation | null; o
   const { t } = useTranslation();
   const enter = useEnterLedger();
   const [values, setValues] = useState<FormValues>({ roles: ["exporter"] });
-  const [secret, setSecret] = useState("");
+  const [secret, setSecret] = useInputState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"set-up">(enter);
   const assembled = assemble(FIELDS, values);
@@ -83,13 +84,7 @@ export function SetUp({ invitation, onBack }: { invitation: Invitation | null; o
         me=""
         set={setValues}
       />
-      <NewPassphraseInput
-        mt={16}
-        label={t("first.passphrase")}
-        value={secret}
-        error={problem}
-        onChange={(e) => setSecret(e.currentTarget.value)}
-      />
+      <NewPassphraseInput mt={16} label={t("first.passphrase")} value={secret} error={problem} onChange={setSecret} />
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="set-up">
           {t(invitation ? "first.join-do" : "first.found")}

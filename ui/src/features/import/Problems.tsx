@@ -1,10 +1,10 @@
 // Lists an import's invalid cells with the reason and, for spreadsheets, an input to correct each. Identical warnings
 // share one line.
 
-import { Button, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { CorrectedCell, ImportPreview, RowProblem } from "../../api/generated";
-import { Mono, Section, SoftParagraph } from "../../components/Blocks";
+import { Mono, SecondaryButton, Section, SoftParagraph } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 
 const MAX_LINES = 200;
@@ -58,9 +58,9 @@ function ProblemGroupRow({ problem, onOpen, rows }: { problem: RowProblem; rows:
   return (
     <tr className="sr-warning">
       <td colSpan={2}>
-        <Button size="compact-xs" variant="default" onClick={onOpen}>
+        <SecondaryButton size="compact-xs" onClick={onOpen}>
           {t("import.show-rows")}
-        </Button>
+        </SecondaryButton>
       </td>
       <td>{field}</td>
       <td className="sr-mono">{problem.value}</td>

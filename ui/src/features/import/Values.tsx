@@ -1,9 +1,9 @@
 // Tables of the values an import will sign: conflicts to resolve, changes as old → new, new rows, and unchanged rows.
 
-import { Button, Radio } from "@mantine/core";
+import { Radio } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ImportChange, ImportOptions, ImportPreview, ImportRow, ImportValues } from "../../api/generated";
-import { Paragraph, Section, SoftParagraph, TableHead } from "../../components/Blocks";
+import { Paragraph, SecondaryButton, Section, SoftParagraph, TableHead } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 import { useFormatValue } from "./useFormatValue";
 
@@ -63,9 +63,9 @@ export function Conflicts({ values, onChoose }: { values: ImportValues; onChoose
       heads={["id", "field", "stored", "file"].map((name) => t(`import.head.${name}`))}
       hiddenRows={values.conflicts - rows.length}
       actions={
-        <Button size="xs" variant="default" onClick={() => onChoose({ overwrite_all: true })}>
+        <SecondaryButton size="xs" onClick={() => onChoose({ overwrite_all: true })}>
           {t("import.overwrite-all")}
-        </Button>
+        </SecondaryButton>
       }
     >
       {all.map(({ row, change }) => (

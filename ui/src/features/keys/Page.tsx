@@ -133,20 +133,16 @@ function KeyList({ page, mayGrant }: { page: KeysReply; mayGrant: boolean }) {
 function ExpiryWarnings(props: { keys: KeyLine[] }) {
   const { t, f } = useLocale();
   const expiring = props.keys.filter((key) => key.standing === "expiring");
-  return (
-    <>
-      {expiring.map((key) => (
-        <Banner
-          key={key.key + key.height}
-          tone="late"
-          title={t("settings.key-ends", { label: key.label, day: f.day(key.until), ago: f.ago(key.until ?? "") })}
-          id="key-ends"
-        >
-          {t("settings.key-ends-why")}
-        </Banner>
-      ))}
-    </>
-  );
+  return expiring.map((key) => (
+    <Banner
+      key={key.key + key.height}
+      tone="late"
+      title={t("settings.key-ends", { label: key.label, day: f.day(key.until), ago: f.ago(key.until ?? "") })}
+      id="key-ends"
+    >
+      {t("settings.key-ends-why")}
+    </Banner>
+  ));
 }
 
 function PendingKeyRecords({ page }: { page: KeysReply }) {

@@ -1,9 +1,8 @@
 // Shows the current root key and, while this installation holds it, offers to rotate it.
 
-import { Button } from "@mantine/core";
 import type { KeysPage } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { Facts, Section, Soft } from "../../components/Blocks";
+import { Facts, SecondaryButton, Section, Soft } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -41,15 +40,14 @@ export function RootKeySection(props: { page: KeysPage; canManage: boolean }) {
       )}
       {props.canManage && !session.sample && (
         <div className="sr-actions sr-above">
-          <Button
+          <SecondaryButton
             size="sm"
-            variant="default"
             loading={generateKey.isPending}
             onClick={() => generateKey.mutate({ call: "next-root" })}
             data-testid="replace-root"
           >
             {t("actions.parties.root-replaced")}
-          </Button>
+          </SecondaryButton>
           <Soft>{t("keyring.replace-why")}</Soft>
         </div>
       )}

@@ -4,7 +4,7 @@ import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { BlockRow, LocalText, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, Link, Mono, PageHead, PlainList, Section, Soft } from "../../components/Blocks";
+import { Empty, Link, Mono, PageHead, PlainList, SecondaryButton, Section, Soft } from "../../components/Blocks";
 import { type Column, Table } from "../../components/Table";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../shared/CallStatus";
 import { parseInstant } from "../../shared/form/assemble";
@@ -75,14 +75,14 @@ function BlockTable({ selected, onSelect }: { selected: number | null; onSelect(
       />
       <div className="sr-line sr-older">
         {below !== null && (
-          <Button size="xs" variant="default" onClick={() => setBelow(null)}>
+          <SecondaryButton size="xs" onClick={() => setBelow(null)}>
             {t("ledger.newest")}
-          </Button>
+          </SecondaryButton>
         )}
         {lowest > 1 && (
-          <Button size="xs" variant="default" onClick={() => setBelow(lowest)}>
+          <SecondaryButton size="xs" onClick={() => setBelow(lowest)}>
             {t("ledger.older")}
-          </Button>
+          </SecondaryButton>
         )}
       </div>
     </>
@@ -137,13 +137,13 @@ function Pager({ offset, total, set }: { offset: number; total: number; set(offs
   const last = Math.min(total, offset + PAGE_SIZE);
   return (
     <div className="sr-line">
-      <Button size="xs" variant="default" disabled={offset === 0} onClick={() => set(Math.max(0, offset - PAGE_SIZE))}>
+      <SecondaryButton size="xs" disabled={offset === 0} onClick={() => set(Math.max(0, offset - PAGE_SIZE))}>
         {t("ledger.newer-page")}
-      </Button>
+      </SecondaryButton>
       <Soft>{t("ledger.range", { first: f.number(offset + 1), last: f.number(last), total: f.number(total) })}</Soft>
-      <Button size="xs" variant="default" disabled={last >= total} onClick={() => set(offset + PAGE_SIZE)}>
+      <SecondaryButton size="xs" disabled={last >= total} onClick={() => set(offset + PAGE_SIZE)}>
         {t("ledger.older")}
-      </Button>
+      </SecondaryButton>
     </div>
   );
 }

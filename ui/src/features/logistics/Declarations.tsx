@@ -1,8 +1,7 @@
 // Lists a shipment's customs declarations, with a button to file one.
 
-import { Button } from "@mantine/core";
 import type { ShipmentView } from "../../api/generated";
-import { PlainList, Section, Soft } from "../../components/Blocks";
+import { PlainList, SecondaryButton, Section, Soft } from "../../components/Blocks";
 import { idOf, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { navigate } from "../../shared/route";
@@ -30,15 +29,14 @@ export function ShipmentDeclarations({ view, names }: { view: ShipmentView; name
         })}
       </PlainList>
       {canDeclare && !locked && (
-        <Button
+        <SecondaryButton
           size="sm"
-          variant="default"
           mt={8}
           onClick={() => navigate(["customs", "declare"], { shipment: view.subject })}
           data-testid="declare-shipment"
         >
           {t("actions.customs.filed")}
-        </Button>
+        </SecondaryButton>
       )}
     </Section>
   );

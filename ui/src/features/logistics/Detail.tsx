@@ -68,16 +68,12 @@ function DeliverySummary({ move, due }: { move: MovementView; due: string | null
 /** Exceptions still unresolved at delivery, shown as notes rather than warnings. */
 function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
   const { t, f } = useLocale();
-  return (
-    <>
-      {props.exceptions.map((one) => (
-        <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
-          {t("shipments.unresolved", { what: t(`values.code.${one.code}`) })} · {f.when(one.at)}{" "}
-          <ProofLink record={one.record} />
-        </p>
-      ))}
-    </>
-  );
+  return props.exceptions.map((one) => (
+    <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
+      {t("shipments.unresolved", { what: t(`values.code.${one.code}`) })} · {f.when(one.at)}{" "}
+      <ProofLink record={one.record} />
+    </p>
+  ));
 }
 
 /**

@@ -1,9 +1,8 @@
 // The shipments page: a list filtered by stage, lateness or exception, with a detail panel.
 
-import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { PageFrame, PageHead } from "../../components/Blocks";
-import { openForm } from "../../shared/form/open";
+import { CreateButton, CreateFirstButton } from "../../shared/CreateButton";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { WhenUnlocked } from "../../shared/Unlock";
@@ -35,9 +34,7 @@ export function ShipmentsPage() {
       <PageHead title={t("shipments.title")}>
         <WhenUnlocked>
           <ImportButton label={t("shipments.import")} />
-          <Button size="sm" onClick={() => openForm(PLAN_KIND)} data-testid="new">
-            {t(`actions.${PLAN_KIND}`)}
-          </Button>
+          <CreateButton kind={PLAN_KIND} />
         </WhenUnlocked>
       </PageHead>
       <SubjectList
@@ -46,11 +43,7 @@ export function ShipmentsPage() {
         chips={CHIPS}
         columns={COLUMNS}
         empty={t("shipments.empty")}
-        emptyAction={
-          <WhenUnlocked>
-            <Button onClick={() => openForm(PLAN_KIND)}>{t(`actions.${PLAN_KIND}`)}</Button>
-          </WhenUnlocked>
-        }
+        emptyAction={<CreateFirstButton kind={PLAN_KIND} />}
         Detail={ShipmentDetail}
       />
     </PageFrame>

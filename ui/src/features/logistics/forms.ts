@@ -3,6 +3,7 @@
 import type { Detail, Place, ShipmentView } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput, toTimeInput } from "../../shared/form/assemble";
+import { AT, NUMBER, QUANTITY, REASON } from "../../shared/form/commonFields";
 import { decimalToInput, subtractQuantity } from "../../shared/form/numbers";
 import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { idOf } from "../../shared/format";
@@ -12,7 +13,6 @@ import { shipmentField } from "../../shared/shipmentFields";
 
 const LIST_PATH = ["shipments"];
 const PLACE: Field = { path: "place", type: "place" };
-const AT: Field = { path: "at", type: "when" };
 const MODE: Field = { path: "mode", type: "select", options: ["rail", "truck", "vessel", "barge", "air"] };
 const PACKAGES: Field = { path: "packages", type: "count" };
 
@@ -115,7 +115,7 @@ const planForm: Form = {
   creates: "shipment",
   nextPage: packingFormForLot,
   fields: [
-    { path: "number", type: "text" },
+    NUMBER,
     { path: "orders", type: "subjects", from: ["orders"], optional: true },
     { path: "due", type: "time", optional: true, endOfDay: true },
     { path: "consignor", type: "who" },
@@ -161,7 +161,7 @@ const packForm: Form = {
           minEntries: 1,
           fields: [
             { path: "subject", type: "subject", from: ["lots", "items"], units: true, searchFor: "product" },
-            { path: "quantity", type: "quantity" },
+            QUANTITY,
             { path: "received_in", type: "subject", from: ["shipments"], optional: true },
           ],
         },
@@ -248,7 +248,7 @@ const handoverEndForm: Form = {
   kind: "logistics.handover-ended",
   home: LIST_PATH,
   documents: true,
-  fields: [{ path: "reason", type: "long" }],
+  fields: [REASON],
   fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
 };
 

@@ -1,12 +1,12 @@
 // The marketplace page, with tabs for listings and certificates.
 
-import { Button, Switch } from "@mantine/core";
+import { Switch } from "@mantine/core";
 import { useSessionStorage } from "@mantine/hooks";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { OfferFilter } from "../../api/generated";
 import { PageFrame, PageHead } from "../../components/Blocks";
-import { openForm } from "../../shared/form/open";
+import { CreateButton, CreateFirstButton } from "../../shared/CreateButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate } from "../../shared/route";
@@ -66,11 +66,7 @@ function MarketList({ tab }: { tab: Tab }) {
       tools={tools}
       columns={COLUMNS[tab]}
       empty={t(`market.empty-${tab}`)}
-      emptyAction={
-        <WhenUnlocked>
-          <Button onClick={() => openForm(CREATE_KINDS[tab])}>{t(`actions.${CREATE_KINDS[tab]}`)}</Button>
-        </WhenUnlocked>
-      }
+      emptyAction={<CreateFirstButton kind={CREATE_KINDS[tab]} />}
       Detail={MarketDetail}
     />
   );
@@ -83,9 +79,7 @@ export function MarketPage(props: { tab: string }) {
     <PageFrame layout="list">
       <PageHead title={t("nav.market")}>
         <WhenUnlocked>
-          <Button size="sm" onClick={() => openForm(CREATE_KINDS[tab])} data-testid="new">
-            {t(`actions.${CREATE_KINDS[tab]}`)}
-          </Button>
+          <CreateButton kind={CREATE_KINDS[tab]} />
         </WhenUnlocked>
       </PageHead>
       <PageTabs tabs={TABS} tab={tab} labelPrefix="tables" open={(next) => navigate(["market", next])} />

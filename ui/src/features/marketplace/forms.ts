@@ -2,6 +2,7 @@
 
 import type { Certified, ClaimAbout, JsonValue, LocalText } from "../../api/generated";
 import { nowInput } from "../../shared/form/assemble";
+import { NUMBER, REASON } from "../../shared/form/commonFields";
 import { fill } from "../../shared/form/fill";
 import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { type Body, bodyOf, kindOf, viewOf } from "../../shared/payload";
@@ -121,7 +122,7 @@ const certificateForm: Form = {
   fields: [
     { path: "scope", type: "subjects", from: ["products", "lots"] },
     { path: "standard", type: "text" },
-    { path: "number", type: "text" },
+    NUMBER,
     { path: "valid_from", type: "day" },
     { path: "valid_until", type: "day" },
     { path: "about", type: "many", options: CLAIM_TOPICS, optional: true, wide: true },
@@ -135,7 +136,7 @@ const certificateForm: Form = {
 const revokeCertificateForm: Form = {
   kind: "marketplace.certificate-revoked",
   home: ["market", "certificates"],
-  fields: [{ path: "reason", type: "long" }],
+  fields: [REASON],
   fixed: (from) => ({ certificate: subjectOf(from, "certificate") }),
 };
 

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { Payload, PendingRecordLine } from "../../api/generated";
-import { ButtonRow } from "../../components/Blocks";
+import { ButtonRow, SecondaryButton } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { DIRECT_EXCHANGE_ROUTE, useRecordTitles } from "./exchangeHelpers";
@@ -28,15 +28,14 @@ export function ConfirmActions({ line, confirmation }: { line: PendingRecordLine
         {t("desks.confirm")}
       </Button>
       {shipment && (
-        <Button
+        <SecondaryButton
           size="sm"
-          variant="default"
           onClick={open(EXCEPTION_KIND, { shipment })}
           aria-label={`${t(`actions.${EXCEPTION_KIND}`)}: ${name}`}
           data-testid={`desk-report-${line.id}`}
         >
           {t(`actions.${EXCEPTION_KIND}`)}
-        </Button>
+        </SecondaryButton>
       )}
     </ButtonRow>
   );

@@ -1,6 +1,7 @@
 // Manages contacts for direct exchange: lists known peers, adds and removes them, and shows our own contact card.
 
 import { Button, TextInput } from "@mantine/core";
+import { useInputState } from "@mantine/hooks";
 import { IconQrcode } from "@tabler/icons-react";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
@@ -40,16 +41,15 @@ function OwnContactCard({ page, card }: { page: DirectExchangeOverview; card: st
       <Hint>{page.listening ? t("desks.own-address", { address: page.listening }) : t("desks.own-no-address")}</Hint>
       <ButtonRow>
         <CopyTextButton text={card} label={t("desks.copy")} size="sm" data-testid="own-card-copy" />
-        <Button
+        <SecondaryButton
           size="sm"
-          variant="default"
           aria-expanded={shown}
           onClick={() => setShown(!shown)}
           leftSection={<IconQrcode size={14} />}
           data-testid="own-card-qr"
         >
           {t(shown ? "desks.qr-hide" : "desks.qr-show")}
-        </Button>
+        </SecondaryButton>
       </ButtonRow>
       {shown && <QrCode text={card} label={t("desks.qr")} fallback={t("desks.qr-too-long")} />}
     </section>
@@ -59,7 +59,7 @@ function OwnContactCard({ page, card }: { page: DirectExchangeOverview; card: st
 /** Shows and changes whether this installation accepts connections, and on which port. */
 function ListenerSettings(props: { page: DirectExchangeOverview }) {
   const { t } = useLocale();
-  const [port, setPort] = useState("");
+  const [port, setPort] = useInputState("");
   const [invalid, setInvalid] = useState(false);
   const mutation = useExchangeMutation<"desk-listen">();
   const { listening } = props.page;
@@ -81,15 +81,14 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
         <>
           {errorText && <ErrorBanner error={mutation.error} />}
           <ButtonRow>
-            <Button
+            <SecondaryButton
               size="sm"
-              variant="default"
               loading={mutation.isPending}
               onClick={() => mutation.mutate({ call: "desk-listen", port: null })}
               data-testid="listen-stop"
             >
               {t("desks.listen-stop")}
-            </Button>
+            </SecondaryButton>
           </ButtonRow>
         </>
       ) : (
@@ -100,7 +99,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
             inputMode="numeric"
             value={port}
             error={invalid ? errorMessage(t, { code: "not-a-port" }) : errorText}
-            onChange={(event) => setPort(event.currentTarget.value)}
+            onChange={setPort}
             data-testid="listen-port"
           />
           <Button type="submit" size="sm" variant="default" loading={mutation.isPending} data-testid="listen-start">

@@ -7,6 +7,7 @@ import { useCall } from "../../api/hooks";
 import { Banner, Facts, Link, PageFrame, PageHead } from "../../components/Blocks";
 import { useShortcuts } from "../../components/shortcuts";
 import { QueryStatus } from "../../shared/CallStatus";
+import { OpenFormButton } from "../../shared/CreateButton";
 import { openForm } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
 import { membershipStatus, quorumMargin, STALE_AFTER_MS } from "../../shared/network";
@@ -182,11 +183,7 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
             {t("bring.open")}
           </Button>
         )}
-        {operator && (
-          <Button size="sm" variant="default" onClick={() => openForm(PROPOSE_KIND)} data-testid="propose">
-            {t(`actions.${PROPOSE_KIND}`)}
-          </Button>
-        )}
+        {operator && <OpenFormButton kind={PROPOSE_KIND} size="sm" variant="default" data-testid="propose" />}
       </PageHead>
       {(page.fork !== null || page.halted === "halt.trust-expired") && <RestoreTrustBanner fork={page.fork} />}
       {membershipStatus(page) === "suspended" && (

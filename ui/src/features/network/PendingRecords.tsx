@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { PendingRecordLine } from "../../api/generated";
-import { ButtonRow, Hint, Link, UnfoldButton, Warning } from "../../components/Blocks";
+import { ButtonRow, Hint, Link, SecondaryButton, UnfoldButton, Warning } from "../../components/Blocks";
 import { DocumentList } from "../../shared/Documents";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -58,15 +58,14 @@ function OfferActions({ line }: { line: PendingRecordLine }) {
       >
         {t("desks.accept")}
       </Button>
-      <Button
+      <SecondaryButton
         size="sm"
-        variant="default"
         onClick={answer("logistics.handover-ended", {})}
         aria-label={t("desks.decline-name", { name: about })}
         data-testid={`desk-decline-${line.id}`}
       >
         {t("desks.decline")}
-      </Button>
+      </SecondaryButton>
     </ButtonRow>
   );
 }

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { NetworkPage, ProposalView } from "../../api/generated";
-import { Facts, Link, Paragraph, Section, Soft } from "../../components/Blocks";
+import { Facts, Link, Paragraph, SecondaryButton, Section, Soft } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
 import { joinParts, useLocale } from "../../shared/format";
 import { recordUrl } from "../../shared/route";
@@ -57,9 +57,9 @@ function VoteButtons({ proposal, party }: { proposal: ProposalView; party: strin
         </Button>
       )}
       {ownVote !== "no" && (
-        <Button size="xs" variant="default" onClick={() => vote(false)} data-testid={`reject-${proposal.id}`}>
+        <SecondaryButton size="xs" onClick={() => vote(false)} data-testid={`reject-${proposal.id}`}>
           {t(proposal.by === party ? "network.withdraw" : "network.vote-no")}
-        </Button>
+        </SecondaryButton>
       )}
       {ownVote && <Soft>{t(`network.voted-${ownVote}`)}</Soft>}
     </div>

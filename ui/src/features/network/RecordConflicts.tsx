@@ -1,10 +1,9 @@
 // Compares two conflicting records side by side so that the user can choose one. Neither is deleted.
 
-import { Button } from "@mantine/core";
 import { IconArrowsDiff } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { ConflictLine, PendingRecordLine } from "../../api/generated";
-import { Hint, Section, Soft, TableHead } from "../../components/Blocks";
+import { Hint, SecondaryButton, Section, Soft, TableHead } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { bodyOf } from "../../shared/payload";
@@ -118,9 +117,8 @@ function ConflictCard({ choice, onChosen }: ConflictCardProps) {
       <div className="sr-exchange-ways">
         {options.map(({ key, theirs }) => (
           <div key={key}>
-            <Button
+            <SecondaryButton
               size="sm"
-              variant="default"
               onClick={() => choose(theirs)}
               loading={mutation.isPending && pendingChoice === theirs}
               disabled={mutation.isPending}
@@ -128,7 +126,7 @@ function ConflictCard({ choice, onChosen }: ConflictCardProps) {
               data-testid={`${key}-${choice.theirs.id}`}
             >
               {t(`desks.${key}`)}
-            </Button>
+            </SecondaryButton>
             <p className="sr-soft sr-note">{t(`desks.${key}-why`)}</p>
           </div>
         ))}

@@ -5,7 +5,16 @@ import { Button } from "@mantine/core";
 import { useContext, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { RejectedRecordLine } from "../../api/generated";
-import { ButtonRow, Hint, Link, Paragraph, Section, UnfoldButton, Warning } from "../../components/Blocks";
+import {
+  ButtonRow,
+  Hint,
+  Link,
+  Paragraph,
+  SecondaryButton,
+  Section,
+  UnfoldButton,
+  Warning,
+} from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -21,15 +30,14 @@ function DismissButton({ line, title }: { line: RejectedRecordLine; title: strin
   const mutation = useExchangeMutation<"aside-done">();
   if (!confirming) {
     return (
-      <Button
+      <SecondaryButton
         size="sm"
-        variant="default"
         onClick={() => setConfirming(true)}
         aria-label={`${t("desks.let-go")}: ${title}`}
         data-testid={`let-go-${line.id}`}
       >
         {t("desks.let-go")}
-      </Button>
+      </SecondaryButton>
     );
   }
   return (

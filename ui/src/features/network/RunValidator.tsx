@@ -1,12 +1,11 @@
 // Sections for sharing a ledger: open a solo ledger to other companies, or run a validator in an alliance.
 
 import { Button, TextInput } from "@mantine/core";
-import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError } from "../../api/generated";
-import { useCallMutation } from "../../api/hooks";
-import { Banner, ButtonRow, Paragraph, Section, SubmitForm } from "../../components/Blocks";
+import { useCallMutation, useRefreshingMutation } from "../../api/hooks";
+import { Banner, ButtonRow, Paragraph, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
@@ -46,9 +45,8 @@ function AddressInput({
 
 function OpenLedgerForm() {
   const { t } = useLocale();
-  const client = useQueryClient();
   const [address, setAddress] = useState("");
-  const mutation = useCallMutation<"open-to-others">(() => client.invalidateQueries());
+  const mutation = useRefreshingMutation<"open-to-others">();
   const submit = () => {
     if (address.trim()) mutation.mutate({ call: "open-to-others", address: address.trim() });
   };
@@ -81,16 +79,15 @@ export function SoloLedgerSection() {
         <Paragraph>{t("network.alone-why")}</Paragraph>
         <Paragraph>{t("network.alliance-why")}</Paragraph>
         {!locked && !sample && (
-          <Button
+          <SecondaryButton
             size="sm"
-            variant="default"
             mt={8}
             aria-expanded={shown}
             onClick={() => setShown(!shown)}
             data-testid="open-ledger"
           >
             {t("network.make")}
-          </Button>
+          </SecondaryButton>
         )}
         {shown && <OpenLedgerForm />}
         {!sample && <p className="sr-soft sr-note">{t("network.join-another")}</p>}
@@ -164,15 +161,9 @@ export function RunValidatorSection(props: { page: NetworkPage }) {
       <Section title={t(`network.${purpose}`)} id={purpose}>
         <div className="sr-card">
           <Paragraph>{t(`network.${purpose}-why`)}</Paragraph>
-          <Button
-            size="sm"
-            variant="default"
-            aria-expanded={shown}
-            onClick={() => setShown(!shown)}
-            data-testid="keep-open"
-          >
+          <SecondaryButton size="sm" aria-expanded={shown} onClick={() => setShown(!shown)} data-testid="keep-open">
             {t(`network.${purpose}`)}
-          </Button>
+          </SecondaryButton>
           {shown && <ValidatorFileForm purpose={purpose} />}
         </div>
       </Section>

@@ -1,7 +1,7 @@
 // Helpers shared by the sections of the direct exchange page: its mutations and record titles.
 
 import { useQueryClient } from "@tanstack/react-query";
-import type { Call, DirectExchangeOverview, Payload, Row } from "../../api/generated";
+import type { DirectExchangeOverview, Payload, Row } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { shortId, useLocale } from "../../shared/format";
 import { kindOf } from "../../shared/payload";
@@ -10,7 +10,6 @@ import { kindOf } from "../../shared/payload";
 export const DIRECT_EXCHANGE_ROUTE = "network/desks";
 
 type ExchangeCallName = "desk-listen" | "desk-meet" | "desk-forget" | "desk-choose" | "aside-done";
-export type ExchangeCall<N extends ExchangeCallName> = Extract<Call, { call: N }>;
 
 /** Runs one of the page's mutations. The reply is the updated page, which replaces the cached one. */
 export function useExchangeMutation<N extends ExchangeCallName>(onSuccess?: (page: DirectExchangeOverview) => void) {

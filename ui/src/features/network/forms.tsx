@@ -6,6 +6,7 @@ import { errorMessage } from "../../api/errors";
 import { useCall } from "../../api/hooks";
 import { Paragraph } from "../../components/Blocks";
 import { FieldError } from "../../shared/controls";
+import { REASON } from "../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, Field, Form, FormValues } from "../../shared/form/spec";
 import { usePartyName } from "./names";
 import { ProposalBody } from "./Proposals";
@@ -75,7 +76,7 @@ function MemberVoteHint({ values }: { values: FormValues }) {
   );
 }
 
-const reasonField: Field = { path: "reason", type: "long" };
+const reasonField: Field = REASON;
 
 export const forms: Form[] = [
   {

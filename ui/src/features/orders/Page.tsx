@@ -1,10 +1,8 @@
 // The orders page, with tabs that list orders and invoices by status.
 
-import { Button, Menu } from "@mantine/core";
-import { IconChevronDown } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { PageFrame, PageHead } from "../../components/Blocks";
-import { openForm } from "../../shared/form/open";
+import { CreateButton, CreateFirstButton, CreateMenu } from "../../shared/CreateButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { OrderTabs } from "../../shared/PageTabs";
 import { WhenUnlocked } from "../../shared/Unlock";
@@ -29,23 +27,8 @@ export function OrdersPage(props: { tab: string }) {
     <PageFrame layout="list">
       <PageHead title={t("nav.orders")}>
         <WhenUnlocked>
-          <Button size="sm" onClick={() => openForm(PRIMARY_KIND)} data-testid="new">
-            {t(`actions.${PRIMARY_KIND}`)}
-          </Button>
-          <Menu position="bottom-end" shadow="md">
-            <Menu.Target>
-              <Button size="sm" variant="default" rightSection={<IconChevronDown size={14} />} data-testid="new-more">
-                {t("common.more")}
-              </Button>
-            </Menu.Target>
-            <Menu.Dropdown>
-              {SECONDARY_KINDS.map((kind) => (
-                <Menu.Item key={kind} onClick={() => openForm(kind)} data-testid={`new-${kind}`}>
-                  {t(`actions.${kind}`)}
-                </Menu.Item>
-              ))}
-            </Menu.Dropdown>
-          </Menu>
+          <CreateButton kind={PRIMARY_KIND} />
+          <CreateMenu kinds={SECONDARY_KINDS} />
         </WhenUnlocked>
       </PageHead>
       <OrderTabs tab={tab} />
@@ -56,13 +39,7 @@ export function OrdersPage(props: { tab: string }) {
         chips={CHIPS[tab]}
         columns={COLUMNS[tab]}
         empty={t(`orders.empty-${tab}`)}
-        emptyAction={
-          tab === "orders" && (
-            <WhenUnlocked>
-              <Button onClick={() => openForm(PRIMARY_KIND)}>{t(`actions.${PRIMARY_KIND}`)}</Button>
-            </WhenUnlocked>
-          )
-        }
+        emptyAction={tab === "orders" && <CreateFirstButton kind={PRIMARY_KIND} />}
         Detail={OrdersDetail}
       />
     </PageFrame>

@@ -1,5 +1,6 @@
 // Field definitions shared by the order, invoice and return forms.
 
+import { PRODUCT_WITH_UNIT, QUANTITY } from "../../shared/form/commonFields";
 import type { Field } from "../../shared/form/spec";
 
 const INCOTERMS = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"] as const;
@@ -8,10 +9,7 @@ export const LINES: Field = {
   path: "lines",
   type: "list",
   minEntries: 1,
-  fields: [
-    { path: "product", type: "subject", from: ["products"], units: true },
-    { path: "quantity", type: "quantity" },
-  ],
+  fields: [PRODUCT_WITH_UNIT, QUANTITY],
 };
 
 export const DELIVERY: Field = {
@@ -34,4 +32,3 @@ export const PERIODS: Field = {
 };
 
 export const PRICES: Field = { path: "prices", type: "prices" };
-export const AT: Field = { path: "at", type: "when" };

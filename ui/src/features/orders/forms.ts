@@ -3,13 +3,14 @@
 
 import type { Change, Prices, Quantity } from "../../api/generated";
 import { assemblePrivate, dateInputInDays, nowInput } from "../../shared/form/assemble";
+import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
 import { fill } from "../../shared/form/fill";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
 import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { isProportional, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
 import { viewOf } from "../../shared/payload";
-import { AT, DELIVERY, LINES, PERIODS, PRICES } from "./fields";
+import { DELIVERY, LINES, PERIODS, PRICES } from "./fields";
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
 import { answerField, changeField, initialAnswer, initialChange } from "./OrderChange";
 import { fieldCommitment, generateNumber, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./prefill";
@@ -17,7 +18,6 @@ import { settlementForms } from "./settlementForms";
 import { TermsFormLayout } from "./Terms";
 
 const LIST_PATH = ["orders"];
-const NUMBER: Field = { path: "number", type: "text" };
 const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject });
 
 /** The listing from whose page the form was opened, if any. */
@@ -58,7 +58,7 @@ const enquiryForm: Form = {
 const quotationForm: Form = {
   kind: "marketplace.quoted",
   home: LIST_PATH,
-  fields: [LINES, DELIVERY, PERIODS, { path: "until", type: "time", endOfDay: true }],
+  fields: [LINES, DELIVERY, PERIODS, UNTIL],
   private: [PRICES, NOTE],
   start(from) {
     const terms = currentTerms(from);

@@ -3,13 +3,13 @@
 import type { Detail, Money, OrderView, ReturnView } from "../../api/generated";
 import { currentTime } from "../../shared/clock";
 import { assemble, dateInputInDays, formatTimeInput, nowInput } from "../../shared/form/assemble";
+import { AT, NUMBER } from "../../shared/form/commonFields";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
 import { subtractQuantity } from "../../shared/form/numbers";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import { applyBasisPoints, toMoneyInput } from "../../shared/money";
 import type { Body } from "../../shared/payload";
 import { viewOf } from "../../shared/payload";
-import { AT } from "./fields";
 import { amountText, type LineQuantities, returnField } from "./LineQuantities";
 import {
   amountOutstanding,
@@ -37,10 +37,7 @@ const formatLocalDay = (iso: string) => formatTimeInput(iso, nowInput().zone).sl
 const invoiceForm: Form = {
   kind: "marketplace.invoiced",
   home: INVOICES_PATH,
-  fields: [
-    { path: "number", type: "text" },
-    { path: "due", type: "time", endOfDay: true },
-  ],
+  fields: [NUMBER, { path: "due", type: "time", endOfDay: true }],
   private: [AMOUNT, PRINTED_NOTE],
   relatedSubject: (detail) => orderOf({ detail })?.contract,
   start(from) {

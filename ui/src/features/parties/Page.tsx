@@ -1,9 +1,8 @@
 // The parties page: lists companies and trading partners and shows their details.
 
-import { Button } from "@mantine/core";
 import { DetailPage, DetailTop, Facts, Mono, PageFrame, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { openForm } from "../../shared/form/open";
+import { CreateButton } from "../../shared/CreateButton";
 import { useLocale } from "../../shared/format";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { MandateList } from "../../shared/Mandates";
@@ -22,9 +21,7 @@ export function PartiesPage() {
     <PageFrame layout="list">
       <PageHead title={t("parties.title")} subtitle={t("parties.lead")}>
         <WhenUnlocked>
-          <Button size="sm" onClick={() => openForm(ADD_PARTNER_KIND)} data-testid="new">
-            {t(`actions.${ADD_PARTNER_KIND}`)}
-          </Button>
+          <CreateButton kind={ADD_PARTNER_KIND} />
         </WhenUnlocked>
       </PageHead>
       <SubjectList

@@ -2,6 +2,7 @@
 
 import type { Profile } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
+import { NUMBER, REASON } from "../../shared/form/commonFields";
 import { type Field, type Form, type FormContext, standalone } from "../../shared/form/spec";
 
 const SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
@@ -42,10 +43,7 @@ const partnerForm: Form = {
   home: ["parties"],
   routine: true,
   creates: "partner",
-  fields: [
-    { path: "number", type: "text" },
-    { path: "profile", type: "group", fields: PROFILE },
-  ],
+  fields: [NUMBER, { path: "profile", type: "group", fields: PROFILE }],
   start: () => ({ profile: { identifiers: [] } }),
 };
 
@@ -58,13 +56,16 @@ const linkPartnerForm: Form = {
   fixed: (from) => ({ partner: from.detail?.row.subject }),
 };
 
+const KEY: Field = { path: "key", type: "text", wide: true };
+const REVOCATION_FIELDS: Field[] = [KEY, REASON, { path: "suspected_since", type: "time", optional: true }];
+
 const grantMandateForm: Form = {
   kind: "parties.mandate-granted",
   home: ["keys"],
   fields: [
     { path: "label", type: "text" },
     { path: "holder", type: "select", options: ["clerk", "device"] },
-    { path: "key", type: "text", wide: true },
+    KEY,
     {
       path: "kinds",
       type: "many",
@@ -79,29 +80,21 @@ const grantMandateForm: Form = {
 const revokeMandateForm: Form = {
   kind: "parties.mandate-revoked",
   home: ["keys"],
-  fields: [
-    { path: "key", type: "text", wide: true },
-    { path: "reason", type: "long" },
-    { path: "suspected_since", type: "time", optional: true },
-  ],
+  fields: REVOCATION_FIELDS,
 };
 
 /** Opened from the keys page with a newly generated key. */
 const replaceRootForm: Form = {
   kind: "parties.root-replaced",
   home: ["keys"],
-  fields: [
-    { path: "key", type: "text", wide: true },
-    { path: "reason", type: "long" },
-    { path: "suspected_since", type: "time", optional: true },
-  ],
+  fields: REVOCATION_FIELDS,
 };
 
 /** Opened from the keys page with the key of a tested recovery kit. */
 const recoveryKeyForm: Form = {
   kind: "parties.recovery-named",
   home: ["keys"],
-  fields: [{ path: "key", type: "text", wide: true }],
+  fields: [KEY],
 };
 
 export const forms: Form[] = [

@@ -1,12 +1,13 @@
 // Scan mode: a large input that keeps the focus, the latest scan, the ten before it, a count and undo.
 
-import { Button, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
+import { useInputState } from "@mantine/hooks";
 import { type Icon, IconAlertTriangle, IconCircleCheck, IconCircleX } from "@tabler/icons-react";
 import { useEffect, useRef, useState } from "react";
 import type { Row, SearchResults } from "../../api/generated";
 import { useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Link, Soft, SoftParagraph, SubmitForm } from "../../components/Blocks";
+import { Link, SecondaryButton, Soft, SoftParagraph, SubmitForm } from "../../components/Blocks";
 import { isSeparator, SEPARATOR } from "../../components/scannerInput";
 import { useLocale } from "../../shared/format";
 import { SubjectLink } from "../../shared/RecordBody";
@@ -130,9 +131,9 @@ function ScanCounter({ count, total, undo }: { count: number; total: number | nu
       <strong data-testid="scan-count">
         {total === null ? t("scan.so-far", { count }) : t("scan.of", { count, all: f.number(total) })}
       </strong>
-      <Button size="xs" variant="default" disabled={!undo} onClick={() => undo?.()} data-testid="scan-undo">
+      <SecondaryButton size="xs" disabled={!undo} onClick={() => undo?.()} data-testid="scan-undo">
         {t("scan.undo")}
-      </Button>
+      </SecondaryButton>
     </div>
   );
 }
@@ -148,7 +149,7 @@ export function ScanPage({
 }) {
   const { t } = useLocale();
   const field = useRef<HTMLInputElement>(null);
-  const [text, setText] = useState("");
+  const [text, setText] = useInputState("");
   const [scans, setScans] = useState<Scan[]>([]);
   const { row, marks } = useShipmentMarks(shipment);
   const counting = marks.length > 0;
@@ -187,7 +188,7 @@ export function ScanPage({
           value={text}
           placeholder={t("scan.field")}
           aria-label={t("scan.field")}
-          onChange={(e) => setText(e.currentTarget.value)}
+          onChange={setText}
           onKeyDown={(e) => isSeparator(e) && setText(text + SEPARATOR)}
           // A click outside any control focuses the page, so move the focus back to the input.
           onBlur={({ relatedTarget: to }) =>

@@ -13,6 +13,7 @@ import {
   Link,
   PageFrame,
   PageHead,
+  SecondaryButton,
   Section,
   UnfoldButton,
 } from "../../components/Blocks";
@@ -129,9 +130,9 @@ function AnchorSection() {
     <Section title={t("exports.anchor")}>
       <Hint>{t("settings.anchor-why")}</Hint>
       <div className="sr-actions sr-above">
-        <Button size="sm" variant="default" loading={pending} onClick={() => run("anchor")} data-testid="save-anchor">
+        <SecondaryButton size="sm" loading={pending} onClick={() => run("anchor")} data-testid="save-anchor">
           {t("settings.anchor-save")}
-        </Button>
+        </SecondaryButton>
         <ExportResult exporter={exporter} />
       </div>
     </Section>
@@ -147,24 +148,22 @@ function MaintenanceSection() {
   return (
     <Section title={t("settings.safety")}>
       <ButtonRow>
-        <Button
+        <SecondaryButton
           size="sm"
-          variant="default"
           loading={backup.isPending}
           onClick={() => backup.mutate({ call: "backup" })}
           data-testid="backup"
         >
           {t("settings.backup")}
-        </Button>
-        <Button
+        </SecondaryButton>
+        <SecondaryButton
           size="sm"
-          variant="default"
           loading={fsck.isPending}
           onClick={() => fsck.mutate({ call: "fsck" })}
           data-testid="fsck"
         >
           {t("settings.fsck")}
-        </Button>
+        </SecondaryButton>
       </ButtonRow>
       <ErrorBanner error={backup.error} />
       {backup.data && (

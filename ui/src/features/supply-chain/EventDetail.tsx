@@ -34,7 +34,7 @@ function useVocabularyTerm() {
  * The application identifier and value pairs of a canonical GS1 Digital Link (GS1 Digital Link URI Syntax 1.5); empty
  * for other URIs.
  */
-export function parseDigitalLink(id: string): Array<[string, string]> {
+function parseDigitalLink(id: string): Array<[string, string]> {
   const path = /^https:\/\/id\.gs1\.org((?:\/\d{2,4}\/[^/?#]+)+)$/.exec(id)?.[1];
   const parts = path?.slice(1).split("/") ?? [];
   return parts.flatMap((part, n) =>

@@ -1,11 +1,9 @@
 // The goods page, with tabs for products, lots and serialised items.
 
-import { Button, Menu } from "@mantine/core";
-import { IconChevronDown } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../api/generated";
 import { PageFrame, PageHead } from "../../components/Blocks";
-import { openForm } from "../../shared/form/open";
+import { CreateButton, CreateFirstButton, CreateMenu } from "../../shared/CreateButton";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
@@ -35,23 +33,8 @@ export function GoodsPage(props: { tab: string }) {
       <PageHead title={t("goods.title")}>
         <WhenUnlocked>
           <ImportButton label={t("goods.import")} />
-          <Button size="sm" onClick={() => openForm(CREATE_KINDS[tab])} data-testid="new">
-            {t(`actions.${CREATE_KINDS[tab]}`)}
-          </Button>
-          <Menu position="bottom-end" shadow="md">
-            <Menu.Target>
-              <Button size="sm" variant="default" rightSection={<IconChevronDown size={14} />} data-testid="new-more">
-                {t("common.more")}
-              </Button>
-            </Menu.Target>
-            <Menu.Dropdown>
-              {["supply-chain.processed", "supply-chain.inspected", "supply-chain.recalled"].map((kind) => (
-                <Menu.Item key={kind} onClick={() => openForm(kind)} data-testid={`new-${kind}`}>
-                  {t(`actions.${kind}`)}
-                </Menu.Item>
-              ))}
-            </Menu.Dropdown>
-          </Menu>
+          <CreateButton kind={CREATE_KINDS[tab]} />
+          <CreateMenu kinds={["supply-chain.processed", "supply-chain.inspected", "supply-chain.recalled"]} />
         </WhenUnlocked>
       </PageHead>
       <PageTabs tabs={TABS} tab={tab} labelPrefix="tables" open={(next) => navigate(["goods", next])} />
@@ -64,11 +47,7 @@ export function GoodsPage(props: { tab: string }) {
         // Sorted by number so that an edit does not move the row under the pointer.
         sort={tab === "products" ? "number" : undefined}
         empty={t(`goods.empty-${tab}`)}
-        emptyAction={
-          <WhenUnlocked>
-            <Button onClick={() => openForm(CREATE_KINDS[tab])}>{t(`actions.${CREATE_KINDS[tab]}`)}</Button>
-          </WhenUnlocked>
-        }
+        emptyAction={<CreateFirstButton kind={CREATE_KINDS[tab]} />}
         Detail={GoodsDetail}
       />
     </PageFrame>

@@ -3,6 +3,7 @@
 import type { Detail } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
+import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY, REASON } from "../../shared/form/commonFields";
 import { decimalToInput } from "../../shared/form/numbers";
 import { type Field, type Form, type FormContext, standalone } from "../../shared/form/spec";
 import { kindOf, viewOf } from "../../shared/payload";
@@ -10,10 +11,9 @@ import { MassBalance } from "./MassBalance";
 import { serialNumberField } from "./SerialField";
 
 const PLACE: Field = { path: "place", type: "place" };
-const AT: Field = { path: "at", type: "when" };
 const CERTIFICATE: Field[] = [
   { path: "standard", type: "text" },
-  { path: "number", type: "text" },
+  NUMBER,
   { path: "issuer", type: "text" },
   { path: "valid_from", type: "day" },
   { path: "valid_until", type: "day" },
@@ -59,7 +59,7 @@ const productForm: Form = {
   routine: true,
   creates: "product",
   fields: [
-    { path: "number", type: "text" },
+    NUMBER,
     { path: "name", type: "local" },
     {
       path: "unit",
@@ -81,9 +81,9 @@ const lotForm: Form = {
   kind: "supply-chain.lot-made",
   home: ["goods", "lots"],
   fields: [
-    { path: "number", type: "text" },
-    { path: "product", type: "subject", from: ["products"], units: true },
-    { path: "quantity", type: "quantity" },
+    NUMBER,
+    PRODUCT_WITH_UNIT,
+    QUANTITY,
     { path: "origin", type: "country" },
     PLACE,
     AT,
@@ -126,7 +126,7 @@ const processingForm: Form = {
       minEntries: 1,
       fields: [
         { path: "lot", type: "subject", from: ["lots"], units: true },
-        { path: "quantity", type: "quantity" },
+        QUANTITY,
         { path: "received_in", type: "subject", from: ["shipments"], optional: true },
       ],
     },
@@ -134,12 +134,7 @@ const processingForm: Form = {
       path: "outputs",
       type: "list",
       minEntries: 1,
-      fields: [
-        { path: "number", type: "text" },
-        { path: "product", type: "subject", from: ["products"], units: true },
-        { path: "quantity", type: "quantity" },
-        { path: "net_grams", type: "grams", optional: true },
-      ],
+      fields: [NUMBER, PRODUCT_WITH_UNIT, QUANTITY, { path: "net_grams", type: "grams", optional: true }],
     },
     PLACE,
     AT,
@@ -212,7 +207,7 @@ const endRecallForm: Form = {
   fields: [
     { path: "recall", type: "record", candidates: activeRecalls },
     { path: "about", type: "subjects", from: ["lots", "items", "products"] },
-    { path: "reason", type: "long" },
+    REASON,
   ],
   start: (from) => ({
     about: from.detail ? [from.detail.row.subject] : [],

@@ -1,10 +1,10 @@
 // Edits a shipment's route as a list of stops. Legs are derived from them, so each starts where the previous one ends.
 
-import { ActionIcon, Select } from "@mantine/core";
+import { Select } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
-import { Fieldset } from "../../components/Blocks";
+import { Fieldset, IconButton } from "../../components/Blocks";
 import { type FieldsProps, problemAt } from "./Fields";
 import { PlaceField } from "./PlaceField";
 import { DateTimeField, type FieldControl } from "./pickers";
@@ -76,24 +76,19 @@ function StopButtons({
   return (
     <div className="sr-line sr-nowrap">
       {n > 0 && (
-        <ActionIcon variant="subtle" color="gray" aria-label={t("forms.up")} onClick={() => swap(n - 1)}>
+        <IconButton aria-label={t("forms.up")} onClick={() => swap(n - 1)}>
           <IconArrowUp size={16} />
-        </ActionIcon>
+        </IconButton>
       )}
       {n < stops.length - 1 && (
-        <ActionIcon variant="subtle" color="gray" aria-label={t("forms.down")} onClick={() => swap(n + 1)}>
+        <IconButton aria-label={t("forms.down")} onClick={() => swap(n + 1)}>
           <IconArrowDown size={16} />
-        </ActionIcon>
+        </IconButton>
       )}
       {stops.length > 2 && (
-        <ActionIcon
-          variant="subtle"
-          color="gray"
-          aria-label={`${t("forms.remove")} ${n + 1}`}
-          onClick={() => put(stops.filter((_, m) => m !== n))}
-        >
+        <IconButton aria-label={`${t("forms.remove")} ${n + 1}`} onClick={() => put(stops.filter((_, m) => m !== n))}>
           <IconTrash size={16} />
-        </ActionIcon>
+        </IconButton>
       )}
     </div>
   );

@@ -1,0 +1,10 @@
+// Fields that the forms of several features have in common.
+
+import type { Field } from "./spec";
+
+export const NUMBER: Field = { path: "number", type: "text" };
+export const REASON: Field = { path: "reason", type: "long" };
+export const QUANTITY: Field = { path: "quantity", type: "quantity" };
+export const AT: Field = { path: "at", type: "when" };
+export const PRODUCT_WITH_UNIT: Field = { path: "product", type: "subject", from: ["products"], units: true };
+export const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
