@@ -185,12 +185,12 @@ function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void 
 }
 
 /** Explains why the ledger accepts no new records, with a button where the user can fix it. */
-function HaltBanner(props: { code: string }) {
+function HaltBanner({ code }: { code: string }) {
   const { t } = useLocale();
   const mutation = useRefreshingMutation<"confirm-votes-lost">();
   return (
-    <Banner tone="refused" title={t([`halted.${props.code}`, "halted.other"], { code: props.code })} id="halted">
-      {props.code === "halt.votes-missing" && (
+    <Banner tone="refused" title={t([`halted.${code}`, "halted.other"], { code })} id="halted">
+      {code === "halt.votes-missing" && (
         <>
           <Paragraph>{t("halted.votes-why")}</Paragraph>
           <SecondaryButton
@@ -203,7 +203,7 @@ function HaltBanner(props: { code: string }) {
           </SecondaryButton>
         </>
       )}
-      {props.code === "halt.damaged" && <RepairButton />}
+      {code === "halt.damaged" && <RepairButton />}
       <ErrorBanner error={mutation.error} />
     </Banner>
   );

@@ -36,13 +36,13 @@ function SubjectPage(props: { id: string }) {
   return <SubjectLoader subject={props.id}>{(detail) => <SubjectDetail detail={detail} />}</SubjectLoader>;
 }
 
-function DraftPage(props: { id: string }) {
+function DraftPage({ id }: { id: string }) {
   const { t } = useTranslation();
   const drafts = useCall({ call: "drafts" });
   // The draft changes while the user types; the form starts from its value when the page was opened.
   const opened = useRef<{ id: string; kind: string; form: unknown } | null>(null);
   if (!drafts.isSuccess) return <QueryStatus query={drafts} />;
-  if (opened.current?.id !== props.id) opened.current = drafts.data.find((d) => d.id === props.id) ?? null;
+  if (opened.current?.id !== id) opened.current = drafts.data.find((d) => d.id === id) ?? null;
   const draft = opened.current;
   const form = FORMS.find((f) => f.kind === draft?.kind);
   if (!draft || !form)

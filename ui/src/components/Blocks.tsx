@@ -1,4 +1,4 @@
-// Layout primitives shared by all pages: header, section, fact list, banner, empty state and styled text.
+// Layout primitives shared by all pages: frames, headers, sections, banners, styled text and buttons.
 
 import { ActionIcon, type ActionIconProps, Button, type ButtonProps, type ElementProps } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
@@ -186,3 +186,11 @@ export function Fieldset(props: { path: string; legend: ReactNode; children: Rea
 export const IconButton = (props: ActionIconProps & ElementProps<"button", keyof ActionIconProps>) => (
   <ActionIcon variant="subtle" color="gray" {...props} />
 );
+
+/** The introduction below a heading of the first run. */
+export const Lead = (props: ComponentProps<"p">) => <p className="sr-soft sr-first-lead" {...props} />;
+
+export const Note = (props: ComponentProps<"p">) => <p className="sr-soft sr-note" {...props} />;
+
+/** A number within text. */
+export const Digits = (props: ComponentProps<"span">) => <span className="sr-num" {...props} />;

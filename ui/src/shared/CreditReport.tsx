@@ -27,18 +27,18 @@ function disputeSubject(record: RecordDetail): string | undefined {
   return types.flatMap((type) => record.subjects.filter((row) => row.type === type))[0]?.subject;
 }
 
-function RecordLine(props: { id: string; own: boolean }) {
+function RecordLine({ id, own }: { id: string; own: boolean }) {
   const { t, f } = useLocale();
-  const record = useCall({ call: "record", id: props.id });
+  const record = useCall({ call: "record", id });
   const entry = record.data?.entry;
   const subject = record.data && disputeSubject(record.data);
   const labelParts = entry && [t(`kinds.${kindOf(entry.payload)}`), f.local(entry.party_name), f.day(entry.witnessed)];
   return (
     <li>
-      <Link href={recordUrl(props.id)} title={props.id}>
-        {labelParts ? joinParts(...labelParts) : <Mono>{props.id.slice(0, 16)}</Mono>}
+      <Link href={recordUrl(id)} title={id}>
+        {labelParts ? joinParts(...labelParts) : <Mono>{id.slice(0, 16)}</Mono>}
       </Link>
-      {props.own && subject && (
+      {own && subject && (
         <Link href={subjectUrl(subject)} data-testid="dispute">
           {t("report.dispute")}
         </Link>

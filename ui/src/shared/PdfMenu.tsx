@@ -33,12 +33,12 @@ function EvidenceToggle({ checked, onChange }: { checked: boolean; onChange(chec
 }
 
 /** `kinds` lists the PDFs available now. If it is empty, no menu is shown. */
-export function PdfMenu(props: { subject: string; kinds: readonly PdfKind[] }) {
+export function PdfMenu({ kinds, subject }: { subject: string; kinds: readonly PdfKind[] }) {
   const { t, f } = useLocale();
   const [language, setLanguage] = useState(f.language);
   const [evidence, setEvidence] = useState(false);
   const exporter = useExport();
-  if (!props.kinds.length) return null;
+  if (!kinds.length) return null;
   return (
     <>
       <Menu position="bottom-end" shadow="md" width={260}>
@@ -53,12 +53,10 @@ export function PdfMenu(props: { subject: string; kinds: readonly PdfKind[] }) {
           </SecondaryButton>
         </Menu.Target>
         <Menu.Dropdown>
-          {props.kinds.map((kind) => (
+          {kinds.map((kind) => (
             <Menu.Item
               key={kind}
-              onClick={() =>
-                exporter.request({ call: "paper", paper: kind, subject: props.subject, language, evidence })
-              }
+              onClick={() => exporter.request({ call: "paper", paper: kind, subject, language, evidence })}
               data-testid={`paper-${kind}`}
             >
               {t(`papers.${kind}`)}

@@ -3,7 +3,7 @@
 import { useContext } from "react";
 import type { JsonValue, Payload, Prices, Row, TimelineEntry } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts, Hint, Subline } from "../components/Blocks";
+import { Digits, Facts, Hint, Subline } from "../components/Blocks";
 import { CreditReportView, isCreditReport } from "./CreditReport";
 import { type PricedOrderLine, pricedLines, unitPrice } from "./form/prices";
 import { useLocale } from "./format";
@@ -32,7 +32,7 @@ export const totalPrice = (prices: Prices): number => prices.lines.reduce((sum, 
 export function PriceTable(props: { prices: Prices; lines: PricedOrderLine[]; names: SubjectNames }) {
   const { t, f } = useLocale();
   const { currency, freight, lines } = props.prices;
-  const money = (amount: number) => <span className="sr-num">{f.money({ amount, currency })}</span>;
+  const money = (amount: number) => <Digits>{f.money({ amount, currency })}</Digits>;
   return (
     <table className="sr-prices sr-prices-disclosed" data-testid="prices">
       <tbody>
@@ -114,7 +114,7 @@ function PrivateFieldValue({
   if (decimal) {
     const [, whole = "", fraction = ""] = decimal;
     const digits = f.digits({ value: Number(whole + fraction), scale: fraction.length });
-    return <span className="sr-num">{name === "weight" ? `${digits} kg` : digits}</span>;
+    return <Digits>{name === "weight" ? `${digits} kg` : digits}</Digits>;
   }
   const field = form?.private?.find((one) => one.path === name);
   return <MemberValue name={name} value={value as JsonValue} names={names} kind={kind} field={field} parent={body} />;

@@ -16,11 +16,11 @@ import type {
   Row,
 } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts, Link, Mono, Subline } from "../components/Blocks";
+import { Digits, Facts, Link, Mono, Subline } from "../components/Blocks";
 import type { Field, Form } from "./form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
-import { type Body, bodyOf, kindOf } from "./payload";
+import { type Body, bodyOf, kindName, kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
 import { TariffCode } from "./Tariff";
 
@@ -108,17 +108,17 @@ export const referencedRecordIds = (body: Body): string[] =>
 const COMMITMENT_MEMBERS = ["prices", "amount"];
 
 /** Links to a record by its kind, date and place. Its id is in the tooltip and on its page. */
-export function RecordLink(props: { id: string }) {
+export function RecordLink({ id }: { id: string }) {
   const { t, f } = useLocale();
-  const record = useCall({ call: "record", id: props.id });
+  const record = useCall({ call: "record", id });
   const entry = record.data?.entry;
-  if (!entry) return <Mono>{props.id}</Mono>;
+  if (!entry) return <Mono>{id}</Mono>;
   const body = bodyOf(entry.payload);
   const at = body.at as unknown as EventTime | undefined;
   const place = body.place as unknown as Place | undefined;
-  const kindLabel = t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind);
+  const kindLabel = kindName(t, entry.payload);
   return (
-    <Link href={recordUrl(props.id)} title={props.id}>
+    <Link href={recordUrl(id)} title={id}>
       {joinParts(
         kindLabel,
         entry.payload.kind === "customs.decided.1" && t(`values.decision.${body.decision}`),
@@ -224,7 +224,7 @@ export function MemberValue(props: MemberValueProps): ReactNode {
   if (typeof value === "string")
     return <TextValue name={name} text={value} names={names} kind={kind} day={field?.type === "day"} place={place} />;
   if (name === "clause" && typeof value === "number") return <ClauseName index={value} parent={props.parent} />;
-  if (typeof value === "number") return <span className="sr-num">{numberText(name, value, f)}</span>;
+  if (typeof value === "number") return <Digits>{numberText(name, value, f)}</Digits>;
   if (typeof value === "boolean") {
     const option = field?.options?.[value ? 0 : 1];
     return (
@@ -232,9 +232,8 @@ export function MemberValue(props: MemberValueProps): ReactNode {
     );
   }
   if (Array.isArray(value)) return <ListValue {...props} list={value} />;
-  if (hasKeys(value, "value", "scale", "unit"))
-    return <span className="sr-num">{f.quantity(value as unknown as Quantity)}</span>;
-  if (hasKeys(value, "amount", "currency")) return <span className="sr-num">{f.money(value as unknown as Money)}</span>;
+  if (hasKeys(value, "value", "scale", "unit")) return <Digits>{f.quantity(value as unknown as Quantity)}</Digits>;
+  if (hasKeys(value, "amount", "currency")) return <Digits>{f.money(value as unknown as Money)}</Digits>;
   if (hasKeys(value, "time", "zone"))
     return (
       <time title={(value as unknown as EventTime).time}>

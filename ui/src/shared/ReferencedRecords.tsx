@@ -1,12 +1,12 @@
 // Shows the records that the payload under review answers or corrects, so that the signer sees more than a link.
 
 import type { JsonValue, Payload, TimelineEntry } from "../api/generated";
-import { useCall } from "../api/hooks";
+import { useCall, useSubject } from "../api/hooks";
 import { Soft } from "../components/Blocks";
 import { LoadingSkeleton } from "./CallStatus";
 import { useLocale } from "./format";
 import { PrivateFieldList } from "./PrivateFields";
-import { bodyOf, kindOf } from "./payload";
+import { bodyOf, kindName, kindOf } from "./payload";
 import { RecordBody, referencedRecordIds, type SubjectNames } from "./RecordBody";
 
 interface ReferencedRecordsProps {
@@ -45,7 +45,7 @@ function ReferencedRecord(props: ReferencedRecordsProps & { id: string }) {
   // Not a landmark, because two of them could have the same name.
   return (
     <div className="sr-section" data-testid="review-referred">
-      <h2>{t("review.refers", { what: t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind) })}</h2>
+      <h2>{t("review.refers", { what: kindName(t, entry.payload) })}</h2>
       <div className="sr-entry-more">
         <Soft>{t("records.by", { name: f.local(entry.party_name) })}</Soft>
         {repeated.length < Object.keys(body).length && (
@@ -64,7 +64,7 @@ export function ReferencedRecords(props: ReferencedRecordsProps) {
   const { declaration: _, ...body } = bodyOf(props.payload);
   const implicit = IMPLICIT_REFERENCES[kindOf(props.payload)];
   const subject = String((implicit && body[implicit.on]) ?? "");
-  const subjectQuery = useCall({ call: "open", subject }, { enabled: subject !== "" });
+  const subjectQuery = useSubject(subject || null);
   const isAnswered = ({ payload }: TimelineEntry) =>
     kindOf(payload) === implicit?.kind && bodyOf(payload).request === body.request;
   const answered = (subjectQuery.data?.timeline ?? []).filter(isAnswered).slice(-1);

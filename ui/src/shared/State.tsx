@@ -170,14 +170,14 @@ export function RecordStateChip({ entry }: { entry: TimelineEntry }) {
 }
 
 /** Shows how many parties state a fact, as text and as an icon: a single ring for one, linked rings for more. */
-export function SourceCount(props: { count: number }) {
+export function SourceCount({ count }: { count: number }) {
   const { t } = useLocale();
-  const linked = props.count > 1;
-  const tooltip = t(linked ? "records.sources-many" : "records.sources-one", { count: props.count });
+  const linked = count > 1;
+  const tooltip = t(linked ? "records.sources-many" : "records.sources-one", { count });
   return (
     <span className="sr-sources" title={tooltip}>
       <Rings linked={linked} />
-      {linked ? t("records.said-by-many", { count: props.count }) : t("records.said-by-one")}
+      {linked ? t("records.said-by-many", { count }) : t("records.said-by-one")}
     </span>
   );
 }
@@ -215,12 +215,12 @@ export function lateness(row: Row): "late" | "will-be-late" | null {
 }
 
 /** A rating of 1 to 5 stars. */
-export function Stars(props: { count: number }) {
+export function Stars({ count }: { count: number }) {
   const { t } = useLocale();
   return (
-    <span className="sr-stars" role="img" aria-label={t("states-at.stars", { count: props.count })}>
-      {"★".repeat(props.count)}
-      {"☆".repeat(5 - props.count)}
+    <span className="sr-stars" role="img" aria-label={t("states-at.stars", { count })}>
+      {"★".repeat(count)}
+      {"☆".repeat(5 - count)}
     </span>
   );
 }

@@ -8,7 +8,7 @@ import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import { useCallMutation } from "../api/hooks";
-import { Empty, Link, SubmitForm } from "../components/Blocks";
+import { Empty, Link, Note, SubmitForm } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { Dialog } from "./controls";
 import { routeUrl } from "./route";
@@ -77,11 +77,11 @@ export function LockedBanner() {
             focusPage();
           }}
         />
-        <p className="sr-soft sr-note">
+        <Note>
           <Link href={routeUrl(["keys", "recover"])} onClick={() => setOpen(false)} data-testid="unlock-lost">
             {t("locked.lost")}
           </Link>
-        </p>
+        </Note>
       </Dialog>
     </div>
   );

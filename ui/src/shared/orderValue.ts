@@ -1,7 +1,7 @@
 // Computes an order's value from its private prices. Users without the prices see a contract's amounts only as shares.
 
 import type { Clause, Detail, Line, Money, Prices } from "../api/generated";
-import { useCall } from "../api/hooks";
+import { useSubject } from "../api/hooks";
 import { totalPrice } from "./PrivateFields";
 
 /** The order's prices, if disclosed to us. */
@@ -37,5 +37,5 @@ export function withValueShares(lines: Line[], prices: Prices | undefined): Line
 
 /** Loads an order's value; null while it is unknown. */
 export function useOrderValue(order: string): Money | null {
-  return orderValue(useCall({ call: "open", subject: order }, { enabled: order !== "" }).data);
+  return orderValue(useSubject(order || null).data);
 }

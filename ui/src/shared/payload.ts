@@ -1,6 +1,7 @@
 // Builds and reads record payloads: `{kind, body}`, with a version suffix on the kind. Only this module knows that
 // layout.
 
+import type { TFunction } from "i18next";
 import type { Detail, JsonValue, Payload, View } from "../api/generated";
 
 export type Body = { [key: string]: JsonValue | undefined };
@@ -23,3 +24,6 @@ export function bodyOf(record: Payload): Body {
 export function viewOf<T extends View["type"]>(detail: Detail | null | undefined, type: T) {
   return detail?.view.type === type ? (detail.view as Extract<View, { type: T }>) : null;
 }
+
+/** The translated name of a record's kind. */
+export const kindName = (t: TFunction, record: Payload) => t(`kinds.${kindOf(record)}`, record.kind);

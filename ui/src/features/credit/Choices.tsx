@@ -21,25 +21,34 @@ interface Option {
   description?: string;
 }
 
-function RadioChoice(props: CustomFieldProps & { options: Option[]; emptyText?: string; children?: ReactNode }) {
+function RadioChoice({
+  problems,
+  value,
+  label,
+  set,
+  path,
+  options,
+  emptyText,
+  children,
+}: CustomFieldProps & { options: Option[]; emptyText?: string; children?: ReactNode }) {
   const { t } = useLocale();
-  const problem = props.problems[0];
-  const chosen = props.value === undefined || props.value === null ? null : String(props.value);
+  const problem = problems[0];
+  const chosen = value === undefined || value === null ? null : String(value);
   return (
     <Radio.Group
-      label={props.label}
+      label={label}
       withAsterisk
       value={chosen}
-      onChange={(next) => props.set(next)}
+      onChange={(next) => set(next)}
       error={problem && errorMessage(t, problem)}
-      data-testid={`field-${props.path}`}
+      data-testid={`field-${path}`}
     >
       <div className="sr-stack sr-options">
-        {props.options.map((option) => (
+        {options.map((option) => (
           <Radio key={option.value} {...option} data-testid={`choice-${option.value}`} />
         ))}
-        {!props.options.length && <Hint>{props.emptyText}</Hint>}
-        {props.children}
+        {!options.length && <Hint>{emptyText}</Hint>}
+        {children}
       </div>
     </Radio.Group>
   );

@@ -3,7 +3,7 @@
 import { type PointerEvent, useId, useRef, useState } from "react";
 import type { CurveParameter, DepositModelPage, DepositPoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Section } from "../../components/Blocks";
+import { Digits, Section } from "../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { type Formats, useLocale } from "../../shared/format";
 
@@ -59,9 +59,7 @@ function Slider({ name, value, set }: SliderProps) {
       <label htmlFor={id}>
         {t(`promise.${name}`)} <i aria-hidden="true">{SYMBOLS[name]}</i>
       </label>
-      <span className="sr-num" aria-hidden="true">
-        {formatInput(name, value, f)}
-      </span>
+      <Digits aria-hidden="true">{formatInput(name, value, f)}</Digits>
       <input
         id={id}
         type="range"

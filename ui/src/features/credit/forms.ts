@@ -7,6 +7,7 @@ import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
 import {
   type CustomField,
   type CustomFieldProps,
+  customField,
   type Form,
   type FormContext,
   standalone,
@@ -69,7 +70,7 @@ const inquiryForm: Form = {
 const answerInquiryForm: Form = {
   kind: "credit.answered",
   home: ["credit", "inquiries"],
-  fields: [{ path: "consent", type: "custom", custom: ANSWER }],
+  fields: [customField("consent", ANSWER)],
   // The report is as of the inquiry's block, which the requester knows, so a more favourable one cannot be chosen.
   fixed: (from, values) => ({
     inquiry: subject(from),
@@ -87,7 +88,7 @@ const readReportForm: Form = {
 const offerGuaranteeForm: Form = {
   kind: "credit.guarantee-offered",
   home: ["credit", "guarantees"],
-  fields: [{ path: "debtor", type: "custom", custom: SIDE }, { path: "cap", type: "share" }, UNTIL, NUMBER],
+  fields: [customField("debtor", SIDE), { path: "cap", type: "share" }, UNTIL, NUMBER],
   start: (from) => ({ number: defaultNumber(), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
   fixed: (from, values) => {
     const contract = contractOf(from);
@@ -111,7 +112,7 @@ const acceptGuaranteeForm: Form = {
 const callGuaranteeForm: Form = {
   kind: "credit.guarantee-called",
   home: ["credit", "guarantees"],
-  fields: [{ path: "clause", type: "custom", custom: CLAIM }],
+  fields: [customField("clause", CLAIM)],
   fixed: (from, values) => {
     const chosen = values.clause as Partial<Callable> | undefined;
     return { ...guarantee(from), met: chosen?.met, share: chosen?.share };
@@ -149,7 +150,7 @@ const offerFinanceForm: Form = {
 const acceptFinanceForm: Form = {
   kind: "credit.finance-accepted",
   home: ["credit", "finance"],
-  fields: [{ path: "offer", type: "custom", custom: OFFER }],
+  fields: [customField("offer", OFFER)],
   fixed: (from, values) => {
     const view = viewOf(from.detail, "finance");
     const offer = view?.offers.find((one) => one.record === values.offer);

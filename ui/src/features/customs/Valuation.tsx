@@ -3,13 +3,12 @@
 import { Select, TextInput } from "@mantine/core";
 import { createContext, useContext } from "react";
 import { errorMessage } from "../../api/errors";
-import type { CaseFile, Incoterm, JsonValue, UserError, Valuation, ValuationCost } from "../../api/generated";
+import type { CaseFile, JsonValue, UserError, Valuation, ValuationCost } from "../../api/generated";
 import { Facts, Hint } from "../../components/Blocks";
+import { INCOTERMS } from "../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
 import { digitsOf, formatDecimalInput, moneyOf, parseDecimalInput } from "./amounts";
-
-const INCOTERMS: Incoterm[] = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];
 
 /** The private field `valuation`; in the form its amounts are the typed text. */
 interface Terms {

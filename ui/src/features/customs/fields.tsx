@@ -4,7 +4,7 @@ import { Input, Radio, Select, TextInput } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { FilingView, JsonValue, LocalText } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Hint } from "../../components/Blocks";
+import { Digits, Hint } from "../../components/Blocks";
 import { decimalToInput, parseDecimal } from "../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
@@ -63,7 +63,7 @@ export const exchangeRateField: CustomField = {
   Display({ value }) {
     const { f } = useLocale();
     const number = parseDecimal(String(value));
-    return <span className="sr-num">{number ? f.digits(number) : String(value)}</span>;
+    return <Digits>{number ? f.digits(number) : String(value)}</Digits>;
   },
 };
 

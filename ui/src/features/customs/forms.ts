@@ -6,6 +6,7 @@ import { formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, QUANTITY, REASON, UNTIL } from "../../shared/form/commonFields";
 import { fill } from "../../shared/form/fill";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
+import { customField } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
 import {
   appealableDecisions,
@@ -39,7 +40,7 @@ const LINES: Field = {
     QUANTITY,
     { path: "net_grams", type: "grams" },
     { path: "gross_grams", type: "grams" },
-    { path: "procedures", type: "custom", custom: procedureCodesField },
+    customField("procedures", procedureCodesField),
     {
       path: "identifiers",
       type: "group",
@@ -153,7 +154,7 @@ const supplyDocumentForm: Form = {
   home: LIST_PATH,
   documents: true,
   fields: [
-    { path: "request", type: "custom", custom: recordChoiceField(openRequests) },
+    customField("request", recordChoiceField(openRequests)),
     { path: "certificates", type: "subjects", from: ["certificates"], optional: true, empty: true },
   ],
   private: [{ path: "note", type: "long", optional: true }],
@@ -180,7 +181,7 @@ const appealForm: Form = {
   kind: "customs.appealed",
   home: LIST_PATH,
   fields: [
-    { path: "decision", type: "custom", custom: recordChoiceField(appealableDecisions) },
+    customField("decision", recordChoiceField(appealableDecisions)),
     { path: "grounds", type: "local", wide: true },
   ],
   start: (from) => ({ decision: appealableDecisions(filingViewOf(from)).at(-1)?.record }),
@@ -191,7 +192,7 @@ const answerAppealForm: Form = {
   kind: "customs.appeal-answered",
   home: LIST_PATH,
   fields: [
-    { path: "appeal", type: "custom", custom: recordChoiceField(openAppeals) },
+    customField("appeal", recordChoiceField(openAppeals)),
     { path: "upheld", type: "yes-no", options: ["upheld", "rejected"] },
     { path: "reason", type: "local", wide: true },
   ],

@@ -2,7 +2,7 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { Banner, Facts, FormFoot, QuietButton, SubmitForm, Warning } from "../../components/Blocks";
+import { Banner, Facts, FormFoot, Lead, QuietButton, SubmitForm, Warning } from "../../components/Blocks";
 import { FileDrop } from "../../components/FileDrop";
 import { useStepFocus } from "../../components/focus";
 import { shortId, useLocale } from "../../shared/format";
@@ -25,7 +25,7 @@ function InvitationSummary({
   return (
     <div data-testid="invitation">
       <h1 tabIndex={-1}>{invitation.name}</h1>
-      <p className="sr-soft sr-first-lead">{t("first.invited")}</p>
+      <Lead>{t("first.invited")}</Lead>
       <Facts
         items={[
           [t("first.founded-on"), f.day(invitation.created)],
@@ -111,7 +111,7 @@ function InvitationInput({ onRead, onBack }: { onRead(invitation: Invitation): v
   return (
     <div data-testid="join">
       <h1>{t("first.join")}</h1>
-      <p className="sr-soft sr-first-lead">{t("first.join-file")}</p>
+      <Lead>{t("first.join-file")}</Lead>
       {wrong && <Banner tone="refused" title={t("first.no-invitation", { name: wrong })} id="no-invitation" />}
       <FileDrop
         id="join-drop"

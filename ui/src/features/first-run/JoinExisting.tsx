@@ -7,7 +7,7 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCallMutation } from "../../api/hooks";
-import { FormFoot, QuietButton, SubmitForm } from "../../components/Blocks";
+import { FormFoot, Lead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
 import type { Invitation } from "./invitation";
@@ -38,7 +38,7 @@ export function JoinExisting({ invitation, onBack }: { invitation: Invitation; o
   return (
     <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-known">
       <h1>{t("first.join-as", { name: invitation.name })}</h1>
-      <p className="sr-soft sr-first-lead">{t("first.known-lead")}</p>
+      <Lead>{t("first.known-lead")}</Lead>
       {mutation.isError && !["party", "passphrase"].includes(mutation.error.field ?? "") && (
         <ErrorBanner error={mutation.error} />
       )}

@@ -5,7 +5,7 @@ import { IconAffiliate, IconBuildingFactory2, IconCompass } from "@tabler/icons-
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../api/hooks";
-import { UnfoldButton } from "../../components/Blocks";
+import { Lead, UnfoldButton } from "../../components/Blocks";
 import { useStepFocus } from "../../components/focus";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { Join } from "./Join";
@@ -36,7 +36,7 @@ function StartOptions(props: { onSetUp(): void; onJoin(): void; onRestore(): voi
   return (
     <>
       <h1 tabIndex={-1}>{t("first.title")}</h1>
-      <p className="sr-soft sr-first-lead">{t("first.lead")}</p>
+      <Lead>{t("first.lead")}</Lead>
       <ErrorBanner error={sample.error} />
       <div className="sr-choices">
         <button

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCallMutation } from "../../api/hooks";
-import { FormFoot, QuietButton, SubmitForm } from "../../components/Blocks";
+import { FormFoot, Lead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useEnterLedger } from "./SetUp";
 
@@ -23,7 +23,7 @@ export function Restore(props: { onBack(): void }) {
   return (
     <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-restore">
       <h1>{t("first.restore")}</h1>
-      <p className="sr-soft sr-first-lead">{t("first.restore-lead")}</p>
+      <Lead>{t("first.restore-lead")}</Lead>
       {mutation.isError && !refused && <ErrorBanner error={mutation.error} />}
       <TextInput
         label={t("first.restore-folder")}

@@ -8,7 +8,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Profile, Session, UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
-import { FormFoot, QuietButton, SubmitForm } from "../../components/Blocks";
+import { FormFoot, Lead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
 import { assemble } from "../../shared/form/assemble";
@@ -73,7 +73,7 @@ export function SetUp({ invitation, onBack }: { invitation: Invitation | null; o
   return (
     <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-set-up">
       <h1>{invitation ? t("first.join-as", { name: invitation.name }) : t("first.set-up")}</h1>
-      <p className="sr-soft sr-first-lead">{t(invitation ? "first.join-lead" : "first.set-up-lead")}</p>
+      <Lead>{t(invitation ? "first.join-lead" : "first.set-up-lead")}</Lead>
       {mutation.isError && !mutation.error.field && <ErrorBanner error={mutation.error} />}
       <Fields
         kind="set-up"

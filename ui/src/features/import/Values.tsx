@@ -11,10 +11,10 @@ const EMPTY = "—";
 const MAX_PARTNERS_SHOWN = 500;
 
 /** Shows how many rows of a group are not listed. */
-function OmittedCount(props: { count: number }) {
+function OmittedCount({ count }: { count: number }) {
   const { t, f } = useLocale();
-  if (props.count <= 0) return null;
-  return <SoftParagraph>{t("import.and-more", { count: props.count, total: f.number(props.count) })}</SoftParagraph>;
+  if (count <= 0) return null;
+  return <SoftParagraph>{t("import.and-more", { count, total: f.number(count) })}</SoftParagraph>;
 }
 
 function ValuesGrid({

@@ -12,25 +12,33 @@ export function countWords(text: string): number {
   return text.split(/[\s,]+/).filter((word) => /[^\d.):]/.test(word)).length;
 }
 
-export function RecoveryPhraseInput(props: { value: string; error: UserError | null; onChange(value: string): void }) {
+export function RecoveryPhraseInput({
+  value,
+  error,
+  onChange,
+}: {
+  value: string;
+  error: UserError | null;
+  onChange(value: string): void;
+}) {
   const { t } = useTranslation();
-  const scanned = props.value.trimStart().startsWith("sealroad-kit");
+  const scanned = value.trimStart().startsWith("sealroad-kit");
   return (
     <Textarea
       label={t("keyring.words")}
       description={t("keyring.words-why")}
       autosize
       minRows={3}
-      value={props.value}
-      error={props.error ? errorMessage(t, props.error) : null}
-      onChange={(e) => props.onChange(e.currentTarget.value)}
+      value={value}
+      error={error ? errorMessage(t, error) : null}
+      onChange={(e) => onChange(e.currentTarget.value)}
       inputContainer={(input) => (
         <>
           {input}
           <span className="sr-soft sr-phrase-count" role="status" data-testid="words-count">
             {scanned
               ? t("keyring.words-scanned")
-              : t("keyring.words-count", { value: countWords(props.value), of: PHRASE_WORD_COUNT })}
+              : t("keyring.words-count", { value: countWords(value), of: PHRASE_WORD_COUNT })}
           </span>
         </>
       )}

@@ -9,7 +9,7 @@ import { type Column, Table } from "../../components/Table";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../shared/CallStatus";
 import { parseInstant } from "../../shared/form/assemble";
 import { type Formats, shortId, useLocale } from "../../shared/format";
-import { type Body, bodyOf, kindOf } from "../../shared/payload";
+import { type Body, bodyOf, kindName } from "../../shared/payload";
 import { navigate, recordUrl, replaceRoute, useRoute } from "../../shared/route";
 import { RecordStateChip } from "../../shared/State";
 import { utcOffset } from "../../shared/zones";
@@ -116,7 +116,7 @@ function RecordLine({ entry }: { entry: TimelineEntry }) {
   return (
     <li className="sr-record-line" data-testid={`record-${entry.id}`}>
       <span>
-        <Link href={recordUrl(entry.id)}>{t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)}</Link>{" "}
+        <Link href={recordUrl(entry.id)}>{kindName(t, entry.payload)}</Link>{" "}
         <span className="sr-soft sr-unbroken">{summariseReferences(entry, f)}</span>
       </span>
       <span>{f.local(entry.party_name)}</span>
@@ -194,7 +194,7 @@ function RangeFields({ range, set }: { range: TimeRange; set(range: TimeRange): 
   );
 }
 
-function RecordList(props: { height: number | null; onShowAll(): void }) {
+function RecordList({ height, onShowAll }: { height: number | null; onShowAll(): void }) {
   const { t, f } = useLocale();
   const [range, setRange] = useState(UNBOUNDED_RANGE);
   const [offset, setOffset] = useState(0);
@@ -202,7 +202,7 @@ function RecordList(props: { height: number | null; onShowAll(): void }) {
     call: "records",
     from: parseLocalTime(range.from),
     to: parseLocalTime(range.to),
-    height: props.height,
+    height: height,
     offset,
     limit: PAGE_SIZE,
   } as const;
@@ -213,15 +213,15 @@ function RecordList(props: { height: number | null; onShowAll(): void }) {
     setOffset(0);
   };
   const title =
-    props.height === null
+    height === null
       ? t("ledger.all-records", { count: total, total: f.number(total) })
-      : t("ledger.block-records", { height: f.number(props.height), count: total });
+      : t("ledger.block-records", { height: f.number(height), count: total });
   return (
     <Section
       title={title}
       actions={
-        props.height !== null && (
-          <Button size="compact-xs" variant="subtle" onClick={props.onShowAll}>
+        height !== null && (
+          <Button size="compact-xs" variant="subtle" onClick={onShowAll}>
             {t("ledger.show-all")}
           </Button>
         )

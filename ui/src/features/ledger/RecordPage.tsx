@@ -7,6 +7,7 @@ import { useCall } from "../../api/hooks";
 import {
   Facts,
   Link,
+  Note,
   PageFrame,
   PageHead,
   Section,
@@ -19,7 +20,7 @@ import { QueryStatus } from "../../shared/CallStatus";
 import { DocumentList } from "../../shared/Documents";
 import { useLocale } from "../../shared/format";
 import { PrivateFields } from "../../shared/PrivateFields";
-import { bodyOf, kindOf } from "../../shared/payload";
+import { bodyOf, kindName } from "../../shared/payload";
 import { RecordBody, SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl, routeUrl } from "../../shared/route";
 import { RecordStateChip, SourceCount, StateChip } from "../../shared/State";
@@ -110,7 +111,7 @@ function RecordContent({ record }: { record: RecordDetail }) {
   const isOwn = useSession().party === entry.party;
   return (
     <>
-      <PageHead title={t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)} subtitle={f.local(entry.party_name)}>
+      <PageHead title={kindName(t, entry.payload)} subtitle={f.local(entry.party_name)}>
         <ExportMenu record={entry.id} type="record" migrated={isOwn && "brought" in bodyOf(entry.payload)} />
       </PageHead>
       <StateRow>
@@ -134,7 +135,7 @@ function RecordContent({ record }: { record: RecordDetail }) {
             <ProofStepItem key={step.code} step={step} />
           ))}
         </ul>
-        {entry.sources < 2 && <p className="sr-soft sr-note">{t("proof.not-true")}</p>}
+        {entry.sources < 2 && <Note>{t("proof.not-true")}</Note>}
       </Section>
       <Section title={t("records.raw")}>
         <p className="sr-mono">{entry.id}</p>

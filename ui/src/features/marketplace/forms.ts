@@ -4,7 +4,14 @@ import type { Certified, ClaimAbout, JsonValue, LocalText } from "../../api/gene
 import { nowInput } from "../../shared/form/assemble";
 import { NUMBER, REASON } from "../../shared/form/commonFields";
 import { fill } from "../../shared/form/fill";
-import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
+import {
+  customField,
+  type Field,
+  type Form,
+  type FormContext,
+  type FormValues,
+  standalone,
+} from "../../shared/form/spec";
 import { type Body, bodyOf, kindOf, viewOf } from "../../shared/payload";
 import { documentField } from "./CertificateDocument";
 import { picturesField } from "./Pictures";
@@ -28,7 +35,7 @@ const PAGE_FIELD: Field = {
     { path: "origin", type: "country" },
     { path: "brand", type: "text", optional: true },
     { path: "text", type: "local", optional: true, wide: true },
-    { path: "pictures", type: "custom", custom: picturesField },
+    customField("pictures", picturesField),
     {
       path: "claims",
       type: "list",
@@ -153,7 +160,7 @@ const reviewForm: Form = {
   fields: [
     { path: "listing", type: "subject", from: ["listings"], when: (from) => !subjectOf(from, "listing") },
     { path: "order", type: "subject", from: ["orders"], when: (from) => !subjectOf(from, "order") },
-    { path: "stars", type: "custom", custom: starsField },
+    customField("stars", starsField),
     { path: "text", type: "local", wide: true },
   ],
   start: (from) => ({ listing: purchasedListing(from) }),

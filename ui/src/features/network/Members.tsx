@@ -28,10 +28,9 @@ function MemberVotes(props: { member: MemberLine }) {
   );
 }
 
-function MemberActions(props: { member: MemberLine; party: string; name: string }) {
+function MemberActions({ member, party, name }: { member: MemberLine; party: string; name: string }) {
   const { t } = useLocale();
-  const { member } = props;
-  const ownVote = member.votes.find((vote) => vote.party === props.party)?.standing ?? member.standing;
+  const ownVote = member.votes.find((vote) => vote.party === party)?.standing ?? member.standing;
   const vote = (standing: "admitted" | "suspended") =>
     openPrefilled("alliance.member-voted", { party: member.party, standing });
   return (
@@ -40,7 +39,7 @@ function MemberActions(props: { member: MemberLine; party: string; name: string 
         <Button
           size="compact-sm"
           onClick={() => vote("admitted")}
-          aria-label={t("network.admit-name", { name: props.name })}
+          aria-label={t("network.admit-name", { name })}
           data-testid={`admit-${member.party}`}
         >
           {t("network.admit")}
@@ -49,7 +48,7 @@ function MemberActions(props: { member: MemberLine; party: string; name: string 
       {ownVote !== "suspended" && (
         <SecondaryButton
           onClick={() => vote("suspended")}
-          aria-label={t("network.suspend-name", { name: props.name })}
+          aria-label={t("network.suspend-name", { name })}
           data-testid={`suspend-${member.party}`}
         >
           {t("network.suspend")}

@@ -3,7 +3,7 @@
 import { IconArrowsDiff } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { ConflictLine, PendingRecordLine } from "../../api/generated";
-import { Hint, SecondaryButton, Section, Soft, TableHead } from "../../components/Blocks";
+import { Hint, Note, SecondaryButton, Section, Soft, TableHead } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { bodyOf } from "../../shared/payload";
@@ -127,7 +127,7 @@ function ConflictCard({ choice, onChosen }: ConflictCardProps) {
             >
               {t(`desks.${key}`)}
             </SecondaryButton>
-            <p className="sr-soft sr-note">{t(`desks.${key}-why`)}</p>
+            <Note>{t(`desks.${key}-why`)}</Note>
           </div>
         ))}
       </div>

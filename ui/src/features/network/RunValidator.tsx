@@ -5,7 +5,7 @@ import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError } from "../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../api/hooks";
-import { Banner, ButtonRow, Paragraph, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
+import { Banner, ButtonRow, Note, Paragraph, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
@@ -90,7 +90,7 @@ export function SoloLedgerSection() {
           </SecondaryButton>
         )}
         {shown && <OpenLedgerForm />}
-        {!sample && <p className="sr-soft sr-note">{t("network.join-another")}</p>}
+        {!sample && <Note>{t("network.join-another")}</Note>}
       </div>
     </Section>
   );

@@ -4,7 +4,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import type { DirectExchangeOverview, Payload, Row } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { shortId, useLocale } from "../../shared/format";
-import { kindOf } from "../../shared/payload";
+import { kindName } from "../../shared/payload";
 
 /** The page's path, for forms that return to it. */
 export const DIRECT_EXCHANGE_ROUTE = "network/desks";
@@ -31,7 +31,7 @@ export function useRecordTitles() {
     const number = row.type === "party" || row.type === "alliance" ? shortId(row.number) : row.number;
     return [t(`types.${row.type}`, ""), name === number ? "" : number, name].filter(Boolean).join(" ");
   };
-  return { kind: (payload: Payload) => t(`kinds.${kindOf(payload)}`, payload.kind), subject };
+  return { kind: (payload: Payload) => kindName(t, payload), subject };
 }
 
 /** Whether the subject is on the ledger; otherwise only its number is known. */

@@ -7,7 +7,8 @@ import { useCall } from "../../api/hooks";
 import { Paragraph } from "../../components/Blocks";
 import { FieldError } from "../../shared/controls";
 import { REASON } from "../../shared/form/commonFields";
-import type { CustomField, CustomFieldProps, Field, Form, FormValues } from "../../shared/form/spec";
+import type { CustomField, CustomFieldProps, Form, FormValues } from "../../shared/form/spec";
+import { customField } from "../../shared/form/spec";
 import { usePartyName } from "./names";
 import { ProposalBody } from "./Proposals";
 import { ValidatorChangesField } from "./ValidatorChangesField";
@@ -76,8 +77,6 @@ function MemberVoteHint({ values }: { values: FormValues }) {
   );
 }
 
-const reasonField: Field = REASON;
-
 export const forms: Form[] = [
   {
     kind: "alliance.member-voted",
@@ -86,7 +85,7 @@ export const forms: Form[] = [
     fields: [
       { path: "party", type: "text", wide: true },
       { path: "standing", type: "select", options: ["admitted", "suspended", "authority"] },
-      reasonField,
+      REASON,
     ],
     start: () => ({ standing: "admitted" }),
     Extra: MemberVoteHint,
@@ -95,15 +94,12 @@ export const forms: Form[] = [
     kind: "alliance.validators-proposed",
     standalone: "operators",
     home: ["network"],
-    fields: [{ path: "changes", type: "custom", custom: changesField }, reasonField],
+    fields: [customField("changes", changesField), REASON],
     start: () => ({ changes: [{ what: "add", weight: "1" }] }),
   },
   {
     kind: "alliance.validators-voted",
     home: ["network"],
-    fields: [
-      { path: "proposal", type: "custom", custom: proposalField },
-      { path: "approve", type: "custom", custom: approveField },
-    ],
+    fields: [customField("proposal", proposalField), customField("approve", approveField)],
   },
 ];

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import type { Detail, InvoiceView, Money, OrderShipmentView, OrderView, ReturnView } from "../../api/generated";
 import { useSubject } from "../../api/hooks";
-import { Hint, Section, Soft } from "../../components/Blocks";
+import { Digits, Hint, Section, Soft } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
 import { joinParts, useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
@@ -84,9 +84,7 @@ export function OrderContract({ detail, view }: { detail: Detail; view: OrderVie
           return (
             <li key={n}>
               <span>{f.local(clause.title)}</span>
-              <span className="sr-num">
-                {joinParts(f.share(share), value && f.money(applyBasisPoints(value, share)))}
-              </span>
+              <Digits>{joinParts(f.share(share), value && f.money(applyBasisPoints(value, share)))}</Digits>
             </li>
           );
         })}
@@ -104,7 +102,7 @@ function InvoiceItem({ detail, invoice }: { detail: Detail; invoice: InvoiceView
       <StateChip state={invoice.standing} />
       {invoice.overdue && <StateChip state="late" subjectType="invoice" />}
       {invoice.standing !== "settled" && <Soft>{t("orders.due", { time: f.zoned(invoice.due) })}</Soft>}
-      {amount && <span className="sr-num">{f.money(amount)}</span>}
+      {amount && <Digits>{f.money(amount)}</Digits>}
     </li>
   );
 }

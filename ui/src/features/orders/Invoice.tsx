@@ -5,6 +5,7 @@ import {
   Banner,
   DetailPage,
   DetailTop,
+  Digits,
   Facts,
   Hint,
   Link,
@@ -34,7 +35,7 @@ function PaymentItem({ payment, detail }: { detail: Detail; payment: PaymentView
     <li>
       <span>{payment.paid ? t("orders.paid-at", { time: f.when(payment.paid) }) : t("orders.paid-unsaid")}</span>
       <Soft>{payment.came ? t("orders.came-at", { time: f.when(payment.came) }) : t("orders.not-come")}</Soft>
-      {amount && <span className="sr-num">{f.money(amount)}</span>}
+      {amount && <Digits>{f.money(amount)}</Digits>}
     </li>
   );
 }

@@ -77,30 +77,35 @@ function mergeQuantities(defaults: unknown, prefill: unknown): LineQuantities {
   return { ...known, rows: known.rows.map((row) => ({ ...row, amounts: amounts(row) ?? row.amounts.map(() => "") })) };
 }
 
-function QuantityTable(props: CustomFieldProps & { members: readonly string[]; referenceLabel: string }) {
+function QuantityTable({
+  members,
+  path,
+  problems,
+  detail,
+  value,
+  set,
+  label,
+  referenceLabel,
+}: CustomFieldProps & { members: readonly string[]; referenceLabel: string }) {
   const { t, f } = useLocale();
-  const { members, path, problems, detail } = props;
-  const count = (props.value ?? { rows: [] }) as LineQuantities;
+  const count = (value ?? { rows: [] }) as LineQuantities;
   const names = detail?.names ?? {};
   const fieldError = problems.find((problem) => problem.field === path);
   const columnLabel = (member: string) => t(`fields.${member}`);
   const setAmount = (at: number, m: number, text: string) => {
     const change = (row: QuantityRow, n: number) =>
       n === at ? { ...row, amounts: row.amounts.map((old, o) => (o === m ? text : old)) } : row;
-    props.set({ ...count, rows: count.rows.map(change) });
+    set({ ...count, rows: count.rows.map(change) });
   };
   const lineOf = (at: number) => count.rows.slice(0, at).filter(hasQuantity).length;
   return (
-    <Fieldset
-      path={path}
-      legend={count.shipment ? t("orders.came-with", { number: shortId(count.shipment) }) : props.label}
-    >
+    <Fieldset path={path} legend={count.shipment ? t("orders.came-with", { number: shortId(count.shipment) }) : label}>
       {count.isRecount && <Hint>{t("orders.count-again")}</Hint>}
       <table className="sr-prices">
         <thead>
           <tr>
             <td />
-            <th scope="col">{count.isRecount ? t("orders.counted-before") : props.referenceLabel}</th>
+            <th scope="col">{count.isRecount ? t("orders.counted-before") : referenceLabel}</th>
             {members.map((member) => (
               <th key={member} scope="col">
                 {columnLabel(member)}

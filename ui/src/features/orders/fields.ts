@@ -1,9 +1,7 @@
 // Field definitions shared by the order, invoice and return forms.
 
-import { PRODUCT_WITH_UNIT, QUANTITY } from "../../shared/form/commonFields";
+import { INCOTERMS, PRODUCT_WITH_UNIT, QUANTITY } from "../../shared/form/commonFields";
 import type { Field } from "../../shared/form/spec";
-
-const INCOTERMS = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"] as const;
 
 export const LINES: Field = {
   path: "lines",

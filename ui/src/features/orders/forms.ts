@@ -6,7 +6,14 @@ import { assemblePrivate, dateInputInDays, nowInput } from "../../shared/form/as
 import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
 import { fill } from "../../shared/form/fill";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
-import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
+import {
+  customField,
+  type Field,
+  type Form,
+  type FormContext,
+  type FormValues,
+  standalone,
+} from "../../shared/form/spec";
 import { isProportional, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
 import { viewOf } from "../../shared/payload";
@@ -146,7 +153,7 @@ const confirmOrderForm: Form = {
 const offerChangeForm: Form = {
   kind: "marketplace.change-offered",
   home: LIST_PATH,
-  fields: [{ path: "change", type: "custom", custom: changeField }],
+  fields: [customField("change", changeField)],
   private: [{ ...PRICES, priced: (body) => (body.change as Body | undefined)?.lines }, NOTE],
   relatedSubject: (detail) => orderOf({ detail })?.contract,
   start(from) {
@@ -216,7 +223,7 @@ function previousCounts(from: FormContext, quantities: LineQuantities): Body[] |
 const receiptForm: Form = {
   kind: "marketplace.received",
   home: LIST_PATH,
-  fields: [{ path: "lines", type: "custom", custom: receiptField }, AT],
+  fields: [customField("lines", receiptField), AT],
   private: [NOTE],
   start: (from) => ({ lines: initialReceipt(from), at: nowInput() }),
   fixed(from, values) {

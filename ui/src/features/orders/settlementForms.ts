@@ -7,6 +7,7 @@ import { AT, NUMBER } from "../../shared/form/commonFields";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
 import { subtractQuantity } from "../../shared/form/numbers";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
+import { customField } from "../../shared/form/spec";
 import { applyBasisPoints, toMoneyInput } from "../../shared/money";
 import type { Body } from "../../shared/payload";
 import { viewOf } from "../../shared/payload";
@@ -111,7 +112,7 @@ const requestReturnForm: Form = {
   home: ORDERS_PATH,
   fields: [
     { path: "reason", type: "select", options: ["withdrawal", "defect", "wrong", "description", "recall"] },
-    { path: "lines", type: "custom", custom: returnField },
+    customField("lines", returnField),
   ],
   private: [NOTE],
   start(from) {

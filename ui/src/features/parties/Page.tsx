@@ -1,6 +1,16 @@
 // The parties page: lists companies and trading partners and shows their details.
 
-import { DetailPage, DetailTop, Facts, Mono, PageFrame, PageHead, Section, StateRow } from "../../components/Blocks";
+import {
+  DetailPage,
+  DetailTop,
+  Facts,
+  Mono,
+  Note,
+  PageFrame,
+  PageHead,
+  Section,
+  StateRow,
+} from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { CreateButton } from "../../shared/CreateButton";
 import { useLocale } from "../../shared/format";
@@ -62,7 +72,7 @@ export function PartyDetail({ detail }: DetailProps) {
             [t("fields.key"), !listed && view.party && <Mono>{view.party}</Mono>],
           ]}
         />
-        {!view.party && <p className="sr-soft sr-note">{t("parties.no-key")}</p>}
+        {!view.party && <Note>{t("parties.no-key")}</Note>}
       </DetailTop>
       {view.party && <PartyActivity party={view.party} />}
       {view.mandates.length > 0 && (

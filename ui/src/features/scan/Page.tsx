@@ -7,7 +7,7 @@ import { useEffect, useRef, useState } from "react";
 import type { Row, SearchResults } from "../../api/generated";
 import { useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Link, SecondaryButton, Soft, SoftParagraph, SubmitForm } from "../../components/Blocks";
+import { Digits, Link, SecondaryButton, Soft, SoftParagraph, SubmitForm } from "../../components/Blocks";
 import { isSeparator, SEPARATOR } from "../../components/scannerInput";
 import { useLocale } from "../../shared/format";
 import { SubjectLink } from "../../shared/RecordBody";
@@ -118,7 +118,7 @@ function MissingPackages({ marks }: { marks: string[] }) {
   return (
     <SoftParagraph data-testid="scan-missing">
       {f.pair(t("scan.missing"), "")}
-      <span className="sr-num">{marks.slice(0, MAX_MARKS_SHOWN).join(" · ") + more}</span>
+      <Digits>{marks.slice(0, MAX_MARKS_SHOWN).join(" · ") + more}</Digits>
     </SoftParagraph>
   );
 }

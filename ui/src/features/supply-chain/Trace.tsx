@@ -92,10 +92,10 @@ function TraceContent({ trace, subject, mode }: { trace: Trace; subject: string;
   );
 }
 
-export function TraceView(props: { subject: string; full: boolean }) {
+export function TraceView({ subject }: { subject: string; full: boolean }) {
   const { t } = useLocale();
   const [mode, setMode] = useState("flow");
-  const trace = useCall({ call: "trace", subject: props.subject });
+  const trace = useCall({ call: "trace", subject });
   const modeSwitch = (
     <SegmentedControl
       size="xs"
@@ -109,7 +109,7 @@ export function TraceView(props: { subject: string; full: boolean }) {
     <Section title={t("goods.trace")} actions={modeSwitch} id="trace">
       <ErrorBanner error={trace.error} />
       {trace.isPending && <LoadingSkeleton lines={4} />}
-      {trace.data && <TraceContent trace={trace.data} subject={props.subject} mode={mode} />}
+      {trace.data && <TraceContent trace={trace.data} subject={subject} mode={mode} />}
     </Section>
   );
 }

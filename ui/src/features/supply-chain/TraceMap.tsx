@@ -4,7 +4,7 @@ import { useQueries } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { Detail, Trace } from "../../api/generated";
 import { call } from "../../api/host";
-import { SoftParagraph } from "../../components/Blocks";
+import { Note, SoftParagraph } from "../../components/Blocks";
 import { WorldMap } from "../../components/WorldMap";
 import { LoadingSkeleton } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
@@ -38,8 +38,8 @@ export function TraceMap({ trace, subject }: { trace: Trace; subject: string }) 
   return (
     <>
       <WorldMap label={t("goods.map")} points={geometry.points} lines={geometry.lines} />
-      {geometry.missing > 0 && <p className="sr-soft sr-note">{t("goods.map-missing", { count: geometry.missing })}</p>}
-      {trace.nodes.length > MAX_NODES && <p className="sr-soft sr-note">{t("goods.map-cut", { count: MAX_NODES })}</p>}
+      {geometry.missing > 0 && <Note>{t("goods.map-missing", { count: geometry.missing })}</Note>}
+      {trace.nodes.length > MAX_NODES && <Note>{t("goods.map-cut", { count: MAX_NODES })}</Note>}
     </>
   );
 }

@@ -3,12 +3,11 @@
 import { Button, Checkbox, Input, MultiSelect, Select, Textarea, TextInput } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useContext } from "react";
-import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Detail, LocalText, Row, UserError } from "../../api/generated";
 import { useListEntryFocus } from "../../components/focus";
 import { FieldError, RemoveButton } from "../controls";
-import { joinParts, useFormats } from "../format";
+import { joinParts, useLocale } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, payload } from "../payload";
 import { RecordMember } from "../RecordBody";
@@ -55,7 +54,7 @@ export function problemAt(problems: UserError[], path: string, nested: boolean):
 }
 
 function CountryField(c: FieldControl) {
-  const f = useFormats();
+  const { f } = useLocale();
   return (
     <Select
       label={c.label}
@@ -72,7 +71,7 @@ function CountryField(c: FieldControl) {
 }
 
 function ChoiceField({ c, field }: { c: FieldControl; field: Field }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const keyPrefix = field.optionPrefix ?? `values.${field.path}`;
   const data = (field.options ?? []).map((value) => ({ value, label: t(`${keyPrefix}.${value}`) }));
   const inputProps = {
@@ -107,7 +106,7 @@ function RecordField({
   detail: Detail | null;
   me: string;
 }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const candidates = detail && field.candidates ? field.candidates(detail, me) : [];
   if (typeof c.value === "string" && candidates.every((r) => r.id !== c.value)) {
     // A prefilled record id may not be in any timeline yet.
@@ -139,7 +138,7 @@ function RecordField({
 }
 
 function TextField({ c, field }: { c: FieldControl; field: Field }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const common = {
     label: c.label,
     withAsterisk: c.required,
@@ -155,7 +154,7 @@ function TextField({ c, field }: { c: FieldControl; field: Field }) {
 }
 
 function ListField(props: FieldsProps & { field: Field; path: string; label: string }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { field, path } = props;
   const list = (props.values[field.path] as FormValues[]) ?? [];
   const update = (next: FormValues[]) => props.set({ ...props.values, [field.path]: next });
@@ -237,7 +236,7 @@ const labelKeys = (kind: string, field: Field, path: string) =>
   field.label ?? [`fields.${kind}.${field.path}`, `fields.${path.replace(/\.\d+/g, "")}`, `fields.${field.path}`];
 
 function FieldInput(props: FieldsProps & { field: Field }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { field } = props;
   const path = `${props.prefix ?? ""}${field.path}`;
   const label = t(labelKeys(props.kind, field, path)) + (field.type === "grams" ? " (kg)" : "");

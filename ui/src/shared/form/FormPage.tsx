@@ -3,7 +3,6 @@
 
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo, useRef, useState } from "react";
-import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../../api/errors";
 import type { AttachedFile, CheckResult, Detail, Payload, Review, Row, UserError } from "../../api/generated";
 import { useCall, useSubject } from "../../api/hooks";
@@ -13,7 +12,7 @@ import { focusFirstInvalid, useStepFocus } from "../../components/focus";
 import { useShortcuts } from "../../components/shortcuts";
 import { useActionLabel } from "../actionLabel";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../CallStatus";
-import { shortId, useFormats } from "../format";
+import { shortId, useLocale } from "../format";
 import { type Body, payload } from "../payload";
 import { RecordBody, RecordMember, useRecordMembers } from "../RecordBody";
 import { ReviewScreen } from "../ReviewScreen";
@@ -97,12 +96,16 @@ function withApplicableFields(form: Form, start: FormContext): Form {
   return { ...form, fields: form.fields.filter(applies), private: privateFields?.length ? privateFields : undefined };
 }
 
-function parsePrefill(props: FormPageProps): { values: FormValues; fixed: Body; hidden: Body } | null {
-  if (!props.prefill) return null;
+function parsePrefill({
+  prefill,
+  privatePrefill,
+  form,
+}: FormPageProps): { values: FormValues; fixed: Body; hidden: Body } | null {
+  if (!prefill) return null;
   try {
-    const body = JSON.parse(props.prefill) as Body;
-    const privateBody = JSON.parse(props.privatePrefill ?? "{}") as Body;
-    const { fields, private: privateFields = [] } = props.form;
+    const body = JSON.parse(prefill) as Body;
+    const privateBody = JSON.parse(privatePrefill ?? "{}") as Body;
+    const { fields, private: privateFields = [] } = form;
     const values = { ...fill(fields, body), ...fill(privateFields, privateBody, body) };
     return { values, fixed: uncoveredMembers(fields, body), hidden: uncoveredMembers(privateFields, privateBody) };
   } catch {
@@ -229,7 +232,7 @@ function useFormInput(props: FormBodyProps) {
 }
 
 function FormBody(props: FormBodyProps) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const { form, start, origin } = props;
   const { values, attached, draft, assembled, checked, problems, update, markSubmitted } = useFormInput(props);
   const { body, privateBody, record } = assembled;
@@ -325,7 +328,7 @@ function AllFields({ form, start, values, problems, body, privateBody, checked, 
 /** Shows the number and name of the form's subject, so that the user does not act on the wrong one. */
 function SubjectHeading({ row }: { row: Row }) {
   const label = useRowLabel();
-  const f = useFormats();
+  const { f } = useLocale();
   const isParty = row.type === "party" || row.type === "partner";
   return (
     <p className="sr-form-about" data-testid="form-about">
@@ -355,7 +358,7 @@ function PrefilledSubject(props: { kind: string; members: Body | undefined }) {
 
 /** Shows the record that is about to be corrected. */
 function RecordToCorrect({ start, record }: { start: FormContext; record: unknown }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const entry = start.detail?.timeline.find((e) => e.id === record);
   if (!entry) return null;
   return (
@@ -378,7 +381,7 @@ function FormErrors({
   problems: UserError[];
   form: Form;
 }) {
-  const { t } = useTranslation();
+  const { t } = useLocale();
   const fields = allFields(form);
   const paths = fields.map((field) => field.path);
   const formLevel = problems.filter((p) => !p.field || !paths.includes(p.field.split(".")[0] ?? ""));

@@ -1,5 +1,6 @@
 // Fields that the forms of several features have in common.
 
+import type { Incoterm } from "../../api/generated";
 import type { Field } from "./spec";
 
 export const NUMBER: Field = { path: "number", type: "text" };
@@ -8,3 +9,5 @@ export const QUANTITY: Field = { path: "quantity", type: "quantity" };
 export const AT: Field = { path: "at", type: "when" };
 export const PRODUCT_WITH_UNIT: Field = { path: "product", type: "subject", from: ["products"], units: true };
 export const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
+
+export const INCOTERMS: Incoterm[] = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];

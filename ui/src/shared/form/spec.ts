@@ -115,6 +115,8 @@ export interface Field {
   wide?: boolean;
 }
 
+export const customField = (path: string, custom: CustomField): Field => ({ path, type: "custom", custom });
+
 /** The body members that a field sets. */
 export const membersOf = (field: Field): string[] =>
   field.nationalPath ? [field.path, field.nationalPath] : [field.path];
