@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use tauri::{AppHandle, Builder, Emitter, Manager, State};
 
 /// The Tauri event that notifies the page of changes.
-const EVENT: &str = "sealroad";
+const CHANGE_EVENT: &str = "sealroad";
 
 const USAGE: &str = "usage: sealroad-desktop [--data DIR]\n  --data DIR  the ledger folder (default: this user's own)";
 
@@ -149,7 +149,7 @@ fn open_app(data: Option<&Path>, handle: &AppHandle) -> AppState {
             app.subscribe(Box::new(move |event| {
                 // There is no listener before the page loads or after it closes; the page reloads its data when it
                 // opens.
-                let _ignored = page.emit(EVENT, event);
+                let _ignored = page.emit(CHANGE_EVENT, event);
             }));
             Ok(Arc::new(app))
         }

@@ -11,7 +11,7 @@ const PORT_COUNT: u16 = 22_000;
 
 /// Returns a per-process loopback address, derived from the pid. All of 127.0.0.0/8 is local (RFC 1122, 3.2.1.3), and
 /// Linux can listen on any of it.
-fn host() -> Ipv4Addr {
+fn loopback_host() -> Ipv4Addr {
     let [_, a, b, c] = std::process::id().to_be_bytes();
     match cfg!(target_os = "linux") {
         true => Ipv4Addr::new(127, a, b, c),
@@ -40,11 +40,11 @@ fn try_reserve(host: Ipv4Addr, port: u16) -> bool {
 }
 
 /// Reserves an address that no other test has.
-pub fn address() -> SocketAddr {
+pub fn reserve_address() -> SocketAddr {
     loop {
         let port = next_candidate(1);
-        if try_reserve(host(), port) {
-            return SocketAddr::new(IpAddr::V4(host()), port);
+        if try_reserve(loopback_host(), port) {
+            return SocketAddr::new(IpAddr::V4(loopback_host()), port);
         }
     }
 }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Four validators tolerate one fault.
-pub const VALIDATORS: usize = 4;
+pub const VALIDATOR_COUNT: usize = 4;
 /// 2026-09-21T14:13:20Z.
 const START_MILLIS: i64 = 1_790_000_000_000;
 /// Upper bound for awaited events, in simulated milliseconds.
@@ -47,15 +47,15 @@ fn node_id(at: usize) -> PublicKey {
 
 /// A generator of the validators' companies' records, signed for this network.
 #[must_use]
-pub fn traffic(network: Hash) -> Traffic {
+pub fn traffic_generator(network: Hash) -> Traffic {
     Traffic::new(network, Time::from_millis(START_MILLIS).unwrap(), 1).unwrap()
 }
 
 /// The alliance's genesis document.
 #[must_use]
-pub fn genesis() -> Genesis {
+pub fn alliance_genesis() -> Genesis {
     // The parties do not depend on the network, so they are known before it.
-    let parties = traffic(Hash::of(b"")).operators(VALIDATORS);
+    let parties = traffic_generator(Hash::of(b"")).operators(VALIDATOR_COUNT);
     let set = parties.into_iter().enumerate().map(|(at, party)| Validator {
         key: vote_key(at).public(),
         party,
@@ -68,7 +68,7 @@ pub fn genesis() -> Genesis {
 
 /// A validator's folder, relative to the root folder.
 #[must_use]
-pub fn folder(at: usize) -> String {
+pub fn validator_folder(at: usize) -> String {
     format!("v{at}")
 }
 
@@ -103,7 +103,7 @@ impl<'a> Alliance<'a> {
         Self {
             root: root.to_path_buf(),
             clock: SimClock(Arc::new(AtomicU64::new(since))),
-            drivers: (0..VALIDATORS).map(|_| None).collect(),
+            drivers: (0..VALIDATOR_COUNT).map(|_| None).collect(),
             in_flight: VecDeque::new(),
             observer: Box::new(observer),
             drop_filter: |_, _| false,
@@ -124,7 +124,7 @@ impl<'a> Alliance<'a> {
     /// Opens a validator.
     pub fn start(&mut self, at: usize) {
         let driver = Driver::open(DriverConfig {
-            folder: self.root.join(folder(at)),
+            folder: self.root.join(validator_folder(at)),
             vote_key: Some(Arc::new(vote_key(at))),
             clock: Arc::new(self.clock.clone()),
             failpoint: None,
@@ -140,7 +140,7 @@ impl<'a> Alliance<'a> {
     }
 
     /// Stops all validators cleanly.
-    pub fn stop(&mut self) {
+    pub fn stop_all(&mut self) {
         self.drivers.iter_mut().for_each(|driver| *driver = None);
     }
 
@@ -166,7 +166,7 @@ impl<'a> Alliance<'a> {
 
     /// Submits records to a validator.
     pub fn submit(&mut self, at: usize, records: &[Record]) {
-        let candidates = records.iter().map(|record| Arc::new(Candidate::read(record.clone())));
+        let candidates = records.iter().map(|record| Arc::new(Candidate::parse(record.clone())));
         let event = BftEvent::Records {
             from: None,
             candidates: candidates.collect(),
@@ -195,7 +195,7 @@ impl<'a> Alliance<'a> {
         if let Some((from, to, bytes)) = self.in_flight.pop_front() {
             return self.deliver(from, to, &bytes);
         }
-        let wakes = (0..VALIDATORS).filter_map(|at| Some((self.next_wake(at)?, at)));
+        let wakes = (0..VALIDATOR_COUNT).filter_map(|at| Some((self.next_wake(at)?, at)));
         let (wake, at) = wakes.min().unwrap();
         self.clock.0.store(wake, Ordering::Relaxed);
         self.handle(at, BftEvent::Tick);
@@ -221,7 +221,7 @@ impl<'a> Alliance<'a> {
         let read = |records: Vec<Record>| -> Vec<Arc<Candidate>> {
             records
                 .into_iter()
-                .map(|record| Arc::new(Candidate::read(record)))
+                .map(|record| Arc::new(Candidate::parse(record)))
                 .collect()
         };
         let event = match PeerMessage::parse(bytes).unwrap() {
@@ -278,7 +278,7 @@ impl<'a> Alliance<'a> {
 
     fn send(&mut self, at: usize, to: Recipient, message: &PeerMessage) {
         (self.observer)(SimEvent::MessageSent(at, message));
-        let others = (0..VALIDATORS).filter(|other| *other != at);
+        let others = (0..VALIDATOR_COUNT).filter(|other| *other != at);
         let to = others.filter(|other| match to {
             Recipient::All => true,
             Recipient::One(one) => node_id(*other) == one,

@@ -12,7 +12,7 @@ use crate::processes::ProcessGroup;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-const VALIDATORS: usize = 4;
+const VALIDATOR_COUNT: usize = 4;
 
 /// A running alliance; its validators stop on drop.
 pub struct Alliance {
@@ -63,7 +63,7 @@ impl Alliance {
 
     /// Starts the validators and waits until each is ready.
     pub fn start(&mut self) -> Result<()> {
-        for number in 1..=VALIDATORS {
+        for number in 1..=VALIDATOR_COUNT {
             let log = fs::File::options()
                 .create(true)
                 .append(true)
@@ -73,7 +73,7 @@ impl Alliance {
             self.validators
                 .push(ProcessGroup::start(command.stdout(Stdio::piped()).stderr(log))?);
         }
-        for at in 0..VALIDATORS {
+        for at in 0..VALIDATOR_COUNT {
             let mut ready = String::new();
             BufReader::new(self.validators[at].take_stdout()?).read_line(&mut ready)?;
             if !ready.contains("url") {
@@ -99,7 +99,7 @@ impl Alliance {
     }
 
     /// The invitation file for new members.
-    pub fn invitation(&self) -> PathBuf {
+    pub fn invitation_path(&self) -> PathBuf {
         self.dir.join("invitation.json")
     }
 

@@ -69,17 +69,17 @@ pub struct Desktop {
 impl Desktop {
     /// Opens the window on the ledger in `data`.
     pub async fn start(data: &Path) -> Result<Self> {
-        Self::start_for("solo", data).await
+        Self::start_with_subfolder("solo", data).await
     }
 
     /// Like `start`; screenshots go to `target/screenshots/SUBFOLDER`.
-    pub async fn start_for(subfolder: &str, data: &Path) -> Result<Self> {
+    pub async fn start_with_subfolder(subfolder: &str, data: &Path) -> Result<Self> {
         let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop"));
         Self::open(subfolder, data, program, Renderer::Capturable).await
     }
 
     /// Opens a program's window with the renderer that users get, which cannot take screenshots.
-    pub async fn start_plain(program: &Path, data: &Path) -> Result<Self> {
+    pub async fn start_production(program: &Path, data: &Path) -> Result<Self> {
         Self::open("none", data, program, Renderer::Production).await
     }
 
@@ -120,7 +120,7 @@ impl Desktop {
     }
 
     /// The driver's process id; the window's processes descend from it.
-    pub fn driver(&self) -> u32 {
+    pub fn driver_pid(&self) -> u32 {
         self.driver.pid()
     }
 
@@ -159,7 +159,7 @@ impl Desktop {
     }
 
     /// Waits until exactly `wanted` elements match the selector.
-    pub async fn wait_count(&self, selector: &str, wanted: usize) -> Result<()> {
+    pub async fn wait_for_count(&self, selector: &str, wanted: usize) -> Result<()> {
         let deadline = Instant::now() + TIMEOUT;
         loop {
             let found = self.count(selector).await?;
@@ -289,7 +289,7 @@ impl Desktop {
     }
 
     /// Waits for a download whose name has this ending and returns its bytes.
-    pub async fn downloaded(&self, ending: &str) -> Result<Vec<u8>> {
+    pub async fn read_download(&self, ending: &str) -> Result<Vec<u8>> {
         Ok(fs::read(self.download_path(ending).await?)?)
     }
 

@@ -11,10 +11,10 @@ use std::{
 use serde_json::json;
 use tokio::time;
 
-use crate::Outcome;
+use crate::TestResult;
 use crate::alliance::Alliance;
 use crate::desktop::Desktop;
-use crate::processes::Folder;
+use crate::processes::TempFolder;
 use crate::two_windows::{admission_party, fill_company_form, open_invitation, wait_until_registered};
 
 /// Warm-up before measuring, while caches fill and rendering memory is released.
@@ -26,8 +26,8 @@ const COMPANY_NAME: &str = "Rheinbett Trading";
 
 #[tokio::test]
 #[ignore = "long: watches two windows for 75 s each"]
-async fn measures_idle_window_against_empty_window() -> Outcome {
-    let folder = Folder::new("idle")?;
+async fn measures_idle_window_against_empty_window() -> TestResult {
+    let folder = TempFolder::new("idle")?;
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop"));
     let empty = program.with_file_name("examples").join("empty-window");
     if !empty.exists() {
@@ -35,12 +35,12 @@ async fn measures_idle_window_against_empty_window() -> Outcome {
         return Err(format!("{} is missing: {how}", empty.display()).into());
     }
     // Measure sequentially: windows that are open together share memory.
-    let window = Desktop::start_plain(&empty, &folder.path().join("empty")).await?;
+    let window = Desktop::start_production(&empty, &folder.path().join("empty")).await?;
     window.wait_for("empty").await?;
     let baseline = measure(&window).await?;
     window.close().await?;
     let alliance = Alliance::create(folder.path())?;
-    let desktop = Desktop::start_plain(program, &folder.path().join("desktop")).await?;
+    let desktop = Desktop::start_production(program, &folder.path().join("desktop")).await?;
     open_invitation(&desktop, &alliance).await?;
     fill_company_form(&desktop, COMPANY_NAME, "DE").await?;
     desktop.click("set-up").await?;
@@ -48,25 +48,25 @@ async fn measures_idle_window_against_empty_window() -> Outcome {
     wait_until_registered(&desktop, COMPANY_NAME).await?;
     desktop.close().await?;
     // Reopen the app, as on the next working day.
-    let desktop = Desktop::start_plain(program, &folder.path().join("desktop")).await?;
+    let desktop = Desktop::start_production(program, &folder.path().join("desktop")).await?;
     desktop.click("unlock-open").await?;
     desktop.fill("field-passphrase", "only to try it out").await?;
     desktop.click("unlock").await?;
-    desktop.wait_count("[data-testid=unlock-open]", 0).await?;
+    desktop.wait_for_count("[data-testid=unlock-open]", 0).await?;
     let measured = measure(&desktop).await?;
     desktop.close().await?;
     let report = json!({
         "seconds": MEASUREMENT_TIME.as_secs(),
-        "cpu_percent": rounded(measured.cpu_percent),
+        "cpu_percent": round_to_hundredths(measured.cpu_percent),
         "cpu_percent_by_process": measured.cpu_by_process,
-        "pss_mib": rounded(measured.pss_mib),
+        "pss_mib": round_to_hundredths(measured.pss_mib),
         "pss_mib_by_process": measured.pss_by_process,
         "pss_mib_by_kind": measured.pss_by_kind,
-        "empty_cpu_percent": rounded(baseline.cpu_percent),
-        "empty_pss_mib": rounded(baseline.pss_mib),
+        "empty_cpu_percent": round_to_hundredths(baseline.cpu_percent),
+        "empty_pss_mib": round_to_hundredths(baseline.pss_mib),
         "empty_pss_mib_by_process": baseline.pss_by_process,
         "empty_pss_mib_by_kind": baseline.pss_by_kind,
-        "above_empty_mib": rounded(measured.pss_mib - baseline.pss_mib),
+        "above_empty_mib": round_to_hundredths(measured.pss_mib - baseline.pss_mib),
     });
     println!("{report}");
     Ok(())
@@ -88,10 +88,10 @@ struct ResourceUsage {
 async fn measure(window: &Desktop) -> Result<ResourceUsage, Box<dyn Error>> {
     time::sleep(WARM_UP).await;
     let started = Instant::now();
-    let before = descendants(window.driver())?;
+    let before = descendants(window.driver_pid())?;
     let busy = cpu_seconds(&before)?;
     time::sleep(MEASUREMENT_TIME).await;
-    let after = descendants(window.driver())?;
+    let after = descendants(window.driver_pid())?;
     if before.is_empty() || before != after {
         return Err(format!("its processes were {before:?} and are {after:?}").into());
     }
@@ -113,14 +113,14 @@ async fn measure(window: &Desktop) -> Result<ResourceUsage, Box<dyn Error>> {
     };
     for (process, name) in &after {
         let rollup = fs::read_to_string(format!("/proc/{process}/smaps_rollup"))?;
-        let pss = mib(&rollup, "Pss")?;
+        let pss = parse_mib(&rollup, "Pss")?;
         let kinds = usage.pss_by_kind.entry(name.clone()).or_default();
         for (kind, line) in [("anon", "Pss_Anon"), ("file", "Pss_File"), ("shmem", "Pss_Shmem")] {
-            *kinds.entry(kind).or_default() += rounded(mib(&rollup, line)?);
+            *kinds.entry(kind).or_default() += round_to_hundredths(parse_mib(&rollup, line)?);
         }
         usage.pss_mib += pss;
-        *usage.pss_by_process.entry(name.clone()).or_default() += rounded(pss);
-        *usage.cpu_by_process.entry(name.clone()).or_default() += rounded(spent[process]);
+        *usage.pss_by_process.entry(name.clone()).or_default() += round_to_hundredths(pss);
+        *usage.cpu_by_process.entry(name.clone()).or_default() += round_to_hundredths(spent[process]);
     }
     Ok(usage)
 }
@@ -133,7 +133,7 @@ fn descendants(root: u32) -> Result<BTreeMap<u32, String>, Box<dyn Error>> {
             continue;
         };
         // It may have ended since the folder was read.
-        if let Ok(fields) = stat(process) {
+        if let Ok(fields) = read_process_stat(process) {
             parents.insert(process, fields);
         }
     }
@@ -157,7 +157,7 @@ fn descendants(root: u32) -> Result<BTreeMap<u32, String>, Box<dyn Error>> {
 }
 
 /// Returns a process's name, parent and CPU time in clock ticks: fields 2, 4, and 14 plus 15.
-fn stat(process: u32) -> Result<(String, u32, u64), Box<dyn Error>> {
+fn read_process_stat(process: u32) -> Result<(String, u32, u64), Box<dyn Error>> {
     let text = fs::read_to_string(format!("/proc/{process}/stat"))?;
     // The name is in parentheses and may contain spaces and parentheses.
     let (head, tail) = text.rsplit_once(')').ok_or("a stat without a name")?;
@@ -173,12 +173,12 @@ fn stat(process: u32) -> Result<(String, u32, u64), Box<dyn Error>> {
 
 /// Returns CPU seconds by pid. A clock tick is 1/100 s on every Linux target we build for.
 fn cpu_seconds(processes: &BTreeMap<u32, String>) -> Result<BTreeMap<u32, f64>, Box<dyn Error>> {
-    let seconds = |process: &u32| Ok((*process, stat(*process)?.2 as f64 / 100.0));
+    let seconds = |process: &u32| Ok((*process, read_process_stat(*process)?.2 as f64 / 100.0));
     processes.keys().map(seconds).collect()
 }
 
 /// Reads one line of `smaps_rollup` and converts its KiB to MiB.
-fn mib(rollup: &str, line: &str) -> Result<f64, Box<dyn Error>> {
+fn parse_mib(rollup: &str, line: &str) -> Result<f64, Box<dyn Error>> {
     let found = rollup
         .lines()
         .find_map(|text| text.strip_prefix(line)?.strip_prefix(':'));
@@ -191,6 +191,6 @@ fn mib(rollup: &str, line: &str) -> Result<f64, Box<dyn Error>> {
     Ok(kib / 1024.0)
 }
 
-fn rounded(value: f64) -> f64 {
+fn round_to_hundredths(value: f64) -> f64 {
     (value * 100.0).round() / 100.0
 }

@@ -6,9 +6,9 @@ use std::{error::Error, fs, path::Path};
 use serde_json::Value;
 
 use crate::{
-    Outcome,
+    TestResult,
     desktop::{Desktop, Language},
-    processes::Folder,
+    processes::TempFolder,
     scanner::scan_packages,
 };
 
@@ -27,7 +27,7 @@ struct TourStep {
     entries: usize,
 }
 
-const STEPS: [TourStep; 4] = [
+const TOUR_STEPS: [TourStep; 4] = [
     TourStep {
         party_index: CARRIER,
         code: "arrive",
@@ -55,23 +55,23 @@ const STEPS: [TourStep; 4] = [
 ];
 
 #[tokio::test]
-async fn sample_delivery_in_english() -> Outcome {
-    journey(Language::En).await
+async fn sample_delivery_in_english() -> TestResult {
+    run_journey(Language::En).await
 }
 
 #[tokio::test]
-async fn sample_delivery_in_chinese() -> Outcome {
-    journey(Language::Zh).await
+async fn sample_delivery_in_chinese() -> TestResult {
+    run_journey(Language::Zh).await
 }
 
-async fn journey(language: Language) -> Outcome {
-    let folder = Folder::new(language.tag())?;
+async fn run_journey(language: Language) -> TestResult {
+    let folder = TempFolder::new(language.tag())?;
     let desktop = Desktop::start(folder.path()).await?;
     load_sample(&desktop, language).await?;
     if language == Language::En {
         scan_packages(&desktop).await?;
     }
-    for step in &STEPS {
+    for step in &TOUR_STEPS {
         perform_step(&desktop, step, language).await?;
     }
     let evidence = export_evidence(&desktop).await?;
@@ -90,7 +90,7 @@ async fn journey(language: Language) -> Outcome {
 }
 
 /// Loads the sample from the first-run screen in the given language and waits for the home page.
-pub async fn load_sample(desktop: &Desktop, language: Language) -> Outcome {
+pub async fn load_sample(desktop: &Desktop, language: Language) -> TestResult {
     desktop.wait_for("first-run-sample").await?;
     desktop.set_language(language).await?;
     desktop.click("first-run-sample").await?;
@@ -101,7 +101,7 @@ pub async fn load_sample(desktop: &Desktop, language: Language) -> Outcome {
 }
 
 /// Acts as one of the sample's parties.
-pub async fn act_as(desktop: &Desktop, party_index: usize) -> Outcome {
+pub async fn act_as(desktop: &Desktop, party_index: usize) -> TestResult {
     desktop.click("shoes").await?;
     desktop.click(&format!("shoes-{party_index}")).await?;
     desktop
@@ -111,7 +111,7 @@ pub async fn act_as(desktop: &Desktop, party_index: usize) -> Outcome {
 }
 
 /// Opens a tour step from the home page, reviews the prefilled form and signs with one keystroke.
-async fn perform_step(desktop: &Desktop, step: &TourStep, language: Language) -> Outcome {
+async fn perform_step(desktop: &Desktop, step: &TourStep, language: Language) -> TestResult {
     act_as(desktop, step.party_index).await?;
     desktop.click("nav-home").await?;
     let prompt = translation("home", language, &format!("home.entries.thread.{}", step.code))?;
@@ -132,7 +132,7 @@ async fn perform_step(desktop: &Desktop, step: &TourStep, language: Language) ->
     }
     desktop.wait_for("signing-signed").await?;
     desktop
-        .wait_count(&format!("[data-testid='entry-{}']", step.kind), step.entries)
+        .wait_for_count(&format!("[data-testid='entry-{}']", step.kind), step.entries)
         .await
 }
 
@@ -142,19 +142,19 @@ pub async fn export_evidence(desktop: &Desktop) -> Result<Vec<u8>, Box<dyn Error
     desktop.click("export-evidence").await?;
     desktop.click("export-confirm").await?;
     desktop.wait_for("exported").await?;
-    desktop.downloaded(".evidence.json").await
+    desktop.read_download(".evidence.json").await
 }
 
-async fn assert_evidence_accepted(desktop: &Desktop, folder: &Path, evidence: &[u8], language: Language) -> Outcome {
+async fn assert_evidence_accepted(desktop: &Desktop, folder: &Path, evidence: &[u8], language: Language) -> TestResult {
     let verdict_text = verify_file(desktop, folder, "evidence.json", evidence, "accepted").await?;
     let accepted = translation("verify", language, "check.verdict.accepted")?;
     assert!(
         verdict_text.starts_with(&accepted),
         "{verdict_text:?} does not begin with {accepted:?}"
     );
-    let passed = desktop.count(PASSED).await?;
+    let passed = desktop.count(PASSED_CHECKS).await?;
     assert!(passed >= 8, "only {passed} checks hold");
-    assert_eq!(desktop.count(FAILED).await?, 0, "a check does not hold");
+    assert_eq!(desktop.count(FAILED_CHECKS).await?, 0, "a check does not hold");
     Ok(())
 }
 
@@ -164,7 +164,7 @@ async fn assert_tampered_evidence_refused(
     folder: &Path,
     mut evidence: Vec<u8>,
     language: Language,
-) -> Outcome {
+) -> TestResult {
     let three = br#""packages":3"#;
     let at = evidence.windows(three.len()).position(|found| found == three);
     let digit = at.ok_or("the evidence names no packages")? + three.len() - 1;
@@ -172,12 +172,12 @@ async fn assert_tampered_evidence_refused(
     let verdict_text = verify_file(desktop, folder, "flipped.json", &evidence, "refused").await?;
     let accepted = translation("verify", language, "check.verdict.accepted")?;
     assert!(!verdict_text.contains(&accepted), "{verdict_text:?}");
-    assert_eq!(desktop.count(FAILED).await?, 1, "one check says what is wrong");
+    assert_eq!(desktop.count(FAILED_CHECKS).await?, 1, "one check says what is wrong");
     Ok(())
 }
 
-const PASSED: &str = "[data-testid^=verify-check-][data-state=passed]";
-const FAILED: &str = "[data-testid^=verify-check-][data-state=failed]";
+const PASSED_CHECKS: &str = "[data-testid^=verify-check-][data-state=passed]";
+const FAILED_CHECKS: &str = "[data-testid^=verify-check-][data-state=failed]";
 
 /// Drops a file on the Verify page and returns the verdict text.
 pub async fn verify_file(

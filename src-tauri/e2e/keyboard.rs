@@ -16,8 +16,8 @@ pub const TAB: char = '\u{E004}';
 pub const ENTER: char = '\u{E007}';
 pub const SHIFT: char = '\u{E008}';
 pub const CONTROL: char = '\u{E009}';
-pub const UP: char = '\u{E013}';
-pub const DOWN: char = '\u{E015}';
+pub const ARROW_UP: char = '\u{E013}';
+pub const ARROW_DOWN: char = '\u{E015}';
 
 /// A script that counts the Tab presses, negative for backwards, from the focus to an element or its first focusable
 /// descendant.
@@ -59,7 +59,7 @@ impl Desktop {
     }
 
     /// Presses a key while another is held.
-    pub async fn chord(&self, held: char, value: char, times: usize) -> Result<()> {
+    pub async fn press_chord(&self, held: char, value: char, times: usize) -> Result<()> {
         let mut actions = KeyActions::new("keyboard".to_owned()).then(KeyAction::Down { value: held });
         for _ in 0..times {
             actions = actions.then(KeyAction::Down { value }).then(KeyAction::Up { value });
@@ -83,7 +83,7 @@ impl Desktop {
                     if distance > 0 {
                         self.press_keys([TAB].repeat(times)).await?;
                     } else {
-                        self.chord(SHIFT, TAB, times).await?;
+                        self.press_chord(SHIFT, TAB, times).await?;
                     }
                 }
                 None => time::sleep(POLL_INTERVAL).await,
@@ -104,7 +104,7 @@ impl Desktop {
     /// Replaces a field's content by typing.
     pub async fn type_into(&self, selector: &str, text: &str) -> Result<()> {
         self.tab_to(selector).await?;
-        self.chord(CONTROL, 'a', 1).await?;
+        self.press_chord(CONTROL, 'a', 1).await?;
         self.press_keys(text.chars()).await
     }
 
@@ -120,9 +120,9 @@ impl Desktop {
     pub async fn pick_option(&self, selector: &str, typed: &str, wanted: &str) -> Result<()> {
         self.tab_to(selector).await?;
         if typed.is_empty() {
-            self.press_keys([DOWN]).await?;
+            self.press_keys([ARROW_DOWN]).await?;
         } else {
-            self.chord(CONTROL, 'a', 1).await?;
+            self.press_chord(CONTROL, 'a', 1).await?;
             self.press_keys(typed.chars()).await?;
         }
         let deadline = Instant::now() + TIMEOUT;
@@ -133,7 +133,7 @@ impl Desktop {
                 .await?;
             match offered.as_str() {
                 Some("here") => return self.press_keys([ENTER]).await,
-                Some("elsewhere") => self.press_keys([DOWN]).await?,
+                Some("elsewhere") => self.press_keys([ARROW_DOWN]).await?,
                 _ => time::sleep(POLL_INTERVAL).await,
             }
             if Instant::now() >= deadline {
@@ -149,7 +149,7 @@ impl Desktop {
         let deadline = Instant::now() + TIMEOUT;
         let is_focused = "return document.querySelector(arguments[0]) === document.activeElement";
         while self.page().execute(is_focused, vec![json!(selector)]).await? != Value::Bool(true) {
-            self.press_keys([DOWN]).await?;
+            self.press_keys([ARROW_DOWN]).await?;
             if Instant::now() >= deadline {
                 return Err(format!("the arrow keys never come to {selector}").into());
             }

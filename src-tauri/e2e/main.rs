@@ -21,11 +21,11 @@ use std::error::Error;
 
 use desktop::Desktop;
 
-type Outcome = Result<(), Box<dyn Error>>;
+type TestResult = Result<(), Box<dyn Error>>;
 
 #[tokio::test]
-async fn window_opens_on_empty_folder() -> Outcome {
-    let folder = processes::Folder::new("opens")?;
+async fn window_opens_on_empty_folder() -> TestResult {
+    let folder = processes::TempFolder::new("opens")?;
     let desktop = Desktop::start(folder.path()).await?;
     desktop.wait_for("first-run-sample").await?;
     desktop.wait_for("first-run-setup").await?;
@@ -36,8 +36,8 @@ async fn window_opens_on_empty_folder() -> Outcome {
 }
 
 #[tokio::test]
-async fn csp_blocks_fetch_from_other_origin() -> Outcome {
-    let folder = processes::Folder::new("csp")?;
+async fn csp_blocks_fetch_from_other_origin() -> TestResult {
+    let folder = processes::TempFolder::new("csp")?;
     let desktop = Desktop::start(folder.path()).await?;
     desktop.wait_for("first-run").await?;
     let answer = desktop

@@ -55,9 +55,9 @@ impl Drop for ProcessGroup {
 }
 
 /// A temporary folder, removed on drop.
-pub struct Folder(PathBuf);
+pub struct TempFolder(PathBuf);
 
-impl Folder {
+impl TempFolder {
     pub fn new(name: &str) -> io::Result<Self> {
         static COUNTER: AtomicU32 = AtomicU32::new(0);
         let unique = format!(
@@ -75,7 +75,7 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempFolder {
     fn drop(&mut self) {
         // The system removes later any files that are still open.
         let _removed = fs::remove_dir_all(&self.0);

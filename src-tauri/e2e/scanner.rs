@@ -1,7 +1,7 @@
 //! End-to-end steps for a handheld barcode scanner, which types a whole label at once and presses Enter.
 
 use crate::{
-    Outcome,
+    TestResult,
     desktop::Desktop,
     journey::{CARRIER, act_as},
 };
@@ -14,7 +14,7 @@ const ITEM_LABEL: &str = "010950600015522721DC1101-0014";
 const PACKAGE_LABELS: [&str; 3] = ["395060000011700011", "395060000011700028", "395060000011700035"];
 
 /// Scans an item label with no field focused and opens the result, then counts the shipment's packages by scanning.
-pub async fn scan_packages(desktop: &Desktop) -> Outcome {
+pub async fn scan_packages(desktop: &Desktop) -> TestResult {
     act_as(desktop, CARRIER).await?;
     desktop.click("nav-home").await?;
     desktop.wait_for("home-now").await?;

@@ -22,11 +22,11 @@ use std::{
 
 use serde_json::json;
 
-use crate::Outcome;
+use crate::TestResult;
 use crate::alliance::Alliance;
 use crate::desktop::{Desktop, Language, TIMEOUT};
-use crate::keyboard::{CONTROL, DOWN, ENTER, UP};
-use crate::processes::Folder;
+use crate::keyboard::{ARROW_DOWN, ARROW_UP, CONTROL, ENTER};
+use crate::processes::TempFolder;
 use crate::screen_audit::{self, ScreenAudit};
 use crate::two_windows::{admission_party, fill_company_form, open_invitation, wait_until_registered};
 
@@ -61,15 +61,15 @@ struct Company {
 
 #[tokio::test]
 #[ignore = "long: drives six windows through a whole trade"]
-async fn trade_covers_all_systems_by_keyboard_only() -> Outcome {
-    play(&[MAIN_SCRIPT], None).await
+async fn trade_covers_all_systems_by_keyboard_only() -> TestResult {
+    play_scripts(&[MAIN_SCRIPT], None).await
 }
 
 #[tokio::test]
 #[ignore = "long: drives six windows through a whole trade"]
-async fn every_screen_is_captured_and_passes_axe() -> Outcome {
+async fn every_screen_is_captured_and_passes_axe() -> TestResult {
     let mut audit = ScreenAudit::default();
-    play(&[MAIN_SCRIPT, EXTRA_SCRIPT], Some(&mut audit)).await?;
+    play_scripts(&[MAIN_SCRIPT, EXTRA_SCRIPT], Some(&mut audit)).await?;
     println!("{} screens", audit.audited.len());
     // The record kinds as generated for the UI.
     let kinds = include_str!("../../ui/src/api/generated/index.ts").split('"');
@@ -88,12 +88,12 @@ async fn every_screen_is_captured_and_passes_axe() -> Outcome {
     Ok(())
 }
 
-async fn play(scripts: &[(&str, &str)], mut audit: Option<&mut ScreenAudit>) -> Outcome {
-    let folder = Folder::new("story")?;
+async fn play_scripts(scripts: &[(&str, &str)], mut audit: Option<&mut ScreenAudit>) -> TestResult {
+    let folder = TempFolder::new("story")?;
     let mut alliance = Alliance::create(folder.path())?;
     let mut companies = BTreeMap::new();
     for (role, name, country, language) in PARTICIPANTS {
-        let desktop = Desktop::start_for(SCREENSHOT_DIR, &folder.path().join(role)).await?;
+        let desktop = Desktop::start_with_subfolder(SCREENSHOT_DIR, &folder.path().join(role)).await?;
         join(&desktop, &alliance, language, name, country).await?;
         let party = admission_party(&desktop).await?;
         alliance.admit(&party)?;
@@ -123,7 +123,7 @@ async fn play(scripts: &[(&str, &str)], mut audit: Option<&mut ScreenAudit>) -> 
 }
 
 /// Joins the alliance through the first-run form.
-async fn join(desktop: &Desktop, alliance: &Alliance, language: Language, name: &str, country: &str) -> Outcome {
+async fn join(desktop: &Desktop, alliance: &Alliance, language: Language, name: &str, country: &str) -> TestResult {
     desktop.wait_for("first-run-join").await?;
     desktop.set_language(language).await?;
     open_invitation(desktop, alliance).await?;
@@ -137,7 +137,7 @@ async fn run_line(
     alliance: &mut Alliance,
     line: &str,
     audit: Option<&mut ScreenAudit>,
-) -> Outcome {
+) -> TestResult {
     let line = match line.split_once(" @") {
         Some((before, who)) => format!("{before} {}", company_by_role(companies, who)?.party),
         None => line.to_owned(),
@@ -162,7 +162,7 @@ async fn run_line(
         ];
         for (one, card) in [rest, who].into_iter().zip(cards) {
             let company = company_by_role(companies, one)?;
-            company.desktop.paste(&selector("meet-card"), &card).await?;
+            company.desktop.paste(&testid_selector("meet-card"), &card).await?;
             company.desktop.press_keys([ENTER]).await?;
             company.desktop.wait_for("met").await?;
         }
@@ -178,7 +178,9 @@ async fn run_line(
             .await?;
         let subject = subject.as_str().unwrap_or_default();
         let recipient = company_by_role(companies, rest)?;
-        recipient.search(subject, &selector(&format!("hit-{subject}"))).await?;
+        recipient
+            .search(subject, &testid_selector(&format!("hit-{subject}")))
+            .await?;
         return recipient
             .desktop
             .wait_for(&format!("detail-{subject}"))
@@ -202,12 +204,12 @@ async fn run_line(
         }
         ("founds", audit) => company.sign("", audit).await,
         ("shows", Some(audit)) => audit.audit(&company.desktop, rest, company.language).await,
-        _ => company.act(verb, rest).await,
+        _ => company.run_command(verb, rest).await,
     }
 }
 
 /// Asserts that no validator file contains a text that the same search finds in the buyer's folder.
-fn assert_validators_lack(validators: &Path, needle: &str) -> Outcome {
+fn assert_validators_lack(validators: &Path, needle: &str) -> TestResult {
     if files_containing(&validators.with_file_name("buyer"), needle)?.is_empty() {
         return Err("the search does not even find it at the buyer's".into());
     }
@@ -235,17 +237,17 @@ fn company_by_role<'a>(companies: &'a mut BTreeMap<&str, Company>, who: &str) ->
 
 /// Makes the desktop listen and returns its contact card.
 async fn contact_card(company: &mut Company) -> Result<String> {
-    company.act("finds", "desks straight").await?;
+    company.run_command("finds", "desks straight").await?;
     company.desktop.wait_for("listening").await?;
-    if company.desktop.count(&selector("listen-start")).await? > 0 {
-        company.desktop.activate(&selector("listen-start")).await?;
+    if company.desktop.count(&testid_selector("listen-start")).await? > 0 {
+        company.desktop.activate(&testid_selector("listen-start")).await?;
         company.desktop.wait_for("listen-stop").await?;
     }
     Ok(company.desktop.text("own-card").await?.trim().to_owned())
 }
 
 /// Returns the selector of a test id; a trailing `*`, as in `desk-answer-*`, matches by prefix.
-fn selector(testid: &str) -> String {
+fn testid_selector(testid: &str) -> String {
     match testid.strip_suffix('*') {
         Some(begins) => format!("[data-testid^=\"{begins}\"]"),
         None => format!("[data-testid=\"{testid}\"]"),
@@ -253,7 +255,7 @@ fn selector(testid: &str) -> String {
 }
 
 impl Company {
-    async fn act(&mut self, verb: &str, rest: &str) -> Outcome {
+    async fn run_command(&mut self, verb: &str, rest: &str) -> TestResult {
         let desktop = &self.desktop;
         let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
         match verb {
@@ -264,39 +266,48 @@ impl Company {
                 // The previous page and its buttons stay until the new one has loaded.
                 desktop.find(&page).await.map(|_| ())
             }
-            "finds" => self.search(more, &selector(&format!("hit-{first}"))).await,
+            "finds" => self.search(more, &testid_selector(&format!("hit-{first}"))).await,
             "says" => self.open_form(rest).await,
-            "enters" => desktop.activate(&selector(rest)).await,
+            "enters" => desktop.activate(&testid_selector(rest)).await,
             "takes" => {
-                desktop.activate(&selector(first)).await?;
-                desktop.choose_in_menu(&selector(more)).await
+                desktop.activate(&testid_selector(first)).await?;
+                desktop.choose_in_menu(&testid_selector(more)).await
             }
             "checks" => {
-                desktop.tab_to(&selector(rest)).await?;
+                desktop.tab_to(&testid_selector(rest)).await?;
                 desktop.press_keys([' ']).await
             }
             "writes" => {
                 desktop
-                    .type_into(&selector(first), &self.expand_date(more).await?)
+                    .type_into(&testid_selector(first), &self.expand_date(more).await?)
                     .await
             }
             "picks" => {
                 let (typed, wanted) = more.split_once('>').ok_or("picks FIELD TYPED > WANTED")?;
-                desktop.pick_option(&selector(first), typed.trim(), wanted.trim()).await
+                desktop
+                    .pick_option(&testid_selector(first), typed.trim(), wanted.trim())
+                    .await
             }
             "prints" => screen_audit::export_pdfs(desktop, rest).await,
             "moves" => desktop
-                .find(&format!("{}[data-took={more}]", selector(&format!("moved-{first}"))))
+                .find(&format!(
+                    "{}[data-took={more}]",
+                    testid_selector(&format!("moved-{first}"))
+                ))
                 .await
                 .map(|_| ()),
-            "misses" => desktop.wait_count(&selector(rest), 0).await,
+            "misses" => desktop.wait_for_count(&testid_selector(rest), 0).await,
             "scans" => desktop.scan(rest).await,
             "presses" => desktop.press_keys(rest.chars()).await,
             "hears" => {
-                let entry = format!("{} {}", selector(&format!("entry-{rest}")), selector("state-confirmed"));
+                let entry = format!(
+                    "{} {}",
+                    testid_selector(&format!("entry-{rest}")),
+                    testid_selector("state-confirmed")
+                );
                 desktop.find(&entry).await.map(|_| ())
             }
-            "sees" if more.is_empty() => desktop.find(&selector(first)).await.map(|_| ()),
+            "sees" if more.is_empty() => desktop.find(&testid_selector(first)).await.map(|_| ()),
             "sees" => desktop.wait_for_text(first, more).await.map(|_| ()),
             "shows" => {
                 let picture = desktop
@@ -329,22 +340,24 @@ impl Company {
     /// Exports the evidence of the open subject.
     async fn export_evidence(&self) -> Result<PathBuf> {
         let desktop = &self.desktop;
-        desktop.activate(&selector("export")).await?;
-        desktop.choose_in_menu(&selector("export-evidence")).await?;
-        desktop.activate(&selector("export-confirm")).await?;
+        desktop.activate(&testid_selector("export")).await?;
+        desktop.choose_in_menu(&testid_selector("export-evidence")).await?;
+        desktop.activate(&testid_selector("export-confirm")).await?;
         desktop.wait_for("exported").await?;
         desktop.download_path(".evidence.json").await
     }
 
     /// Searches in the command palette, moves to the wanted hit and opens it.
-    async fn search(&self, query: &str, hit: &str) -> Outcome {
+    async fn search(&self, query: &str, hit: &str) -> TestResult {
         let desktop = &self.desktop;
-        desktop.chord(CONTROL, 'k', 1).await?;
-        desktop.find(&format!("{}:focus", selector("palette-field"))).await?;
+        desktop.press_chord(CONTROL, 'k', 1).await?;
+        desktop
+            .find(&format!("{}:focus", testid_selector("palette-field")))
+            .await?;
         desktop.press_keys(query.chars()).await?;
         desktop.find(hit).await?;
         // A hit selected by keyboard stays selected when more results arrive.
-        desktop.press_keys([DOWN, UP]).await?;
+        desktop.press_keys([ARROW_DOWN, ARROW_UP]).await?;
         let deadline = Instant::now() + TIMEOUT;
         let distance = "const all = [...document.querySelectorAll('#palette-hits [role=option]')];
             return all.findIndex((one) => one.matches(arguments[0])) - all.findIndex((one) => one.ariaSelected === 'true');";
@@ -355,23 +368,25 @@ impl Company {
             .as_i64()
             .filter(|distance| *distance != 0)
         {
-            desktop.press_keys([if distance > 0 { DOWN } else { UP }]).await?;
+            desktop
+                .press_keys([if distance > 0 { ARROW_DOWN } else { ARROW_UP }])
+                .await?;
             if Instant::now() >= deadline {
                 return Err(format!("the arrow keys never come to {hit}").into());
             }
         }
         desktop.press_keys([ENTER]).await?;
-        desktop.wait_count(&selector("palette-field"), 0).await
+        desktop.wait_for_count(&testid_selector("palette-field"), 0).await
     }
 
     /// Opens the form of an action on the open subject, from its button or the menu.
-    async fn open_form(&mut self, kind: &str) -> Outcome {
-        let (desktop, button) = (&self.desktop, selector(&format!("action-{kind}")));
+    async fn open_form(&mut self, kind: &str) -> TestResult {
+        let (desktop, button) = (&self.desktop, testid_selector(&format!("action-{kind}")));
         desktop.wait_for("export").await?;
         if desktop.count(&button).await? > 0 {
             desktop.activate(&button).await?;
         } else {
-            desktop.activate(&selector("action-more")).await?;
+            desktop.activate(&testid_selector("action-more")).await?;
             desktop.choose_in_menu(&button).await?;
         }
         desktop.wait_for(&format!("form-{kind}")).await?;
@@ -380,7 +395,7 @@ impl Company {
     }
 
     /// Reviews and signs the open form, skipping the grace period.
-    async fn sign(&self, state: &str, mut audit: Option<&mut ScreenAudit>) -> Outcome {
+    async fn sign(&self, state: &str, mut audit: Option<&mut ScreenAudit>) -> TestResult {
         let desktop = &self.desktop;
         desktop.wait_for("review").await?;
         let form = desktop
@@ -392,13 +407,13 @@ impl Company {
         if let Some(audit) = &mut audit {
             audit.audit(desktop, &form, self.language).await?;
         }
-        desktop.chord(CONTROL, ENTER, 1).await?;
+        desktop.press_chord(CONTROL, ENTER, 1).await?;
         desktop.wait_for("review-record").await?;
         if let Some(audit) = audit {
             audit.audit(desktop, &format!("{form}-review"), self.language).await?;
         }
-        desktop.activate(&selector("sign")).await?;
-        desktop.activate(&selector("sign-now")).await?;
+        desktop.activate(&testid_selector("sign")).await?;
+        desktop.activate(&testid_selector("sign-now")).await?;
         desktop.wait_for("signing-signed").await?;
         if state.is_empty() {
             return Ok(());

@@ -6,7 +6,7 @@ use std::{collections::BTreeSet, fs, path::Path};
 use serde_json::{Value, json};
 
 use crate::{
-    Outcome,
+    TestResult,
     desktop::{Desktop, Language},
 };
 
@@ -35,7 +35,7 @@ pub struct ScreenAudit {
 
 impl ScreenAudit {
     /// Writes `screens/LANGUAGE/NAME-PART.png`, runs axe and restores the window's state. Each name is audited once.
-    pub async fn audit(&mut self, desktop: &Desktop, name: &str, original: Language) -> Outcome {
+    pub async fn audit(&mut self, desktop: &Desktop, name: &str, original: Language) -> TestResult {
         if !self.audited.insert(name.to_owned()) {
             return Ok(());
         }
@@ -45,7 +45,7 @@ impl ScreenAudit {
             desktop.set_language(language).await?;
             page.execute("document.getElementById('page').focus()", Vec::new())
                 .await?;
-            desktop.wait_count(".sr-shape", 0).await?;
+            desktop.wait_for_count(".sr-shape", 0).await?;
             for part in 0..MAX_VIEWPORTS {
                 let more = page.execute(SCROLL_SCRIPT, vec![json!(part)]).await?;
                 desktop
@@ -69,7 +69,7 @@ impl ScreenAudit {
 }
 
 /// Injects axe into the page and checks that it detects low-contrast text.
-async fn inject_axe(desktop: &Desktop) -> Outcome {
+async fn inject_axe(desktop: &Desktop) -> TestResult {
     let axe = Path::new(env!("CARGO_MANIFEST_DIR")).join("ui/node_modules/axe-core/axe.min.js");
     let pale = "document.getElementById('page').insertAdjacentHTML('afterbegin', '<p id=pale style=color:#ccc>Pale words</p>')";
     for script in [&fs::read_to_string(axe)?, pale] {
@@ -85,7 +85,7 @@ async fn inject_axe(desktop: &Desktop) -> Outcome {
 }
 
 /// Exports a PDF of the open subject in the three languages to `papers/DOCUMENT-LANGUAGE.pdf`.
-pub async fn export_pdfs(desktop: &Desktop, document: &str) -> Outcome {
+pub async fn export_pdfs(desktop: &Desktop, document: &str) -> TestResult {
     for tag in Language::ALL.map(Language::tag) {
         desktop.activate("[data-testid=papers]").await?;
         desktop
@@ -98,7 +98,7 @@ pub async fn export_pdfs(desktop: &Desktop, document: &str) -> Outcome {
         let saved = desktop.download_path(".pdf").await?;
         desktop.save_artifact(&format!("papers/{document}-{tag}.pdf"), &fs::read(&saved)?)?;
         fs::remove_file(saved)?;
-        desktop.wait_count("[role=menu]", 0).await?;
+        desktop.wait_for_count("[role=menu]", 0).await?;
     }
     Ok(())
 }

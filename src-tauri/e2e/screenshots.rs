@@ -1,17 +1,17 @@
 //! Takes a screenshot of every page in the three languages, to show the product without starting it.
 
 use crate::{
-    Outcome,
+    TestResult,
     desktop::{Desktop, Language},
     journey::{CARRIER, EXPORTER, act_as, export_evidence, load_sample, verify_file},
-    processes::Folder,
+    processes::TempFolder,
 };
 
 #[tokio::test]
-async fn captures_main_pages_in_three_languages() -> Outcome {
-    let folder = Folder::new("tour")?;
+async fn captures_main_pages_in_three_languages() -> TestResult {
+    let folder = TempFolder::new("tour")?;
     let desktop = Desktop::start(folder.path()).await?;
-    let tours = Language::ALL.map(|language| Tour {
+    let tours = Language::ALL.map(|language| ScreenshotTour {
         desktop: &desktop,
         language,
     });
@@ -26,26 +26,26 @@ async fn captures_main_pages_in_three_languages() -> Outcome {
         desktop.set_language(tour.language).await?;
         act_as(&desktop, EXPORTER).await?;
         tour.general_pages().await?;
-        tour.goods().await?;
-        tour.shipments().await?;
+        tour.capture_goods().await?;
+        tour.capture_shipments().await?;
         let evidence = match &evidence {
             Some(evidence) => evidence,
             None => evidence.insert(export_evidence(&desktop).await?),
         };
         verify_file(&desktop, folder.path(), "evidence.json", evidence, "accepted").await?;
         tour.screenshot("verify").await?;
-        tour.signing().await?;
+        tour.capture_signing().await?;
     }
     desktop.close().await
 }
 
-struct Tour<'a> {
+struct ScreenshotTour<'a> {
     desktop: &'a Desktop,
     language: Language,
 }
 
-impl Tour<'_> {
-    async fn screenshot(&self, page: &str) -> Outcome {
+impl ScreenshotTour<'_> {
+    async fn screenshot(&self, page: &str) -> TestResult {
         let file = self
             .desktop
             .screenshot(&format!("{page}-{}", self.language.tag()))
@@ -55,13 +55,13 @@ impl Tour<'_> {
     }
 
     /// Opens a page from the navigation rail and waits for the element that shows it has loaded.
-    async fn open(&self, page: &str, selector: &str) -> Outcome {
+    async fn open(&self, page: &str, selector: &str) -> TestResult {
         self.desktop.click(&format!("nav-{page}")).await?;
         self.desktop.find(selector).await?;
         Ok(())
     }
 
-    async fn general_pages(&self) -> Outcome {
+    async fn general_pages(&self) -> TestResult {
         self.open("home", "[data-testid=home-watch]").await?;
         self.screenshot("home").await?;
         self.open("parties", "[data-testid^='row-part']").await?;
@@ -75,14 +75,14 @@ impl Tour<'_> {
         self.screenshot("settings").await
     }
 
-    async fn goods(&self) -> Outcome {
+    async fn capture_goods(&self) -> TestResult {
         self.open("goods", "[data-testid^='row-lot:']").await?;
         self.screenshot("goods").await?;
         self.open_full_page("[data-testid^='row-lot:']").await?;
         self.screenshot("lot").await
     }
 
-    async fn shipments(&self) -> Outcome {
+    async fn capture_shipments(&self) -> TestResult {
         self.open("shipments", "[data-testid^='row-shipment:']").await?;
         self.screenshot("shipments").await?;
         self.open_full_page("[data-testid^='row-shipment:'][data-testid$=':JL-0117']")
@@ -95,17 +95,17 @@ impl Tour<'_> {
     }
 
     /// A click opens the side panel; Enter opens the full page.
-    async fn open_full_page(&self, row: &str) -> Outcome {
+    async fn open_full_page(&self, row: &str) -> TestResult {
         self.desktop.find(row).await?.click().await?;
         self.desktop.find("[data-testid=beside] [data-testid=timeline]").await?;
         self.desktop.press('\u{E007}').await?;
-        self.desktop.wait_count("[data-testid=beside]", 0).await?;
+        self.desktop.wait_for_count("[data-testid=beside]", 0).await?;
         self.desktop.find("[data-testid=timeline]").await?;
         Ok(())
     }
 
     /// Captures the form and the review of the guided tour's next step, without signing.
-    async fn signing(&self) -> Outcome {
+    async fn capture_signing(&self) -> TestResult {
         act_as(self.desktop, CARRIER).await?;
         self.open("home", "[data-testid=thread-go]").await?;
         self.desktop.click("thread-go").await?;

@@ -5,12 +5,12 @@ use std::cell::Cell;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use crate::Outcome;
+use crate::TestResult;
 use crate::browser::Chromium;
 use crate::desktop::{Desktop, Language};
 use crate::journey::export_evidence;
 use crate::keyboard::CONTROL;
-use crate::processes::Folder;
+use crate::processes::TempFolder;
 
 /// A simulated user. Each click and each filled field counts as an action.
 struct User {
@@ -27,8 +27,8 @@ fn row_selector(number: &str) -> String {
 }
 
 impl User {
-    async fn set_up(folder: &Folder, language: Language, name: &str) -> Result<Self, Box<dyn Error>> {
-        let desktop = Desktop::start_for("own-files", folder.path()).await?;
+    async fn set_up(folder: &TempFolder, language: Language, name: &str) -> Result<Self, Box<dyn Error>> {
+        let desktop = Desktop::start_with_subfolder("own-files", folder.path()).await?;
         desktop.wait_for("first-run-setup").await?;
         desktop.set_language(language).await?;
         desktop.click("first-run-setup").await?;
@@ -56,7 +56,7 @@ impl User {
         assert!(actions <= goal, "{task} took {actions} actions, not {goal}");
     }
 
-    async fn click(&self, testid: &str) -> Outcome {
+    async fn click(&self, testid: &str) -> TestResult {
         let clicked = self.count_action().click(testid).await;
         if clicked.is_err() {
             self.desktop.screenshot("failed").await?;
@@ -64,13 +64,13 @@ impl User {
         Ok(clicked.map_err(|error| format!("{testid}: {error}"))?)
     }
 
-    async fn retype(&self, testid: &str, text: &str) -> Outcome {
+    async fn retype(&self, testid: &str, text: &str) -> TestResult {
         self.click(testid).await?;
-        self.desktop.chord(CONTROL, 'a', 1).await?;
+        self.desktop.press_chord(CONTROL, 'a', 1).await?;
         self.desktop.fill(testid, text).await
     }
 
-    async fn import(&self, file: &str) -> Outcome {
+    async fn import(&self, file: &str) -> TestResult {
         let file = project_file("tests/fixtures/import/values").join(file);
         self.count_action().drop_file("import-drop", &file).await?;
         self.desktop.wait_for("import-start").await?;
@@ -83,19 +83,19 @@ impl User {
     }
 
     /// Edits one field of a row in the open list.
-    async fn edit(&self, number: &str, field: &str, text: &str) -> Outcome {
+    async fn edit(&self, number: &str, field: &str, text: &str) -> TestResult {
         let button = format!("{} [data-testid=row-edit]", row_selector(number));
         self.count_action().click_on(&self.desktop.find(&button).await?).await?;
         self.retype(&format!("field-details.{field}"), text).await?;
         self.save().await
     }
 
-    async fn save(&self) -> Outcome {
+    async fn save(&self) -> TestResult {
         self.click("save").await?;
-        self.desktop.wait_count(".sr-form", 0).await
+        self.desktop.wait_for_count(".sr-form", 0).await
     }
 
-    async fn review_and_sign(&self) -> Outcome {
+    async fn review_and_sign(&self) -> TestResult {
         for button in ["review", "sign", "sign-now"] {
             self.click(button).await?;
         }
@@ -104,15 +104,15 @@ impl User {
     }
 
     /// Filters the list to one row and opens its page.
-    async fn open(&self, text: &str, number: &str) -> Outcome {
+    async fn open(&self, text: &str, number: &str) -> TestResult {
         self.retype("list-filter", text).await?;
-        self.desktop.wait_count("[role=row][data-testid^=row-]", 1).await?;
+        self.desktop.wait_for_count("[role=row][data-testid^=row-]", 1).await?;
         self.count_action().find(&row_selector(number)).await?.click().await?;
         self.desktop.wait_for("timeline").await?;
         Ok(())
     }
 
-    async fn wait_for_texts(&self, texts: &[&str]) -> Outcome {
+    async fn wait_for_texts(&self, texts: &[&str]) -> TestResult {
         for text in texts {
             self.desktop.wait_for_text("app", text).await?;
         }
@@ -120,7 +120,7 @@ impl User {
     }
 
     /// Starts an action on the open subject, from its button or the menu.
-    async fn start_action(&self, kind: &str) -> Outcome {
+    async fn start_action(&self, kind: &str) -> TestResult {
         let button = format!("action-{kind}");
         self.desktop.wait_for("action-more").await?;
         if self.desktop.count(&format!("[data-testid='{button}']")).await? == 0 {
@@ -131,8 +131,8 @@ impl User {
 }
 
 #[tokio::test]
-async fn exporter_ships_lot_and_phone_shows_origin() -> Outcome {
-    let folder = Folder::new("own-exporter")?;
+async fn exporter_ships_lot_and_phone_shows_origin() -> TestResult {
+    let folder = TempFolder::new("own-exporter")?;
     let user = User::set_up(&folder, Language::Zh, "宁波明辉照明").await?;
     user.click("begin-import").await?;
     user.import("exporter-products.xlsx").await?;
@@ -158,7 +158,7 @@ async fn exporter_ships_lot_and_phone_shows_origin() -> Outcome {
     verify_on_phone(&folder, &evidence).await
 }
 
-async fn create_lot(user: &User) -> Outcome {
+async fn create_lot(user: &User) -> TestResult {
     user.start_action("supply-chain.lot-made").await?;
     user.retype("field-number", "L2612").await?;
     user.retype("field-quantity", "2400").await?;
@@ -167,7 +167,7 @@ async fn create_lot(user: &User) -> Outcome {
     user.review_and_sign().await
 }
 
-async fn ship_lot(user: &User) -> Outcome {
+async fn ship_lot(user: &User) -> TestResult {
     user.click("nav-goods").await?;
     user.open("L2612", "L2612").await?;
     user.start_action("logistics.shipment-planned").await?;
@@ -181,7 +181,7 @@ async fn ship_lot(user: &User) -> Outcome {
         .choose("field-profile.country", "(DE)", "(DE)")
         .await?;
     user.click("save-partner").await?;
-    user.desktop.wait_count("[data-testid=new-partner]", 0).await?;
+    user.desktop.wait_for_count("[data-testid=new-partner]", 0).await?;
     user.count_action()
         .choose("field-legs.1.place", "DEHAM", "(DEHAM)")
         .await?;
@@ -197,7 +197,7 @@ async fn ship_lot(user: &User) -> Outcome {
     Ok(())
 }
 
-async fn add_shipping_details(user: &User) -> Outcome {
+async fn add_shipping_details(user: &User) -> TestResult {
     user.click("nav-shipments").await?;
     user.actions.take();
     let changes = [
@@ -214,14 +214,16 @@ async fn add_shipping_details(user: &User) -> Outcome {
     user.open("HAM7001", "S-1").await?;
     user.wait_for_texts(&["CSQU3054383", "EVER GIVEN 041W", "2月9日"])
         .await?;
-    user.desktop.wait_count("[data-testid=changes]", changes.len()).await?;
+    user.desktop
+        .wait_for_count("[data-testid=changes]", changes.len())
+        .await?;
     assert_eq!(user.desktop.count("[data-testid=exception-banner]").await?, 0);
     user.desktop.screenshot("shipment").await?;
     Ok(())
 }
 
 /// Checks what a buyer without the app sees in German before scrolling.
-async fn verify_on_phone(folder: &Folder, evidence: &Path) -> Outcome {
+async fn verify_on_phone(folder: &TempFolder, evidence: &Path) -> TestResult {
     let page = project_file("ui/dist/verify.html");
     let phone = Chromium::open_mobile(&page, &folder.path().join("phone")).await?;
     phone.select_option("#language", "de").await?;
@@ -239,8 +241,8 @@ async fn verify_on_phone(folder: &Folder, evidence: &Path) -> Outcome {
 }
 
 #[tokio::test]
-async fn forwarder_reimports_sheet_and_edits_shipments() -> Outcome {
-    let folder = Folder::new("own-forwarder")?;
+async fn forwarder_reimports_sheet_and_edits_shipments() -> TestResult {
+    let folder = TempFolder::new("own-forwarder")?;
     let user = User::set_up(&folder, Language::En, "Silk Freight Xi'an").await?;
     // The second file moves 41 ETAs, and its one new row has a wrong check digit.
     for (file, eta) in [
@@ -266,7 +268,7 @@ async fn forwarder_reimports_sheet_and_edits_shipments() -> Outcome {
     user.desktop.close().await
 }
 
-async fn correct_cancel_and_reroute(user: &User) -> Outcome {
+async fn correct_cancel_and_reroute(user: &User) -> TestResult {
     user.click("nav-shipments").await?;
     user.open("SF26-1004", "SF26-1004").await?;
     user.actions.take();
@@ -281,7 +283,7 @@ async fn correct_cancel_and_reroute(user: &User) -> Outcome {
     let via = "field-details.legs.via.place";
     user.count_action().choose(via, "Khorgos", "(CNHRS)").await?;
     user.save().await?;
-    user.desktop.wait_count("[data-testid=route-strip] li", 3).await?;
+    user.desktop.wait_for_count("[data-testid=route-strip] li", 3).await?;
     user.finish_task("reroute", 4 - 1);
     user.desktop.screenshot("rerouted").await?;
     user.start_action("cancelled").await?;

@@ -5,18 +5,18 @@
 use std::{error::Error, fs};
 
 use crate::{
-    Outcome,
+    TestResult,
     alliance::Alliance,
     desktop::{Desktop, Language},
     journey::{export_evidence, verify_file},
-    processes::Folder,
+    processes::TempFolder,
 };
 
 /// Screenshots go to `target/screenshots/alliance`.
 const SCREENSHOT_DIR: &str = "alliance";
 
-const EXPORTER: &str = "吉林家纺有限公司";
-const BUYER: &str = "Rheinbett Trading";
+const EXPORTER_NAME: &str = "吉林家纺有限公司";
+const BUYER_NAME: &str = "Rheinbett Trading";
 
 /// The selector of the shipment's row.
 const SHIPMENT_ROW: &str = "[data-testid^='row-shipment:'][data-testid$=':JL-0001']";
@@ -33,11 +33,11 @@ const EXPECTED_STEPS: [&str; 7] = [
 ];
 
 #[tokio::test]
-async fn shipment_crosses_alliance_between_two_windows() -> Outcome {
-    let folder = Folder::new("alliance")?;
+async fn shipment_crosses_alliance_between_two_windows() -> TestResult {
+    let folder = TempFolder::new("alliance")?;
     let alliance = Alliance::create(folder.path())?;
-    let exporter = Company::join(&folder, &alliance, "exporter", Language::Zh, EXPORTER, "CN").await?;
-    let buyer = Company::join(&folder, &alliance, "buyer", Language::En, BUYER, "DE").await?;
+    let exporter = Company::join(&folder, &alliance, "exporter", Language::Zh, EXPORTER_NAME, "CN").await?;
+    let buyer = Company::join(&folder, &alliance, "buyer", Language::En, BUYER_NAME, "DE").await?;
     for company in [&exporter, &buyer] {
         alliance.admit(&admission_party(&company.desktop).await?)?;
     }
@@ -68,15 +68,15 @@ async fn shipment_crosses_alliance_between_two_windows() -> Outcome {
 }
 
 /// Goes from the first-run screen to the invitation preview.
-pub async fn open_invitation(desktop: &Desktop, alliance: &Alliance) -> Outcome {
+pub async fn open_invitation(desktop: &Desktop, alliance: &Alliance) -> TestResult {
     desktop.click("first-run-join").await?;
-    desktop.drop_file("join-drop", &alliance.invitation()).await?;
+    desktop.drop_file("join-drop", &alliance.invitation_path()).await?;
     desktop.wait_for_text("invitation", "Rail lane").await?;
     Ok(())
 }
 
 /// Continues to the company form and fills it in.
-pub async fn fill_company_form(desktop: &Desktop, name: &str, country: &str) -> Outcome {
+pub async fn fill_company_form(desktop: &Desktop, name: &str, country: &str) -> TestResult {
     let country = format!("({country})");
     desktop.click("join-go").await?;
     desktop.fill("field-name", name).await?;
@@ -90,8 +90,8 @@ pub async fn admission_party(desktop: &Desktop) -> Result<String, Box<dyn Error>
 }
 
 /// Waits until the company has registered, which it does automatically once admitted.
-pub async fn wait_until_registered(desktop: &Desktop, name: &str) -> Outcome {
-    desktop.wait_count("[data-testid=admission]", 0).await?;
+pub async fn wait_until_registered(desktop: &Desktop, name: &str) -> TestResult {
+    desktop.wait_for_count("[data-testid=admission]", 0).await?;
     desktop.wait_for_text("status-key", name).await?;
     Ok(())
 }
@@ -106,14 +106,14 @@ struct Company {
 impl Company {
     /// Joins through the first-run form by dropping the invitation on it.
     async fn join(
-        folder: &Folder,
+        folder: &TempFolder,
         alliance: &Alliance,
         role: &str,
         language: Language,
         name: &'static str,
         country: &str,
     ) -> Result<Self, Box<dyn Error>> {
-        let desktop = Desktop::start_for(SCREENSHOT_DIR, &folder.path().join(role)).await?;
+        let desktop = Desktop::start_with_subfolder(SCREENSHOT_DIR, &folder.path().join(role)).await?;
         let company = Self {
             desktop,
             language,
@@ -131,7 +131,7 @@ impl Company {
         Ok(company)
     }
 
-    async fn screenshot(&self, name: &str) -> Outcome {
+    async fn screenshot(&self, name: &str) -> TestResult {
         let name = format!("alliance-{name}-{}", self.language.tag());
         let file = self.desktop.screenshot(&name).await?;
         assert!(file.metadata()?.len() > 20_000, "{} is blank", file.display());
@@ -139,7 +139,7 @@ impl Company {
     }
 
     /// Opens a page from the navigation rail, then its creation form.
-    async fn open_new_form(&self, page: &str, tab: Option<&str>, kind: &str) -> Outcome {
+    async fn open_new_form(&self, page: &str, tab: Option<&str>, kind: &str) -> TestResult {
         self.desktop.click(&format!("nav-{page}")).await?;
         if let Some(tab) = tab {
             self.desktop.click(&format!("tab-{tab}")).await?;
@@ -153,7 +153,7 @@ impl Company {
     }
 
     /// Opens the form of an action on the open subject.
-    async fn open_action_form(&self, kind: &str) -> Outcome {
+    async fn open_action_form(&self, kind: &str) -> TestResult {
         let button = format!("action-{kind}");
         self.desktop.wait_for("action-more").await?;
         if self.desktop.count(&format!("[data-testid='{button}']")).await? == 0 {
@@ -165,7 +165,7 @@ impl Company {
     }
 
     /// Reviews and signs the open form, skipping the grace period.
-    async fn sign(&self) -> Outcome {
+    async fn sign(&self) -> TestResult {
         self.desktop.click("review").await?;
         self.desktop.wait_for("review-record").await?;
         self.desktop.press('s').await?;
@@ -176,18 +176,18 @@ impl Company {
     }
 
     /// Signs a shipment step and waits until the page shows it as confirmed.
-    async fn sign_and_confirm(&self, step: &str) -> Outcome {
+    async fn sign_and_confirm(&self, step: &str) -> TestResult {
         self.sign().await?;
         self.wait_until_confirmed(step).await
     }
 
-    async fn wait_until_confirmed(&self, step: &str) -> Outcome {
+    async fn wait_until_confirmed(&self, step: &str) -> TestResult {
         let entry = format!("[data-testid='entry-logistics.{step}'] [data-testid=state-confirmed]");
         self.desktop.find(&entry).await?;
         Ok(())
     }
 
-    async fn create_goods(&self) -> Outcome {
+    async fn create_goods(&self) -> TestResult {
         let desktop = &self.desktop;
         self.open_new_form("goods", Some("products"), "supply-chain.product-defined")
             .await?;
@@ -207,12 +207,12 @@ impl Company {
         self.screenshot("goods").await
     }
 
-    async fn plan_shipment(&self) -> Outcome {
+    async fn plan_shipment(&self) -> TestResult {
         let desktop = &self.desktop;
         self.open_new_form("shipments", None, "logistics.shipment-planned")
             .await?;
         desktop.fill("field-number", "JL-0001").await?;
-        desktop.choose("field-consignee", "Rhein", BUYER).await?;
+        desktop.choose("field-consignee", "Rhein", BUYER_NAME).await?;
         desktop.choose("field-legs.0.place", "CNCGC", "(CNCGC)").await?;
         desktop.choose("field-legs.1.place", "DEDUI", "(DEDUI)").await?;
         self.screenshot("plan").await?;
@@ -222,7 +222,7 @@ impl Company {
         Ok(())
     }
 
-    async fn ship_and_offer_handover(&self) -> Outcome {
+    async fn ship_and_offer_handover(&self) -> TestResult {
         let desktop = &self.desktop;
         self.open_action_form("logistics.packed").await?;
         desktop.fill("field-packages.0.mark", "JL-0001-1").await?;
@@ -237,7 +237,7 @@ impl Company {
         self.open_action_form("logistics.arrived").await?;
         self.sign_and_confirm("arrived").await?;
         self.open_action_form("logistics.handover-offered").await?;
-        desktop.choose("field-to", "Rhein", BUYER).await?;
+        desktop.choose("field-to", "Rhein", BUYER_NAME).await?;
         self.screenshot("offer").await?;
         self.sign_and_confirm("handover-offered").await?;
         desktop.wait_for("offer-open").await?;
@@ -245,7 +245,7 @@ impl Company {
     }
 
     /// The buyer's window has received the offer from the validators and lists it on its home page.
-    async fn accept_and_deliver(&self) -> Outcome {
+    async fn accept_and_deliver(&self) -> TestResult {
         let desktop = &self.desktop;
         desktop.click("nav-home").await?;
         desktop.wait_for("home-offer-to-accept").await?;
@@ -263,15 +263,15 @@ impl Company {
     }
 
     /// Every step is confirmed, and none is missing.
-    async fn assert_full_timeline(&self) -> Outcome {
+    async fn assert_full_timeline(&self) -> TestResult {
         for step in EXPECTED_STEPS {
             self.wait_until_confirmed(step).await?;
         }
         self.desktop
-            .wait_count("[data-testid=timeline] > li", EXPECTED_STEPS.len())
+            .wait_for_count("[data-testid=timeline] > li", EXPECTED_STEPS.len())
             .await?;
         self.desktop
-            .wait_count(
+            .wait_for_count(
                 "[data-testid=timeline] [data-testid=state-confirmed]",
                 EXPECTED_STEPS.len(),
             )
@@ -280,20 +280,20 @@ impl Company {
     }
 
     /// Asserts four validators with an agreeing quorum, both companies as members, an empty outbox and up-to-date data.
-    async fn assert_network_page(&self) -> Outcome {
+    async fn assert_network_page(&self) -> TestResult {
         let desktop = &self.desktop;
         desktop.click("nav-network").await?;
-        desktop.wait_count("tr[data-testid^='validator-']", 4).await?;
+        desktop.wait_for_count("tr[data-testid^='validator-']", 4).await?;
         let agree = desktop
             .count("tr[data-testid^='validator-'] [data-testid=state-agrees]")
             .await?;
         assert!(agree >= 3, "{agree} of four agree");
-        desktop.wait_for_text("members", EXPORTER).await?;
-        desktop.wait_for_text("members", BUYER).await?;
+        desktop.wait_for_text("members", EXPORTER_NAME).await?;
+        desktop.wait_for_text("members", BUYER_NAME).await?;
         desktop.wait_for("margin").await?;
-        desktop.wait_count("[data-testid=network-unsent]", 0).await?;
-        desktop.wait_count("[data-testid=old]", 0).await?;
-        desktop.wait_count("tr[data-testid^='peer-']", 4).await?;
+        desktop.wait_for_count("[data-testid=network-unsent]", 0).await?;
+        desktop.wait_for_count("[data-testid=old]", 0).await?;
+        desktop.wait_for_count("tr[data-testid^='peer-']", 4).await?;
         self.screenshot("network").await
     }
 }

@@ -2,7 +2,7 @@
 
 mod light;
 
-use crate::common::{Alliance, Folder};
+use crate::common::{Alliance, TempFolder};
 use crate::sqlite_pages::{PAGE_SIZE, PageMap};
 use crate::start_alliance;
 use rusqlite::Connection;
@@ -33,9 +33,9 @@ impl SplitMix64 {
 /// Grows a four-validator ledger until its file has every kind of page.
 fn grow_ledger(alliance: &mut Alliance) {
     for round in 0..4 {
-        let shipments = (round * 8..round * 8 + 8).map(|number| alliance.traffic.shipment(number).unwrap());
+        let shipments = (round * 8..round * 8 + 8).map(|number| alliance.traffic.shipment_records(number).unwrap());
         let records: Vec<_> = shipments.collect::<Vec<_>>().concat();
-        alliance.confirm(round % 4, records);
+        alliance.submit_and_confirm(round % 4, records);
     }
     alliance.wait_for_same_height(1);
     alliance.stop(0);
@@ -105,7 +105,7 @@ impl<'a> FlipTrial<'a> {
     }
 
     /// Flips `flips` bits in each kind of page and returns the failures.
-    fn flip_kinds(&mut self, pages: &PageMap, flips: usize, rng: &mut SplitMix64) -> Vec<String> {
+    fn flip_page_kinds(&mut self, pages: &PageMap, flips: usize, rng: &mut SplitMix64) -> Vec<String> {
         let mut failures = Vec::new();
         for (kind, of_kind) in &pages.kinds {
             for _ in 0..flips {
@@ -167,10 +167,10 @@ impl<'a> FlipTrial<'a> {
 }
 
 /// Copies a validator's ledger and votes to a temporary folder.
-fn copy_ledger() -> Folder {
+fn copy_ledger() -> TempFolder {
     let mut alliance = start_alliance("flips");
     grow_ledger(&mut alliance);
-    let scratch = Folder::new("flip");
+    let scratch = TempFolder::new("flip");
     std::fs::create_dir_all(&scratch.0).unwrap();
     for name in ["ledger.db", "votes.db"] {
         std::fs::copy(alliance.path(0).join(name), scratch.0.join(name)).unwrap();
@@ -193,7 +193,7 @@ fn merge_recent_entries(folder: &Path) {
         .unwrap();
 }
 
-fn rounds() -> usize {
+fn round_count() -> usize {
     std::env::var("SEALROAD_LONG").map_or(1, |_| LONG_ROUNDS)
 }
 
@@ -220,7 +220,7 @@ fn any_bit_flip_is_detected_or_harmless() {
     }
     let before = dump_tables(&scratch.0).unwrap();
     let mut trial = FlipTrial::new(&intact, &scratch.0, &before);
-    let rounds = rounds();
+    let rounds = round_count();
     let mut rng = SplitMix64(SEED);
     let mut failures = Vec::new();
     for round in 0..rounds {
@@ -235,7 +235,7 @@ fn any_bit_flip_is_detected_or_harmless() {
     if let Err(failure) = trial.flip((pages.kinds["places_height leaf"][0] - 1) * PAGE_SIZE, 3, false) {
         failures.push(format!("an empty index: {failure}"));
     }
-    failures.extend(trial.flip_kinds(&pages, FLIPS_PER_KIND * rounds, &mut rng));
+    failures.extend(trial.flip_page_kinds(&pages, FLIPS_PER_KIND * rounds, &mut rng));
     println!(
         "{} flips in {} kinds of pages: {} named, {} in what nobody reads",
         trial.detected + trial.harmless,

@@ -8,22 +8,22 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use sealroad_tests::ports::address;
+use sealroad_tests::ports::reserve_address;
 
 /// The polling interval when waiting for a condition.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// A temporary folder that is deleted on drop.
-pub struct Folder(pub PathBuf);
+pub struct TempFolder(pub PathBuf);
 
-impl Folder {
+impl TempFolder {
     pub fn new(name: &str) -> Self {
         let unique = format!("sealroad-{name}-{}", hex(&node::random::<8>().unwrap()));
         Self(std::env::temp_dir().join(unique))
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempFolder {
     fn drop(&mut self) {
         let _gone = std::fs::remove_dir_all(&self.0);
     }
@@ -69,7 +69,7 @@ impl RunningNode {
 
 /// An alliance of validators on this machine.
 pub struct Alliance {
-    folder: Folder,
+    folder: TempFolder,
     pub genesis: Genesis,
     pub descriptors: Vec<ValidatorDescriptor>,
     pub validators: Vec<Option<RunningNode>>,
@@ -77,7 +77,7 @@ pub struct Alliance {
 }
 
 impl Alliance {
-    pub fn found(name: &str, count: usize) -> Self {
+    pub fn create(name: &str, count: usize) -> Self {
         let now = SystemClock.now();
         let validator = |at: usize, party| Validator {
             key: vote_key(at).public(),
@@ -93,15 +93,16 @@ impl Alliance {
             .collect();
         let set = ValidatorSet::new(set).unwrap();
         let genesis = Genesis::new(name, Profile::Alliance, GenesisClock::System, now, [3; 16], set).unwrap();
-        let descriptors = std::iter::repeat_with(address)
-            .zip(&parties)
-            .enumerate()
-            .map(|(at, (address, party))| {
-                let (vote, node) = (vote_key(at).public(), node_key(at).public());
-                ValidatorDescriptor::new(format!("V{at}"), *party, vote, node, vec![Address::from(address)])
-            });
+        let descriptors =
+            std::iter::repeat_with(reserve_address)
+                .zip(&parties)
+                .enumerate()
+                .map(|(at, (address, party))| {
+                    let (vote, node) = (vote_key(at).public(), node_key(at).public());
+                    ValidatorDescriptor::new(format!("V{at}"), *party, vote, node, vec![Address::from(address)])
+                });
         let mut alliance = Self {
-            folder: Folder::new(name),
+            folder: TempFolder::new(name),
             traffic: Traffic::new(genesis.network(), now, 1).unwrap(),
             descriptors: descriptors.collect(),
             genesis,
@@ -124,7 +125,7 @@ impl Alliance {
     }
 
     /// Prepares the data folder of a full node that is not a validator.
-    pub fn join(&self, name: &str) -> PathBuf {
+    pub fn prepare_full_node(&self, name: &str) -> PathBuf {
         let path = self.folder.0.join(name);
         let folder = DataFolder::open(&path).unwrap();
         self.invitation().save(&path).unwrap();
@@ -209,7 +210,7 @@ impl Alliance {
     }
 
     /// Submits at one validator and waits until all of it is confirmed.
-    pub fn confirm(&self, at: usize, records: Vec<Record>) {
+    pub fn submit_and_confirm(&self, at: usize, records: Vec<Record>) {
         let receipts = self.validators[at].as_ref().unwrap().node.submit(records).unwrap();
         for receipt in receipts {
             assert!(

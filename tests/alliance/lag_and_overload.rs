@@ -4,7 +4,7 @@ use crate::preproposal::{confirm_batches, prepare_validators};
 use ledger::light::page::PageAsked;
 use ledger::{Hash, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::sans_io::PeerMessage;
-use sealroad_tests::sim_alliance::{Alliance, SimEvent, VALIDATORS, genesis};
+use sealroad_tests::sim_alliance::{Alliance, SimEvent, VALIDATOR_COUNT, alliance_genesis};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,11 +14,11 @@ use std::collections::{BTreeMap, BTreeSet};
 fn validator_that_skipped_a_vote_votes_after_restart() {
     let (folder, mut traffic, founding) = prepare_validators("late");
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
-    (0..VALIDATORS).for_each(|at| alliance.start(at));
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
     confirm_batches(&mut alliance, &founding);
-    let (late, batch) = (VALIDATORS - 1, traffic.shipment(0).unwrap());
+    let (late, batch) = (VALIDATOR_COUNT - 1, traffic.shipment_records(0).unwrap());
     alliance.drop_messages(|to, message| {
-        to == VALIDATORS - 1 && matches!(message, PeerMessage::Records(_) | PeerMessage::Block(_))
+        to == VALIDATOR_COUNT - 1 && matches!(message, PeerMessage::Records(_) | PeerMessage::Block(_))
     });
     alliance.submit(0, &batch);
     let last = batch.last().unwrap();
@@ -31,10 +31,12 @@ fn validator_that_skipped_a_vote_votes_after_restart() {
     alliance.stop_one(late);
     alliance.start(late);
     alliance.stop_one(0);
-    let batch = traffic.shipment(1).unwrap();
+    let batch = traffic.shipment_records(1).unwrap();
     alliance.submit(1, &batch);
     let last = batch.last().unwrap();
-    alliance.run_until("three go on", |all| (1..VALIDATORS).all(|at| all.has_record(at, last)));
+    alliance.run_until("three go on", |all| {
+        (1..VALIDATOR_COUNT).all(|at| all.has_record(at, last))
+    });
 }
 
 /// A light node that was offline learns every subject of a block, however large.
@@ -42,11 +44,11 @@ fn validator_that_skipped_a_vote_votes_after_restart() {
 fn large_block_is_reported_completely_across_pages() {
     let (folder, mut traffic, founding) = prepare_validators("many");
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
-    (0..VALIDATORS).for_each(|at| alliance.start(at));
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
     confirm_batches(&mut alliance, &founding);
     // An imported product list: each record has its own subject.
     let all: Vec<Record> = (0..2_500)
-        .map(|number| traffic.shipment(number).unwrap().remove(0))
+        .map(|number| traffic.shipment_records(number).unwrap().remove(0))
         .collect();
     alliance.submit(0, &all);
     let last = all.last().unwrap();
@@ -82,13 +84,13 @@ fn large_block_is_reported_completely_across_pages() {
 }
 
 /// A full per-party mempool quota of records from a non-member, each of about `bytes` bytes.
-fn flood(seed: u8, created: Time, bytes: usize) -> Vec<Record> {
+fn flood_records(seed: u8, created: Time, bytes: usize) -> Vec<Record> {
     let key = SecretKey::from_seed(&[seed; 32]);
     let party = Party::of(key.public());
     let record = |number: u16| {
         let [high, low] = number.to_be_bytes();
         let draft = RecordDraft {
-            network: genesis().network(),
+            network: alliance_genesis().network(),
             kind: "parties.updated.1".parse().unwrap(),
             party,
             subjects: vec![Subject::party(&party)],
@@ -126,11 +128,11 @@ fn non_members_cannot_exhaust_mempool() {
         (204, 64_000),
         (205, 1),
     ] {
-        alliance.submit(0, &flood(seed, genesis().created(), bytes));
+        alliance.submit(0, &flood_records(seed, alliance_genesis().created(), bytes));
     }
     assert!(relayed.borrow().len() > 200);
-    let member_record = traffic.shipment(0).unwrap().remove(0);
-    assert!(member_record.bytes().len() > flood(205, genesis().created(), 1)[0].bytes().len());
+    let member_record = traffic.shipment_records(0).unwrap().remove(0);
+    assert!(member_record.bytes().len() > flood_records(205, alliance_genesis().created(), 1)[0].bytes().len());
     alliance.submit(0, std::slice::from_ref(&member_record));
     assert!(relayed.borrow().contains(&member_record.id()));
 }

@@ -2,7 +2,7 @@
 //! never rolls back.
 
 use crate::common::{Alliance, POLL_INTERVAL, RunningNode};
-use bench::traffic::PER_SHIPMENT;
+use bench::traffic::RECORDS_PER_SHIPMENT;
 use ledger::{Checkpoint, Record, RecordDraft, SecretKey, Subject, Time, Trust, Trusted, Verdict};
 use node::transport::Limits;
 use node::{Clock, DataFolder, Halt, Network, NetworkConfig, Node, Options, Outcome, SimulatedClock, SystemClock};
@@ -40,7 +40,7 @@ fn open(path: &Path, clock: Arc<dyn Clock>) -> (DataFolder, Arc<Node>) {
     (folder, node)
 }
 
-pub fn start(alliance: &Alliance, path: &Path, clock: Arc<dyn Clock>) -> RunningNode {
+pub fn start_light_node(alliance: &Alliance, path: &Path, clock: Arc<dyn Clock>) -> RunningNode {
     let (folder, node) = open(path, clock);
     let membership = NetworkConfig {
         key: SecretKey::from_seed(&node::random().unwrap()),
@@ -79,18 +79,18 @@ pub fn matches_validator(alliance: &Alliance, light: &Node, subject: &Subject) -
 #[test]
 fn syncs_followed_subjects_and_confirms_own_records() {
     let mut alliance = crate::start_alliance("light");
-    let old = alliance.traffic.shipment(0).unwrap();
-    alliance.confirm(1, old.clone());
+    let old = alliance.traffic.shipment_records(0).unwrap();
+    alliance.submit_and_confirm(1, old.clone());
     alliance.wait_for_same_height(1);
     let path = prepare_light_node(&alliance, "newcomer", &latest_trust_root(&alliance));
-    let light = start(&alliance, &path, Arc::new(SystemClock));
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
     light.node.follow(subjects_of(&old)).unwrap();
     wait_until("earlier records are synced", || {
         subjects_of(&old)
             .iter()
             .all(|subject| matches_validator(&alliance, &light.node, subject))
     });
-    let fresh = alliance.traffic.shipment(16).unwrap();
+    let fresh = alliance.traffic.shipment_records(16).unwrap();
     let receipts = light.node.submit(fresh.clone()).unwrap();
     let confirmed = |receipt: &node::Receipt| matches!(receipt.outcome, Outcome::Confirmed { .. });
     assert!(receipts.iter().all(confirmed), "{receipts:?}");
@@ -127,8 +127,8 @@ fn count_records_of(records: &[Record], subject: &Subject) -> usize {
 fn dependent_offline_records_are_confirmed_later() {
     let mut alliance = crate::start_alliance("reach");
     let path = prepare_light_node(&alliance, "away", &latest_trust_root(&alliance));
-    let light = start(&alliance, &path, Arc::new(SystemClock));
-    let shipment_subjects = subjects_of(&alliance.traffic.shipment(0).unwrap());
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
+    let shipment_subjects = subjects_of(&alliance.traffic.shipment_records(0).unwrap());
     wait_until("the firms it depends on", || {
         let (party, product) = (alliance.traffic.operators(1)[0], &shipment_subjects);
         let products = light
@@ -144,8 +144,8 @@ fn dependent_offline_records_are_confirmed_later() {
     });
     light.stop();
     let (folder, node) = open(&path, Arc::new(SystemClock));
-    let records = alliance.traffic.shipment(16).unwrap();
-    assert_eq!(records.len(), PER_SHIPMENT);
+    let records = alliance.traffic.shipment_records(16).unwrap();
+    assert_eq!(records.len(), RECORDS_PER_SHIPMENT);
     for record in &records {
         // Each record depends on the earlier ones, none of which is confirmed.
         let checked = node.check(std::slice::from_ref(record)).unwrap();
@@ -157,7 +157,7 @@ fn dependent_offline_records_are_confirmed_later() {
     }
     node.close();
     drop((node, folder));
-    let light = start(&alliance, &path, Arc::new(SystemClock));
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
     wait_until("all of it", || light.node.outbox().unwrap().is_empty());
     wait_until("the history is synced", || {
         subjects_of(&records)
@@ -173,9 +173,9 @@ fn older_ledger_copy_halts_until_resynced() {
     let path = prepare_light_node(&alliance, "older", &latest_trust_root(&alliance));
     let copy = path.with_file_name("older-copy");
     std::fs::copy(path.join("ledger.db"), &copy).unwrap();
-    let light = start(&alliance, &path, Arc::new(SystemClock));
-    let records = alliance.traffic.shipment(0).unwrap();
-    alliance.confirm(0, records);
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
+    let records = alliance.traffic.shipment_records(0).unwrap();
+    alliance.submit_and_confirm(0, records);
     let height = alliance.wait_for_same_height(1);
     wait_until("it is up to date", || light.height() >= height);
     light.stop();
@@ -184,12 +184,12 @@ fn older_ledger_copy_halts_until_resynced() {
     }
     std::fs::copy(&copy, path.join("ledger.db")).unwrap();
     let (folder, node) = open(&path, Arc::new(SystemClock));
-    assert_eq!(node.halted(), Some(Halt::RestoredBackup));
+    assert_eq!(node.halt_reason(), Some(Halt::RestoredBackup));
     node.close();
     drop((node, folder));
-    let light = start(&alliance, &path, Arc::new(SystemClock));
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
     wait_until("it is where it was", || {
-        light.height() >= height && light.node.halted().is_none()
+        light.height() >= height && light.node.halt_reason().is_none()
     });
     light.stop();
 }
@@ -198,20 +198,20 @@ fn older_ledger_copy_halts_until_resynced() {
 fn expired_trust_halts_until_checkpoint_is_pinned() {
     let mut alliance = crate::start_alliance("expired");
     let path = prepare_light_node(&alliance, "expired", &latest_trust_root(&alliance));
-    let records = alliance.traffic.shipment(0).unwrap();
-    alliance.confirm(0, records);
+    let records = alliance.traffic.shipment_records(0).unwrap();
+    alliance.submit_and_confirm(0, records);
     let height = alliance.wait_for_same_height(1);
     let late = SimulatedClock::new(SystemClock.now().plus_millis(31 * 86_400_000));
-    let light = start(&alliance, &path, Arc::new(late));
-    wait_until("it says so", || light.node.halted() == Some(Halt::TrustExpired));
+    let light = start_light_node(&alliance, &path, Arc::new(late));
+    wait_until("it says so", || light.node.halt_reason() == Some(Halt::TrustExpired));
     assert!(light.height() < height);
     light.stop();
-    let light = start(&alliance, &path, Arc::new(SystemClock));
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
     light.node.trust_checkpoint(latest_trust_root(&alliance)).unwrap();
     wait_until("it goes on", || {
-        light.height() >= height && light.node.halted().is_none()
+        light.height() >= height && light.node.halt_reason().is_none()
     });
-    let other = Alliance::found("other", 1);
+    let other = Alliance::create("other", 1);
     assert!(
         light
             .node
@@ -225,16 +225,16 @@ fn expired_trust_halts_until_checkpoint_is_pinned() {
 fn slow_clock_halts_until_corrected() {
     let mut alliance = crate::start_alliance("slow");
     let path = prepare_light_node(&alliance, "slow", &latest_trust_root(&alliance));
-    let records = alliance.traffic.shipment(0).unwrap();
-    alliance.confirm(0, records);
+    let records = alliance.traffic.shipment_records(0).unwrap();
+    alliance.submit_and_confirm(0, records);
     let height = alliance.wait_for_same_height(1);
     let clock = Arc::new(SimulatedClock::new(SystemClock.now().plus_millis(-3_600_000)));
-    let light = start(&alliance, &path, Arc::clone(&clock) as Arc<dyn Clock>);
-    wait_until("it says so", || light.node.halted() == Some(Halt::ClockBehind));
+    let light = start_light_node(&alliance, &path, Arc::clone(&clock) as Arc<dyn Clock>);
+    wait_until("it says so", || light.node.halt_reason() == Some(Halt::ClockBehind));
     assert!(light.height() < height);
     clock.set(SystemClock.now());
     wait_until("it goes on", || {
-        light.height() >= height && light.node.halted().is_none()
+        light.height() >= height && light.node.halt_reason().is_none()
     });
     light.stop();
 }
@@ -264,8 +264,8 @@ fn resign_with_expiry(record: &Record, until: Time) -> Record {
 fn expired_record_is_removed_from_outbox() {
     let mut alliance = crate::start_alliance("lapsed");
     let path = prepare_light_node(&alliance, "lapsed", &latest_trust_root(&alliance));
-    let light = start(&alliance, &path, Arc::new(SystemClock));
-    let records = alliance.traffic.shipment(0).unwrap();
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
+    let records = alliance.traffic.shipment_records(0).unwrap();
     // Its lot was never created, so no block can include it, however often it is retried.
     let orphan = records[4].clone();
     let expiry = SystemClock.now().plus_millis(1_500);
@@ -277,9 +277,9 @@ fn expired_record_is_removed_from_outbox() {
     let mut number = 1;
     wait_until("it is given up", || {
         // Keep producing blocks until one is later than the record's expiry.
-        let others = alliance.traffic.shipment(number).unwrap();
+        let others = alliance.traffic.shipment_records(number).unwrap();
         number += 1;
-        alliance.confirm(0, others);
+        alliance.submit_and_confirm(0, others);
         light.node.outbox().unwrap().is_empty()
     });
     assert!(light.node.record(&orphan.id()).unwrap().is_none());
@@ -291,7 +291,7 @@ fn upgrade_to_full_node_preserves_outbox() {
     let mut alliance = crate::start_alliance("whole");
     let path = prepare_light_node(&alliance, "whole", &latest_trust_root(&alliance));
     let (folder, node) = open(&path, Arc::new(SystemClock));
-    let records = alliance.traffic.shipment(0).unwrap();
+    let records = alliance.traffic.shipment_records(0).unwrap();
     for record in &records {
         drop(node.submit_later(record.clone()).unwrap());
     }
@@ -310,7 +310,7 @@ fn upgrade_to_full_node_preserves_outbox() {
     assert_eq!(waiting, records.iter().map(Record::id).collect::<Vec<_>>());
     node.close();
     drop((node, folder));
-    let full_node = start(&alliance, &path, Arc::new(SystemClock));
+    let full_node = start_light_node(&alliance, &path, Arc::new(SystemClock));
     wait_until("its outbox is confirmed", || {
         full_node.node.outbox().unwrap().is_empty()
     });

@@ -4,7 +4,7 @@ use crate::preproposal::{confirm_batches, prepare_validators};
 use ledger::{Anchor, Hash, Subject, Trusted};
 use node::SimulatedClock;
 use node::sans_io::{Driver, DriverConfig, SyncRequest, SyncRound, Timeouts};
-use sealroad_tests::sim_alliance::{self, Alliance, VALIDATORS};
+use sealroad_tests::sim_alliance::{self, Alliance, VALIDATOR_COUNT};
 use std::sync::Arc;
 
 /// More subjects than are polled on every new block.
@@ -33,13 +33,13 @@ fn run_sync_round(sync_round: &mut SyncRound, light: &mut Driver, alliance: &mut
 fn record_between_full_polls_arrives_with_next_poll() {
     let (folder, mut traffic, mut batches) = prepare_validators("watched");
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
-    (0..VALIDATORS).for_each(|at| alliance.start(at));
-    let mut records = traffic.shipment(0).unwrap();
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
+    let mut records = traffic.shipment_records(0).unwrap();
     let last = records.pop().unwrap();
     batches.push(records);
     confirm_batches(&mut alliance, &batches);
 
-    let genesis = sim_alliance::genesis();
+    let genesis = sim_alliance::alliance_genesis();
     let path = folder.0.join("light");
     std::fs::create_dir_all(&path).unwrap();
     Driver::create_light(&path, &Trusted::from_anchor(&Anchor::of(genesis.clone()))).unwrap();

@@ -27,10 +27,10 @@ fn start_alliance(name: &str) -> Alliance {
 }
 
 fn start_alliance_of(name: &str, count: usize) -> Alliance {
-    let mut alliance = Alliance::found(name, count);
+    let mut alliance = Alliance::create(name, count);
     let batches = alliance.traffic.alliance_setup_records(count).unwrap();
     for (index, batch) in batches.into_iter().enumerate() {
-        alliance.confirm(index % count, batch);
+        alliance.submit_and_confirm(index % count, batch);
     }
     alliance
 }
@@ -69,8 +69,8 @@ fn assert_ledgers_consistent(mut alliance: Alliance) {
 fn confirms_records_submitted_to_any_validator() {
     let mut alliance = start_alliance("four");
     for number in 0..8 {
-        let records = alliance.traffic.shipment(number).unwrap();
-        alliance.confirm(number % 4, records);
+        let records = alliance.traffic.shipment_records(number).unwrap();
+        alliance.submit_and_confirm(number % 4, records);
     }
     let height = alliance.wait_for_same_height(1);
     assert_same_block(&alliance, height);
@@ -83,8 +83,8 @@ fn stopped_validator_catches_up() {
     let at = alliance.wait_for_same_height(1);
     alliance.stop(2);
     for number in 0..4 {
-        let records = alliance.traffic.shipment(number).unwrap();
-        alliance.confirm([0, 1, 3][number % 3], records);
+        let records = alliance.traffic.shipment_records(number).unwrap();
+        alliance.submit_and_confirm([0, 1, 3][number % 3], records);
     }
     let height = alliance.wait_for_same_height(at + 1);
     alliance.start(2);
@@ -92,8 +92,8 @@ fn stopped_validator_catches_up() {
     assert_same_block(&alliance, level);
     // It votes again: with another validator stopped, the quorum needs it.
     alliance.stop(0);
-    let records = alliance.traffic.shipment(4).unwrap();
-    alliance.confirm(2, records);
+    let records = alliance.traffic.shipment_records(4).unwrap();
+    alliance.submit_and_confirm(2, records);
     alliance.start(0);
     assert_ledgers_consistent(alliance);
 }
@@ -112,8 +112,8 @@ fn validator_votes_after_learning_its_descriptor_without_restart() {
     network.set_validators(&alliance.descriptors).unwrap();
     // With another validator stopped, the quorum needs this one.
     alliance.stop(0);
-    let records = alliance.traffic.shipment(0).unwrap();
-    alliance.confirm(2, records);
+    let records = alliance.traffic.shipment_records(0).unwrap();
+    alliance.submit_and_confirm(2, records);
     alliance.start(0);
     assert_ledgers_consistent(alliance);
 }
@@ -124,7 +124,7 @@ fn two_of_four_stall_without_losing_records() {
     let level = alliance.wait_for_same_height(1);
     alliance.stop(1);
     alliance.stop(3);
-    let records = alliance.traffic.shipment(0).unwrap();
+    let records = alliance.traffic.shipment_records(0).unwrap();
     let ids: Vec<Hash> = records.iter().map(ledger::Record::id).collect();
     let waiting = alliance.validators[0]
         .as_ref()
@@ -133,7 +133,7 @@ fn two_of_four_stall_without_losing_records() {
         .submit_batch(records)
         .unwrap();
     // Both have started the next height, but two of four cannot commit or even advance the round.
-    while alliance.running().any(|one| one.node.deciding().unwrap().is_none()) {
+    while alliance.running().any(|one| one.node.active_round().unwrap().is_none()) {
         std::thread::park_timeout(POLL_INTERVAL);
     }
     let node = &alliance.validators[0].as_ref().unwrap().node;
@@ -156,7 +156,7 @@ fn two_of_four_stall_without_losing_records() {
 #[test]
 fn record_is_confirmed_after_its_dependency_arrives() {
     let mut alliance = start_alliance("early");
-    let records = alliance.traffic.shipment(0).unwrap();
+    let records = alliance.traffic.shipment_records(0).unwrap();
     let (first, rest) = records.split_at(1);
     let (first, rest) = (first.to_vec(), rest.to_vec());
     let height = alliance.wait_for_same_height(1);
@@ -165,7 +165,7 @@ fn record_is_confirmed_after_its_dependency_arrives() {
     // Each of the four proposes five blocks without it before giving up.
     alliance.wait_for_same_height(height + 4 * 5);
     assert!(!node.outbox().unwrap().is_empty(), "everything is already confirmed");
-    alliance.confirm(0, first);
+    alliance.submit_and_confirm(0, first);
     while rest
         .iter()
         .any(|record| node.record_position(&record.id()).unwrap().is_none())
@@ -181,12 +181,12 @@ fn record_is_confirmed_after_its_dependency_arrives() {
 #[test]
 fn record_that_breaks_a_rule_is_rejected() {
     let mut alliance = start_alliance("refused");
-    let records = alliance.traffic.shipment(0).unwrap();
-    alliance.confirm(0, records);
+    let records = alliance.traffic.shipment_records(0).unwrap();
+    alliance.submit_and_confirm(0, records);
     // Create the same lot again with a later timestamp.
     let later = SystemClock.now().plus_millis(1);
     let mut again = Traffic::new(alliance.genesis.network(), later, 1).unwrap();
-    let refused = again.shipment(0).unwrap().swap_remove(0);
+    let refused = again.shipment_records(0).unwrap().swap_remove(0);
     let id = refused.id();
     let node = Arc::clone(&alliance.validators[1].as_ref().unwrap().node);
     drop(node.submit_batch(vec![refused]).unwrap());
@@ -201,9 +201,9 @@ fn record_that_breaks_a_rule_is_rejected() {
 #[test]
 fn third_party_accepts_evidence_of_four_validators() {
     let mut alliance = start_alliance("evidence");
-    let records = alliance.traffic.shipment(0).unwrap();
+    let records = alliance.traffic.shipment_records(0).unwrap();
     let lot = records[0].subjects()[0].clone();
-    alliance.confirm(0, records);
+    alliance.submit_and_confirm(0, records);
     let node = &alliance.validators[1].as_ref().unwrap().node;
     alliance.wait_for_same_height(1);
     let evidence = node.evidence(&lot, Vec::new()).unwrap();
@@ -218,7 +218,7 @@ fn outbox_is_confirmed_after_restart() {
     for index in 1..4 {
         alliance.stop(index);
     }
-    let records = alliance.traffic.shipment(0).unwrap();
+    let records = alliance.traffic.shipment_records(0).unwrap();
     let ids: Vec<Hash> = records.iter().map(ledger::Record::id).collect();
     let node = &alliance.validators[0].as_ref().unwrap().node;
     let waiting = node.submit_batch(records).unwrap();

@@ -1,17 +1,17 @@
 //! Tests that a light node syncs its own party's subjects first, then the listings of all sellers.
 
 use crate::preproposal::{confirm_batches, prepare_validators};
-use bench::traffic::FIRMS;
+use bench::traffic::FIRM_COUNT;
 use ledger::light::page::{OFFERS, Offer};
 use ledger::{Anchor, Record, SecretKey, Subject, Trusted};
 use node::SimulatedClock;
 use node::sans_io::{Driver, DriverConfig, SyncRequest, SyncRound, Timeouts};
-use sealroad_tests::sim_alliance::{Alliance, VALIDATORS, genesis, vote_key};
+use sealroad_tests::sim_alliance::{Alliance, VALIDATOR_COUNT, alliance_genesis, vote_key};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// More listings than fit in one response or one sync round.
-const LISTINGS: usize = 600;
+const LISTING_COUNT: usize = 600;
 
 /// Runs one sync round against a validator, optionally injecting a listing that does not exist.
 fn run_sync_round(sync_round: &mut SyncRound, desktop: &mut Driver, validator: &mut Driver, fake_offer: Option<Offer>) {
@@ -51,21 +51,21 @@ fn count_synced(desktop: &Driver, records: &[Record]) -> usize {
 fn syncs_own_subjects_before_listings() {
     let (folder, mut traffic, founding) = prepare_validators("market");
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
-    (0..VALIDATORS).for_each(|at| alliance.start(at));
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
     confirm_batches(&mut alliance, &founding);
-    let offers = (0..LISTINGS).flat_map(|number| traffic.offer(number).unwrap());
+    let offers = (0..LISTING_COUNT).flat_map(|number| traffic.first_firm_listing(number).unwrap());
     let offers: Vec<Record> = offers.collect();
     // Addressed to the light node's party, and older than all listings.
-    let shipped = traffic.shipment(9).unwrap();
+    let shipped = traffic.shipment_records(9).unwrap();
     confirm_batches(&mut alliance, &[shipped.clone(), offers.clone()]);
 
-    let (path, firms) = (folder.0.join("desktop"), traffic.operators(FIRMS));
+    let (path, firms) = (folder.0.join("desktop"), traffic.operators(FIRM_COUNT));
     std::fs::create_dir_all(&path).unwrap();
-    Driver::create_light(&path, &Trusted::from_anchor(&Anchor::of(genesis()))).unwrap();
+    Driver::create_light(&path, &Trusted::from_anchor(&Anchor::of(alliance_genesis()))).unwrap();
     let mut desktop = Driver::open(DriverConfig {
         folder: path.clone(),
         vote_key: None,
-        clock: Arc::new(SimulatedClock::new(genesis().created().plus_millis(3_600_000))),
+        clock: Arc::new(SimulatedClock::new(alliance_genesis().created().plus_millis(3_600_000))),
         failpoint: None,
         timeouts: Timeouts::default(),
         follow_only: false,
@@ -73,7 +73,7 @@ fn syncs_own_subjects_before_listings() {
     .unwrap();
     desktop.set_party(firms[10]);
     let node = SecretKey::from_seed(&[1; 32]).public();
-    let nodes = (0..VALIDATORS).map(|at| (vote_key(at).public(), node));
+    let nodes = (0..VALIDATOR_COUNT).map(|at| (vote_key(at).public(), node));
     let mut sync_round = SyncRound::new(Some(firms[10]), nodes.collect());
 
     let fake_offer = Offer {
@@ -97,7 +97,7 @@ fn syncs_own_subjects_before_listings() {
         rounds += 1;
         assert!(rounds < 40, "sync makes no progress");
     }
-    let followed = desktop.followed().unwrap();
+    let followed = desktop.followed_subjects().unwrap();
     let other = Subject::owned("product", &firms[3], "DUVET-220").unwrap();
     for none in [&other, &fake_offer.subject] {
         assert!(followed.iter().all(|(subject, _)| subject != none), "{none}");

@@ -1,34 +1,34 @@
 //! Tests pre-proposals, which announce a block's records before it is built. Validators can vote from the pre-proposal
 //! alone, and also without it.
 
-use crate::common::Folder;
+use crate::common::TempFolder;
 use bench::traffic::Traffic;
 use ledger::Record;
 use node::sans_io::PeerMessage;
 use node::{DataFolder, Node};
-use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATORS};
+use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT};
 use std::cell::Cell;
 
 /// Prepares the data folders of four new validators and the batches that register their firms.
-pub fn prepare_validators(name: &str) -> (Folder, Traffic, Vec<Vec<Record>>) {
-    let folder = Folder::new(name);
-    let genesis = sim_alliance::genesis();
-    for at in 0..VALIDATORS {
-        let folder = DataFolder::open(folder.0.join(sim_alliance::folder(at))).unwrap();
+pub fn prepare_validators(name: &str) -> (TempFolder, Traffic, Vec<Vec<Record>>) {
+    let folder = TempFolder::new(name);
+    let genesis = sim_alliance::alliance_genesis();
+    for at in 0..VALIDATOR_COUNT {
+        let folder = DataFolder::open(folder.0.join(sim_alliance::validator_folder(at))).unwrap();
         Node::prepare(&folder, &genesis).unwrap();
     }
-    let mut traffic = sim_alliance::traffic(genesis.network());
-    let founding = traffic.alliance_setup_records(VALIDATORS).unwrap();
+    let mut traffic = sim_alliance::traffic_generator(genesis.network());
+    let founding = traffic.alliance_setup_records(VALIDATOR_COUNT).unwrap();
     (folder, traffic, founding)
 }
 
 /// Submits the batches in order, each after all validators have committed the previous one.
 pub fn confirm_batches(alliance: &mut Alliance<'_>, batches: &[Vec<Record>]) {
     for (number, batch) in batches.iter().enumerate() {
-        alliance.submit(number % VALIDATORS, batch);
+        alliance.submit(number % VALIDATOR_COUNT, batch);
         let last = batch.last().unwrap();
         alliance.run_until("all validators committed the batch", |all| {
-            (0..VALIDATORS).all(|at| all.has_record(at, last))
+            (0..VALIDATOR_COUNT).all(|at| all.has_record(at, last))
         });
     }
 }
@@ -44,10 +44,10 @@ fn run_consensus(name: &str, is_dropped: fn(usize, &PeerMessage) -> bool) -> usi
         }
     });
     alliance.drop_messages(is_dropped);
-    (0..VALIDATORS).for_each(|at| alliance.start(at));
-    batches.extend((0..2).map(|number| traffic.shipment(number).unwrap()));
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
+    batches.extend((0..2).map(|number| traffic.shipment_records(number).unwrap()));
     confirm_batches(&mut alliance, &batches);
-    alliance.stop();
+    alliance.stop_all();
     plans.get()
 }
 

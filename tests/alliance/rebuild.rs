@@ -35,8 +35,8 @@ pub fn dump_table(folder: &Path, table: &str) -> Vec<String> {
 pub fn with_one_stopped(name: &str, stopped: usize) -> (Alliance, u64) {
     let mut alliance = start_alliance(name);
     for number in 0..3 {
-        let records = alliance.traffic.shipment(number).unwrap();
-        alliance.confirm(number % 4, records);
+        let records = alliance.traffic.shipment_records(number).unwrap();
+        alliance.submit_and_confirm(number % 4, records);
     }
     let height = alliance.wait_for_same_height(1);
     alliance.stop(stopped);
@@ -48,8 +48,8 @@ fn assert_votes_again(alliance: &mut Alliance, at: usize, number: usize) {
     let other = (at + 1) % 4;
     let height = alliance.wait_for_same_height(1);
     alliance.stop(other);
-    let records = alliance.traffic.shipment(number).unwrap();
-    alliance.confirm(at, records);
+    let records = alliance.traffic.shipment_records(number).unwrap();
+    alliance.submit_and_confirm(at, records);
     assert!(alliance.wait_for_same_height(1) > height);
     alliance.start(other);
 }
@@ -59,8 +59,8 @@ fn validator_rebuilds_lost_ledger_from_peers() {
     let (mut alliance, height) = with_one_stopped("rebuild", 2);
     let before = dump_table(&alliance.path(2), "blocks");
     delete_database(&alliance.path(2), "ledger.db");
-    let records = alliance.traffic.shipment(3).unwrap();
-    alliance.confirm(0, records);
+    let records = alliance.traffic.shipment_records(3).unwrap();
+    alliance.submit_and_confirm(0, records);
     alliance.start(2);
     let level = alliance.wait_for_same_height(height + 1);
     assert_same_block(&alliance, level);
@@ -81,8 +81,8 @@ fn validator_without_ledger_and_votes_syncs_then_votes() {
     assert_same_block(&alliance, level);
     // It signs nothing for two heights above the peers' certified height, then votes again.
     for number in 3..6 {
-        let records = alliance.traffic.shipment(number).unwrap();
-        alliance.confirm(0, records);
+        let records = alliance.traffic.shipment_records(number).unwrap();
+        alliance.submit_and_confirm(0, records);
     }
     assert_votes_again(&mut alliance, 1, 6);
     assert_ledgers_consistent(alliance);
@@ -92,7 +92,7 @@ fn validator_without_ledger_and_votes_syncs_then_votes() {
 fn rebuilt_member_ledger_has_same_root() {
     let alliance = start_alliance("member");
     let height = alliance.wait_for_same_height(1);
-    let member = alliance.join("member");
+    let member = alliance.prepare_full_node("member");
     alliance.sync_full_node(&member, height);
     let before = node::fsck(&member).unwrap();
     assert!(before.clean, "{:?}", before.faults);
@@ -150,14 +150,14 @@ fn needed_validator_with_lost_votes_awaits_operator_confirmation() {
     delete_database(&alliance.path(2), "votes.db");
     alliance.start(2);
     let node = Arc::clone(&alliance.validators[2].as_ref().unwrap().node);
-    while node.halted() != Some(Halt::VotesMissing) {
+    while node.halt_reason() != Some(Halt::VotesMissing) {
         std::thread::park_timeout(POLL_INTERVAL);
     }
-    let records = alliance.traffic.shipment(0).unwrap();
+    let records = alliance.traffic.shipment_records(0).unwrap();
     let last = records.last().unwrap().id();
     let other = &alliance.validators[0].as_ref().unwrap().node;
     let waiting = other.submit_batch(records).unwrap();
-    while other.deciding().unwrap().is_none() {
+    while other.active_round().unwrap().is_none() {
         std::thread::park_timeout(POLL_INTERVAL);
     }
     assert!(node.record_position(&last).unwrap().is_none());
@@ -165,7 +165,7 @@ fn needed_validator_with_lost_votes_awaits_operator_confirmation() {
     while node.record_position(&last).unwrap().is_none() {
         std::thread::park_timeout(POLL_INTERVAL);
     }
-    assert_eq!(node.halted(), None);
+    assert_eq!(node.halt_reason(), None);
     drop((waiting, node));
     assert_ledgers_consistent(alliance);
 }
@@ -214,8 +214,8 @@ fn operator_confirmation_suffices_with_one_validator_offline() {
     let node = Arc::clone(&alliance.validators[2].as_ref().unwrap().node);
     node.confirm_votes_lost().unwrap();
     drop(node);
-    let records = alliance.traffic.shipment(5).unwrap();
-    alliance.confirm(0, records);
+    let records = alliance.traffic.shipment_records(5).unwrap();
+    alliance.submit_and_confirm(0, records);
     alliance.start(3);
     assert_ledgers_consistent(alliance);
 }

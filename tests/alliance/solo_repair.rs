@@ -1,6 +1,6 @@
 //! Tests repair of a solo ledger: data derived from blocks is rebuilt, and other damage is reported.
 
-use crate::common::{Folder, vote_key};
+use crate::common::{TempFolder, vote_key};
 use crate::rebuild::{delete_database, dump_table};
 use bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, Record, Validator, ValidatorSet};
@@ -15,8 +15,8 @@ fn open(path: &Path) -> Node {
 }
 
 /// Creates and closes a single-validator ledger with a few blocks.
-fn solo_ledger(name: &str) -> (Folder, Traffic) {
-    let temp = Folder::new(name);
+fn solo_ledger(name: &str) -> (TempFolder, Traffic) {
+    let temp = TempFolder::new(name);
     let folder = DataFolder::open(&temp.0).unwrap();
     let set = ValidatorSet::new(vec![Validator {
         key: vote_key(0).public(),
@@ -28,7 +28,7 @@ fn solo_ledger(name: &str) -> (Folder, Traffic) {
     let node = Node::create(&folder, &genesis, vote_key(0), Arc::new(SystemClock)).unwrap();
     let mut traffic = Traffic::new(genesis.network(), now, 1).unwrap();
     let mut batches: Vec<Vec<Record>> = traffic.setup_records().unwrap().into();
-    batches.extend((0..2).map(|number| traffic.shipment(number).unwrap()));
+    batches.extend((0..2).map(|number| traffic.shipment_records(number).unwrap()));
     for batch in batches {
         node.submit(batch).unwrap();
     }
@@ -36,7 +36,7 @@ fn solo_ledger(name: &str) -> (Folder, Traffic) {
     (temp, traffic)
 }
 
-fn execute(path: &Path, sql: &str) {
+fn execute_sql(path: &Path, sql: &str) {
     let ledger = Connection::open(path.join("ledger.db")).unwrap();
     ledger.execute_batch(sql).unwrap();
 }
@@ -67,7 +67,7 @@ fn repair_rebuilds_derived_data_without_peers() {
         "UPDATE blocks SET certificate = x'7b7d' WHERE height = 2",
         "UPDATE blocks SET certificate = NULL WHERE height = 1",
     ] {
-        execute(path, damage);
+        execute_sql(path, damage);
         assert!(!node::fsck(path).unwrap().clean, "{damage}");
         let report = repair(path);
         assert!(
@@ -85,8 +85,8 @@ fn repair_rebuilds_derived_data_without_peers() {
         assert_eq!(dump_table(path, "blocks"), blocks, "{damage}");
     }
     let node = open(path);
-    assert_eq!(node.halted(), None);
-    node.submit(traffic.shipment(2).unwrap()).unwrap();
+    assert_eq!(node.halt_reason(), None);
+    node.submit(traffic.shipment_records(2).unwrap()).unwrap();
     assert_eq!(node.head().map(|head| head.height), Some(before.height + 1));
 }
 
@@ -112,7 +112,7 @@ fn unrepairable_damage_is_reported_and_left_unchanged() {
         ("DELETE FROM meta WHERE key = 'genesis'", RepairFailure::NoGenesis),
     ] {
         std::fs::write(path.join("ledger.db"), &intact).unwrap();
-        execute(path, damage);
+        execute_sql(path, damage);
         let damaged = std::fs::read(path.join("ledger.db")).unwrap();
         let report = repair(path);
         assert_eq!(report.failure, Some(expected), "{damage}");
@@ -132,13 +132,13 @@ fn repair_keeps_outbox() {
     let path = &temp.0;
     let folder = DataFolder::open(path).unwrap();
     let reader = Node::open(&folder, None, Arc::new(SystemClock)).unwrap();
-    assert_eq!(reader.halted(), Some(Halt::NoVoteKey));
-    reader.submit(traffic.shipment(2).unwrap()).unwrap();
+    assert_eq!(reader.halt_reason(), Some(Halt::NoVoteKey));
+    reader.submit(traffic.shipment_records(2).unwrap()).unwrap();
     let waiting: Vec<_> = reader.outbox().unwrap().iter().map(Record::id).collect();
     assert!(waiting.len() > 1);
     reader.stop();
     drop(folder);
-    execute(
+    execute_sql(
         path,
         "DELETE FROM touches; UPDATE pending SET record = x'00' WHERE place = (SELECT max(place) FROM pending)",
     );
@@ -156,7 +156,7 @@ fn interrupted_repair_restarts() {
     let (temp, _) = solo_ledger("cut");
     let path = &temp.0;
     let root = node::fsck(path).unwrap().root;
-    execute(path, "DELETE FROM touches");
+    execute_sql(path, "DELETE FROM touches");
     std::fs::create_dir(path.join("repair.part")).unwrap();
     std::fs::write(path.join("repair.part/ledger.db"), b"half of one").unwrap();
     // Left over from an interrupted repair.
@@ -172,7 +172,7 @@ fn interrupted_repair_restarts() {
 fn undecided_block_is_discarded() {
     let (temp, mut traffic) = solo_ledger("voted-for");
     let path = &temp.0;
-    let voted = traffic.shipment(2).unwrap();
+    let voted = traffic.shipment_records(2).unwrap();
     let lines: Vec<&[u8]> = voted.iter().map(Record::bytes).collect();
     let ledger = Connection::open(path.join("ledger.db")).unwrap();
     let next: i64 = ledger
@@ -208,8 +208,8 @@ fn undecided_block_is_discarded() {
     );
 
     let node = open(path);
-    node.submit(traffic.shipment(3).unwrap()).unwrap();
-    let confirmed = traffic.shipment(4).unwrap();
+    node.submit(traffic.shipment_records(3).unwrap()).unwrap();
+    let confirmed = traffic.shipment_records(4).unwrap();
     node.submit(confirmed.clone()).unwrap();
     for record in confirmed {
         assert_eq!(node.record(&record.id()).unwrap().unwrap().record, record);

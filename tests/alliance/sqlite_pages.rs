@@ -16,7 +16,7 @@ pub struct PageMap {
     pub overflow_bytes: BTreeMap<usize, usize>,
 }
 
-fn varint(bytes: &[u8]) -> (usize, usize) {
+fn read_varint(bytes: &[u8]) -> (usize, usize) {
     let mut value = 0;
     for (offset, byte) in bytes.iter().take(8).enumerate() {
         value = value << 7 | usize::from(byte & 0x7f);
@@ -82,10 +82,10 @@ impl PageMap {
                 offset += 4;
             }
             if !(interior && table) {
-                let (size, length) = varint(&self.bytes[offset..]);
+                let (size, length) = read_varint(&self.bytes[offset..]);
                 offset += length;
                 if table {
-                    offset += varint(&self.bytes[offset..]).1;
+                    offset += read_varint(&self.bytes[offset..]).1;
                 }
                 self.walk_overflow(name, offset, size, table);
             }

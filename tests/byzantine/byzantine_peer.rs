@@ -214,7 +214,7 @@ pub fn tamper_page_json(tamper: impl Fn(&mut serde_json::Value) -> bool + Send +
 }
 
 /// Builds a certificate of a header, signed by these keys.
-pub fn certified_by(header: &Header, keys: &[SecretKey]) -> CommitCertificate {
+pub fn sign_certificate(header: &Header, keys: &[SecretKey]) -> CommitCertificate {
     let block = header.id();
     let message = precommit_bytes(&header.network, header.height, 0, &block);
     let sign = |key: &SecretKey| CommitSignature {
@@ -232,10 +232,10 @@ pub fn certified_by(header: &Header, keys: &[SecretKey]) -> CommitCertificate {
 }
 
 /// Certifies a header with these validators' keys, regardless of its validity.
-pub fn certified(header: Header, validators: &[usize]) -> Certified {
+pub fn certify_header(header: Header, validators: &[usize]) -> Certified {
     let keys: Vec<SecretKey> = validators.iter().map(|at| vote_key(*at)).collect();
     Certified {
-        commit: certified_by(&header, &keys),
+        commit: sign_certificate(&header, &keys),
         header,
     }
 }

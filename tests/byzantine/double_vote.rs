@@ -79,7 +79,7 @@ fn assert_double_vote_recorded(kind: VoteKind) {
         proof.verify(&network).unwrap();
     }
     // A member records the offence: every node lists it, including the offender's, also after a restart.
-    testnet.confirm(
+    testnet.submit_and_confirm(
         0,
         vec![testnet.sign(0, "alliance.double-voted.1", &json!({ "proof": proofs[0] }))],
     );
@@ -110,9 +110,9 @@ fn assert_double_vote_recorded(kind: VoteKind) {
     // The others continue without the offender.
     crate::set_changes::remove_validator(&testnet, OFFENDER);
     testnet.stop(OFFENDER);
-    testnet.recall("dyes");
+    testnet.recall_lot("dyes");
     let descriptors = vec![testnet.descriptors[0].clone(), testnet.descriptors[1].clone()];
-    let folder = crate::testnet::Folder::new("double-light");
+    let folder = crate::testnet::TempFolder::new("double-light");
     let light = testnet.start_light(&folder, descriptors);
     let subject = Subject::validator(&vote_key(OFFENDER).public());
     light.node.follow(vec![subject.clone()]).unwrap();

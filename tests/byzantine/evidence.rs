@@ -1,7 +1,7 @@
 //! Tests that a light node verifies evidence fetched from peers before it passes it on.
 
 use crate::byzantine_peer::{ByzantinePeer, Tamper};
-use crate::testnet::{Folder, Testnet};
+use crate::testnet::{TempFolder, Testnet};
 use ledger::{Anchor, Subject, Trust, Verdict};
 use node::transport::{Path, Reply};
 use std::sync::{Arc, Mutex};
@@ -29,7 +29,7 @@ fn is_accepted(testnet: &Testnet, file: &[u8], about: &Subject) -> bool {
 fn assert_evidence_refused(name: &str, tamper: Tamper) {
     let testnet = Testnet::shared();
     let byzantine = ByzantinePeer::start(&testnet, tamper);
-    let folder = Folder::new(name);
+    let folder = TempFolder::new(name);
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     testnet.assert_converges(&light);
     let alone = light.node.evidence(&testnet.lot, Vec::new());
@@ -98,8 +98,8 @@ fn refuses_stale_evidence() {
     *old.lock().unwrap() =
         String::from_utf8(testnet.validator(1).node.evidence(&testnet.lot, Vec::new()).unwrap()).unwrap();
     let byzantine = ByzantinePeer::start(&testnet, tamper_evidence(move |_| stale.lock().unwrap().clone()));
-    testnet.recall("dyes");
-    let folder = Folder::new("evidence-older-light");
+    testnet.recall_lot("dyes");
+    let folder = TempFolder::new("evidence-older-light");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     testnet.assert_converges(&light);
     assert!(

@@ -1,7 +1,7 @@
 //! Tests the defences against oversized responses, slow responses and floods of connections or requests.
 
 use crate::byzantine_peer::{ByzantinePeer, PeerClient};
-use crate::testnet::{Folder, LightNode, Testnet, wait};
+use crate::testnet::{LightNode, TempFolder, Testnet, wait};
 use bytes::Bytes;
 use node::transport::{Limits, Path, Reply};
 use std::collections::BTreeMap;
@@ -36,7 +36,7 @@ fn assert_oversized_refused(path: Path, name: &str) {
         (ask.path == path).then(|| Reply::streamed(parts))
     };
     let byzantine = ByzantinePeer::start(&testnet, Box::new(tamper));
-    let folder = Folder::new(name);
+    let folder = TempFolder::new(name);
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     let stats = light.wait_for_code(&byzantine.descriptor, "net.too-large");
     assert!(
@@ -79,7 +79,7 @@ fn penalises_slow_response_body() {
         (ask.path == Path::Light).then(|| Reply::streamed(parts.take(10_000)))
     };
     let byzantine = ByzantinePeer::start(&testnet, Box::new(drip));
-    let folder = Folder::new("slow");
+    let folder = TempFolder::new("slow");
     let limits = Limits {
         grace: Duration::from_millis(500),
         ..Limits::default()
@@ -109,7 +109,7 @@ fn truncated_handshake() -> Vec<u8> {
 #[test]
 fn serves_light_node_during_connection_flood() {
     use tokio::io::AsyncWriteExt as _;
-    const FLOOD: usize = 2_400;
+    const FLOOD_SIZE: usize = 2_400;
     let testnet = Testnet::create("flood");
     let address: std::net::SocketAddr = testnet.descriptors[1].addresses[0].to_string().parse().unwrap();
     let runtime = tokio::runtime::Builder::new_current_thread()
@@ -119,7 +119,7 @@ fn serves_light_node_during_connection_flood() {
     let before = resident_kib();
     let mut held = Vec::new();
     runtime.block_on(async {
-        for number in 0..FLOOD {
+        for number in 0..FLOOD_SIZE {
             let socket = tokio::net::TcpSocket::new_v4().unwrap();
             socket.bind("127.0.0.9:0".parse().unwrap()).unwrap();
             let connected = tokio::time::timeout(Duration::from_secs(5), socket.connect(address)).await;
@@ -135,10 +135,10 @@ fn serves_light_node_during_connection_flood() {
     });
     assert!(held.len() > 2_000, "{} connected", held.len());
     // During the flood, a light node syncs from this validator alone.
-    let folder = Folder::new("flood-light");
+    let folder = TempFolder::new("flood-light");
     let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
     testnet.assert_converges(&light);
-    testnet.recall("in the midst of it");
+    testnet.recall_lot("in the midst of it");
     light.node.follow(vec![testnet.lot.clone()]).unwrap();
     testnet.assert_converges(&light);
     let crowd = testnet.validator(1).network.status().slots;
@@ -172,7 +172,7 @@ fn rate_limits_each_of_many_clients() {
         let earned = started.elapsed().as_millis() * u128::from(row.per_minute) / 60_000;
         assert!(answered <= u128::from(row.burst) + earned + 1, "{answered} answers");
     }
-    let folder = Folder::new("askers");
+    let folder = TempFolder::new("askers");
     let light = testnet.start_light(&folder, vec![testnet.descriptors[2].clone()]);
     testnet.assert_converges(&light);
     assert!(refused.contains_key("net.rate"), "{refused:?}");

@@ -1,8 +1,8 @@
 //! Tests light nodes against a validator whose operator replaced its ledger with one rebuilt from the first block. All
 //! hashes and record signatures in it are valid; only the quorum is missing.
 
-use crate::byzantine_peer::certified_by;
-use crate::testnet::{Folder, Testnet, VALIDATORS, vote_key, wait};
+use crate::byzantine_peer::sign_certificate;
+use crate::testnet::{TempFolder, Testnet, VALIDATORS, vote_key, wait};
 use ledger::Header;
 use std::path::Path;
 
@@ -19,7 +19,7 @@ fn recertify(ledger: &Path, signers: &[usize]) -> usize {
         rows.extend(found.map(Result::unwrap));
     }
     for (height, header) in &rows {
-        let commit = certified_by(&Header::parse(header).unwrap(), &keys);
+        let commit = sign_certificate(&Header::parse(header).unwrap(), &keys);
         connection
             .execute(
                 "UPDATE blocks SET certificate = ?1 WHERE height = ?2",
@@ -36,7 +36,7 @@ fn testnet_with_forged_ledger(name: &str, signers: &[usize]) -> Testnet {
     let testnet = Testnet::create(name);
     let other = testnet.with_same_genesis(&format!("{name}-other"));
     other.start_and_seed();
-    other.recall("a word that was never said");
+    other.recall_lot("a word that was never said");
     other.wait_for_equal_heights(1);
     (0..VALIDATORS).for_each(|at| other.stop(at));
     testnet.stop(0);
@@ -64,7 +64,7 @@ fn light_node_refuses_rebuilt_ledger_without_quorum() {
     for signers in [&[0][..], &[0, 2][..]] {
         let testnet = testnet_with_forged_ledger("forged-database", signers);
         testnet.start(0);
-        let folder = Folder::new("forged-database-light");
+        let folder = TempFolder::new("forged-database-light");
         let light = testnet.start_light(&folder, vec![testnet.descriptors[0].clone()]);
         light.node.follow(vec![testnet.lot.clone()]).unwrap();
         let has_refused = || {
@@ -91,7 +91,7 @@ fn light_node_refuses_rebuilt_ledger_without_quorum() {
 fn rebuilt_ledger_signed_by_quorum_is_accepted() {
     let testnet = testnet_with_forged_ledger("forged-database-three", &[0, 2, 3]);
     testnet.start(0);
-    let folder = Folder::new("forged-database-three-light");
+    let folder = TempFolder::new("forged-database-three-light");
     let light = testnet.start_light(&folder, vec![testnet.descriptors[0].clone()]);
     light.node.follow(vec![testnet.lot.clone()]).unwrap();
     let honest = testnet.validator(1).record_ids(&testnet.lot);

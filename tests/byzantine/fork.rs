@@ -1,8 +1,8 @@
 //! Tests that a light node halts on two certified blocks of one height, which means that more than a third of the
 //! weight is Byzantine, and that it can recover.
 
-use crate::byzantine_peer::{ByzantinePeer, certified, tamper_headers, tamper_pages};
-use crate::testnet::{Folder, LightNode, Testnet, wait};
+use crate::byzantine_peer::{ByzantinePeer, certify_header, tamper_headers, tamper_pages};
+use crate::testnet::{LightNode, TempFolder, Testnet, wait};
 use ledger::light::Certified;
 use ledger::{Hash, Header, Record, Subject};
 use node::{DataFolder, Halt, Invitation, Node, SystemClock};
@@ -17,7 +17,7 @@ pub fn start_forking_peer(testnet: &Testnet, signers: &'static [usize]) -> Byzan
         tamper_headers(move |request, response| {
             if let Some(mut header) = block(request.from) {
                 header.time = header.time.plus_millis(1);
-                response.rival = Some(certified(header, signers));
+                response.rival = Some(certify_header(header, signers));
             }
         }),
     )
@@ -30,10 +30,10 @@ fn fork_proof(node: &Arc<Node>) -> Option<ledger::Fork> {
 fn wait_until_halted(light: &LightNode) {
     let holds = || {
         light.network.notify_outbox();
-        light.node.halted() == Some(Halt::Fork)
+        light.node.halt_reason() == Some(Halt::Fork)
     };
     wait(holds, || {
-        format!("{:?}; {}", light.node.halted(), light.describe_peers())
+        format!("{:?}; {}", light.node.halt_reason(), light.describe_peers())
     });
 }
 
@@ -41,7 +41,7 @@ fn wait_until_halted(light: &LightNode) {
 fn fork_halts_node_across_restarts() {
     let testnet = Testnet::shared();
     let byzantine = start_forking_peer(&testnet, &[0, 1, 2]);
-    let folder = Folder::new("fork");
+    let folder = TempFolder::new("fork");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
@@ -63,7 +63,7 @@ fn fork_halts_node_across_restarts() {
 fn new_invitation_recovers_from_fork() {
     let testnet = Testnet::shared();
     let byzantine = start_forking_peer(&testnet, &[0, 1, 2]);
-    let folder = Folder::new("forked");
+    let folder = TempFolder::new("forked");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
@@ -89,7 +89,7 @@ fn node_on_abandoned_branch_recovers_its_records() {
     let testnet = Testnet::shared();
     let wrong = |head: &Certified| {
         let time = head.header.time.plus_millis(1);
-        certified(
+        certify_header(
             Header {
                 time,
                 ..head.header.clone()
@@ -106,7 +106,7 @@ fn node_on_abandoned_branch_recovers_its_records() {
         &testnet,
         Box::new(move |ask, honest| newest(ask, honest).or_else(|| shown(ask, honest))),
     );
-    let folder = Folder::new("wrong-branch");
+    let folder = TempFolder::new("wrong-branch");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     let (honest, wrong) = (testnet.validator(1), &light.node);
     let (us, ours) = (&testnet.parties[1], Subject::party(&testnet.parties[1]));
@@ -146,7 +146,7 @@ fn node_on_abandoned_branch_recovers_its_records() {
 fn conflicting_block_without_quorum_does_not_halt() {
     let testnet = Testnet::shared();
     let byzantine = start_forking_peer(&testnet, &[0, 1]);
-    let folder = Folder::new("no-fork");
+    let folder = TempFolder::new("no-fork");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
@@ -157,7 +157,7 @@ fn conflicting_block_without_quorum_does_not_halt() {
         byzantine.tamper_count() > 0 && !light.peer_stats(&byzantine.descriptor).refused.is_empty()
     };
     wait(has_refused, || light.describe_peers());
-    assert_eq!(light.node.halted(), None);
+    assert_eq!(light.node.halt_reason(), None);
     assert_eq!(fork_proof(&light.node), None);
     light.stop();
 }

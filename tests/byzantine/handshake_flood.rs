@@ -2,11 +2,11 @@
 //! address as the honest light nodes and the other validators.
 
 use crate::byzantine_peer::{
-    ByzantinePeer, PeerClient, Tamper, certified, fake_successor, tamper_headers, tamper_pages,
+    ByzantinePeer, PeerClient, Tamper, certify_header, fake_successor, tamper_headers, tamper_pages,
 };
 use crate::direct_sync::raw_client::RawClient;
 use crate::flood::resident_kib;
-use crate::testnet::{Folder, LightNode, Testnet, VALIDATORS, wait};
+use crate::testnet::{LightNode, TempFolder, Testnet, VALIDATORS, wait};
 use bytes::Bytes;
 use ledger::Header;
 use ledger::light::page::HeadersTold;
@@ -111,7 +111,7 @@ fn assert_survives_flood(name: &str, client: impl Fn(usize) -> Arc<RawClient> + 
     let before = resident_kib();
     let all: Vec<usize> = (0..VALIDATORS).collect();
     let flood = Flood::start(&testnet, &all, client);
-    let folder = Folder::new(&format!("{name}-light"));
+    let folder = TempFolder::new(&format!("{name}-light"));
     let started = Instant::now();
     let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
     testnet.assert_converges(&light);
@@ -169,7 +169,7 @@ fn forged_head(testnet: &Testnet) -> Tamper {
             time: SystemClock.now(),
             ..fake_successor(&newest)
         };
-        response.head = Some(certified(ahead, &[0, 1]));
+        response.head = Some(certify_header(ahead, &[0, 1]));
     })
 }
 
@@ -215,7 +215,7 @@ fn survives_flood_and_three_byzantine_peers() {
         (byzantine(3, slow_responses()), "net.slow-peer"),
     ];
     let flood = Flood::start(&testnet, &[1], |_| Arc::new(RawClient::new()));
-    let folder = Folder::new("at-once-light");
+    let folder = TempFolder::new("at-once-light");
     let mut descriptors: Vec<_> = byzantine_peers
         .iter()
         .map(|(byzantine, _)| byzantine.descriptor.clone())

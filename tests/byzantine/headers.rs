@@ -1,10 +1,10 @@
 //! Tests a light node against a Byzantine peer that forges the newest header.
 
 use crate::byzantine_peer::{
-    ByzantinePeer, PeerClient, Tamper, certified, certified_by, fake_successor, tamper_headers,
+    ByzantinePeer, PeerClient, Tamper, certify_header, fake_successor, sign_certificate, tamper_headers,
 };
 use crate::forgery_tests;
-use crate::testnet::{Folder, Testnet, vote_key};
+use crate::testnet::{TempFolder, Testnet, vote_key};
 use bytes::Bytes;
 use ledger::Hash;
 use ledger::light::Certified;
@@ -27,29 +27,29 @@ fn invalid_signature(at: u8) -> [u8; 64] {
 
 forgery_tests! {
     forged_certificate: "light.bad-certificate", tamper_head(|head| {
-        let mut forged = certified(fake_successor(&head.header), &[0, 1, 2, 3]);
+        let mut forged = certify_header(fake_successor(&head.header), &[0, 1, 2, 3]);
         for (at, one) in (0..).zip(&mut forged.commit.signatures) {
             one.signature = invalid_signature(at);
         }
         forged
     });
     one_forged_signature_among_valid_ones: "light.bad-certificate", tamper_head(|mut head| {
-        head.commit = certified(head.header.clone(), &[0, 1, 2, 3]).commit;
+        head.commit = certify_header(head.header.clone(), &[0, 1, 2, 3]).commit;
         head.commit.signatures[3].signature = invalid_signature(0);
         head
     });
-    too_few_signers: "light.bad-certificate", tamper_head(|head| certified(fake_successor(&head.header), &[0, 1]));
+    too_few_signers: "light.bad-certificate", tamper_head(|head| certify_header(fake_successor(&head.header), &[0, 1]));
     duplicate_signer: "light.unreadable", tamper_head(|head| {
-        let mut forged = certified(fake_successor(&head.header), &[0, 1]);
+        let mut forged = certify_header(fake_successor(&head.header), &[0, 1]);
         let twice = forged.commit.signatures[0].clone();
         forged.commit.signatures.insert(0, twice);
         forged
     });
-    certificate_without_signatures: "light.unreadable", tamper_head(|head| certified(fake_successor(&head.header), &[]));
+    certificate_without_signatures: "light.unreadable", tamper_head(|head| certify_header(fake_successor(&head.header), &[]));
     signed_by_non_validators: "light.bad-certificate", tamper_head(|head| {
         let header = fake_successor(&head.header);
         let keys: Vec<_> = (20..24).map(vote_key).collect();
-        Certified { commit: certified_by(&header, &keys), header }
+        Certified { commit: sign_certificate(&header, &keys), header }
     });
     certificate_of_another_block: "light.bad-certificate", tamper_head(|head| {
         Certified { header: fake_successor(&head.header), commit: head.commit }
@@ -69,17 +69,17 @@ forgery_tests! {
     head_of_another_network: "light.wrong-network", tamper_head(|head| {
         let mut header = fake_successor(&head.header);
         header.network = Hash::of(b"elsewhere");
-        certified(header, &[0, 1, 2, 3])
+        certify_header(header, &[0, 1, 2, 3])
     });
     unknown_validator_set: "light.wrong-set", tamper_head(|head| {
         let mut header = fake_successor(&head.header);
         header.validators = Hash::of(b"our friends");
-        certified(header, &[0, 1, 2, 3])
+        certify_header(header, &[0, 1, 2, 3])
     });
     set_change_without_next_set: "light.next-set-missing", tamper_head(|head| {
         let mut header = fake_successor(&head.header);
         header.next_validators = Hash::of(b"our friends");
-        certified(header, &[0, 1, 2, 3])
+        certify_header(header, &[0, 1, 2, 3])
     });
     malformed_headers_response: "light.unreadable", Box::new(|ask, _| {
         (ask.path == Path::Light).then(|| Reply::whole(&b"{\"changes\":[],\"head\":7}"[..]))
@@ -95,12 +95,12 @@ fn does_not_accept_head_from_the_future() {
         tamper_head(move |head| {
             let mut header = fake_successor(&head.header);
             header.time = header.time.plus_millis(3_600_000);
-            certified(header, &[0, 1, 2, 3][..signers])
+            certify_header(header, &[0, 1, 2, 3][..signers])
         })
     };
     for (signers, halt) in [(4, Some(node::Halt::ClockBehind)), (2, None)] {
         let byzantine = ByzantinePeer::start(&testnet, ahead(signers));
-        let folder = Folder::new("future");
+        let folder = TempFolder::new("future");
         let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
         let tried = || {
             light.network.notify_outbox();
@@ -108,11 +108,11 @@ fn does_not_accept_head_from_the_future() {
         };
         crate::testnet::wait(tried, || light.describe_peers());
         assert_eq!(light.node.head(), None);
-        assert_eq!(light.node.halted(), halt);
+        assert_eq!(light.node.halt_reason(), halt);
         light.stop();
     }
     let byzantine = ByzantinePeer::start(&testnet, ahead(2));
-    let folder = Folder::new("future-honest");
+    let folder = TempFolder::new("future-honest");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
@@ -144,7 +144,7 @@ fn refuses_pages_from_another_network() {
         response.map(|response| Reply::whole(response.unwrap()))
     };
     let byzantine = ByzantinePeer::start(&testnet, Box::new(replay));
-    let folder = Folder::new("pages-elsewhere");
+    let folder = TempFolder::new("pages-elsewhere");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     light.node.follow(vec![testnet.lot.clone()]).unwrap();
     let tried = || {
@@ -171,7 +171,7 @@ fn syncs_despite_rotating_forgeries() {
     let testnet = Testnet::shared();
     let turn = std::sync::atomic::AtomicUsize::new(0);
     let tampers: Vec<Tamper> = vec![
-        tamper_head(|head| certified(fake_successor(&head.header), &[0, 1])),
+        tamper_head(|head| certify_header(fake_successor(&head.header), &[0, 1])),
         tamper_headers(|_, response| response.head = None),
         Box::new(|_, _| Some(Reply::whole(&b"{}"[..]))),
         crate::byzantine_peer::tamper_pages(|page| page.records.pop().is_some()),
@@ -182,7 +182,7 @@ fn syncs_despite_rotating_forgeries() {
         tampers[at % tampers.len()](ask, honest)
     };
     let byzantine = ByzantinePeer::start(&testnet, Box::new(any));
-    let folder = Folder::new("all-lies");
+    let folder = TempFolder::new("all-lies");
     let descriptors = vec![
         byzantine.descriptor.clone(),
         testnet.descriptors[1].clone(),
@@ -216,14 +216,14 @@ fn stale_head_causes_no_rollback() {
     let old = honest.request(Path::Light, "", request).unwrap();
     let tamper = move |ask: &PeerRequest, _: &Bytes| (ask.path == Path::Light).then(|| Reply::whole(old.clone()));
     let byzantine = ByzantinePeer::start(&testnet, Box::new(tamper));
-    let folder = Folder::new("stale-light");
+    let folder = TempFolder::new("stale-light");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
     );
     testnet.assert_converges(&light);
     let before = testnet.wait_for_equal_heights(1);
-    testnet.recall("dyes");
+    testnet.recall_lot("dyes");
     testnet.assert_converges(&light);
     assert!(light.height() > before);
     assert!(
@@ -237,7 +237,7 @@ fn stale_head_causes_no_rollback() {
     let stats = light.wait_for_code(&byzantine.descriptor, "light.old-head");
     assert_eq!((stats.points, stats.status), (0, node::transport::BanStatus::Allowed));
     assert_eq!(light.node.head(), testnet.validator(1).node.head());
-    assert_eq!(light.node.halted(), None);
+    assert_eq!(light.node.halt_reason(), None);
     light.stop();
 }
 
@@ -248,9 +248,9 @@ fn false_block_signed_by_quorum_is_accepted() {
     let testnet = Testnet::create("too-many");
     let byzantine = ByzantinePeer::start(
         &testnet,
-        tamper_head(|head| certified(fake_successor(&head.header), &[0, 1, 2])),
+        tamper_head(|head| certify_header(fake_successor(&head.header), &[0, 1, 2])),
     );
-    let folder = Folder::new("too-many-light");
+    let folder = TempFolder::new("too-many-light");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     let honest = testnet.wait_for_equal_heights(1);
     crate::testnet::wait(
@@ -262,7 +262,7 @@ fn false_block_signed_by_quorum_is_accepted() {
     );
     let accepted = light.node.head().unwrap();
     // The honest validators decide another block at that height; the resulting fork halts the node.
-    testnet.recall("dyes");
+    testnet.recall_lot("dyes");
     let block = testnet.validator(1).node.block(accepted.height).unwrap().unwrap();
     assert_ne!(block.header.id(), accepted.block);
     light.stop();
@@ -273,7 +273,7 @@ fn false_block_signed_by_quorum_is_accepted() {
     crate::testnet::wait(
         || {
             light.network.notify_outbox();
-            light.node.halted() == Some(node::Halt::Fork)
+            light.node.halt_reason() == Some(node::Halt::Fork)
         },
         || light.describe_peers(),
     );

@@ -1,7 +1,7 @@
 //! Tests a light node against excessive or withheld hints, which carry no proof.
 
 use crate::byzantine_peer::{ByzantinePeer, tamper_pages};
-use crate::testnet::{Folder, LightNode, Testnet, wait};
+use crate::testnet::{LightNode, TempFolder, Testnet, wait};
 use ledger::Subject;
 use node::transport::{Path, Reply};
 use serde_json::json;
@@ -45,7 +45,7 @@ pub fn plan_new_shipment(testnet: &Testnet) -> Subject {
     let leg = json!({"from": place("Xi'an", "CN"), "to": place("Duisburg", "DE"), "mode": "rail"});
     let (from, to) = (testnet.parties[0], testnet.parties[1]);
     let body = json!({"number": "S-NEW", "consignor": {"party": from}, "consignee": {"party": to}, "legs": [leg]});
-    testnet.confirm(1, vec![testnet.sign(0, "logistics.shipment-planned.1", &body)]);
+    testnet.submit_and_confirm(1, vec![testnet.sign(0, "logistics.shipment-planned.1", &body)]);
     format!("shipment:{from}:S-NEW").parse().unwrap()
 }
 
@@ -53,7 +53,7 @@ pub fn plan_new_shipment(testnet: &Testnet) -> Subject {
 #[test]
 fn new_shipment_arrives_by_hint() {
     let testnet = Testnet::create("new");
-    let folder = Folder::new("new-light");
+    let folder = TempFolder::new("new-light");
     let descriptors = vec![testnet.descriptors[1].clone(), testnet.descriptors[2].clone()];
     let light = testnet.start_light(&folder, descriptors.clone());
     testnet.assert_converges(&light);
@@ -72,14 +72,14 @@ fn new_shipment_arrives_by_hint() {
 #[test]
 fn recall_arrives_by_hint() {
     let testnet = Testnet::create("hinted");
-    let folder = Folder::new("hinted-light");
+    let folder = TempFolder::new("hinted-light");
     let light = testnet.start_light(
         &folder,
         vec![testnet.descriptors[1].clone(), testnet.descriptors[2].clone()],
     );
     testnet.assert_converges(&light);
     for why in ["dyes", "seams", "moths"] {
-        testnet.recall(why);
+        testnet.recall_lot(why);
         wait_for_lot_records(&light, &testnet);
     }
     light.stop();
@@ -98,7 +98,7 @@ fn maximum_hints_do_not_starve_own_subjects() {
             true
         }),
     );
-    let folder = Folder::new("many-hints");
+    let folder = TempFolder::new("many-hints");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
@@ -129,13 +129,13 @@ fn syncs_despite_peer_with_empty_pages() {
             true
         }),
     );
-    let folder = Folder::new("mute-light");
+    let folder = TempFolder::new("mute-light");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
     );
     testnet.assert_converges(&light);
-    testnet.recall("dyes");
+    testnet.recall_lot("dyes");
     wait_for_lot_records(&light, &testnet);
     light.stop();
 }
@@ -150,13 +150,13 @@ fn syncs_despite_peer_repeating_one_page() {
             .then(|| Reply::whole(first.lock().unwrap().get_or_insert_with(|| honest.clone()).clone()))
     };
     let byzantine = ByzantinePeer::start(&testnet, Box::new(same));
-    let folder = Folder::new("same-page-light");
+    let folder = TempFolder::new("same-page-light");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
     );
     testnet.assert_converges(&light);
-    testnet.recall("dyes");
+    testnet.recall_lot("dyes");
     wait_for_lot_records(&light, &testnet);
     light.stop();
 }

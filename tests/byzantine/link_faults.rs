@@ -49,7 +49,7 @@ fn assert_progress_despite_cuts(name: &str, pairs: &[(usize, usize)]) {
     let testnet = Testnet::create_with_proxies(name);
     cut_links(&testnet, pairs);
     for record in recall_records(&testnet, 3) {
-        testnet.confirm(1, vec![record]);
+        testnet.submit_and_confirm(1, vec![record]);
     }
     let reached = testnet.validator(1).height();
     cut_links(&testnet, &[]);
@@ -94,7 +94,7 @@ fn two_silent_validators_stall_until_links_return() {
         || {
             [0, 1]
                 .iter()
-                .all(|at| testnet.validator(*at).node.deciding().unwrap().is_some())
+                .all(|at| testnet.validator(*at).node.active_round().unwrap().is_some())
         },
         || "no height was started".to_owned(),
     );
@@ -129,7 +129,7 @@ fn tolerates_constantly_breaking_connections() {
         }
     }
     for record in recall_records(&testnet, 12) {
-        testnet.confirm(1, vec![record]);
+        testnet.submit_and_confirm(1, vec![record]);
     }
     testnet
         .proxies

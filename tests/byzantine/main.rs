@@ -20,7 +20,7 @@ mod set_changes;
 mod testnet;
 
 use byzantine_peer::{ByzantinePeer, Tamper};
-use testnet::{Folder, Testnet};
+use testnet::{TempFolder, Testnet};
 
 /// Asserts that a light node connected only to a Byzantine peer refuses the forgery with this code, accepts nothing
 /// false and penalises the peer; restarted with an honest validator added, it converges.
@@ -30,7 +30,7 @@ fn assert_refused(name: &str, code: &str, tamper: Tamper) {
 }
 
 fn assert_refused_in(testnet: &Testnet, name: &str, code: &str, byzantine: ByzantinePeer) {
-    let folder = Folder::new(name);
+    let folder = TempFolder::new(name);
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     light
         .node
@@ -42,7 +42,7 @@ fn assert_refused_in(testnet: &Testnet, name: &str, code: &str, byzantine: Byzan
         stats.points > 0 || stats.status != node::transport::BanStatus::Allowed,
         "{name}: the peer is not penalised: {stats:?}"
     );
-    assert_eq!(light.node.halted(), None, "{name}");
+    assert_eq!(light.node.halt_reason(), None, "{name}");
     testnet.assert_consistent(&light);
     light.stop();
     let light = testnet.start_light(

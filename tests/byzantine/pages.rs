@@ -1,16 +1,16 @@
 //! Tests a light node against forged records, states and proofs under authentic headers.
 
 use crate::byzantine_peer::{
-    ByzantinePeer, Tamper, certified, fake_successor, tamper_headers, tamper_page_json, tamper_pages,
+    ByzantinePeer, Tamper, certify_header, fake_successor, tamper_headers, tamper_page_json, tamper_pages,
 };
 use crate::forgery_tests;
-use crate::testnet::{Folder, Testnet, wait};
+use crate::testnet::{TempFolder, Testnet, wait};
 use ledger::light::page::{Page, Proved, Shown};
 use ledger::{Hash, IndexProof, RecordDraft, SecretKey, State, Subject};
 use serde_json::Value;
 use std::sync::{Arc, Mutex};
 
-fn flip(hash: &mut Hash) {
+fn flip_bit(hash: &mut Hash) {
     hash.0[7] ^= 1;
 }
 
@@ -51,7 +51,7 @@ fn tamper_recall(tamper: impl Fn(&mut ledger::light::page::PlacedRecord) + Send 
 }
 
 /// Returns the record with another nonce, signed again by its author.
-fn resigned(record: &ledger::Record) -> ledger::Record {
+fn sign_again(record: &ledger::Record) -> ledger::Record {
     let draft = RecordDraft {
         network: record.network(),
         kind: record.kind().clone(),
@@ -105,7 +105,7 @@ forgery_tests! {
         let (key, value) = (Hash::of(b"another"), Hash::of(b"its value"));
         *proved = Proved { present: None, proof: IndexProof { leaf: Some(ledger::index::OtherLeaf { key, value }), ..proved.proof.clone() } };
     });
-    wrong_index_proof: "light.bad-index-proof", tamper_proof(|proved| flip(&mut proved.proof.siblings[0]));
+    wrong_index_proof: "light.bad-index-proof", tamper_proof(|proved| flip_bit(&mut proved.proof.siblings[0]));
     short_index_proof: "light.bad-index-proof", tamper_proof(|proved| proved.proof.siblings.truncate(proved.proof.siblings.len() - 1));
     index_proof_of_another_subject: "light.bad-index-proof", tamper_pages(|page| {
         let proofs: Vec<_> = page.subjects.iter().map(|one| (one.subject.clone(), one.proved.clone())).collect();
@@ -129,17 +129,17 @@ forgery_tests! {
         *page = serde_json::from_str::<Value>(&altered).unwrap();
         text != altered
     });
-    record_signed_again: "light.not-in-block", tamper_recall(|placed| placed.record = resigned(&placed.record));
+    record_signed_again: "light.not-in-block", tamper_recall(|placed| placed.record = sign_again(&placed.record));
     record_at_another_index: "light.not-in-block", tamper_recall(|placed| placed.index += 1);
     record_in_another_block: "light.not-in-block", tamper_recall(|placed| placed.height -= 1);
     record_above_the_head: "light.not-in-block", tamper_recall(|placed| placed.height += 1_000);
     record_with_another_path: "light.not-in-block", tamper_pages(|page| {
         let with_path = page.records.iter_mut().find(|placed| !placed.path.is_empty());
-        with_path.map(|placed| flip(&mut placed.path[0])).is_some()
+        with_path.map(|placed| flip_bit(&mut placed.path[0])).is_some()
     });
-    records_root_of_a_block_altered: "light.not-in-history", tamper_block(|block| flip(&mut block.header.records_root));
+    records_root_of_a_block_altered: "light.not-in-history", tamper_block(|block| flip_bit(&mut block.header.records_root));
     time_of_a_block_altered: "light.not-in-history", tamper_block(|block| block.header.time = block.header.time.plus_millis(1));
-    path_of_a_block_altered: "light.not-in-history", tamper_block(|block| flip(&mut block.path[0]));
+    path_of_a_block_altered: "light.not-in-history", tamper_block(|block| flip_bit(&mut block.path[0]));
     block_withheld: "light.not-in-block", tamper_pages(|page| lot_entry(page).is_some() && page.blocks.pop().is_some());
     unrequested_subject: "light.not-asked", tamper_pages(|page| {
         let Some(shown) = lot_entry(page).map(|shown| shown.clone()) else { return false };
@@ -161,7 +161,7 @@ fn tolerates_duplicate_block() {
         lot_entry(page).is_some() && last.map(|block| page.blocks.push(block)).is_some()
     });
     let byzantine = ByzantinePeer::start(&testnet, twice);
-    let folder = Folder::new("block-twice");
+    let folder = TempFolder::new("block-twice");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     testnet.assert_converges(&light);
     assert!(byzantine.tamper_count() > 0);
@@ -175,11 +175,11 @@ fn refuses_page_under_uncertified_head() {
     let byzantine = ByzantinePeer::start(
         &testnet,
         tamper_pages(|page| {
-            page.head = certified(fake_successor(&page.head.header), &[0, 1]);
+            page.head = certify_header(fake_successor(&page.head.header), &[0, 1]);
             true
         }),
     );
-    let folder = Folder::new("page-head");
+    let folder = TempFolder::new("page-head");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     light.node.follow(vec![testnet.lot.clone()]).unwrap();
     let tried = || {
@@ -231,14 +231,14 @@ fn refuses_stale_state_under_new_head() {
             true
         }),
     );
-    let folder = Folder::new("withheld-light");
+    let folder = TempFolder::new("withheld-light");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     light.node.follow(vec![testnet.lot.clone()]).unwrap();
     wait(
         || light.record_ids(&testnet.lot) == testnet.validator(1).record_ids(&testnet.lot),
         || light.describe_peers(),
     );
-    testnet.recall("dyes");
+    testnet.recall_lot("dyes");
     let has_refused = || {
         light.node.follow(vec![testnet.lot.clone()]).unwrap();
         light.network.notify_outbox();
@@ -269,7 +269,7 @@ fn false_page_signed_by_quorum_is_accepted() {
         let head = shared_head
             .lock()
             .unwrap()
-            .get_or_insert_with(|| certified(header, &[0, 1, 2]))
+            .get_or_insert_with(|| certify_header(header, &[0, 1, 2]))
             .clone();
         response.head = Some(head);
     });
@@ -294,7 +294,7 @@ fn false_page_signed_by_quorum_is_accepted() {
         &testnet,
         Box::new(move |ask, honest| heads(ask, honest).or_else(|| absent(ask, honest))),
     );
-    let folder = Folder::new("false-page-light");
+    let folder = TempFolder::new("false-page-light");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     light.node.follow(vec![subject]).unwrap();
     let accepted = || {

@@ -2,7 +2,7 @@
 
 use crate::byzantine_peer::PeerClient;
 use crate::double_vote::vote_twice;
-use crate::testnet::Folder;
+use crate::testnet::TempFolder;
 use ledger::{Party, SecretKey};
 use node::{DataFolder, Invitation, KeyLock, Keystore};
 use sealroad_tests::ports::reserve_range;
@@ -17,7 +17,7 @@ const OFFENDER: usize = 3;
 /// Generous, because each status query spawns a process and the machine may be loaded.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-fn command(arguments: &[&str]) -> Command {
+fn cli_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"));
     command
         .env("SEALROAD_PASSPHRASE", PASSPHRASE)
@@ -28,8 +28,8 @@ fn command(arguments: &[&str]) -> Command {
 }
 
 /// Runs a command that must succeed and returns its JSON output.
-fn json(arguments: &[&str]) -> Value {
-    let output = command(arguments).output().unwrap();
+fn run_json(arguments: &[&str]) -> Value {
+    let output = cli_command(arguments).output().unwrap();
     assert!(output.status.success(), "{arguments:?}: {output:?}");
     serde_json::from_slice(&output.stdout).unwrap()
 }
@@ -39,7 +39,7 @@ struct Process(Child);
 
 impl Process {
     fn start(subcommand: &str, data: &str) -> Self {
-        let mut child = command(&[subcommand, "--data", data])
+        let mut child = cli_command(&[subcommand, "--data", data])
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()
@@ -61,8 +61,8 @@ impl Drop for Process {
     }
 }
 
-fn status(data: &str) -> Value {
-    json(&["status", "--json", "--data", data])
+fn query_status(data: &str) -> Value {
+    run_json(&["status", "--json", "--data", data])
 }
 
 /// Polls the status of each data folder until the condition holds.
@@ -70,7 +70,7 @@ fn wait_for_status(data: &[String], awaited: &str, condition: impl Fn(&Value) ->
     for one in data {
         let last = std::cell::RefCell::new(Value::Null);
         let holds = || {
-            last.replace(status(one));
+            last.replace(query_status(one));
             condition(&last.borrow())
         };
         crate::testnet::wait_within(TIMEOUT, holds, || format!("{one}: {awaited}: {:#}", last.borrow()));
@@ -93,7 +93,7 @@ fn offence_count(status: &Value, list: &str, key: &str) -> usize {
 
 /// An alliance of processes, with the offender's keys.
 struct ProcessAlliance {
-    folder: Folder,
+    folder: TempFolder,
     data: Vec<String>,
     vote: SecretKey,
     network: ledger::Hash,
@@ -103,14 +103,14 @@ struct ProcessAlliance {
 
 impl ProcessAlliance {
     fn create() -> Self {
-        let folder = Folder::new("processes");
+        let folder = TempFolder::new("processes");
         let root = folder.0.join("lane");
         let line = format!(
             "network new --name Lane --validators 4 --port {} --json --dir",
             reserve_range(4)
         );
         let dir = root.display().to_string();
-        json(&line.split(' ').chain([dir.as_str()]).collect::<Vec<_>>());
+        run_json(&line.split(' ').chain([dir.as_str()]).collect::<Vec<_>>());
         let of = |at: usize| root.join(format!("validator-{at}")).display().to_string();
         let data: Vec<String> = (1..=4).map(of).collect();
         let invitation = Invitation::parse(&std::fs::read(root.join("invitation.json")).unwrap()).unwrap();
@@ -142,7 +142,7 @@ impl ProcessAlliance {
         let [file, data] =
             ["lane/invitation.json", "desktop"].map(|name| self.folder.0.join(name).display().to_string());
         let joins = format!("network join {file} --data {data} --name Desktop --country DE --json");
-        json(&joins.split(' ').collect::<Vec<_>>());
+        run_json(&joins.split(' ').collect::<Vec<_>>());
         (Process::start("serve", &data), data)
     }
 
@@ -154,7 +154,7 @@ impl ProcessAlliance {
     fn vote_twice(&self) {
         let last = std::cell::RefCell::new(Value::Null);
         let listed = || {
-            let status = status(&self.data[0]);
+            let status = query_status(&self.data[0]);
             let height = status["height"].as_u64().unwrap() + 1;
             vote_twice(
                 &self.vote,
@@ -174,7 +174,7 @@ impl ProcessAlliance {
     fn run_network_command(&self, at: usize, args: &str) -> Value {
         let line = format!("network {args} --json --data");
         let line: Vec<&str> = line.split(' ').chain([self.data[at].as_str()]).collect();
-        let receipt = json(&line);
+        let receipt = run_json(&line);
         assert_ne!(receipt["status"], "refused", "{args}");
         // Soon after a start the others may be unreachable; the record then waits in the outbox until it is confirmed.
         wait_for_status(&self.data[at..=at], args, |status| status["unsent"] == 0);

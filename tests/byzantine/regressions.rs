@@ -1,9 +1,9 @@
 //! Regression tests for attacks on light nodes, and for forgeries that must be counted under an error code.
 
-use crate::byzantine_peer::{ByzantinePeer, PeerClient, certified, fake_successor, tamper_pages};
+use crate::byzantine_peer::{ByzantinePeer, PeerClient, certify_header, fake_successor, tamper_pages};
 use crate::fork::start_forking_peer;
 use crate::hints::{fake_subject, plan_new_shipment, request_until, wait_for_lot_records};
-use crate::testnet::{Folder, LightNode, Testnet, wait};
+use crate::testnet::{LightNode, TempFolder, Testnet, wait};
 use node::transport::Reply;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -25,7 +25,7 @@ fn wait_for_refusal(light: LightNode, byzantine: &ByzantinePeer) {
 fn forged_conflicting_block_is_counted() {
     let testnet = Testnet::shared();
     let byzantine = start_forking_peer(&testnet, &[0, 1]);
-    let folder = Folder::new("forged-rival");
+    let folder = TempFolder::new("forged-rival");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
@@ -39,11 +39,11 @@ fn forged_conflicting_block_is_counted() {
 fn page_under_forged_head_is_counted() {
     let testnet = Testnet::shared();
     let forged = tamper_pages(|page| {
-        page.head = certified(fake_successor(&page.head.header), &[0, 1]);
+        page.head = certify_header(fake_successor(&page.head.header), &[0, 1]);
         true
     });
     let byzantine = ByzantinePeer::start(&testnet, forged);
-    let folder = Folder::new("forged-head");
+    let folder = TempFolder::new("forged-head");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     light.node.follow(vec![testnet.lot.clone()]).unwrap();
     wait_for_refusal(light, &byzantine);
@@ -62,7 +62,7 @@ fn excess_hints_do_not_starve_own_subjects() {
             true
         }),
     );
-    let folder = Folder::new("hints");
+    let folder = TempFolder::new("hints");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
@@ -91,14 +91,14 @@ fn recall_arrives_despite_withheld_hints() {
             true
         }),
     );
-    let folder = Folder::new("silence-light");
+    let folder = TempFolder::new("silence-light");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
     );
     testnet.assert_converges(&light);
     for why in ["dyes", "seams", "moths"] {
-        testnet.recall(why);
+        testnet.recall_lot(why);
         wait_for_lot_records(&light, &testnet);
     }
     light.stop();
@@ -116,13 +116,13 @@ fn scan_height_beyond_head_does_not_hide_recall() {
             true
         }),
     );
-    let folder = Folder::new("beyond-light");
+    let folder = TempFolder::new("beyond-light");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
     );
     testnet.assert_converges(&light);
-    testnet.recall("dyes");
+    testnet.recall_lot("dyes");
     wait_for_lot_records(&light, &testnet);
     light.stop();
 }
@@ -154,7 +154,7 @@ fn incomplete_partial_page_does_not_blame_honest_peer() {
         ByzantinePeer::as_validator(&testnet, at, upstream, Box::new(gate))
     };
     let honest = [1, 2, 3].map(gated);
-    let folder = Folder::new("part-light");
+    let folder = TempFolder::new("part-light");
     let light = testnet.start_light(
         &folder,
         std::iter::once(&byzantine)
@@ -195,7 +195,7 @@ fn hint_flood_does_not_block_later_hints() {
             true
         }),
     );
-    let folder = Folder::new("deaf-light");
+    let folder = TempFolder::new("deaf-light");
     let light = testnet.start_light(
         &folder,
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],

@@ -1,7 +1,7 @@
 //! Tests light nodes across a validator set change, with honest and Byzantine peers.
 
-use crate::byzantine_peer::{ByzantinePeer, Tamper, certified, certified_by, fake_successor, tamper_headers};
-use crate::testnet::{Folder, Testnet, vote_key};
+use crate::byzantine_peer::{ByzantinePeer, Tamper, certify_header, fake_successor, sign_certificate, tamper_headers};
+use crate::testnet::{TempFolder, Testnet, vote_key};
 use ledger::light::Certified;
 use node::{Clock as _, SystemClock};
 use serde_json::json;
@@ -15,14 +15,14 @@ pub fn remove_validator(testnet: &Testnet, leaver: usize) {
         "alliance.validators-proposed.1",
         &json!({ "changes": changes, "reason": "as agreed" }),
     );
-    testnet.confirm(others[0], vec![proposal.clone()]);
+    testnet.submit_and_confirm(others[0], vec![proposal.clone()]);
     for voter in &others[1..] {
         let vote = testnet.sign(
             *voter,
             "alliance.validators-voted.1",
             &json!({ "proposal": proposal.id(), "approve": true }),
         );
-        testnet.confirm(*voter, vec![vote]);
+        testnet.submit_and_confirm(*voter, vec![vote]);
     }
     // Produce a block that the new set certifies.
     let at = others[1];
@@ -30,7 +30,7 @@ pub fn remove_validator(testnet: &Testnet, leaver: usize) {
     let now = SystemClock.now();
     let body = |note: &str| json!({"about": testnet.lot, "outcome": "passed", "at": {"time": now, "zone": "+08:00"}, "note": note});
     for note in ["after the change", "and once more"] {
-        testnet.confirm(at, vec![testnet.sign(0, kind, &body(note))]);
+        testnet.submit_and_confirm(at, vec![testnet.sign(0, kind, &body(note))]);
     }
     let set = testnet.validator(at).node.validators_of(u64::MAX).unwrap();
     assert_eq!(set.validators().len(), others.len());
@@ -54,13 +54,13 @@ fn refuses_old_set_and_forged_set_changes() {
             tamper_head(move |head| {
                 let mut header = fake_successor(&head.header);
                 (header.validators, header.next_validators) = (old, old);
-                certified(header, &[0, 1, 2, 3])
+                certify_header(header, &[0, 1, 2, 3])
             }),
         ),
         (
             "a signer of the old set",
             "light.bad-certificate",
-            tamper_head(|head| certified(fake_successor(&head.header), &[0, 1, 3])),
+            tamper_head(|head| certify_header(fake_successor(&head.header), &[0, 1, 3])),
         ),
         (
             "the change left out",
@@ -87,7 +87,7 @@ fn refuses_old_set_and_forged_set_changes() {
                     return;
                 };
                 let keys: Vec<_> = [0, 1].map(vote_key).into();
-                change.commit = certified_by(&change.header, &keys);
+                change.commit = sign_certificate(&change.header, &keys);
             }),
         ),
         (
@@ -99,7 +99,7 @@ fn refuses_old_set_and_forged_set_changes() {
                 };
                 let mut header = change.header.clone();
                 header.next_validators = header.validators;
-                let changed = certified(header, &[0, 1, 2, 3]);
+                let changed = certify_header(header, &[0, 1, 2, 3]);
                 (change.header, change.commit) = (changed.header, changed.commit);
                 change.validators = genesis.clone();
             }),
@@ -119,7 +119,7 @@ fn refuses_old_set_and_forged_set_changes() {
 #[test]
 fn light_node_follows_set_change() {
     let testnet = Testnet::create("new-set");
-    let folder = Folder::new("new-set-light");
+    let folder = TempFolder::new("new-set-light");
     let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
     testnet.assert_converges(&light);
     remove_validator(&testnet, 3);

@@ -9,7 +9,7 @@ use ledger::{
 };
 use node::transport::{Address, Limits};
 use node::{Clock, DataFolder, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
-use sealroad_tests::ports::address;
+use sealroad_tests::ports::reserve_address;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -25,16 +25,16 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 const POLL_INTERVAL: Duration = Duration::from_millis(40);
 
 /// A temporary folder, deleted on drop.
-pub struct Folder(pub PathBuf);
+pub struct TempFolder(pub PathBuf);
 
-impl Folder {
+impl TempFolder {
     pub fn new(name: &str) -> Self {
         let unique = u64::from_be_bytes(node::random().unwrap());
         Self(std::env::temp_dir().join(format!("sealroad-liars-{name}-{unique:x}")))
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempFolder {
     fn drop(&mut self) {
         let _removed = std::fs::remove_dir_all(&self.0);
     }
@@ -103,7 +103,7 @@ impl RunningNode {
 
 /// An alliance of four validators.
 pub struct Testnet {
-    folder: Folder,
+    folder: TempFolder,
     pub genesis: Genesis,
     pub parties: Vec<Party>,
     pub descriptors: Vec<ValidatorDescriptor>,
@@ -165,7 +165,7 @@ impl Testnet {
     }
 
     fn from_genesis(name: &str, genesis: Genesis, parties: Vec<Party>, wires: bool) -> Self {
-        let descriptors: Vec<ValidatorDescriptor> = std::iter::repeat_with(address)
+        let descriptors: Vec<ValidatorDescriptor> = std::iter::repeat_with(reserve_address)
             .take(VALIDATORS)
             .enumerate()
             .map(|(at, address)| {
@@ -180,7 +180,7 @@ impl Testnet {
         let wires: Vec<Vec<Proxy>> = wires.collect();
         let subject = |text: String| text.parse().unwrap();
         let testnet = Self {
-            folder: Folder::new(name),
+            folder: TempFolder::new(name),
             lot: subject(format!("lot:{}:L-0", parties[0])),
             shipment: subject(format!("shipment:{}:S-0", parties[0])),
             descriptors,
@@ -199,10 +199,10 @@ impl Testnet {
     fn seed_trade(&self, now: ledger::Time) {
         let mut traffic = Traffic::new(self.genesis.network(), now, 1).unwrap();
         for batch in traffic.alliance_setup_records(VALIDATORS).unwrap() {
-            self.confirm(1, batch);
+            self.submit_and_confirm(1, batch);
         }
-        self.confirm(1, traffic.shipment(0).unwrap());
-        self.recall("loose threads");
+        self.submit_and_confirm(1, traffic.shipment_records(0).unwrap());
+        self.recall_lot("loose threads");
         self.wait_for_equal_heights(1);
     }
 
@@ -296,15 +296,15 @@ impl Testnet {
     }
 
     /// Recalls the lot as its manufacturer.
-    pub fn recall(&self, why: &str) {
+    pub fn recall_lot(&self, why: &str) {
         let text = |text: &str| json!({"en": text, "zh": "召回", "de": "Rückruf"});
         let body =
             json!({"about": [self.lot], "hazard": "serious", "reason": text(why), "instruction": text("Send back.")});
-        self.confirm(1, vec![self.sign(0, "supply-chain.recalled.1", &body)]);
+        self.submit_and_confirm(1, vec![self.sign(0, "supply-chain.recalled.1", &body)]);
     }
 
     /// Submits records to one validator and waits until all are confirmed.
-    pub fn confirm(&self, at: usize, records: Vec<Record>) {
+    pub fn submit_and_confirm(&self, at: usize, records: Vec<Record>) {
         for receipt in self.validator(at).node.submit(records).unwrap() {
             let confirmed = matches!(receipt.outcome, node::Outcome::Confirmed { .. });
             assert!(confirmed, "{}: {:?}", receipt.id, receipt.outcome);
@@ -328,7 +328,7 @@ impl Testnet {
     }
 
     /// Starts a light node of the buyer in this folder, with these peers.
-    pub fn start_light(&self, folder: &Folder, descriptors: Vec<ValidatorDescriptor>) -> LightNode {
+    pub fn start_light(&self, folder: &TempFolder, descriptors: Vec<ValidatorDescriptor>) -> LightNode {
         LightNode::start(
             &folder.0,
             &self.anchor(),
@@ -377,7 +377,7 @@ impl Testnet {
         wait(holds, || {
             format!("{}; {:?}; {}", heads(), ids(&light.running), light.describe_peers())
         });
-        assert_eq!(light.node.halted(), None);
+        assert_eq!(light.node.halt_reason(), None);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::common::{LoadGenerator, confirmed_ids, create_ledger, open};
 use crate::support::{ScratchDir, assert_healthy, assert_records_stored, populate, query_rows};
-use node::{Clock, DataFolder, FRESH_VOTE, Halt, LocalStore, NodeError, Outcome, SystemClock};
+use node::{Clock, DataFolder, FRESH_VOTE_MARKER, Halt, LocalStore, NodeError, Outcome, SystemClock};
 use rusqlite::types::Value;
 use std::path::Path;
 
@@ -30,11 +30,11 @@ fn restore_clears_fresh_vote_key_marker() {
     create_ledger(&ledger);
     let fresh_marker = |path: &Path| {
         let local_store = LocalStore::open(&DataFolder::open(path).unwrap()).unwrap();
-        local_store.get("alliance", FRESH_VOTE).unwrap()
+        local_store.get("alliance", FRESH_VOTE_MARKER).unwrap()
     };
     let local_store = LocalStore::open(&DataFolder::open(&ledger).unwrap()).unwrap();
     local_store
-        .put("alliance", FRESH_VOTE, &serde_json::json!("a key"))
+        .put("alliance", FRESH_VOTE_MARKER, &serde_json::json!("a key"))
         .unwrap();
     drop(local_store);
     assert!(fresh_marker(&ledger).is_some());
@@ -61,7 +61,7 @@ fn restored_node_halts_until_vote_loss_is_confirmed() {
         Err(NodeError::LedgerExists(_))
     ));
     let opened = open(&restored).unwrap();
-    assert_eq!(opened.node.halted(), Some(Halt::VotesMissing));
+    assert_eq!(opened.node.halt_reason(), Some(Halt::VotesMissing));
     assert_records_stored(&opened, &logged);
     let mut load = LoadGenerator::new(opened.node.network(), SystemClock.now(), 2);
     let [firms, products] = load.setup_batches();
@@ -106,13 +106,13 @@ fn backup_older_than_votes_never_signs() {
     let mut load = None;
     for start in 0..2 {
         let opened = open(&ledger).unwrap();
-        assert_eq!(opened.node.halted(), Some(Halt::RestoredBackup), "start {start}");
+        assert_eq!(opened.node.halt_reason(), Some(Halt::RestoredBackup), "start {start}");
         assert_records_stored(&opened, &logged);
         let load = load.get_or_insert_with(|| LoadGenerator::new(opened.node.network(), SystemClock.now(), 3));
         let batch = if start == 0 {
             load.setup_batches()[0].clone()
         } else {
-            load.shipments(1)
+            load.next_shipments(1)
         };
         let receipts = opened.node.submit(batch).unwrap();
         assert!(receipts.iter().all(|receipt| receipt.outcome == Outcome::Signed));

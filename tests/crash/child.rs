@@ -49,7 +49,12 @@ fn run_under_load(folder: &Path, seed: u64) {
     }
     let mut waiting = VecDeque::new();
     loop {
-        waiting.push_back(opened.node.submit_batch(load.shipments(SHIPMENTS_PER_BATCH)).unwrap());
+        waiting.push_back(
+            opened
+                .node
+                .submit_batch(load.next_shipments(SHIPMENTS_PER_BATCH))
+                .unwrap(),
+        );
         if waiting.len() > BATCHES_IN_FLIGHT {
             print_acks(&confirmed_ids(&waiting.pop_front().unwrap().wait().unwrap()));
         }
@@ -77,14 +82,14 @@ fn abort_at_save_point(folder: &Path, seed: u64, point: &str, block: u64) {
         print_acks(&confirmed_ids(&node.submit(batch).unwrap()));
     }
     loop {
-        print_acks(&confirmed_ids(&node.submit(load.shipments(1)).unwrap()));
+        print_acks(&confirmed_ids(&node.submit(load.next_shipments(1)).unwrap()));
     }
 }
 
 /// Submits records until storage fails. Returns the failed batch and the error.
 fn submit_until_error(node: &Node, load: &mut LoadGenerator, acknowledged: &mut Vec<Hash>) -> (Vec<Record>, NodeError) {
     loop {
-        let batch = load.shipments(1);
+        let batch = load.next_shipments(1);
         match node.submit(batch.clone()) {
             Ok(receipts) => {
                 let ids = confirmed_ids(&receipts);
@@ -145,7 +150,7 @@ fn run_on_full_disk(disk: &Path, point: &str) {
     assert_records_stored(&node, &acknowledged);
 
     let node = if point == "BeforeBlock" {
-        assert_eq!(node.halted(), Some(Halt::DiskFull));
+        assert_eq!(node.halt_reason(), Some(Halt::DiskFull));
         // No part of the block was stored; the node resumes as soon as space is free.
         let stored = refused
             .iter()
@@ -160,22 +165,22 @@ fn run_on_full_disk(disk: &Path, point: &str) {
         node
     } else {
         // The block was saved without its vote or certificate; the next start completes it.
-        assert!(node.halted().is_some());
+        assert!(node.halt_reason().is_some());
         std::fs::remove_file(&ballast).unwrap();
         node.stop();
         Node::open(&folder, Some(vote_key()), Arc::new(SystemClock)).unwrap()
     };
     acknowledged.extend(confirmed_ids(&node.submit(refused).unwrap()));
-    assert_eq!(node.halted(), None);
+    assert_eq!(node.halt_reason(), None);
     for _ in 0..5 {
-        acknowledged.extend(confirmed_ids(&node.submit(load.shipments(1)).unwrap()));
+        acknowledged.extend(confirmed_ids(&node.submit(load.next_shipments(1)).unwrap()));
     }
     let report = node.fsck().unwrap();
     assert!(report.clean, "{:?}", report.faults);
     node.stop();
 
     let node = Node::open(&folder, Some(vote_key()), Arc::new(SystemClock)).unwrap();
-    assert_eq!(node.halted(), None);
+    assert_eq!(node.halt_reason(), None);
     assert_records_stored(&node, &acknowledged);
     node.wait_for_views();
     let (shown, newest) = node.views_progress();

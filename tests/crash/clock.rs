@@ -17,7 +17,7 @@ impl Clock for ManualClock {
 
 #[test]
 fn witnessed_time_increases_when_clock_goes_back() {
-    const HOUR: i64 = 3_600_000;
+    const HOUR_MILLIS: i64 = 3_600_000;
     let scratch = ScratchDir::new("clock");
     let folder = DataFolder::open(scratch.join("ledger")).unwrap();
     let start = SystemClock.now();
@@ -32,14 +32,25 @@ fn witnessed_time_increases_when_clock_goes_back() {
     let mut load = LoadGenerator::new(node.network(), start, 1);
     let [firms, products] = load.setup_batches();
     let mut batches = vec![firms, products];
-    batches.extend((0..8).map(|_| load.shipments(1)));
-    let offsets = [0, 0, 1, -HOUR, -24 * HOUR, 0, 5 * HOUR, -365 * 24 * HOUR, 1, 2 * HOUR];
+    batches.extend((0..8).map(|_| load.next_shipments(1)));
+    let offsets = [
+        0,
+        0,
+        1,
+        -HOUR_MILLIS,
+        -24 * HOUR_MILLIS,
+        0,
+        5 * HOUR_MILLIS,
+        -365 * 24 * HOUR_MILLIS,
+        1,
+        2 * HOUR_MILLIS,
+    ];
     let mut times = Vec::new();
     for (batch, offset) in batches.into_iter().zip(offsets) {
         clock.0.store(start.millis() + offset, Ordering::SeqCst);
         confirmed_ids(&node.submit(batch).unwrap());
         times.push(node.head().unwrap().time);
-        if offset == -24 * HOUR {
+        if offset == -24 * HOUR_MILLIS {
             node.stop();
             node = Node::open(&folder, Some(vote_key()), clock.clone()).unwrap();
         }
@@ -47,7 +58,7 @@ fn witnessed_time_increases_when_clock_goes_back() {
     assert_eq!(times.len(), offsets.len());
     assert!(times.is_sorted_by(|one, next| one < next), "{times:?}");
     // Block time follows the clock when it jumps ahead.
-    assert_eq!(times[6], start.plus_millis(5 * HOUR));
+    assert_eq!(times[6], start.plus_millis(5 * HOUR_MILLIS));
     let report = node.fsck().unwrap();
     assert!(report.clean, "{:?}", report.faults);
 }

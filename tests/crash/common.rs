@@ -66,11 +66,11 @@ impl LoadGenerator {
     }
 
     /// The records of the next `count` shipments.
-    pub fn shipments(&mut self, count: usize) -> Vec<Record> {
+    pub fn next_shipments(&mut self, count: usize) -> Vec<Record> {
         let first = self.shipments;
         self.shipments += count;
         (first..self.shipments)
-            .flat_map(|number| self.traffic.shipment(number).unwrap())
+            .flat_map(|number| self.traffic.shipment_records(number).unwrap())
             .collect()
     }
 }

@@ -11,7 +11,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Creates a small closed ledger, fully checkpointed, with a non-empty outbox.
-fn small_ledger(ledger: &Path) {
+fn create_small_ledger(ledger: &Path) {
     create_ledger(ledger);
     let opened = open(ledger).unwrap();
     populate(&opened.node, SystemClock.now(), 1, 3);
@@ -51,7 +51,7 @@ fn uninitialised_local_store_and_views_are_not_damage() {
     }
     // Once records exist, a local store without tables has lost its contents.
     let worked = scratch.join("worked");
-    small_ledger(&worked);
+    create_small_ledger(&worked);
     std::fs::write(worked.join("desk.db"), "").unwrap();
     assert_eq!(faulty(&worked), ["desk.db"]);
 }
@@ -162,7 +162,7 @@ fn corrupt_random_row(file: &Path, table: &str, column: &str, rng: &mut SeededRn
 fn detects_every_changed_value() {
     let scratch = ScratchDir::new("values");
     let ledger = scratch.join("ledger");
-    small_ledger(&ledger);
+    create_small_ledger(&ledger);
     let mut rng = SeededRng::new("changed values");
     let tries = if is_long_run() { 25 } else { 3 };
     let file = ledger.join("ledger.db");
@@ -225,7 +225,7 @@ fn exceeds_max_height(file: &Path) -> bool {
 fn detects_every_bit_flip_that_changes_content() {
     let scratch = ScratchDir::new("bits");
     let ledger = scratch.join("ledger");
-    small_ledger(&ledger);
+    create_small_ledger(&ledger);
     let mut rng = SeededRng::new("flipped bits");
     let intact = std::fs::read(ledger.join("ledger.db")).unwrap();
     let queries = content_queries(&ledger.join("ledger.db"));

@@ -81,7 +81,7 @@ fn opens_ledger_of_format_1() {
     assert!(!node.search("Jilin Home Textiles", 10).unwrap().is_empty());
 
     // The ledger accepts new blocks.
-    assert_eq!(node.halted(), Some(Halt::VotesMissing));
+    assert_eq!(node.halt_reason(), Some(Halt::VotesMissing));
     node.confirm_votes_lost().unwrap();
     let [firms, _] = LoadGenerator::new(node.network(), start_time().plus_millis(60_000), 2).setup_batches();
     confirmed_ids(&node.submit(firms).unwrap());

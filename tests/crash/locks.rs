@@ -8,7 +8,7 @@ use rusqlite::Connection;
 use std::path::Path;
 use std::sync::Arc;
 
-fn passphrase(text: &str) -> KeyLock {
+fn passphrase_lock(text: &str) -> KeyLock {
     KeyLock::Passphrase(text.to_owned())
 }
 
@@ -23,13 +23,13 @@ fn expect_error<T>(result: Result<T, NodeError>) -> NodeError {
 fn keystore_opens_only_with_its_passphrase() {
     let scratch = ScratchDir::new("keys");
     let folder = DataFolder::open(scratch.path()).unwrap();
-    let right = passphrase("corner boards in place");
+    let right = passphrase_lock("corner boards in place");
     assert_eq!(Keystore::state(&folder), KeyState::None);
     assert!(matches!(
         expect_error(Keystore::open(&folder, &right)),
         NodeError::NoKeys(_)
     ));
-    let short = Keystore::create(&folder, &passphrase("seven77"));
+    let short = Keystore::create(&folder, &passphrase_lock("seven77"));
     assert!(matches!(expect_error(short), NodeError::PassphraseTooShort));
     let mut keys = Keystore::create(&folder, &right).unwrap();
     let public = keys.get_or_create("vote").unwrap();
@@ -39,7 +39,7 @@ fn keystore_opens_only_with_its_passphrase() {
         expect_error(Keystore::create(&folder, &right)),
         NodeError::KeysExist(_)
     ));
-    let wrong = Keystore::open(&folder, &passphrase("corner boards in plaice"));
+    let wrong = Keystore::open(&folder, &passphrase_lock("corner boards in plaice"));
     assert!(matches!(expect_error(wrong), NodeError::WrongPassphrase));
     let keys = Keystore::open(&folder, &right).unwrap();
     assert_eq!(keys.get("vote").unwrap().public(), public);
@@ -49,7 +49,7 @@ fn keystore_opens_only_with_its_passphrase() {
 fn damaged_keystore_yields_no_keys() {
     let scratch = ScratchDir::new("bad-keys");
     let folder = DataFolder::open(scratch.path()).unwrap();
-    let right = passphrase("wrapped and strapped");
+    let right = passphrase_lock("wrapped and strapped");
     Keystore::create(&folder, &right)
         .unwrap()
         .get_or_create("vote")
@@ -138,7 +138,7 @@ fn node_without_vote_key_is_read_only() {
     drop(opened);
     let folder = DataFolder::open(&ledger).unwrap();
     let node = Node::open(&folder, None, Arc::new(SystemClock)).unwrap();
-    assert_eq!(node.halted(), Some(Halt::NoVoteKey));
+    assert_eq!(node.halt_reason(), Some(Halt::NoVoteKey));
     assert!(node.record(&logged[0]).unwrap().is_some());
 }
 
@@ -193,7 +193,7 @@ fn brief_lock_holder_does_not_block_startup() {
         starting.join().unwrap().unwrap();
     }
     let running = DataFolder::open(scratch.path()).unwrap();
-    running.announce("http://127.0.0.1:9", "token").unwrap();
+    running.publish_address("http://127.0.0.1:9", "token").unwrap();
     assert!(matches!(
         expect_error(DataFolder::open(scratch.path())),
         NodeError::InUse { .. }

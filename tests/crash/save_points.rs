@@ -10,14 +10,14 @@ use rusqlite::types::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-const POINTS: [SavePoint; 4] = [
+const SAVE_POINTS: [SavePoint; 4] = [
     SavePoint::BeforeBlock,
     SavePoint::AfterBlock,
     SavePoint::AfterVote,
     SavePoint::AfterCertificate,
 ];
 /// Blocks at which the node aborts, counted from each start, in successive runs on the same ledger.
-const BLOCKS: [u64; 5] = [1, 2, 4, 1, 7];
+const ABORT_BLOCKS: [u64; 5] = [1, 2, 4, 1, 7];
 
 type Rows = BTreeMap<i64, Vec<Value>>;
 
@@ -105,7 +105,7 @@ fn check_recovery_at(point: SavePoint) {
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     let mut logged = Vec::new();
-    for (seed, block) in (1..).zip(BLOCKS) {
+    for (seed, block) in (1..).zip(ABORT_BLOCKS) {
         let before = read_disk_state(&ledger);
         let newest = before.blocks.keys().last().copied().unwrap_or(0);
         logged.extend(abort_at(&ledger, seed, point, block));
@@ -127,9 +127,12 @@ fn check_recovery_at(point: SavePoint) {
 
 #[test]
 fn recovers_from_crash_at_every_save_point() {
-    for point in POINTS {
+    for point in SAVE_POINTS {
         check_recovery_at(point);
     }
-    assert!(POINTS.len() * BLOCKS.len() >= 20);
-    println!("{} stops at save points survived", POINTS.len() * BLOCKS.len());
+    assert!(SAVE_POINTS.len() * ABORT_BLOCKS.len() >= 20);
+    println!(
+        "{} stops at save points survived",
+        SAVE_POINTS.len() * ABORT_BLOCKS.len()
+    );
 }

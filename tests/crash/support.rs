@@ -87,7 +87,7 @@ pub fn parse_acks(output: &str) -> Vec<Hash> {
 pub fn assert_healthy(opened: &OpenLedger) {
     let report = opened.node.fsck().unwrap();
     assert!(report.clean, "fsck: {:?}", report.faults);
-    assert_eq!(opened.node.halted(), None);
+    assert_eq!(opened.node.halt_reason(), None);
     if let Some(head) = opened.node.head() {
         let block = opened.node.block(head.height).unwrap().unwrap();
         assert!(block.certificate.is_some(), "block {} has no certificate", head.height);
@@ -155,7 +155,7 @@ pub fn populate(node: &Node, start: Time, seed: u64, shipments: usize) -> Vec<Ha
         acknowledged.extend(confirmed_ids(&node.submit(batch).unwrap()));
     }
     for _ in 0..shipments {
-        acknowledged.extend(confirmed_ids(&node.submit(load.shipments(1)).unwrap()));
+        acknowledged.extend(confirmed_ids(&node.submit(load.next_shipments(1)).unwrap()));
     }
     acknowledged
 }

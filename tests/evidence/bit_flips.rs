@@ -10,7 +10,7 @@ use crate::demo::Demo;
 use crate::{SeededRng, VerifyCase, verify_in_rust, verify_in_typescript};
 
 /// Number of flips that both verifiers check, in the normal and in the long run.
-const FLIPS: [usize; 2] = [150, 2000];
+const FLIP_COUNTS: [usize; 2] = [150, 2000];
 
 /// A copy with one bit changed.
 pub fn flip_bit(file: &[u8], byte: usize, bit: usize) -> Vec<u8> {
@@ -23,7 +23,7 @@ pub fn flip_bit(file: &[u8], byte: usize, bit: usize) -> Vec<u8> {
 fn both_verifiers_refuse_flipped_bits_for_same_reason() {
     let demo = Demo::run("flips");
     let mut rng = SeededRng(20_261_121);
-    let flips = FLIPS[usize::from(std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1"))];
+    let flips = FLIP_COUNTS[usize::from(std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1"))];
     let positions: Vec<(usize, usize)> = (0..flips)
         .map(|_| (rng.below(demo.evidence.len()), rng.below(8)))
         .collect();

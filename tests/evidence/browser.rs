@@ -19,7 +19,7 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// No sandbox, which is unavailable to root in a container, and no background network access.
-const FLAGS: [&str; 10] = [
+const CHROMIUM_FLAGS: [&str; 10] = [
     "--headless",
     "--no-sandbox",
     "--disable-gpu",
@@ -63,7 +63,7 @@ impl Chromium {
         )?;
         let port = read_port(&mut driver)?;
         let own = format!("--user-data-dir={}", profile.join("browser").display());
-        let mut flags: Vec<&str> = FLAGS.to_vec();
+        let mut flags: Vec<&str> = CHROMIUM_FLAGS.to_vec();
         flags.push(&own);
         options["args"] = json!(flags);
         let Value::Object(capabilities) = json!({"browserName": "chrome", "goog:chromeOptions": options}) else {

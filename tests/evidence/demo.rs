@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-use crate::processes::Folder;
+use crate::processes::TempFolder;
 
 /// The output of one demo run. Its folder is removed on drop.
 pub struct Demo {
@@ -15,7 +15,7 @@ pub struct Demo {
     pub anchor: Vec<u8>,
     /// Where the anchor was written.
     pub anchor_path: PathBuf,
-    pub folder: Folder,
+    pub folder: TempFolder,
 }
 
 impl Demo {
@@ -26,7 +26,7 @@ impl Demo {
 
     /// Runs the demo. With `persist`, its ledger stays on disk and can be extended.
     pub fn run_with(name: &str, persist: bool) -> Self {
-        let folder = Folder::new(&format!("demo-{name}")).unwrap();
+        let folder = TempFolder::new(&format!("demo-{name}")).unwrap();
         let mut program = Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"));
         program.args(["demo", "--out"]).arg(folder.path());
         if persist {

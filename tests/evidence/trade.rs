@@ -1,7 +1,7 @@
 //! End-to-end test of the trade that `sealroad story` runs. It checks the effects of each record, verifies the settled
 //! contract's evidence with three verifiers, and rebuilds a validator's derived data from its records.
 
-use crate::processes::Folder;
+use crate::processes::TempFolder;
 use crate::{VerifyCase, verify_in_python, verify_in_rust, verify_in_typescript, without_checks};
 use ledger::Hash;
 use node::{DataFolder, Node, SystemClock};
@@ -95,7 +95,7 @@ fn run_cli(arguments: &[&str]) -> Output {
 
 #[test]
 fn full_trade_runs_verifies_and_rebuilds_from_records() {
-    let folder = Folder::new("trade").unwrap();
+    let folder = TempFolder::new("trade").unwrap();
     let output = run_cli(&["story", "--json", "--out", folder.path().to_str().unwrap()]);
     let story: Value = serde_json::from_slice(&output.stdout)
         .unwrap_or_else(|error| panic!("{error}: {}", String::from_utf8_lossy(&output.stderr)));

@@ -15,7 +15,7 @@ use serde_json::Value;
 use crate::bit_flips::flip_bit;
 use crate::browser::Chromium;
 use crate::demo::Demo;
-use crate::processes::Folder;
+use crate::processes::TempFolder;
 use crate::{SeededRng, ui_artifact, verify_in_rust};
 
 type TestResult = Result<(), Box<dyn Error>>;
@@ -28,10 +28,10 @@ const UNCONFIRMED_LABELS: [(&str, &str); 3] = [
 ];
 
 /// Number of files with a flipped bit that the page verifies.
-const FLIPS: usize = 40;
+const FLIP_COUNT: usize = 40;
 
 /// Number of records about the subject of the timed evidence.
-const RECORDS: usize = 100;
+const RECORD_COUNT: usize = 100;
 
 /// Number of timed runs; the median is reported.
 const TIMED_RUNS: usize = 7;
@@ -96,7 +96,7 @@ async fn chromium_reports_consistent_without_anchor_and_accepted_with_it() -> Te
 /// Evidence of an alliance: certificates of four validators, whose set has changed twice since the genesis.
 #[tokio::test]
 async fn chromium_verifies_across_validator_set_changes() -> TestResult {
-    let folder = Folder::new("page-sets")?;
+    let folder = TempFolder::new("page-sets")?;
     let page = open(folder.path()).await?;
     page.select_option("#language", "en").await?;
     page.upload("add-anchor", &vector_path("anchor.json")).await?;
@@ -121,7 +121,7 @@ async fn chromium_refuses_flipped_bit_for_same_reason_as_rust() -> TestResult {
     let messages = load_messages("en");
     let mut rng = SeededRng(20_261_123);
     let mut reasons: BTreeMap<String, usize> = BTreeMap::new();
-    for number in 0..FLIPS {
+    for number in 0..FLIP_COUNT {
         let good = [&demo.evidence, &alliance][number % 2];
         let (byte, bit) = (rng.below(good.len()), rng.below(8));
         let bad = flip_bit(good, byte, bit);
@@ -145,13 +145,13 @@ async fn chromium_refuses_flipped_bit_for_same_reason_as_rust() -> TestResult {
         *reasons.entry(failed).or_default() += 1;
     }
     page.save_screenshot("verify-page-refused-en").await?;
-    println!("{FLIPS} flipped bits refused by the page, first failed as in Rust: {reasons:?}");
+    println!("{FLIP_COUNT} flipped bits refused by the page, first failed as in Rust: {reasons:?}");
     page.close().await
 }
 
 #[tokio::test]
 async fn chromium_verifies_evidence_of_hundred_records() -> TestResult {
-    let folder = Folder::new("page-hundred")?;
+    let folder = TempFolder::new("page-hundred")?;
     let (evidence, anchor) = write_large_evidence(folder.path());
     let page = open(folder.path()).await?;
     page.upload("add-anchor", &anchor).await?;
@@ -178,7 +178,7 @@ async fn chromium_verifies_evidence_of_hundred_records() -> TestResult {
     found.sort_by(f64::total_cmp);
     // `cargo xtask bench verify-browser` reads this line.
     let report = serde_json::json!({
-        "records": RECORDS,
+        "records": RECORD_COUNT,
         "bytes": fs::metadata(&evidence)?.len(),
         "min_ms": found[0],
         "p50_ms": found[TIMED_RUNS / 2].round(),
@@ -204,7 +204,7 @@ fn write_large_evidence(folder: &Path) -> (PathBuf, PathBuf) {
     for batch in traffic.setup_records().unwrap() {
         node.submit(batch).unwrap();
     }
-    let (subject, records) = traffic.long_history(RECORDS).unwrap();
+    let (subject, records) = traffic.long_history(RECORD_COUNT).unwrap();
     for record in records {
         node.submit(vec![record]).unwrap();
     }

@@ -1,7 +1,7 @@
 //! Tests validator processes whose clocks are skewed by more than a year, using `faketime`.
 
 use crate::processes::{
-    VALIDATORS, ValidatorProcess, admit, create_network, height, validator_dir, vote_to_admit, wait_until,
+    VALIDATORS, ValidatorProcess, admit, create_network, query_height, validator_dir, vote_to_admit, wait_until,
 };
 use crate::support::ScratchDir;
 use std::process::Command;
@@ -71,9 +71,9 @@ fn check_one_skewed_clock(name: &str, offset: &str) {
             "with one clock at {offset}"
         );
     }
-    let reached = height(&dir_of(0));
+    let reached = query_height(&dir_of(0));
     wait_until(
-        || (0..VALIDATORS).all(|at| height(&dir_of(at)) >= reached),
+        || (0..VALIDATORS).all(|at| query_height(&dir_of(at)) >= reached),
         || format!("awaited {reached}"),
     );
     assert!(
@@ -106,7 +106,7 @@ fn two_clocks_400_days_behind_stall_consensus() {
     let reply: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
     assert_ne!(reply["status"], "confirmed");
     assert!(
-        (0..VALIDATORS).all(|at| height(&dir_of(at)) == 0),
+        (0..VALIDATORS).all(|at| query_height(&dir_of(at)) == 0),
         "a block with two wrong clocks"
     );
 }

@@ -21,7 +21,7 @@ fn resubmitted_records_are_committed_once() {
     for batch in load.setup_batches() {
         confirmed_ids(&node.submit(batch).unwrap());
     }
-    let records = load.shipments(3);
+    let records = load.next_shipments(3);
     let places: Vec<BTreeMap<Hash, (u64, u32)>> = std::thread::scope(|scope| {
         let send = || -> BTreeMap<Hash, (u64, u32)> {
             let receipts = (0..ATTEMPTS).flat_map(|_| node.submit(records.clone()).unwrap());

@@ -12,29 +12,29 @@ const VALIDATORS: u8 = 4;
 const QUORUM: u8 = 3;
 /// 2026-09-21T14:13:20Z.
 const START_MILLIS: i64 = 1_790_000_000_000;
-const MINUTE: i64 = 60_000;
-const DAY: i64 = 24 * 60 * MINUTE;
+const MINUTE_MILLIS: i64 = 60_000;
+const DAY_MILLIS: i64 = 24 * 60 * MINUTE_MILLIS;
 
-fn key(at: u8) -> SecretKey {
+fn validator_key(at: u8) -> SecretKey {
     SecretKey::from_seed(&[at + 1; 32])
 }
 
-fn time(millis: i64) -> Time {
+fn time_at(millis: i64) -> Time {
     Time::from_millis(START_MILLIS + millis).unwrap()
 }
 
 fn genesis() -> Genesis {
     let validator = |at| Validator {
-        key: key(at).public(),
-        party: Party::of(key(at).public()),
+        key: validator_key(at).public(),
+        party: Party::of(validator_key(at).public()),
         weight: 1,
     };
     let set = ValidatorSet::new((0..VALIDATORS).map(validator).collect()).unwrap();
-    Genesis::new("Four", Profile::Alliance, Clock::System, time(0), [3; 16], set).unwrap()
+    Genesis::new("Four", Profile::Alliance, Clock::System, time_at(0), [3; 16], set).unwrap()
 }
 
 /// Builds a header whose roots are derived from `content`.
-fn header(genesis: &Genesis, height: u64, content: &str, at: Time) -> Header {
+fn build_header(genesis: &Genesis, height: u64, content: &str, at: Time) -> Header {
     let set = genesis.validators().hash();
     let root = Hash::of(content.as_bytes());
     Header {
@@ -56,8 +56,8 @@ fn certify(header: &Header, signers: impl Iterator<Item = u8>) -> CommitCertific
     let block = header.id();
     let bytes = precommit_bytes(&header.network, header.height, 0, &block);
     let sign = |at| CommitSignature {
-        key: key(at).public(),
-        signature: key(at).sign(&bytes),
+        key: validator_key(at).public(),
+        signature: validator_key(at).sign(&bytes),
     };
     let mut signatures: Vec<CommitSignature> = signers.map(sign).collect();
     signatures.sort_by_key(|one| one.key);
@@ -71,10 +71,10 @@ fn certify(header: &Header, signers: impl Iterator<Item = u8>) -> CommitCertific
 
 /// The trust state of a light node that has verified the latest genuine block.
 fn trusted_at_head(genesis: &Genesis) -> Trusted {
-    let newest = header(genesis, 5, "what happened", time(5 * MINUTE));
+    let newest = build_header(genesis, 5, "what happened", time_at(5 * MINUTE_MILLIS));
     let start = Trusted::from_anchor(&Anchor::of(genesis.clone()));
     start
-        .advance(&newest, &certify(&newest, 0..QUORUM), time(6 * MINUTE))
+        .advance(&newest, &certify(&newest, 0..QUORUM), time_at(6 * MINUTE_MILLIS))
         .unwrap()
 }
 
@@ -82,9 +82,9 @@ fn trusted_at_head(genesis: &Genesis) -> Trusted {
 fn forged_block_is_accepted_only_with_byzantine_quorum() {
     let genesis = genesis();
     let trusted = trusted_at_head(&genesis);
-    let forged = header(&genesis, 6, "what never happened", time(7 * MINUTE));
+    let forged = build_header(&genesis, 6, "what never happened", time_at(7 * MINUTE_MILLIS));
     for byzantine in 1..QUORUM {
-        let got = trusted.advance(&forged, &certify(&forged, 0..byzantine), time(8 * MINUTE));
+        let got = trusted.advance(&forged, &certify(&forged, 0..byzantine), time_at(8 * MINUTE_MILLIS));
         assert_eq!(
             got,
             Err(LightError::Commit(CommitError::TooLittleWeight)),
@@ -92,7 +92,7 @@ fn forged_block_is_accepted_only_with_byzantine_quorum() {
         );
     }
     let deceived = trusted
-        .advance(&forged, &certify(&forged, 0..QUORUM), time(8 * MINUTE))
+        .advance(&forged, &certify(&forged, 0..QUORUM), time_at(8 * MINUTE_MILLIS))
         .unwrap();
     assert_eq!(deceived.header(), Some(&forged));
 }
@@ -101,19 +101,25 @@ fn forged_block_is_accepted_only_with_byzantine_quorum() {
 fn fork_needs_two_byzantine_validators_and_identifies_them() {
     let genesis = genesis();
     let trusted = trusted_at_head(&genesis);
-    let conflicting = header(&genesis, 5, "another story", time(5 * MINUTE));
+    let conflicting = build_header(&genesis, 5, "another story", time_at(5 * MINUTE_MILLIS));
     // The fourth validator has not signed yet; with one Byzantine validator that makes only two signatures.
-    let got = trusted.advance(&conflicting, &certify(&conflicting, 2..VALIDATORS), time(6 * MINUTE));
+    let got = trusted.advance(
+        &conflicting,
+        &certify(&conflicting, 2..VALIDATORS),
+        time_at(6 * MINUTE_MILLIS),
+    );
     assert_eq!(got, Err(LightError::NotAbove { trusted: 5, offered: 5 }));
     // With a second Byzantine validator both headers are certified: safety is broken, and the node halts with the
     // proof.
-    let Err(LightError::Fork(fork)) =
-        trusted.advance(&conflicting, &certify(&conflicting, 1..VALIDATORS), time(6 * MINUTE))
-    else {
+    let Err(LightError::Fork(fork)) = trusted.advance(
+        &conflicting,
+        &certify(&conflicting, 1..VALIDATORS),
+        time_at(6 * MINUTE_MILLIS),
+    ) else {
         panic!("a fork is not seen");
     };
     assert_eq!(fork.verify(), Ok(()));
-    let mut byzantine = [key(1).public(), key(2).public()];
+    let mut byzantine = [validator_key(1).public(), validator_key(2).public()];
     byzantine.sort_unstable();
     let mut named = fork.signed_both();
     named.sort_unstable();
@@ -126,10 +132,10 @@ fn stolen_keys_deceive_only_within_trusting_period() {
     let start = Trusted::from_anchor(&Anchor::of(genesis.clone()));
     let seen = trusted_at_head(&genesis);
     // Long-range attack: keys stolen much later sign an alternative history.
-    let (soon, late) = (time(29 * DAY), time(40 * DAY));
-    let forged = |at: Time| header(&genesis, 9, "another story", at);
+    let (soon, late) = (time_at(29 * DAY_MILLIS), time_at(40 * DAY_MILLIS));
+    let forged = |at: Time| build_header(&genesis, 9, "another story", at);
     let offer = |trusted: &Trusted, byzantine: u8, now: Time| {
-        let forged = forged(now.plus_millis(-MINUTE));
+        let forged = forged(now.plus_millis(-MINUTE_MILLIS));
         trusted.advance(&forged, &certify(&forged, 0..byzantine), now)
     };
     for trusted in [&start, &seen] {

@@ -86,7 +86,7 @@ fn mutated_seeds_do_not_panic() {
 #[test]
 fn dictionary_tokens_are_valid_for_libfuzzer() {
     for target in TARGETS {
-        let tokens = seeds::dictionary(target.name);
+        let tokens = seeds::fuzzer_dictionary(target.name);
         let is_valid = |token: &&String| {
             token
                 .bytes()

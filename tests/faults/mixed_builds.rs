@@ -3,7 +3,7 @@
 //! this test with it.
 
 use crate::processes::{
-    VALIDATORS, ValidatorProcess, admit, create_network, height, is_refused_by, validator_dir, wait_until,
+    VALIDATORS, ValidatorProcess, admit, create_network, is_refused_by, query_height, validator_dir, wait_until,
 };
 use crate::support::{ScratchDir, query_rows};
 use rusqlite::types::Value;
@@ -70,7 +70,7 @@ fn validators_of_two_builds_agree() {
         })
         .collect();
     let wait_for_height = |min_height: u64| {
-        let heights = || (0..2).map(|at| height(&dir_of(at))).collect::<Vec<_>>();
+        let heights = || (0..2).map(|at| query_height(&dir_of(at))).collect::<Vec<_>>();
         wait_until(
             || heights().iter().all(|one| *one >= min_height),
             || format!("{:?}, awaited {min_height}", heights()),
@@ -91,10 +91,10 @@ fn validators_of_two_builds_agree() {
             "{at} is of the newer build"
         );
     }
-    let reached = height(&dir_of(0));
+    let reached = query_height(&dir_of(0));
     wait_for_height(reached);
     wait_until(
-        || (0..VALIDATORS).all(|at| height(&dir_of(at)) >= reached),
+        || (0..VALIDATORS).all(|at| query_height(&dir_of(at)) >= reached),
         || format!("awaited {reached}"),
     );
     drop(running);

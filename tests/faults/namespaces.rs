@@ -10,7 +10,7 @@ struct VirtualNetwork {
     name: String,
 }
 
-fn ip(arguments: &[&str]) -> bool {
+fn run_ip(arguments: &[&str]) -> bool {
     let mut command = Command::new("ip");
     let status = command.args(arguments).stderr(Stdio::null()).status();
     status.is_ok_and(|status| status.success())
@@ -20,7 +20,7 @@ impl VirtualNetwork {
     /// Creating namespaces requires root.
     fn new() -> Self {
         assert!(
-            ip(&["-V"]),
+            run_ip(&["-V"]),
             "ip does not run here: please install Debian's package iproute2"
         );
         let unique = u32::from_be_bytes(node::random().unwrap());
@@ -28,10 +28,10 @@ impl VirtualNetwork {
             name: format!("sealroad-{unique:x}"),
         };
         let middle = machines.namespace(0);
-        let mut good = ip(&["netns", "add", &middle]);
+        let mut good = run_ip(&["netns", "add", &middle]);
         let mut at = |namespace: &str, line: &str| {
             let line: Vec<&str> = ["-n", namespace].into_iter().chain(line.split(' ')).collect();
-            good = good && ip(&line);
+            good = good && run_ip(&line);
         };
         for line in [
             "link add left type bridge",
@@ -47,7 +47,7 @@ impl VirtualNetwork {
         for machine in 1..=VALIDATORS {
             let own = machines.namespace(machine);
             let switch = if machine <= 2 { "left" } else { "right" };
-            ip(&["netns", "add", &own]);
+            run_ip(&["netns", "add", &own]);
             at(
                 &middle,
                 &format!("link add m{machine} type veth peer name eth0 netns {own}"),
@@ -73,14 +73,14 @@ impl VirtualNetwork {
     }
 
     fn set_link(&self, name: &str, state: &str) {
-        assert!(ip(&["-n", &self.namespace(0), "link", "set", name, state]));
+        assert!(run_ip(&["-n", &self.namespace(0), "link", "set", name, state]));
     }
 }
 
 impl Drop for VirtualNetwork {
     fn drop(&mut self) {
         for machine in 0..=VALIDATORS {
-            ip(&["netns", "del", &self.namespace(machine)]);
+            run_ip(&["netns", "del", &self.namespace(machine)]);
         }
     }
 }

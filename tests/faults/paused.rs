@@ -1,6 +1,8 @@
 //! Tests a validator whose process is suspended for a while, as on a sleeping machine.
 
-use crate::processes::{VALIDATORS, ValidatorProcess, create_network, height, run_json, validator_dir, wait_until};
+use crate::processes::{
+    VALIDATORS, ValidatorProcess, create_network, query_height, run_json, validator_dir, wait_until,
+};
 use crate::support::ScratchDir;
 
 #[cfg(target_os = "linux")]
@@ -40,9 +42,9 @@ fn paused_validator_does_not_stall_others_and_catches_up() {
         ];
         assert_eq!(run_json(vote)["status"], "confirmed", "with one of four paused");
     }
-    let reached = height(&validator_dir(scratch.path(), 0));
+    let reached = query_height(&validator_dir(scratch.path(), 0));
     running[3].signal("-CONT");
-    let caught_up = || height(&validator_dir(scratch.path(), 3)) >= reached;
+    let caught_up = || query_height(&validator_dir(scratch.path(), 3)) >= reached;
     wait_until(caught_up, || format!("it does not catch up with height {reached}"));
     let peak_kib = running.iter().map(ValidatorProcess::peak_memory_kib).max().unwrap();
     assert!(peak_kib < 300 * 1024, "{peak_kib} KiB");

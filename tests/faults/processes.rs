@@ -126,7 +126,7 @@ pub fn validator_dir(scratch: &Path, at: usize) -> String {
     scratch.join(format!("lane/validator-{}", at + 1)).display().to_string()
 }
 
-pub fn height(data: &str) -> u64 {
+pub fn query_height(data: &str) -> u64 {
     height_with(&[], data)
 }
 

@@ -14,7 +14,7 @@ use serde_json::Value;
 
 /// Checks that bytes pass as canonical exactly when an independent writer reproduces them, apart from the protocol's
 /// extra restrictions.
-pub fn canonical(bytes: &[u8]) {
+pub fn fuzz_canonical(bytes: &[u8]) {
     assert_stable_round_trip("a state", bytes, systems::State::parse, systems::State::to_canonical);
     let checked = canonical::check(bytes, ledger::limits::DEPTH);
     let value = serde_json::from_slice::<Value>(bytes);
@@ -48,7 +48,7 @@ pub fn canonical(bytes: &[u8]) {
 }
 
 /// Parses a record and its body.
-pub fn record(bytes: &[u8]) {
+pub fn fuzz_record(bytes: &[u8]) {
     with_raw_and_canonical(bytes, |bytes| {
         let Some(record) =
             assert_exact_round_trip("record", bytes, Record::parse(bytes), |record| record.bytes().to_vec())
@@ -56,7 +56,7 @@ pub fn record(bytes: &[u8]) {
             return;
         };
         let _verdict = record.verify_signature();
-        let candidate = Candidate::read(record);
+        let candidate = Candidate::parse(record);
         if let Err(violation) = candidate.payload {
             assert!(violation.rule != "node.rule-panicked", "the rules panicked");
         }
@@ -64,7 +64,7 @@ pub fn record(bytes: &[u8]) {
 }
 
 /// Parses a header and a validator set change.
-pub fn block(bytes: &[u8]) {
+pub fn fuzz_block(bytes: &[u8]) {
     with_raw_and_canonical(bytes, |bytes| {
         assert_exact_round_trip("header", bytes, Header::parse(bytes), Header::to_bytes);
         if let Some(change) = assert_exact_round_trip("set change", bytes, SetChange::parse(bytes), SetChange::to_bytes)
@@ -75,7 +75,7 @@ pub fn block(bytes: &[u8]) {
 }
 
 /// Parses the documents that validators sign.
-pub fn certificate(bytes: &[u8]) {
+pub fn fuzz_certificate(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
     with_raw_and_canonical(bytes, |bytes| {
         let certificate = CommitCertificate::parse(bytes);
@@ -132,7 +132,7 @@ pub fn trust_documents(bytes: &[u8]) {
 }
 
 /// Checks that evidence is never accepted unless it parses.
-pub fn evidence(bytes: &[u8]) {
+pub fn fuzz_evidence(bytes: &[u8]) {
     let anchors = &FuzzFixture::get().anchors;
     with_raw_and_canonical(bytes, |bytes| {
         let read = Evidence::parse(bytes);
@@ -148,7 +148,7 @@ pub fn evidence(bytes: &[u8]) {
 }
 
 /// Checks that a sealed document opens to its original content or not at all.
-pub fn sealed(bytes: &[u8]) {
+pub fn fuzz_sealed(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
     let secret = RecipientSecret::from_bytes(&fixture.reader).unwrap();
     if let Ok(content) = open(bytes, &secret) {

@@ -10,31 +10,31 @@ use zip::CompressionMethod;
 use zip::write::SimpleFileOptions;
 
 /// Parses an invitation and a contact card.
-pub fn invitation(bytes: &[u8]) {
+pub fn fuzz_invitation(bytes: &[u8]) {
     let invitation = assert_stable_round_trip("invitation", bytes, Invitation::parse, |invitation| {
         invitation.to_text().into_bytes()
     });
     if let Some(invitation) = invitation {
-        let _trusted = invitation.trusted();
+        let _trusted = invitation.trusted_state();
     }
-    let card = |bytes: &[u8]| fuzzing::card(std::str::from_utf8(bytes).unwrap_or_default());
+    let card = |bytes: &[u8]| fuzzing::round_trip_card(std::str::from_utf8(bytes).unwrap_or_default());
     assert_stable_round_trip("card", bytes, card, |card| card.clone().into_bytes());
 }
 
 /// Parses a scanned label.
-pub fn label(bytes: &[u8]) {
-    for (ai, value) in fuzzing::label(&String::from_utf8_lossy(bytes)).unwrap_or_default() {
+pub fn fuzz_label(bytes: &[u8]) {
+    for (ai, value) in fuzzing::parse_label(&String::from_utf8_lossy(bytes)).unwrap_or_default() {
         assert!((2..=4).contains(&ai.len()) && !value.is_empty(), "({ai}){value}");
     }
 }
 
 /// Imports a file of any format.
-pub fn sheet(bytes: &[u8]) {
+pub fn fuzz_sheet(bytes: &[u8]) {
     check_import(bytes);
 }
 
 /// Imports spreadsheet rows inside an otherwise valid, uncompressed workbook, so that every input byte matters.
-pub fn workbook(rows: &[u8]) {
+pub fn fuzz_workbook(rows: &[u8]) {
     check_import(&build_workbook(rows));
 }
 
@@ -78,7 +78,7 @@ fn check_import(bytes: &[u8]) {
         lines,
         valid: good,
         errors: bad,
-    }) = fuzzing::import(bytes, FuzzFixture::get().party)
+    }) = fuzzing::parse_import(bytes, FuzzFixture::get().party)
     else {
         return;
     };

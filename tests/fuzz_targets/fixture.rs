@@ -1,7 +1,7 @@
 //! A fixture from a real run of a small alliance. It provides the fuzz targets' reference state and their seed
 //! messages.
 
-use crate::sim_alliance::{self, Alliance, SimEvent, VALIDATORS};
+use crate::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT};
 use ledger::light::page::{HeadersAsked, HeadersTold, Known, Page, PageAsked};
 use ledger::{Anchor, Genesis, Hash, Header, Party, Record, Subject, Time, Trusted};
 use node::DataFolder;
@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 /// The validator that receives the fuzzed messages.
-pub const LISTENER: usize = VALIDATORS - 1;
+pub const RECEIVING_VALIDATOR: usize = VALIDATOR_COUNT - 1;
 
 /// The messages and blocks of the run.
 pub struct FuzzFixture {
@@ -49,7 +49,7 @@ impl FuzzFixture {
     /// Returns the shared fixture, building it on first use.
     pub fn get() -> &'static Self {
         static FIXTURE: OnceLock<FuzzFixture> = OnceLock::new();
-        FIXTURE.get_or_init(build)
+        FIXTURE.get_or_init(build_fixture)
     }
 
     /// Whether a record is in a block.
@@ -61,16 +61,16 @@ impl FuzzFixture {
 
 /// Reads a file of `docs/vectors`.
 #[must_use]
-pub fn vector(name: &str) -> Vec<u8> {
+pub fn read_vector(name: &str) -> Vec<u8> {
     std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/vectors").join(name)).unwrap()
 }
 
-fn build() -> FuzzFixture {
-    let scratch = Scratch::new();
-    let genesis = sim_alliance::genesis();
+fn build_fixture() -> FuzzFixture {
+    let scratch = ScratchDir::new();
+    let genesis = sim_alliance::alliance_genesis();
     let messages = run_alliance(&scratch.0, &genesis);
     let mut driver = Driver::open(DriverConfig {
-        folder: scratch.0.join(sim_alliance::folder(0)),
+        folder: scratch.0.join(sim_alliance::validator_folder(0)),
         vote_key: None,
         clock: Arc::new(node::SimulatedClock::new(genesis.created())),
         failpoint: None,
@@ -78,7 +78,9 @@ fn build() -> FuzzFixture {
         follow_only: true,
     })
     .unwrap();
-    let blocks: Vec<DecidedBlock> = (1..=driver.height()).map(|height| block(&driver, height)).collect();
+    let blocks: Vec<DecidedBlock> = (1..=driver.height())
+        .map(|height| decided_block(&driver, height))
+        .collect();
     let now = blocks.last().unwrap().header.time;
     let anchor = Anchor::of(genesis.clone());
     let trusted_genesis = Trusted::from_anchor(&anchor);
@@ -96,12 +98,12 @@ fn build() -> FuzzFixture {
         header: blocks[0].header.clone(),
         anchors: vec![
             anchor,
-            Anchor::parse(&vector("anchor.json")).unwrap(),
-            Anchor::parse(&vector("anchor-other.json")).unwrap(),
+            Anchor::parse(&read_vector("anchor.json")).unwrap(),
+            Anchor::parse(&read_vector("anchor-other.json")).unwrap(),
         ],
-        pages: pages(&mut driver, &blocks),
+        pages: sample_pages(&mut driver, &blocks),
         party: blocks[0].records[0].party().to_owned(),
-        sealed: sealed(&reader),
+        sealed: seal_documents(&reader),
         committed: committed.collect(),
         genesis,
         trusted_genesis,
@@ -115,36 +117,36 @@ fn build() -> FuzzFixture {
 }
 
 /// Four validators found an alliance, commit shipments and change their weights. Returns the messages sent by all but
-/// [`LISTENER`].
+/// [`RECEIVING_VALIDATOR`].
 fn run_alliance(root: &Path, genesis: &Genesis) -> Vec<PeerMessage> {
-    for at in 0..VALIDATORS {
-        let folder = DataFolder::open(root.join(sim_alliance::folder(at))).unwrap();
+    for at in 0..VALIDATOR_COUNT {
+        let folder = DataFolder::open(root.join(sim_alliance::validator_folder(at))).unwrap();
         node::Node::prepare(&folder, genesis).unwrap();
     }
     let messages = RefCell::new(Vec::new());
     let mut alliance = Alliance::new(root, 0, |event| match event {
-        SimEvent::MessageSent(by, message) if by != LISTENER => messages.borrow_mut().push(message.clone()),
+        SimEvent::MessageSent(by, message) if by != RECEIVING_VALIDATOR => messages.borrow_mut().push(message.clone()),
         SimEvent::MessageSent(..) | SimEvent::BlockStored { .. } => {}
     });
-    (0..VALIDATORS).for_each(|at| alliance.start(at));
-    let mut traffic = sim_alliance::traffic(genesis.network());
-    let mut batches = traffic.alliance_setup_records(VALIDATORS).unwrap();
-    batches.push(traffic.shipment(0).unwrap());
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
+    let mut traffic = sim_alliance::traffic_generator(genesis.network());
+    let mut batches = traffic.alliance_setup_records(VALIDATOR_COUNT).unwrap();
+    batches.push(traffic.shipment_records(0).unwrap());
     let first = sim_alliance::vote_key(0).public();
-    batches.extend(traffic.change_weight(VALIDATORS, &first, 2, 1).unwrap());
-    batches.push(traffic.shipment(1).unwrap());
+    batches.extend(traffic.change_weight(VALIDATOR_COUNT, &first, 2, 1).unwrap());
+    batches.push(traffic.shipment_records(1).unwrap());
     for (number, batch) in batches.iter().enumerate() {
-        alliance.submit(number % VALIDATORS, batch);
+        alliance.submit(number % VALIDATOR_COUNT, batch);
         alliance.run_until("the batch is committed everywhere", |all| {
-            (0..VALIDATORS).all(|at| all.has_record(at, batch.last().unwrap()))
+            (0..VALIDATOR_COUNT).all(|at| all.has_record(at, batch.last().unwrap()))
         });
     }
-    alliance.stop();
+    alliance.stop_all();
     drop(alliance);
     messages.into_inner()
 }
 
-fn block(driver: &Driver, height: u64) -> DecidedBlock {
+fn decided_block(driver: &Driver, height: u64) -> DecidedBlock {
     let stored = driver.block(height).unwrap().unwrap();
     DecidedBlock {
         header: stored.header,
@@ -154,10 +156,12 @@ fn block(driver: &Driver, height: u64) -> DecidedBlock {
 }
 
 /// Returns a new light node's page for some subjects of each block, and for an absent one.
-fn pages(driver: &mut Driver, blocks: &[DecidedBlock]) -> Vec<(PageAsked, Page)> {
+fn sample_pages(driver: &mut Driver, blocks: &[DecidedBlock]) -> Vec<(PageAsked, Page)> {
     let subjects = blocks.iter().flat_map(|block| block.records.iter().take(2));
     let mut subjects: BTreeSet<Subject> = subjects.flat_map(|record| record.subjects().iter().cloned()).collect();
-    subjects.insert(Subject::party(&Party::of(sim_alliance::vote_key(LISTENER).public())));
+    subjects.insert(Subject::party(&Party::of(
+        sim_alliance::vote_key(RECEIVING_VALIDATOR).public(),
+    )));
     let requests = subjects.into_iter().map(|subject| PageAsked {
         subjects: vec![Known { have: 0, subject }],
         ..PageAsked::default()
@@ -168,7 +172,7 @@ fn pages(driver: &mut Driver, blocks: &[DecidedBlock]) -> Vec<(PageAsked, Page)>
 }
 
 /// Seals two documents to this recipient.
-fn sealed(reader: &[u8; 32]) -> Vec<(Vec<u8>, Vec<u8>)> {
+fn seal_documents(reader: &[u8; 32]) -> Vec<(Vec<u8>, Vec<u8>)> {
     use ledger::sealing::{RecipientSecret, seal};
     use rand::SeedableRng as _;
     let public = RecipientSecret::from_bytes(reader).unwrap().public();
@@ -181,9 +185,9 @@ fn sealed(reader: &[u8; 32]) -> Vec<(Vec<u8>, Vec<u8>)> {
 }
 
 /// A temporary folder, removed on drop.
-struct Scratch(PathBuf);
+struct ScratchDir(PathBuf);
 
-impl Scratch {
+impl ScratchDir {
     fn new() -> Self {
         let name = format!("sealroad-strangers-{}", Hash(node::random().unwrap()));
         let path = std::env::temp_dir().join(name);
@@ -192,7 +196,7 @@ impl Scratch {
     }
 }
 
-impl Drop for Scratch {
+impl Drop for ScratchDir {
     fn drop(&mut self) {
         let _removed = std::fs::remove_dir_all(&self.0);
     }

@@ -1,13 +1,13 @@
 //! Fuzz targets for network messages.
 
-use super::fixture::{FuzzFixture, LISTENER};
+use super::fixture::{FuzzFixture, RECEIVING_VALIDATOR};
 use super::{assert_stable_round_trip, with_raw_and_canonical};
 use crate::sim_alliance;
 use bytes::Bytes;
 use consensus::{Effect, Engine, Input, Message, Timeouts, Timer};
 use ledger::Header;
 use ledger::light::page::{self, Follower, HeadersAsked, HeadersTold, Page, PageAsked};
-use node::fuzzing::{ChunkRequest, ExchangeMessage, records};
+use node::fuzzing::{ChunkRequest, ExchangeMessage, parse_records};
 use node::sans_io::{MAX_MESSAGE_BYTES, PeerMessage};
 use node::transport::{decode_frames, encode_frames};
 use rand::SeedableRng as _;
@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// Decodes several frames from one body.
-pub fn frames(bytes: &[u8]) {
+pub fn fuzz_frames(bytes: &[u8]) {
     let body = Bytes::copy_from_slice(bytes);
     for max_len in [64, MAX_MESSAGE_BYTES] {
         if let Ok(frames) = decode_frames(&body, max_len) {
@@ -32,14 +32,14 @@ pub fn frames(bytes: &[u8]) {
 /// Parses validators' messages and submitted records.
 pub fn peer_message(bytes: &[u8]) {
     assert_stable_round_trip("said", bytes, PeerMessage::parse, PeerMessage::to_bytes);
-    let _read = records(bytes);
+    let _read = parse_records(bytes);
 }
 
 /// Feeds one engine of four with a message per line; an empty line fires a timer.
-pub fn consensus(bytes: &[u8]) {
+pub fn fuzz_consensus(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
     let (set, network) = (fixture.genesis.validators(), fixture.genesis.network());
-    let key = Arc::new(sim_alliance::vote_key(LISTENER));
+    let key = Arc::new(sim_alliance::vote_key(RECEIVING_VALIDATOR));
     let mut engine = Engine::new(network, key, set.clone(), Timeouts::default());
     let mut timers: Vec<Timer> = Vec::new();
     let mut next = VecDeque::from([Input::Start {
@@ -104,7 +104,7 @@ fn execute_effect(effect: Effect, timers: &mut Vec<Timer>, fixture: &FuzzFixture
 }
 
 /// Parses and applies light-client header requests and responses.
-pub fn headers(bytes: &[u8]) {
+pub fn fuzz_headers(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
     let request = |bytes: &[u8]| serde_json::from_slice::<HeadersAsked>(bytes);
     assert_stable_round_trip("question", bytes, request, |request| {
@@ -139,7 +139,7 @@ pub fn headers(bytes: &[u8]) {
 }
 
 /// Parses and verifies light-client page requests and responses.
-pub fn page(bytes: &[u8]) {
+pub fn fuzz_page(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
     let request = |bytes: &[u8]| serde_json::from_slice::<PageAsked>(bytes);
     assert_stable_round_trip("question", bytes, request, |request| {
@@ -166,7 +166,7 @@ pub fn page(bytes: &[u8]) {
 }
 
 /// Parses a direct exchange message between desktops.
-pub fn exchange(bytes: &[u8]) {
+pub fn fuzz_exchange(bytes: &[u8]) {
     with_raw_and_canonical(bytes, |bytes| {
         assert_stable_round_trip("exchange", bytes, ExchangeMessage::parse, |message| {
             message.to_bytes().unwrap()
@@ -175,7 +175,7 @@ pub fn exchange(bytes: &[u8]) {
 }
 
 /// Parses a request for a document chunk.
-pub fn piece(bytes: &[u8]) {
+pub fn fuzz_chunk_request(bytes: &[u8]) {
     let read = |bytes: &[u8]| ChunkRequest::parse(std::str::from_utf8(bytes).map_err(|_| "text")?);
     assert_stable_round_trip("piece", bytes, read, |piece| piece.to_query().into_bytes());
 }

@@ -1,6 +1,6 @@
 //! Seed corpora of the fuzz targets, from the frozen test vectors and the traffic of a small alliance.
 
-use super::fixture::{FuzzFixture, vector};
+use super::fixture::{FuzzFixture, read_vector};
 use app::fuzzing;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -20,31 +20,31 @@ use std::collections::BTreeMap;
 #[must_use]
 pub fn for_target(target: &str) -> Vec<Vec<u8>> {
     match target {
-        "canonical" => canonical(),
-        "record" => records().iter().map(|record| record.bytes().to_vec()).collect(),
-        "block" => blocks(),
-        "certificate" => certificates(),
+        "canonical" => canonical_seeds(),
+        "record" => sample_records().iter().map(|record| record.bytes().to_vec()).collect(),
+        "block" => block_seeds(),
+        "certificate" => certificate_seeds(),
         "paper" => trust_documents(),
-        "evidence" => evidence(),
-        "sealed" => sealed(),
-        "frames" => frames(),
+        "evidence" => evidence_seeds(),
+        "sealed" => sealed_document_seeds(),
+        "frames" => frame_seeds(),
         "said" => peer_messages(),
-        "consensus" => consensus(),
-        "headers" => headers(),
-        "page" => pages(),
-        "exchange" => exchange(),
-        "piece" => pieces(),
-        "invitation" => invitations(),
-        "label" => labels(),
-        "sheet" => sheets(),
-        "workbook" => workbooks(),
+        "consensus" => consensus_seeds(),
+        "headers" => header_seeds(),
+        "page" => page_seeds(),
+        "exchange" => exchange_seeds(),
+        "piece" => chunk_seeds(),
+        "invitation" => invitation_seeds(),
+        "label" => label_seeds(),
+        "sheet" => import_file_seeds(),
+        "workbook" => workbook_seeds(),
         other => panic!("no seeds for {other}"),
     }
 }
 
 /// Returns a fuzzer dictionary of the most frequent tokens in a target's seeds, mostly member names.
 #[must_use]
-pub fn dictionary(target: &str) -> Vec<String> {
+pub fn fuzzer_dictionary(target: &str) -> Vec<String> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for seed in for_target(target) {
         for word in String::from_utf8_lossy(&seed).split(['"', '&', '=', ';', ',', '<', '>', '\n']) {
@@ -61,23 +61,23 @@ pub fn dictionary(target: &str) -> Vec<String> {
 }
 
 fn json_vector(name: &str) -> Value {
-    serde_json::from_slice(&vector(name)).unwrap()
+    serde_json::from_slice(&read_vector(name)).unwrap()
 }
 
-fn bytes_of(value: &Value) -> Vec<u8> {
+fn canonical_bytes(value: &Value) -> Vec<u8> {
     ledger::canonical::to_bytes_within(value, ledger::limits::EVIDENCE_DEPTH)
         .unwrap_or_else(|_| serde_json::to_vec(value).unwrap())
 }
 
 /// Returns the canonical bytes of every value at these pointers.
-fn values<'a>(of: &'a Value, list: &'a str, member: &'a str) -> impl Iterator<Item = Vec<u8>> + 'a {
+fn member_seeds<'a>(of: &'a Value, list: &'a str, member: &'a str) -> impl Iterator<Item = Vec<u8>> + 'a {
     let rows = of.pointer(list).and_then(Value::as_array).into_iter().flatten();
     rows.filter_map(move |row| row.pointer(member))
         .filter(|value| !value.is_null())
-        .map(bytes_of)
+        .map(canonical_bytes)
 }
 
-fn canonical() -> Vec<Vec<u8>> {
+fn canonical_seeds() -> Vec<Vec<u8>> {
     let file = json_vector("canonical.json");
     let accepted = file["accept"].as_array().unwrap().iter();
     let mut seeds: Vec<Vec<u8>> = accepted
@@ -98,7 +98,7 @@ fn canonical() -> Vec<Vec<u8>> {
 }
 
 /// One record of each kind.
-fn records() -> Vec<Record> {
+fn sample_records() -> Vec<Record> {
     let mut kinds = BTreeMap::new();
     let all = FuzzFixture::get().blocks.iter().flat_map(|block| &block.records);
     for record in all {
@@ -108,22 +108,22 @@ fn records() -> Vec<Record> {
     }
     let vectors = ["evidence-good.json", "evidence-solo.json"].map(json_vector);
     for shown in vectors.iter().flat_map(|file| file["records"].as_array().unwrap()) {
-        if let Ok(record) = Record::parse(&bytes_of(&shown["record"])) {
+        if let Ok(record) = Record::parse(&canonical_bytes(&shown["record"])) {
             kinds.entry(record.kind().as_str().to_owned()).or_insert(record);
         }
     }
     kinds.into_values().collect()
 }
 
-fn blocks() -> Vec<Vec<u8>> {
+fn block_seeds() -> Vec<Vec<u8>> {
     let fixture = FuzzFixture::get();
     let mut seeds = vec![fixture.header.to_bytes()];
     seeds.extend(fixture.headers_response.changes.iter().map(ledger::SetChange::to_bytes));
-    seeds.extend(values(&json_vector("light.json"), "/changes", ""));
+    seeds.extend(member_seeds(&json_vector("light.json"), "/changes", ""));
     seeds
 }
 
-fn certificates() -> Vec<Vec<u8>> {
+fn certificate_seeds() -> Vec<Vec<u8>> {
     let fixture = FuzzFixture::get();
     let votes = json_vector("votes.json");
     let mut seeds: Vec<Vec<u8>> = fixture
@@ -132,40 +132,42 @@ fn certificates() -> Vec<Vec<u8>> {
         .take(2)
         .map(|block| block.certificate.to_bytes())
         .collect();
-    seeds.extend(values(&json_vector("commit.json"), "/cases", "/certificate"));
-    seeds.extend(values(&votes, "/signed", "/vote"));
-    seeds.extend(values(&votes, "/signed", "/proposal"));
-    seeds.extend(values(&votes, "/double_votes", "/document"));
+    seeds.extend(member_seeds(&json_vector("commit.json"), "/cases", "/certificate"));
+    seeds.extend(member_seeds(&votes, "/signed", "/vote"));
+    seeds.extend(member_seeds(&votes, "/signed", "/proposal"));
+    seeds.extend(member_seeds(&votes, "/double_votes", "/document"));
     seeds
 }
 
 fn trust_documents() -> Vec<Vec<u8>> {
     let fixture = FuzzFixture::get();
     let mut seeds = vec![
-        vector("anchor.json"),
+        read_vector("anchor.json"),
         fixture.genesis.to_bytes(),
         fixture.trusted_genesis.to_bytes(),
         fixture.trusted.to_bytes(),
     ];
-    seeds.extend(values(&json_vector("light.json"), "/cases", "/checkpoint").take(3));
-    seeds.extend(checkpoint().map(|checkpoint| checkpoint.to_bytes()));
+    seeds.extend(member_seeds(&json_vector("light.json"), "/cases", "/checkpoint").take(3));
+    seeds.extend(sample_checkpoint().map(|checkpoint| checkpoint.to_bytes()));
     seeds
 }
 
-fn checkpoint() -> Option<Checkpoint> {
+fn sample_checkpoint() -> Option<Checkpoint> {
     let cases = json_vector("light.json");
-    let mut documents = values(&cases, "/cases", "/checkpoint").collect::<Vec<_>>().into_iter();
+    let mut documents = member_seeds(&cases, "/cases", "/checkpoint")
+        .collect::<Vec<_>>()
+        .into_iter();
     documents.find_map(|bytes| Checkpoint::parse(&bytes).ok())
 }
 
-fn evidence() -> Vec<Vec<u8>> {
+fn evidence_seeds() -> Vec<Vec<u8>> {
     let files = [
         "evidence-good.json",
         "evidence-absent.json",
         "evidence-solo.json",
         "evidence-sets-good.json",
     ];
-    let mut seeds: Vec<Vec<u8>> = files.into_iter().map(vector).collect();
+    let mut seeds: Vec<Vec<u8>> = files.into_iter().map(read_vector).collect();
     for file in ["evidence-lies.json", "evidence-sets.json"] {
         let forgeries = json_vector(file);
         let texts = forgeries["lies"]
@@ -178,17 +180,17 @@ fn evidence() -> Vec<Vec<u8>> {
     seeds
 }
 
-fn sealed() -> Vec<Vec<u8>> {
+fn sealed_document_seeds() -> Vec<Vec<u8>> {
     let mut seeds: Vec<Vec<u8>> = FuzzFixture::get()
         .sealed
         .iter()
         .map(|(document, _)| document.clone())
         .collect();
-    seeds.push(vector("sealed.json"));
+    seeds.push(read_vector("sealed.json"));
     seeds
 }
 
-fn frames() -> Vec<Vec<u8>> {
+fn frame_seeds() -> Vec<Vec<u8>> {
     let messages = peer_messages();
     let bodies: Vec<Bytes> = messages.iter().map(|messages| Bytes::from(messages.clone())).collect();
     let whole = |some: &[Bytes]| encode_frames(some.iter()).to_vec();
@@ -222,7 +224,7 @@ fn peer_messages() -> Vec<Vec<u8>> {
 }
 
 /// The consensus messages of the first height, together and individually.
-fn consensus() -> Vec<Vec<u8>> {
+fn consensus_seeds() -> Vec<Vec<u8>> {
     let messages = FuzzFixture::get().messages.iter().filter_map(|said| match said {
         PeerMessage::Engine(message) if message.height() == 1 => Some(serde_json::to_vec(message).unwrap()),
         _ => None,
@@ -237,7 +239,7 @@ fn consensus() -> Vec<Vec<u8>> {
     seeds
 }
 
-fn headers() -> Vec<Vec<u8>> {
+fn header_seeds() -> Vec<Vec<u8>> {
     let fixture = FuzzFixture::get();
     let mut seeds = vec![
         serde_json::to_vec(&fixture.headers_response).unwrap(),
@@ -248,19 +250,19 @@ fn headers() -> Vec<Vec<u8>> {
     seeds
 }
 
-fn pages() -> Vec<Vec<u8>> {
+fn page_seeds() -> Vec<Vec<u8>> {
     let pages = FuzzFixture::get().pages.iter();
     let both = pages.flat_map(|(request, page)| [serde_json::to_vec(request).unwrap(), page.to_bytes().unwrap()]);
     both.filter(|bytes| bytes.len() < 48 << 10).take(40).collect()
 }
 
-fn exchange() -> Vec<Vec<u8>> {
-    let records = records();
+fn exchange_seeds() -> Vec<Vec<u8>> {
+    let records = sample_records();
     let some = ExchangeMessage {
         have: records.iter().take(3).map(Record::id).collect(),
         records: records.into_iter().take(4).collect(),
         wanted: vec![ledger::Subject::validators()],
-        evidence: vec![vector("evidence-absent.json")],
+        evidence: vec![read_vector("evidence-absent.json")],
         ..ExchangeMessage::default()
     };
     let mut whole: Value = serde_json::from_slice(&some.to_bytes().unwrap()).unwrap();
@@ -268,7 +270,7 @@ fn exchange() -> Vec<Vec<u8>> {
     whole["not_kept"] =
         json!([{"against": [id], "field": "turn", "id": id, "rule": "node.turn", "values": {"left": "1"}}]);
     whole["opened"] = json!([{"name": "price", "record": id, "rule": null}]);
-    whole["openings"] = values(&json_vector("evidence-good.json"), "/openings", "")
+    whole["openings"] = member_seeds(&json_vector("evidence-good.json"), "/openings", "")
         .map(|bytes| serde_json::from_slice::<Value>(&bytes).unwrap())
         .collect();
     // A lone over-long string, half of it two-byte characters, so that most mutations hit its truncation.
@@ -283,7 +285,7 @@ fn exchange() -> Vec<Vec<u8>> {
     ]
 }
 
-fn pieces() -> Vec<Vec<u8>> {
+fn chunk_seeds() -> Vec<Vec<u8>> {
     let hash = FuzzFixture::get().header.id();
     let request = [(0, MAX_CHUNK_BYTES), (MAX_CHUNK_BYTES, 1), (u64::MAX, 1)].map(|(offset, length)| ChunkRequest {
         hash,
@@ -293,7 +295,7 @@ fn pieces() -> Vec<Vec<u8>> {
     request.iter().map(|request| request.to_query().into_bytes()).collect()
 }
 
-fn labels() -> Vec<Vec<u8>> {
+fn label_seeds() -> Vec<Vec<u8>> {
     let labels = [
         "(01)09521000000018(10)L7(17)271231",
         "]d2010952100000001821SN5\u{1d}3103001250",
@@ -303,7 +305,7 @@ fn labels() -> Vec<Vec<u8>> {
     labels.map(|label| label.as_bytes().to_vec()).to_vec()
 }
 
-fn invitations() -> Vec<Vec<u8>> {
+fn invitation_seeds() -> Vec<Vec<u8>> {
     let fixture = FuzzFixture::get();
     let validators = fixture.genesis.validators().validators().iter();
     let descriptor = |(at, validator): (usize, &ledger::Validator)| {
@@ -321,7 +323,7 @@ fn invitations() -> Vec<Vec<u8>> {
         validators.enumerate().map(descriptor).collect(),
     );
     let mut seeds = vec![invitation.to_text().into_bytes()];
-    invitation.checkpoint = checkpoint();
+    invitation.checkpoint = sample_checkpoint();
     seeds.push(invitation.to_text().into_bytes());
     let node: PublicKey = fixture.genesis.validators().validators()[0].key;
     let card = json!({"addresses": ["127.0.0.1:7400"], "form": "sealroad-desk.1", "name": {"en": "Jilin Home Textiles"},
@@ -330,13 +332,13 @@ fn invitations() -> Vec<Vec<u8>> {
     seeds
 }
 
-const PRODUCTS: &str =
+const PRODUCTS_CSV: &str =
     "SKU;Name;Unit;HS code;Net weight (g)\nDUVET-220;Bettbezug 220 × 240;H87;630221;1450\n;no number;H87;;\n";
-const SHIPMENTS: &str =
+const SHIPMENTS_CSV: &str =
     "Shipment number,Seller,Buyer,From,To,Mode,SSCC\nSH-1,Maker,Shop,China,Germany,Rail,340123450000000018\n";
-const ROWS: &str = r#"<row r="1"><c r="A1" t="str"><v>SKU</v></c><c r="B1" t="str"><v>Name</v></c><c r="C1" t="str"><v>Unit</v></c></row><row r="2"><c r="A2"><v>0042</v></c><c r="B2" t="inlineStr"><is><t>Cover</t></is></c><c r="C2" t="e"><v>#N/A</v></c></row>"#;
+const SHEET_ROWS_XML: &str = r#"<row r="1"><c r="A1" t="str"><v>SKU</v></c><c r="B1" t="str"><v>Name</v></c><c r="C1" t="str"><v>Unit</v></c></row><row r="2"><c r="A2"><v>0042</v></c><c r="B2" t="inlineStr"><is><t>Cover</t></is></c><c r="C2" t="e"><v>#N/A</v></c></row>"#;
 
-fn sheets() -> Vec<Vec<u8>> {
+fn import_file_seeds() -> Vec<Vec<u8>> {
     let event = |action: &str| {
         json!({"type": "ObjectEvent", "action": action, "eventTime": "2026-01-05T12:00:00+08:00", "eventTimeZoneOffset": "+08:00",
             "epcList": ["https://id.gs1.org/01/04012345111118/21/9"], "bizStep": "shipping", "readPoint": {"id": "urn:epc:id:sgln:4012345.00001.0"}})
@@ -347,20 +349,22 @@ fn sheets() -> Vec<Vec<u8>> {
         .into_iter()
         .chain("SKU\tName\n1\t被套\n".encode_utf16().flat_map(u16::to_le_bytes));
     vec![
-        PRODUCTS.as_bytes().to_vec(),
-        SHIPMENTS.as_bytes().to_vec(),
+        PRODUCTS_CSV.as_bytes().to_vec(),
+        SHIPMENTS_CSV.as_bytes().to_vec(),
         "\u{feff}编号,名称,单位\n007,\"被套;x\",件\n".as_bytes().to_vec(),
         utf16.collect(),
         b"<table><tr><th>SKU<th>Name<th>Unit<tr><td>1<td>Gr\xf6\xdfe<td rowspan=2>pcs<tr><td>2<td>x</table>".to_vec(),
         include_bytes!("../fixtures/import/files/layout.xls").to_vec(),
         include_bytes!("../fixtures/import/files/layout.ods").to_vec(),
         serde_json::to_vec(&document).unwrap(),
-        super::files::build_workbook(ROWS.as_bytes()),
+        super::files::build_workbook(SHEET_ROWS_XML.as_bytes()),
     ]
 }
 
-fn workbooks() -> Vec<Vec<u8>> {
+fn workbook_seeds() -> Vec<Vec<u8>> {
     let far = r#"<row r="1048576"><c r="XFD1048576" t="str"><v>x</v></c></row>"#;
     let many = r#"<row r="1"><c r="A1" t="d"><v>2026-01-01</v></c><c r="B1" t="b"><v>1</v></c><c r="C1"><f>A1*2</f><v>1e308</v></c></row>"#;
-    [ROWS, far, many].map(|rows| rows.as_bytes().to_vec()).to_vec()
+    [SHEET_ROWS_XML, far, many]
+        .map(|rows| rows.as_bytes().to_vec())
+        .to_vec()
 }

@@ -13,7 +13,7 @@ use ledger::{Clock as GenesisClock, Hash};
 use log::ExternalEvent;
 use node::{Clock, DataFolder, LocalStore, Node, Options, Outcome, Receipt, SystemClock};
 use recorder::{Recorder, RecordingLog};
-use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATORS};
+use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT};
 use serde_json::{Value, json};
 use std::cell::Cell;
 use std::path::Path;
@@ -96,7 +96,11 @@ fn run_solo(root: &Path, log: &RecordingLog) {
         log_confirmed(&node, log, &confirmed_ids(&node.submit(batch).unwrap()));
     }
     for number in 0..8 {
-        log_confirmed(&node, log, &confirmed_ids(&node.submit(load.shipments(1)).unwrap()));
+        log_confirmed(
+            &node,
+            log,
+            &confirmed_ids(&node.submit(load.next_shipments(1)).unwrap()),
+        );
         save_draft(&local_store, log, number);
         if number == 3 {
             // The backup also flushes the driver, so it is idle and the WAL can be checkpointed.
@@ -125,10 +129,10 @@ fn run_with_failing_sync(root: &Path, log: &RecordingLog, arm: impl FnOnce()) {
     let node = Node::open_with(&folder, options).unwrap();
     let mut load = LoadGenerator::new(node.network(), SystemClock.now(), 1);
     let mut batches = load.setup_batches().to_vec();
-    batches.extend((0..6).map(|_| load.shipments(1)));
+    batches.extend((0..6).map(|_| load.next_shipments(1)));
     for batch in batches {
         let receipts = node.submit(batch.clone()).or_else(|error| {
-            println!("refused: {error}; halted: {:?}", node.halted());
+            println!("refused: {error}; halted: {:?}", node.halt_reason());
             node.submit(batch)
         });
         // A node that reports damaged storage accepts nothing until it restarts.
@@ -142,9 +146,9 @@ fn run_with_failing_sync(root: &Path, log: &RecordingLog, arm: impl FnOnce()) {
 
 /// Four validators found an alliance and commit some shipments, each submitted to a different one.
 fn run_alliance(root: &Path, log: &RecordingLog) {
-    let genesis = sim_alliance::genesis();
-    for at in 0..VALIDATORS {
-        let folder = DataFolder::open(root.join(sim_alliance::folder(at))).unwrap();
+    let genesis = sim_alliance::alliance_genesis();
+    for at in 0..VALIDATOR_COUNT {
+        let folder = DataFolder::open(root.join(sim_alliance::validator_folder(at))).unwrap();
         Node::prepare(&folder, &genesis).unwrap();
     }
     log.record_event(ExternalEvent::Founded);
@@ -159,17 +163,17 @@ fn run_alliance(root: &Path, log: &RecordingLog) {
             log.record_event(ExternalEvent::Kept { by, height, block });
         }
     });
-    (0..VALIDATORS).for_each(|at| alliance.start(at));
-    let mut traffic = sim_alliance::traffic(genesis.network());
-    let mut batches = traffic.alliance_setup_records(VALIDATORS).unwrap();
-    batches.extend((0..4).map(|number| traffic.shipment(number).unwrap()));
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
+    let mut traffic = sim_alliance::traffic_generator(genesis.network());
+    let mut batches = traffic.alliance_setup_records(VALIDATOR_COUNT).unwrap();
+    batches.extend((0..4).map(|number| traffic.shipment_records(number).unwrap()));
     for (number, batch) in batches.iter().enumerate() {
-        alliance.submit(number % VALIDATORS, batch);
+        alliance.submit(number % VALIDATOR_COUNT, batch);
         let last = batch.last().unwrap();
         alliance.run_until("the batch is committed everywhere", |all| {
-            (0..VALIDATORS).all(|at| all.driver(at).height() == newest.get() && all.has_record(at, last))
+            (0..VALIDATOR_COUNT).all(|at| all.driver(at).height() == newest.get() && all.has_record(at, last))
         });
     }
     println!("{} ms, {} blocks", alliance.millis(), newest.get());
-    alliance.stop();
+    alliance.stop_all();
 }

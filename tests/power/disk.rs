@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// The OS writes files back in pages, the disk in sectors.
-const PAGE: usize = 4096;
-const SECTOR: usize = 512;
+const PAGE_BYTES: usize = 4096;
+const SECTOR_BYTES: usize = 512;
 
 /// A deterministic random number generator.
 pub struct SeededRng {
@@ -80,7 +80,7 @@ impl<'a> PowerCut<'a> {
     /// Returns a folder's files as found after the power loss.
     pub fn after_power_loss(&self, folder: &str, survival: Survival, rng: &mut SeededRng) -> Files {
         let names = self.surviving_names(folder, survival, rng);
-        let file = |(name, file): (&str, usize)| (name.to_owned(), self.content(file, name, survival, rng));
+        let file = |(name, file): (&str, usize)| (name.to_owned(), self.surviving_content(file, name, survival, rng));
         names.into_iter().map(file).collect()
     }
 
@@ -89,7 +89,7 @@ impl<'a> PowerCut<'a> {
         let file = |(name, file): (&str, usize)| {
             let mut bytes = Vec::new();
             self.steps_of_file(file)
-                .for_each(|(_, step)| apply(&mut bytes, step, &mut |_, _| true));
+                .for_each(|(_, step)| apply_step(&mut bytes, step, &mut |_, _| true));
             (name.to_owned(), bytes)
         };
         self.dir_changes(folder).1.into_iter().map(file).collect()
@@ -144,7 +144,7 @@ impl<'a> PowerCut<'a> {
             .is_none_or(|ignored_syncs| at < ignored_syncs.from || !name.contains(ignored_syncs.file))
     }
 
-    fn content(&self, file: usize, name: &str, survival: Survival, rng: &mut SeededRng) -> Vec<u8> {
+    fn surviving_content(&self, file: usize, name: &str, survival: Survival, rng: &mut SeededRng) -> Vec<u8> {
         let syncs = self
             .steps_of_file(file)
             .filter(|(_, step)| matches!(step, Step::Sync { .. }));
@@ -164,16 +164,16 @@ impl<'a> PowerCut<'a> {
                 continue;
             }
             if at < synced {
-                apply(&mut bytes, step, &mut |_, _| true);
+                apply_step(&mut bytes, step, &mut |_, _| true);
                 continue;
             }
             let is_last = at + 1 == self.steps.len();
             match survival {
                 Survival::Nothing => {}
                 Survival::Torn if is_last => apply_torn(&mut bytes, step, rng),
-                Survival::Torn => apply(&mut bytes, step, &mut |_, _| true),
+                Survival::Torn => apply_step(&mut bytes, step, &mut |_, _| true),
                 Survival::Pages(_) if rng.below(16) == 0 => apply_torn(&mut bytes, step, rng),
-                Survival::Pages(part) => apply(&mut bytes, step, &mut |_, _| rng.below(100) < part),
+                Survival::Pages(part) => apply_step(&mut bytes, step, &mut |_, _| rng.below(100) < part),
             }
         }
         bytes
@@ -192,9 +192,9 @@ fn resolve_names<'a>(changes: &[DirChange<'a>]) -> BTreeMap<&'a str, usize> {
 }
 
 /// Applies a step; of a write, only the pages that survive.
-fn apply(bytes: &mut Vec<u8>, step: &Step, survives: &mut dyn FnMut(usize, usize) -> bool) {
+fn apply_step(bytes: &mut Vec<u8>, step: &Step, survives: &mut dyn FnMut(usize, usize) -> bool) {
     match step {
-        Step::Write { at, bytes: written, .. } => write_chunks(bytes, *at, written, PAGE, survives),
+        Step::Write { at, bytes: written, .. } => write_chunks(bytes, *at, written, PAGE_BYTES, survives),
         Step::Length { to, .. } if survives(0, 1) => bytes.resize(usize::try_from(*to).unwrap(), 0),
         _ => {}
     }
@@ -204,8 +204,8 @@ fn apply(bytes: &mut Vec<u8>, step: &Step, survives: &mut dyn FnMut(usize, usize
 fn apply_torn(bytes: &mut Vec<u8>, step: &Step, rng: &mut SeededRng) {
     if let Step::Write { at, bytes: written, .. } = step {
         let in_order = rng.below(2) == 0;
-        let first = rng.below(written.len().div_ceil(SECTOR) + 1);
-        write_chunks(bytes, *at, written, SECTOR, &mut |piece, _| {
+        let first = rng.below(written.len().div_ceil(SECTOR_BYTES) + 1);
+        write_chunks(bytes, *at, written, SECTOR_BYTES, &mut |piece, _| {
             if in_order { piece < first } else { rng.below(2) == 0 }
         });
     }

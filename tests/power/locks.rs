@@ -13,7 +13,7 @@ const REGION_BYTES: usize = 32_768;
 /// Merge granularity: no field that two connections may write concurrently is smaller.
 const MERGE_UNIT_BYTES: usize = 4;
 
-type Region = [u8; REGION_BYTES];
+type WalRegion = [u8; REGION_BYTES];
 
 /// The locks of a file (<https://www.sqlite.org/lockingv3.html>) and of its WAL index
 /// (<https://www.sqlite.org/walformat.html>).
@@ -33,12 +33,12 @@ struct LockHolders {
 
 #[derive(Default)]
 struct SharedWalIndex {
-    regions: BTreeMap<u32, Box<Region>>,
-    slots: BTreeMap<u8, Slot>,
+    regions: BTreeMap<u32, Box<WalRegion>>,
+    slots: BTreeMap<u8, WalLockSlot>,
 }
 
 #[derive(Default)]
-struct Slot {
+struct WalLockSlot {
     shared: BTreeSet<usize>,
     exclusive: Option<usize>,
 }
@@ -112,7 +112,7 @@ pub struct WalView {
     id: usize,
     entry: Arc<SharedFile>,
     /// The copy as of the last synchronisation with the shared index.
-    baseline: Mutex<BTreeMap<u32, Box<Region>>>,
+    baseline: Mutex<BTreeMap<u32, Box<WalRegion>>>,
 }
 
 impl WalView {
@@ -124,7 +124,7 @@ impl WalView {
         }
     }
 
-    fn copy_region(&self, region: u32, into: &mut Region) {
+    fn copy_region(&self, region: u32, into: &mut WalRegion) {
         let mut index = self.entry.locks.index.lock().unwrap();
         let shared = index
             .regions
@@ -136,7 +136,7 @@ impl WalView {
 }
 
 impl WalIndex for WalView {
-    fn map(&mut self, region: u32) -> Result<Region> {
+    fn map(&mut self, region: u32) -> Result<WalRegion> {
         let mut copy = [0; REGION_BYTES];
         self.copy_region(region, &mut copy);
         Ok(copy)
@@ -170,12 +170,12 @@ impl WalIndex for WalView {
         Ok(free)
     }
 
-    fn pull(&mut self, region: u32, copy: &mut Region) -> Result<()> {
+    fn pull(&mut self, region: u32, copy: &mut WalRegion) -> Result<()> {
         self.copy_region(region, copy);
         Ok(())
     }
 
-    fn push(&mut self, region: u32, copy: &Region) -> Result<()> {
+    fn push(&mut self, region: u32, copy: &WalRegion) -> Result<()> {
         let mut index = self.entry.locks.index.lock().unwrap();
         let shared = index
             .regions

@@ -30,7 +30,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 /// Cuts tested in parallel.
 const THREADS: usize = 2;
 /// The survival modes that each cut is tested with.
-const SURVIVALS: [Survival; 4] = [
+const SURVIVAL_MODES: [Survival; 4] = [
     Survival::Nothing,
     Survival::Torn,
     Survival::Pages(50),
@@ -59,10 +59,10 @@ fn record_task(task: &[&str]) -> Vec<Step> {
 }
 
 /// A temporary folder, removed on drop.
-struct Scratch(PathBuf);
+struct ScratchDir(PathBuf);
 
 /// Creates a temporary folder, in memory if possible; it needs no durability.
-fn scratch_dir(name: &str) -> Scratch {
+fn scratch_dir(name: &str) -> ScratchDir {
     let memory = Path::new("/dev/shm");
     let base = if memory.is_dir() {
         memory.to_path_buf()
@@ -71,10 +71,10 @@ fn scratch_dir(name: &str) -> Scratch {
     };
     let path = base.join(format!("sealroad-power-{name}-{}", Hash(node::random().unwrap())));
     std::fs::create_dir_all(&path).unwrap();
-    Scratch(path)
+    ScratchDir(path)
 }
 
-impl Scratch {
+impl ScratchDir {
     fn path(&self) -> &Path {
         &self.0
     }
@@ -84,7 +84,7 @@ impl Scratch {
     }
 }
 
-impl Drop for Scratch {
+impl Drop for ScratchDir {
     fn drop(&mut self) {
         let _removed = std::fs::remove_dir_all(&self.0);
     }
@@ -112,7 +112,7 @@ fn run_parallel<T: Sync>(cases: &[T], work: impl Fn(&T) + Sync) {
 }
 
 /// Returns `SEALROAD_SEED` if set; otherwise a fixed seed, or a random one in the long run.
-fn seed(test: &str) -> u64 {
+fn choose_seed(test: &str) -> u64 {
     let wanted = std::env::var("SEALROAD_SEED").ok().and_then(|text| text.parse().ok());
     let seed = wanted.unwrap_or_else(|| {
         if is_long_run() {

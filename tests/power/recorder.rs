@@ -60,7 +60,7 @@ pub struct SharedFile {
 }
 
 /// An open file.
-pub struct Handle {
+pub struct RecordedFile {
     file: File,
     id: usize,
     entry: Arc<SharedFile>,
@@ -113,7 +113,7 @@ impl Recorder {
     /// Creates a pre-existing file, recorded as written and synced.
     pub fn preload(&self, path: &Path, bytes: &[u8]) -> Result<()> {
         let (file, entry) = self.create(&path.to_string_lossy(), true)?;
-        let mut handle = Handle {
+        let mut handle = RecordedFile {
             file,
             id: self.next_handle.fetch_add(1, Ordering::Relaxed),
             entry,
@@ -126,9 +126,9 @@ impl Recorder {
 }
 
 impl Vfs for Recorder {
-    type Handle = Handle;
+    type Handle = RecordedFile;
 
-    fn open(&self, path: &str, options: OpenOptions) -> Result<Handle> {
+    fn open(&self, path: &str, options: OpenOptions) -> Result<RecordedFile> {
         let journal = matches!(
             options.kind,
             OpenKind::MainJournal | OpenKind::SuperJournal | OpenKind::Wal
@@ -143,7 +143,7 @@ impl Vfs for Recorder {
             (Some(_), OpenAccess::CreateNew) => return Err(ErrorKind::AlreadyExists.into()),
             (None, OpenAccess::Read | OpenAccess::Write) => return Err(ErrorKind::NotFound.into()),
         };
-        Ok(Handle {
+        Ok(RecordedFile {
             until_failure: path.ends_with("ledger.db-wal").then(|| Arc::clone(&self.until_failure)),
             file,
             id: self.next_handle.fetch_add(1, Ordering::Relaxed),
@@ -183,7 +183,7 @@ impl Vfs for Recorder {
     }
 }
 
-impl DatabaseHandle for Handle {
+impl DatabaseHandle for RecordedFile {
     type WalIndex = WalView;
 
     fn size(&self) -> Result<u64> {
@@ -263,7 +263,7 @@ impl DatabaseHandle for Handle {
     }
 }
 
-impl Drop for Handle {
+impl Drop for RecordedFile {
     fn drop(&mut self) {
         self.entry.locks.unlock(self.id, LockKind::None);
     }

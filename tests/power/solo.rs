@@ -3,7 +3,7 @@
 use crate::common::{LoadGenerator, confirmed_ids, genesis, vote_key};
 use crate::disk::{self, Files, IgnoredSyncs, PowerCut, SeededRng, Survival};
 use crate::log::{ExternalEvent, Step};
-use crate::{SURVIVALS, cut_points, record_task, run_parallel, scratch_dir, seed};
+use crate::{SURVIVAL_MODES, choose_seed, cut_points, record_task, run_parallel, scratch_dir};
 use ledger::{Clock as GenesisClock, Hash, Record};
 use node::{Clock, DataFolder, Halt, LocalStore, Node, NodeError, SystemClock};
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The ledger's folder in the recording.
-pub const FOLDER: &str = "ledger";
+pub const LEDGER_FOLDER: &str = "ledger";
 
 fn first_step_after_founding(steps: &[Step]) -> usize {
     let founded = |step: &Step| *step == Step::Told(ExternalEvent::Founded);
@@ -21,12 +21,12 @@ fn first_step_after_founding(steps: &[Step]) -> usize {
 
 /// The writes acknowledged before the power loss.
 #[derive(Default)]
-struct Acknowledged {
+struct AcknowledgedWrites {
     records: Vec<(Hash, u64, Hash)>,
     drafts: BTreeMap<String, u64>,
 }
 
-impl Acknowledged {
+impl AcknowledgedWrites {
     fn from_steps(steps: &[Step]) -> Self {
         let mut acknowledged = Self::default();
         for step in steps {
@@ -67,7 +67,7 @@ fn files_after_loss(
     ignored_syncs: Option<IgnoredSyncs>,
 ) -> Files {
     PowerCut::new(steps, end, ignored_syncs).after_power_loss(
-        FOLDER,
+        LEDGER_FOLDER,
         survival,
         &mut SeededRng::new(seed, end, survival),
     )
@@ -83,7 +83,7 @@ pub fn extra_records(genesis: &ledger::Genesis) -> Vec<Record> {
 fn genesis_of(steps: &[Step]) -> ledger::Genesis {
     let scratch = scratch_dir("genesis");
     disk::write_files(
-        &PowerCut::new(steps, steps.len(), None).after_process_exit(FOLDER),
+        &PowerCut::new(steps, steps.len(), None).after_process_exit(LEDGER_FOLDER),
         scratch.path(),
     );
     let folder = DataFolder::open(scratch.path()).unwrap();
@@ -92,7 +92,7 @@ fn genesis_of(steps: &[Step]) -> ledger::Genesis {
 }
 
 /// Reads the voted block of each height.
-fn votes(folder: &Path) -> BTreeMap<i64, Hash> {
+fn read_voted_blocks(folder: &Path) -> BTreeMap<i64, Hash> {
     let connection = rusqlite::Connection::open(folder.join("votes.db")).unwrap();
     let mut statement = connection.prepare("SELECT height, block FROM votes").unwrap();
     let rows = statement
@@ -102,15 +102,15 @@ fn votes(folder: &Path) -> BTreeMap<i64, Hash> {
 }
 
 /// Asserts that the node opens, has every acknowledged write, votes for no other block and keeps working.
-fn assert_recovers(folder: &Path, acknowledged: &Acknowledged, extra: &[Record], context: &str) {
+fn assert_recovers(folder: &Path, acknowledged: &AcknowledgedWrites, extra: &[Record], context: &str) {
     let report = node::fsck(folder).unwrap();
     // `fsck` reports unfinished views, which the next start rebuilds; nothing else may be wrong.
     let wrong = report.faults.iter().find(|fault| fault.file != "views.db");
     assert!(wrong.is_none(), "{context}: as found, fsck reports {wrong:?}");
-    let before = votes(folder);
+    let before = read_voted_blocks(folder);
     let data_folder = DataFolder::open(folder).unwrap();
     let node = Node::open(&data_folder, Some(vote_key()), Arc::new(SystemClock)).unwrap();
-    assert_eq!(node.halted(), None, "{context}");
+    assert_eq!(node.halt_reason(), None, "{context}");
     assert_eq!(
         acknowledged.missing_count(&node),
         0,
@@ -137,7 +137,7 @@ fn assert_recovers(folder: &Path, acknowledged: &Acknowledged, extra: &[Record],
         report.faults
     );
     assert_eq!(report.height, height, "{context}");
-    let after = votes(folder);
+    let after = read_voted_blocks(folder);
     for (height, block) in &before {
         assert_eq!(
             after.get(height),
@@ -157,12 +157,12 @@ fn assert_recovers(folder: &Path, acknowledged: &Acknowledged, extra: &[Record],
 
 #[test]
 fn power_loss_loses_no_confirmed_record() {
-    let seed = seed("power");
+    let seed = choose_seed("power");
     let steps = record_task(&["solo"]);
     let extra = extra_records(&genesis_of(&steps));
     let first = first_step_after_founding(&steps);
-    let ends = cut_points(&steps, FOLDER, first, 20, seed);
-    let cases = disk::distinct_cases(&ends, &SURVIVALS, |end, survival| {
+    let ends = cut_points(&steps, LEDGER_FOLDER, first, 20, seed);
+    let cases = disk::distinct_cases(&ends, &SURVIVAL_MODES, |end, survival| {
         files_after_loss(&steps, end, survival, seed, None)
     });
     run_parallel(&cases, |(end, survival)| {
@@ -171,7 +171,7 @@ fn power_loss_loses_no_confirmed_record() {
         let context = format!("power lost before step {end} ({survival:?})");
         assert_recovers(
             scratch.path(),
-            &Acknowledged::from_steps(&steps[..*end]),
+            &AcknowledgedWrites::from_steps(&steps[..*end]),
             &extra,
             &context,
         );
@@ -187,11 +187,11 @@ fn power_loss_loses_no_confirmed_record() {
 /// Ledger creation is atomic: an interrupted one can be redone.
 #[test]
 fn interrupted_ledger_creation_can_be_redone() {
-    let seed = seed("founding");
+    let seed = choose_seed("founding");
     let steps = record_task(&["solo"]);
     let first = first_step_after_founding(&steps);
     let ends: Vec<usize> = (0..first).collect();
-    let cases = disk::distinct_cases(&ends, &SURVIVALS, |end, survival| {
+    let cases = disk::distinct_cases(&ends, &SURVIVAL_MODES, |end, survival| {
         files_after_loss(&steps, end, survival, seed, None)
     });
     let (again, leftover_votes) = (AtomicUsize::new(0), AtomicUsize::new(0));
@@ -211,7 +211,7 @@ fn interrupted_ledger_creation_can_be_redone() {
             recreate_ledger(&data_folder, &leftover_votes)
         });
         let node = node.unwrap_or_else(|error| panic!("{context}: {error:?}"));
-        assert_eq!(node.halted(), None, "{context}");
+        assert_eq!(node.halt_reason(), None, "{context}");
         confirmed_ids(&node.submit(extra_records(node.genesis())).unwrap());
         LocalStore::open(&data_folder).unwrap();
         let report = node.fsck().unwrap();
@@ -247,10 +247,10 @@ fn recreate_ledger(data_folder: &DataFolder, leftover_votes: &AtomicUsize) -> Re
 /// Control: if the disk ignores syncs, confirmed records must be missing, or these tests prove nothing.
 #[test]
 fn disk_ignoring_syncs_loses_confirmed_records() {
-    let seed = seed("lies");
+    let seed = choose_seed("lies");
     let steps = record_task(&["solo"]);
     let from = first_step_after_founding(&steps);
-    let ends: Vec<usize> = cut_points(&steps, FOLDER, from, 0, seed)
+    let ends: Vec<usize> = cut_points(&steps, LEDGER_FOLDER, from, 0, seed)
         .into_iter()
         .step_by(8)
         .collect();
@@ -260,7 +260,7 @@ fn disk_ignoring_syncs_loses_confirmed_records() {
         file: "ledger.db",
     };
     run_parallel(&ends, |end| {
-        let acknowledged = Acknowledged::from_steps(&steps[..*end]);
+        let acknowledged = AcknowledgedWrites::from_steps(&steps[..*end]);
         if acknowledged.records.is_empty() {
             return;
         }
@@ -278,7 +278,7 @@ fn disk_ignoring_syncs_loses_confirmed_records() {
             "before step {end}: not a single sync was done"
         );
         // The node notices that blocks it voted for are gone and signs nothing in their place.
-        assert_eq!(node.halted(), Some(Halt::RestoredBackup), "before step {end}");
+        assert_eq!(node.halt_reason(), Some(Halt::RestoredBackup), "before step {end}");
         lost.fetch_add(missing, Ordering::Relaxed);
     });
     let lost = lost.into_inner();
@@ -289,7 +289,7 @@ fn disk_ignoring_syncs_loses_confirmed_records() {
 /// A sync fails, the OS drops its writes, and the next sync succeeds: records confirmed afterwards must be on disk.
 #[test]
 fn records_confirmed_after_failed_sync_are_durable() {
-    let seed = seed("failed syncs");
+    let seed = choose_seed("failed syncs");
     let numbers: Vec<usize> = (1..if crate::is_long_run() { 9 } else { 7 }).collect();
     run_parallel(&numbers, |number| {
         let steps = record_task(&["failing", &number.to_string()]);
@@ -297,8 +297,8 @@ fn records_confirmed_after_failed_sync_are_durable() {
             .iter()
             .position(|step| matches!(step, Step::Failed { .. }))
             .unwrap();
-        for end in cut_points(&steps, FOLDER, failed, 4, seed) {
-            let acknowledged = Acknowledged::from_steps(&steps[..end]);
+        for end in cut_points(&steps, LEDGER_FOLDER, failed, 4, seed) {
+            let acknowledged = AcknowledgedWrites::from_steps(&steps[..end]);
             let scratch = scratch_dir("failed");
             disk::write_files(
                 &files_after_loss(&steps, end, Survival::Nothing, seed, None),
@@ -311,7 +311,7 @@ fn records_confirmed_after_failed_sync_are_durable() {
                 acknowledged.missing_count(&node),
                 0,
                 "{context}: confirmed records are missing, {:?}",
-                node.halted()
+                node.halt_reason()
             );
         }
     });

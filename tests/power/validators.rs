@@ -2,10 +2,10 @@
 
 use crate::disk::{self, Files, IgnoredSyncs, PowerCut, SeededRng, Survival};
 use crate::log::{ExternalEvent, Step};
-use crate::{SURVIVALS, Scratch, is_long_run, record_task, run_parallel, scratch_dir, seed};
+use crate::{SURVIVAL_MODES, ScratchDir, choose_seed, is_long_run, record_task, run_parallel, scratch_dir};
 use ledger::{Hash, PublicKey, Record, VoteKind};
 use node::sans_io::{Message, PeerMessage};
-use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATORS, vote_key};
+use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT, vote_key};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -18,14 +18,14 @@ const RESTART_MILLIS: u64 = 60_000;
 const ISOLATED_RUN_MILLIS: u64 = 20_000;
 
 /// A key may sign one message per slot: key, height, round and vote kind, or `None` for the proposal.
-type Slot = (PublicKey, u64, u32, Option<VoteKind>);
+type SigningSlot = (PublicKey, u64, u32, Option<VoteKind>);
 
 /// Tracks all signed messages to detect equivocation.
 struct SignedMessages {
     network: Hash,
-    known: BTreeMap<Slot, Vec<u8>>,
+    known: BTreeMap<SigningSlot, Vec<u8>>,
     /// Slots with two different signed messages.
-    equivocations: Vec<Slot>,
+    equivocations: Vec<SigningSlot>,
 }
 
 impl SignedMessages {
@@ -62,15 +62,15 @@ struct Recording {
 
 impl Recording {
     fn new() -> Self {
-        let network = sim_alliance::genesis().network();
-        let mut traffic = sim_alliance::traffic(network);
-        let mut batches = traffic.alliance_setup_records(VALIDATORS).unwrap();
-        batches.extend((0..4).map(|number| traffic.shipment(number).unwrap()));
+        let network = sim_alliance::alliance_genesis().network();
+        let mut traffic = sim_alliance::traffic_generator(network);
+        let mut batches = traffic.alliance_setup_records(VALIDATOR_COUNT).unwrap();
+        batches.extend((0..4).map(|number| traffic.shipment_records(number).unwrap()));
         Self {
             steps: record_task(&["alliance"]),
             network,
             batches,
-            extra_batch: traffic.shipment(4).unwrap(),
+            extra_batch: traffic.shipment_records(4).unwrap(),
         }
     }
 
@@ -104,13 +104,13 @@ impl Recording {
 
     /// Returns each validator's files: after a power loss for the victim, or for all, and after a process exit for the
     /// others.
-    fn files_after(&self, loss: &PowerLoss) -> [Files; VALIDATORS] {
+    fn files_after(&self, loss: &PowerLoss) -> [Files; VALIDATOR_COUNT] {
         std::array::from_fn(|at| {
             let cut = PowerCut::new(&self.steps, loss.end, loss.ignored_syncs);
             let rng = &mut SeededRng::new(loss.seed + at as u64, loss.end, loss.survival);
             match loss.victim.is_none_or(|victim| victim == at) {
-                true => cut.after_power_loss(&sim_alliance::folder(at), loss.survival, rng),
-                false => cut.after_process_exit(&sim_alliance::folder(at)),
+                true => cut.after_power_loss(&sim_alliance::validator_folder(at), loss.survival, rng),
+                false => cut.after_process_exit(&sim_alliance::validator_folder(at)),
             }
         })
     }
@@ -127,17 +127,17 @@ struct PowerLoss {
     seed: u64,
 }
 
-fn restore(recording: &Recording, loss: &PowerLoss) -> Scratch {
+fn restore_folders(recording: &Recording, loss: &PowerLoss) -> ScratchDir {
     let scratch = scratch_dir("validators");
     for (at, files) in recording.files_after(loss).iter().enumerate() {
-        disk::write_files(files, &scratch.join(&sim_alliance::folder(at)));
+        disk::write_files(files, &scratch.join(&sim_alliance::validator_folder(at)));
     }
     scratch
 }
 
 /// Starts the victim alone, then all validators, and returns the slots that were signed twice.
-fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> Vec<Slot> {
-    let scratch = restore(recording, loss);
+fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> Vec<SigningSlot> {
+    let scratch = restore_folders(recording, loss);
     let (signed, newest_blocks) = recording.state_before(loss.end);
     let chain: BTreeMap<u64, Hash> = newest_blocks.values().copied().collect();
     let (signed, newest, chain) = (RefCell::new(signed), Cell::new(0), RefCell::new(chain));
@@ -150,7 +150,7 @@ fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> 
         }
     });
     // Provoke equivocation: no peer repeats its old votes, time has passed, and there are records to propose.
-    let first = loss.victim.unwrap_or(loss.end % VALIDATORS);
+    let first = loss.victim.unwrap_or(loss.end % VALIDATOR_COUNT);
     alliance.start(first);
     alliance.submit(first, &recording.batches.concat());
     while alliance.millis() < RESTART_MILLIS + ISOLATED_RUN_MILLIS {
@@ -159,10 +159,10 @@ fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> 
     if !is_honest {
         return std::mem::take(&mut signed.borrow_mut().equivocations);
     }
-    (0..VALIDATORS)
+    (0..VALIDATOR_COUNT)
         .filter(|at| *at != first)
         .for_each(|at| alliance.start(at));
-    for at in 0..VALIDATORS {
+    for at in 0..VALIDATOR_COUNT {
         let driver = alliance.driver(at);
         newest.set(newest.get().max(driver.height()));
         if let Some((height, block)) = newest_blocks.get(&at) {
@@ -177,17 +177,18 @@ fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> 
     // All earlier batches and a new one are confirmed by every validator.
     for (number, batch) in recording.batches.iter().chain([&recording.extra_batch]).enumerate() {
         let last = batch.last().unwrap();
-        if !(0..VALIDATORS).any(|at| alliance.has_record(at, last)) {
-            alliance.submit(number % VALIDATORS, batch);
+        if !(0..VALIDATOR_COUNT).any(|at| alliance.has_record(at, last)) {
+            alliance.submit(number % VALIDATOR_COUNT, batch);
         }
         alliance.run_until("the batch is committed everywhere", |all| {
-            (0..VALIDATORS).all(|at| all.driver(at).height() >= newest.get())
-                && (0..VALIDATORS).all(|at| all.has_record(at, last))
+            (0..VALIDATOR_COUNT).all(|at| all.driver(at).height() >= newest.get())
+                && (0..VALIDATOR_COUNT).all(|at| all.has_record(at, last))
         });
     }
-    alliance.stop();
+    alliance.stop_all();
     drop(alliance);
-    let reports = (0..VALIDATORS).map(|at| node::fsck(&scratch.join(&sim_alliance::folder(at))).unwrap());
+    let reports =
+        (0..VALIDATOR_COUNT).map(|at| node::fsck(&scratch.join(&sim_alliance::validator_folder(at))).unwrap());
     for (at, report) in reports.enumerate() {
         assert!(report.clean, "{loss:?}: validator {at}: {:?}", report.faults);
     }
@@ -210,9 +211,9 @@ fn power_losses(recording: &Recording, seed: u64, ignored_syncs: Option<IgnoredS
     };
     let loss = |end: usize| PowerLoss {
         end,
-        survival: SURVIVALS[rng.below(SURVIVALS.len())],
-        victim: match rng.below(VALIDATORS + 1) {
-            VALIDATORS => None,
+        survival: SURVIVAL_MODES[rng.below(SURVIVAL_MODES.len())],
+        victim: match rng.below(VALIDATOR_COUNT + 1) {
+            VALIDATOR_COUNT => None,
             one => Some(one),
         },
         ignored_syncs,
@@ -223,7 +224,7 @@ fn power_losses(recording: &Recording, seed: u64, ignored_syncs: Option<IgnoredS
 
 #[test]
 fn validator_never_equivocates_after_power_loss() {
-    let seed = seed("validators");
+    let seed = choose_seed("validators");
     let recording = Recording::new();
     let losses = power_losses(&recording, seed, None);
     run_parallel(&losses, |loss| {
@@ -240,7 +241,7 @@ fn validator_never_equivocates_after_power_loss() {
 /// Control: if the disk ignores syncs, validators must equivocate, or this test proves nothing.
 #[test]
 fn disk_ignoring_syncs_causes_equivocation() {
-    let seed = seed("lying votes");
+    let seed = choose_seed("lying votes");
     let recording = Recording::new();
     let from = recording.first_step_after_founding();
     let ignored_syncs = IgnoredSyncs { from, file: ".db" };

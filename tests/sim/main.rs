@@ -25,7 +25,7 @@ fn is_long_run() -> bool {
 }
 
 fn simulate(plan: &Plan) -> SimReport {
-    run(plan).unwrap_or_else(|error| panic!("{}: {error:?}", plan.command()))
+    run(plan).unwrap_or_else(|error| panic!("{}: {error:?}", plan.replay_command()))
 }
 
 /// Formats a report's violation with the command that reproduces it.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Number of seeds in the normal and in the long run. 36 seeds run every scenario with four and with seven validators.
-const SEEDS: [u64; 2] = [36, 4_000];
+const SEED_COUNTS: [u64; 2] = [36, 4_000];
 /// Seeds added to the normal run for faults that its range does not inject: 62 has `light.not-in-history`.
 const RARE_FAULT_SEEDS: [u64; 1] = [62];
 /// Seeds simulated in parallel.
@@ -33,9 +33,9 @@ fn simulate_seeds(first: u64, count: u64) -> Vec<SimReport> {
 #[test]
 fn no_seed_violates_an_invariant() {
     let first = env_number("SEALROAD_SEED").unwrap_or(0);
-    let count = env_number("SEALROAD_SEEDS").unwrap_or(SEEDS[usize::from(is_long_run())]);
+    let count = env_number("SEALROAD_SEEDS").unwrap_or(SEED_COUNTS[usize::from(is_long_run())]);
     let mut reports = simulate_seeds(first, count);
-    if (first, count) == (0, SEEDS[0]) {
+    if (first, count) == (0, SEED_COUNTS[0]) {
         reports.extend(RARE_FAULT_SEEDS.map(|seed| simulate(&Plan::from_seed(seed))));
     }
     let mut sums: BTreeMap<Scenario, BTreeMap<&str, u64>> = BTreeMap::new();

@@ -7,7 +7,7 @@ use curve25519_dalek::EdwardsPoint;
 use curve25519_dalek::Scalar;
 use ledger::{Hash, Record};
 use sha2::{Digest, Sha512};
-use sim::{Plan, Scenario, genesis, run_with};
+use sim::{Plan, Scenario, build_genesis, run_with};
 
 /// Signs as in RFC 8032, but with a fixed nonce instead of the one derived from key and message.
 fn sign_with_other_nonce(seed: &[u8; 32], public: &[u8; 32], message: &[u8]) -> [u8; 64] {
@@ -52,7 +52,7 @@ fn record_with_two_signatures_does_not_stall_consensus() {
             ..Plan::from_seed(seed).with_scenario(Scenario::Lossy)
         };
         // Use the first company's founding record, which has no dependencies.
-        let genesis = genesis(validators).unwrap();
+        let genesis = build_genesis(validators).unwrap();
         let mut traffic = Traffic::new(genesis.network(), genesis.created(), 1).unwrap();
         let record = traffic.alliance_setup_records(validators).unwrap()[0][0].clone();
         let key = *Hash::of(b"sealroad-bench 1 0").as_bytes();

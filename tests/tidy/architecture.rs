@@ -103,7 +103,7 @@ pub mod no_cycle_crosses_a_folder {
     };
     use std::collections::{BTreeMap, BTreeSet};
 
-    const CRATES: &[&str] = &["src-tauri/app/src/", "src-tauri/node/src/"];
+    const LAYERED_CRATES: &[&str] = &["src-tauri/app/src/", "src-tauri/node/src/"];
     /// One direction hides behind a re-export, the other behind `super`.
     pub const BAD: Example = &[
         ("src-tauri/node/src/lib.rs", "pub use runtime::node::Node as Handle;\n"),
@@ -135,7 +135,7 @@ pub mod no_cycle_crosses_a_folder {
     ];
 
     /// The two children of their closest common folder that an import connects. A folder's own file has its path.
-    fn edge<'a>(import: &'a Import<'_>) -> (&'a [String], &'a [String]) {
+    fn import_edge<'a>(import: &'a Import<'_>) -> (&'a [String], &'a [String]) {
         let common = import
             .from
             .iter()
@@ -146,7 +146,7 @@ pub mod no_cycle_crosses_a_folder {
         (child(&import.from), child(&import.to))
     }
 
-    fn reachable<T: Ord + Copy>(edges: &BTreeSet<(T, T)>, start: T) -> BTreeSet<T> {
+    fn reachable_from<T: Ord + Copy>(edges: &BTreeSet<(T, T)>, start: T) -> BTreeSet<T> {
         let (mut reached, mut queue) = (BTreeSet::new(), vec![start]);
         while let Some(next) = queue.pop() {
             let targets = edges.iter().filter(|(from, _)| *from == next).map(|(_, to)| *to);
@@ -157,27 +157,27 @@ pub mod no_cycle_crosses_a_folder {
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
-        for modules in CRATES.iter().map(|folder| Crate::read(tree, folder)) {
+        for modules in LAYERED_CRATES.iter().map(|folder| Crate::read(tree, folder)) {
             let imports = modules.imports();
             let mut folders: BTreeMap<&[String], Vec<&Import<'_>>> = BTreeMap::new();
             for import in &imports {
-                let (from, to) = edge(import);
+                let (from, to) = import_edge(import);
                 let folder = &from[..from.len().max(to.len()) - 1];
                 folders.entry(folder).or_default().push(import);
             }
             for (folder, imports) in folders {
-                let edges: BTreeSet<_> = imports.iter().map(|import| edge(import)).collect();
+                let edges: BTreeSet<_> = imports.iter().map(|import| import_edge(import)).collect();
                 let children: BTreeSet<_> = edges.iter().flat_map(|(from, to)| [*from, *to]).collect();
                 let reach: BTreeMap<_, _> = children
                     .iter()
-                    .map(|child| (*child, reachable(&edges, *child)))
+                    .map(|child| (*child, reachable_from(&edges, *child)))
                     .collect();
                 let subfolders = children
                     .iter()
                     .filter(|child| **child != folder && modules.is_folder(child));
                 let subfolders: Vec<_> = subfolders.collect();
                 for import in imports {
-                    let (from, to) = edge(import);
+                    let (from, to) = import_edge(import);
                     let on_cycle =
                         |subfolder: &&&&[String]| reach[**subfolder].contains(from) && reach[to].contains(**subfolder);
                     if let Some(subfolder) = subfolders.iter().find(on_cycle) {
@@ -260,13 +260,16 @@ pub mod app_layers {
 pub mod tauri_stays_in_the_shell {
     use super::super::tree::{Example, Offence, Tree};
 
-    const SHELL: &[&str] = &["src-tauri/main.rs", "src-tauri/build.rs", "src-tauri/e2e/empty/main.rs"];
+    const SHELL_FILES: &[&str] = &["src-tauri/main.rs", "src-tauri/build.rs", "src-tauri/e2e/empty/main.rs"];
     pub const BAD: Example = &[("src-tauri/app/src/a.rs", "use tauri::State;\n")];
     pub const GOOD: Example = &[("src-tauri/main.rs", "use tauri::State;\n")];
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
-        for source in tree.rust().filter(|source| !SHELL.contains(&source.path.as_str())) {
+        for source in tree
+            .rust_sources()
+            .filter(|source| !SHELL_FILES.contains(&source.path.as_str()))
+        {
             for (number, line) in source.code.lines().enumerate() {
                 if line
                     .split(|c: char| !(c.is_alphanumeric() || c == '_'))
@@ -290,7 +293,7 @@ pub mod database_stays_in_node {
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
         let outside = |path: &str| !path.starts_with("src-tauri/node/") && path != "tests/tidy/purity.rs";
-        for source in tree.rust().filter(|source| outside(&source.path)) {
+        for source in tree.rust_sources().filter(|source| outside(&source.path)) {
             let lines = source
                 .product
                 .lines()
@@ -330,19 +333,24 @@ pub mod system_layers {
     }
 }
 
-const SYSTEMS: &str = "src-tauri/systems/src/";
+const SYSTEMS_DIR: &str = "src-tauri/systems/src/";
 
 fn check_system_layers(tree: &Tree) -> Vec<Offence> {
-    let in_systems = |source: &&Source| source.path.starts_with(SYSTEMS) && !super::rust::is_test_file(&source.path);
+    let in_systems =
+        |source: &&Source| source.path.starts_with(SYSTEMS_DIR) && !super::rust::is_test_file(&source.path);
     let systems: Vec<&str> = tree
-        .rust()
+        .rust_sources()
         .filter(in_systems)
-        .filter_map(|source| source.path[SYSTEMS.len()..].split_once('/').map(|(system, _)| system))
+        .filter_map(|source| {
+            source.path[SYSTEMS_DIR.len()..]
+                .split_once('/')
+                .map(|(system, _)| system)
+        })
         .filter(|system| *system != "shared")
         .collect();
     let mut found = Vec::new();
-    for source in tree.rust().filter(in_systems) {
-        let inside = &source.path[SYSTEMS.len()..].trim_end_matches(".rs");
+    for source in tree.rust_sources().filter(in_systems) {
+        let inside = &source.path[SYSTEMS_DIR.len()..].trim_end_matches(".rs");
         let here: Vec<&str> = inside
             .split('/')
             .filter(|part| *part != "mod" && *part != "lib")
@@ -439,7 +447,7 @@ pub mod state_variants_stay_private {
     ];
 
     /// Maps each variant of the combined state to its system.
-    fn owners(tree: &Tree) -> BTreeMap<&str, String> {
+    fn state_owners(tree: &Tree) -> BTreeMap<&str, String> {
         let Some(states) = tree.sources.iter().find(|source| source.path == STATES_FILE) else {
             return BTreeMap::new();
         };
@@ -457,10 +465,10 @@ pub mod state_variants_stay_private {
     }
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
-        let owners = owners(tree);
+        let owners = state_owners(tree);
         let mut found = Vec::new();
-        for source in tree.rust() {
-            let inside = source.path.strip_prefix(super::SYSTEMS);
+        for source in tree.rust_sources() {
+            let inside = source.path.strip_prefix(super::SYSTEMS_DIR);
             let system = inside.and_then(|inside| Some(inside.split_once('/')?.0));
             if system.is_none() && source.path != EFFECTS_FILE {
                 continue;

@@ -43,7 +43,7 @@ impl<'a> Crate<'a> {
         let module = |source: &'a Source| {
             let parts = source.path.strip_prefix(folder)?.trim_end_matches(".rs").split('/');
             let path = parts.filter(|part| !matches!(*part, "mod" | "lib")).map(str::to_owned);
-            let uses = rust::uses(&source.product).into_iter();
+            let uses = rust::use_declarations(&source.product).into_iter();
             let bindings = uses.map(|(_, path, name)| (name, path)).collect();
             let items = defined_names(&source.product);
             Some((
@@ -55,7 +55,7 @@ impl<'a> Crate<'a> {
                 },
             ))
         };
-        let product = tree.rust().filter(|source| !rust::is_test_file(&source.path));
+        let product = tree.rust_sources().filter(|source| !rust::is_test_file(&source.path));
         Self(product.filter_map(module).collect())
     }
 

@@ -26,11 +26,11 @@ pub mod named_paths_exist {
         {
             let folder = source.path.rsplit_once('/').map_or("", |(folder, _)| folder);
             for (number, line) in source.text.lines().enumerate() {
-                let links = super::links(line).filter_map(|link| super::resolve(folder, link));
+                let links = super::local_link_targets(line).filter_map(|link| super::resolve_link(folder, link));
                 let named = super::inline_code(line)
                     .filter(|word| super::is_path(tree, word))
                     .map(str::to_owned);
-                let missing = links.chain(named).filter(|path| !super::exists(tree, path));
+                let missing = links.chain(named).filter(|path| !super::path_exists(tree, path));
                 found.extend(missing.map(|path| source.offence(number, format!("{path} does not exist"))));
             }
         }
@@ -43,7 +43,7 @@ use super::tree::Tree;
 /// Build outputs, which exist only after a run.
 const BUILD_OUTPUTS: &[&str] = &["target", "ui/dist", "ui/node_modules", "gen", "permissions"];
 
-fn exists(tree: &Tree, path: &str) -> bool {
+fn path_exists(tree: &Tree, path: &str) -> bool {
     let path = path.trim_end_matches('/');
     let built = BUILD_OUTPUTS.iter().any(|built| {
         path.strip_prefix(built)
@@ -53,14 +53,14 @@ fn exists(tree: &Tree, path: &str) -> bool {
 }
 
 /// The targets of Markdown links that stay inside the checkout.
-fn links(line: &str) -> impl Iterator<Item = &str> {
+fn local_link_targets(line: &str) -> impl Iterator<Item = &str> {
     line.split("](")
         .skip(1)
         .filter_map(|rest| rest.split(')').next())
         .filter(|link| !link.contains(':') && !link.starts_with('#'))
 }
 
-fn resolve(folder: &str, link: &str) -> Option<String> {
+fn resolve_link(folder: &str, link: &str) -> Option<String> {
     let mut parts: Vec<&str> = folder.split('/').filter(|part| !part.is_empty()).collect();
     for part in link.split('#').next()?.split('/') {
         match part {

@@ -13,7 +13,7 @@ pub mod no_panics {
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
-        for source in tree.rust() {
+        for source in tree.rust_sources() {
             let mut exempt_until = 0;
             for (number, line) in source.product.lines().enumerate() {
                 // A reviewed assumption carries its reason in an `#[expect]` attribute.
@@ -59,7 +59,7 @@ pub mod pure_crates {
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
         for source in tree
-            .rust()
+            .rust_sources()
             .filter(|source| PURE_CRATES.iter().any(|pure| source.path.starts_with(pure)))
         {
             for (number, line) in source.product.lines().enumerate() {
@@ -80,7 +80,7 @@ pub mod test_code_apart {
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
-        for source in tree.rust() {
+        for source in tree.rust_sources() {
             let lines: Vec<&str> = source.code.lines().map(str::trim).collect();
             for (number, _) in lines
                 .iter()

@@ -1,7 +1,7 @@
 //! A minimal Rust lexer that separates code from comments, strings and tests.
 
 /// Blanks comments, strings and character literals, keeping every line break.
-pub fn blank(text: &str) -> String {
+pub fn blank_non_code(text: &str) -> String {
     let bytes: Vec<char> = text.chars().collect();
     let mut out = String::with_capacity(text.len());
     let mut at = 0;
@@ -158,12 +158,12 @@ pub fn named_paths(code: &str) -> Vec<(usize, String)> {
             }
         }
     }
-    found.extend(uses(code).into_iter().map(|(line, path, _)| (line, path)));
+    found.extend(use_declarations(code).into_iter().map(|(line, path, _)| (line, path)));
     found
 }
 
 /// Returns the paths of the flattened `use` declarations, each with its line and the name that it binds.
-pub fn uses(code: &str) -> Vec<(usize, String, String)> {
+pub fn use_declarations(code: &str) -> Vec<(usize, String, String)> {
     let mut found = Vec::new();
     for (start, _) in code.match_indices("use ") {
         if code[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_') {
@@ -171,7 +171,7 @@ pub fn uses(code: &str) -> Vec<(usize, String, String)> {
         }
         let tree = code[start + 4..].split(';').next().unwrap_or_default();
         let line = code[..start].matches('\n').count();
-        flatten("", tree.trim(), &mut |leaf| {
+        flatten_use_tree("", tree.trim(), &mut |leaf| {
             let (path, alias) = leaf
                 .split_once(" as ")
                 .map_or((&*leaf, None), |(path, alias)| (path, Some(alias)));
@@ -182,7 +182,7 @@ pub fn uses(code: &str) -> Vec<(usize, String, String)> {
     found
 }
 
-fn flatten(prefix: &str, tree: &str, emit: &mut dyn FnMut(String)) {
+fn flatten_use_tree(prefix: &str, tree: &str, emit: &mut dyn FnMut(String)) {
     let Some(open) = tree.find('{') else {
         emit(format!("{prefix}{tree}"));
         return;
@@ -198,13 +198,13 @@ fn flatten(prefix: &str, tree: &str, emit: &mut dyn FnMut(String)) {
             '{' => depth += 1,
             '}' => depth = depth.saturating_sub(1),
             ',' if depth == 0 => {
-                flatten(&head, inside[start..at].trim(), emit);
+                flatten_use_tree(&head, inside[start..at].trim(), emit);
                 start = at + 1;
             }
             _ => {}
         }
     }
     if !inside[start..].trim().is_empty() {
-        flatten(&head, inside[start..].trim(), emit);
+        flatten_use_tree(&head, inside[start..].trim(), emit);
     }
 }

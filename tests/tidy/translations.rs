@@ -32,13 +32,13 @@ pub mod same_keys {
                 found.push(english.offence(0, format!("{translated_path} is missing")));
                 continue;
             };
-            let (english_texts, translated_texts) = (super::texts(english), super::texts(other));
+            let (english_texts, translated_texts) = (super::texts_by_key(english), super::texts_by_key(other));
             if english_texts.is_empty() {
                 found.push(english.offence(0, "no messages, or not a flat JSON object of texts"));
             }
-            for (key, _) in super::messages(english)
+            for (key, _) in super::parse_messages(english)
                 .iter()
-                .chain(&super::messages(other))
+                .chain(&super::parse_messages(other))
                 .filter(|(_, text)| text.trim().is_empty())
             {
                 found.push(english.offence(0, format!("{key} is empty in some language")));
@@ -49,7 +49,7 @@ pub mod same_keys {
             for (key, texts) in &translated_texts {
                 match english_texts.get(key) {
                     None => found.push(other.offence(0, format!("{key} is not in English"))),
-                    Some(english) if super::placeholders(english) != super::placeholders(texts) => {
+                    Some(english) if super::placeholder_names(english) != super::placeholder_names(texts) => {
                         found.push(other.offence(0, format!("{key} has other placeholders")));
                     }
                     Some(_) => {}
@@ -66,7 +66,7 @@ pub mod unique_keys {
     use std::collections::BTreeSet;
 
     /// Files that are read alone.
-    const SEPARATE: [&str; 2] = ["locales/en/customs-checks.json", "locales/en/verifier.json"];
+    const STANDALONE_FILES: [&str; 2] = ["locales/en/customs-checks.json", "locales/en/verifier.json"];
 
     pub const BAD: Example = &[
         ("locales/en/common.json", r#"{"a":"Sign"}"#),
@@ -79,8 +79,8 @@ pub mod unique_keys {
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
-        for source in super::english_files(tree).filter(|source| !SEPARATE.contains(&source.path.as_str())) {
-            for key in super::texts(source).into_keys() {
+        for source in super::english_files(tree).filter(|source| !STANDALONE_FILES.contains(&source.path.as_str())) {
+            for key in super::texts_by_key(source).into_keys() {
                 if !seen.insert(key.clone()) {
                     found.push(source.offence(0, format!("{key} is in another file too")));
                 }
@@ -106,10 +106,10 @@ pub mod translated {
     ];
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
-        let is_neutral = |word: &str| super::same_words().any(|same| same == word);
+        let is_neutral = |word: &str| super::allowed_identical_words().any(|same| same == word);
         super::identical_texts(tree)
             .into_iter()
-            .filter(|(_, _, text)| !super::words(text).into_iter().all(is_neutral))
+            .filter(|(_, _, text)| !super::translatable_words(text).into_iter().all(is_neutral))
             .map(|(source, key, text)| source.offence(0, format!("{key}: {text:?} is still English")))
             .collect()
     }
@@ -119,7 +119,7 @@ pub mod translated {
 pub mod same_guide {
     use super::super::tree::{Example, Offence, Tree};
 
-    const GUIDE: &str = "docs/guide/";
+    const GUIDE_DIR: &str = "docs/guide/";
 
     pub const BAD: Example = &[
         ("docs/guide/keys.md", "# Keys\n```sh\nsealroad keys\n```\n"),
@@ -135,14 +135,14 @@ pub mod same_guide {
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
         for english in &tree.sources {
-            let Some(page) = english.path.strip_prefix(GUIDE).filter(|page| !page.contains('/')) else {
+            let Some(page) = english.path.strip_prefix(GUIDE_DIR).filter(|page| !page.contains('/')) else {
                 continue;
             };
             for language in ["zh", "de"] {
-                let translated_path = format!("{GUIDE}{language}/{page}");
+                let translated_path = format!("{GUIDE_DIR}{language}/{page}");
                 match tree.sources.iter().find(|source| source.path == translated_path) {
                     None => found.push(english.offence(0, format!("{translated_path} is missing"))),
-                    Some(other) if structure(&other.text) != structure(&english.text) => {
+                    Some(other) if markdown_outline(&other.text) != markdown_outline(&english.text) => {
                         found.push(other.offence(0, "has other headings or other lines to copy than in English"));
                     }
                     Some(_) => {}
@@ -153,7 +153,7 @@ pub mod same_guide {
     }
 
     /// Extracts what all languages share: heading levels and fenced blocks.
-    fn structure(text: &str) -> Vec<&str> {
+    fn markdown_outline(text: &str) -> Vec<&str> {
         let mut fenced = false;
         let mut frame = Vec::new();
         for line in text.lines() {
@@ -188,14 +188,14 @@ fn translation_pairs(tree: &Tree) -> Vec<(&Source, String, Option<&Source>)> {
     found
 }
 
-fn messages(source: &Source) -> BTreeMap<String, String> {
+fn parse_messages(source: &Source) -> BTreeMap<String, String> {
     serde_json::from_str(&source.text).unwrap_or_default()
 }
 
 /// Returns the texts by key, without the plural suffix, which differs between languages. The singular comes first.
-fn texts(source: &Source) -> BTreeMap<String, Vec<String>> {
+fn texts_by_key(source: &Source) -> BTreeMap<String, Vec<String>> {
     let mut found = BTreeMap::<String, Vec<String>>::new();
-    for (key, text) in messages(source) {
+    for (key, text) in parse_messages(source) {
         let base = key.strip_suffix("_one").or(key.strip_suffix("_other")).unwrap_or(&key);
         found.entry(base.to_owned()).or_default().push(text);
     }
@@ -203,7 +203,7 @@ fn texts(source: &Source) -> BTreeMap<String, Vec<String>> {
 }
 
 /// Returns the sorted placeholder names of the plural, and any that only the singular has: it may omit the number.
-fn placeholders(texts: &[String]) -> Vec<&str> {
+fn placeholder_names(texts: &[String]) -> Vec<&str> {
     let mut names = Vec::new();
     for text in texts.iter().rev() {
         let all = text.split('{').skip(1).filter_map(|rest| rest.split('}').next());
@@ -214,15 +214,15 @@ fn placeholders(texts: &[String]) -> Vec<&str> {
     names
 }
 
-fn same_words() -> impl Iterator<Item = &'static str> {
+fn allowed_identical_words() -> impl Iterator<Item = &'static str> {
     include_str!("same_words.txt")
         .lines()
         .filter(|line| !line.starts_with('#'))
 }
 
 /// Returns the whole text if it is listed in same_words.txt, otherwise its words without placeholders and digits.
-fn words(text: &str) -> Vec<&str> {
-    if same_words().any(|same| same == text.trim()) {
+fn translatable_words(text: &str) -> Vec<&str> {
+    if allowed_identical_words().any(|same| same == text.trim()) {
         return vec![text.trim()];
     }
     text.split('{')
@@ -237,8 +237,8 @@ fn identical_texts(tree: &Tree) -> Vec<(&Source, String, String)> {
     let mut found = Vec::new();
     for (english, _, other) in translation_pairs(tree) {
         let Some(other) = other else { continue };
-        let english = texts(english);
-        for (key, texts) in texts(other) {
+        let english = texts_by_key(english);
+        for (key, texts) in texts_by_key(other) {
             let same = texts
                 .into_iter()
                 .filter(|text| english.get(&key).is_some_and(|all| all.contains(text)));
@@ -251,7 +251,10 @@ fn identical_texts(tree: &Tree) -> Vec<(&Source, String, String)> {
 #[test]
 fn same_words_has_no_unused_entry() {
     let identical = identical_texts(Tree::repository());
-    let used: Vec<&str> = identical.iter().flat_map(|(_, _, text)| words(text)).collect();
-    let unused: Vec<&str> = same_words().filter(|word| !used.contains(word)).collect();
+    let used: Vec<&str> = identical
+        .iter()
+        .flat_map(|(_, _, text)| translatable_words(text))
+        .collect();
+    let unused: Vec<&str> = allowed_identical_words().filter(|word| !used.contains(word)).collect();
     assert!(unused.is_empty(), "{unused:?}");
 }

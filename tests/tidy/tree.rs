@@ -40,7 +40,7 @@ pub struct Source {
 impl Source {
     fn new(path: String, text: String) -> Self {
         let (code, product) = if path.ends_with(".rs") {
-            let code = rust::blank(&text);
+            let code = rust::blank_non_code(&text);
             let product = if rust::is_test_file(&path) {
                 String::new()
             } else {
@@ -106,7 +106,7 @@ impl Tree {
                 sources: Vec::new(),
                 paths: BTreeSet::new(),
             };
-            tree.read(root, "");
+            tree.read_folder(root, "");
             assert!(tree.sources.len() > 50, "the repository was not found");
             tree
         })
@@ -125,7 +125,7 @@ impl Tree {
         Self { sources, paths }
     }
 
-    fn read(&mut self, folder: &Path, prefix: &str) {
+    fn read_folder(&mut self, folder: &Path, prefix: &str) {
         for entry in fs::read_dir(folder).unwrap() {
             let entry = entry.unwrap();
             let name = entry.file_name().into_string().unwrap();
@@ -133,7 +133,7 @@ impl Tree {
             if entry.file_type().unwrap().is_dir() {
                 if !SKIPPED_FOLDERS.contains(&name.as_str()) {
                     self.paths.insert(path.clone());
-                    self.read(&entry.path(), &format!("{path}/"));
+                    self.read_folder(&entry.path(), &format!("{path}/"));
                 }
                 continue;
             }
@@ -150,7 +150,7 @@ impl Tree {
         }
     }
 
-    pub fn rust(&self) -> impl Iterator<Item = &Source> {
+    pub fn rust_sources(&self) -> impl Iterator<Item = &Source> {
         self.sources.iter().filter(|source| source.extension() == "rs")
     }
 

@@ -7,7 +7,7 @@ use crate::business::marketplace::pictures;
 use crate::business::parties::{kit, mandates};
 use crate::business::{contracts, credit, customs};
 use crate::core::convert::{check_limit, decode_base64, parse_language, parse_time};
-use crate::core::logging::logged;
+use crate::core::logging::run_logged;
 use crate::core::workspace::Workspace;
 use crate::core::{backup, drafts, settings};
 use crate::error::{ErrorCode, Result, UserError};
@@ -52,7 +52,7 @@ fn parse_and_dispatch(app: &App, request: Value) -> Result<Value> {
     reply
 }
 
-fn json(reply: impl Serialize) -> Result<Value> {
+fn to_json(reply: impl Serialize) -> Result<Value> {
     serde_json::to_value(reply).map_err(UserError::bad_reply)
 }
 
@@ -60,41 +60,41 @@ fn json(reply: impl Serialize) -> Result<Value> {
 fn update_direct_exchange(app: &App, change: impl FnOnce(&Workspace) -> Result<()>) -> Result<Value> {
     let workspace = app.workspace()?;
     change(&workspace)?;
-    json(direct_exchange::page(&workspace)?)
+    to_json(direct_exchange::exchange_page(&workspace)?)
 }
 
 #[expect(clippy::too_many_lines, reason = "one exhaustive match, an arm a call")]
 fn dispatch(app: &App, call: Call) -> Result<Value> {
     let workspace = || app.workspace();
     match call {
-        Call::Session {} => json(session::session(app)?),
+        Call::Session {} => to_json(session::current_session(app)?),
         Call::SetUp {
             profile,
             passphrase,
             invitation,
-        } => json(logged("set up", || {
+        } => to_json(run_logged("set up", || {
             session::set_up(app, profile, passphrase, invitation.as_deref())
         })?),
         Call::JoinFirm {
             invitation,
             party,
             passphrase,
-        } => json(logged("join firm", || {
+        } => to_json(run_logged("join firm", || {
             session::join_firm(app, &invitation, &party, passphrase)
         })?),
-        Call::Restore { folder } => json(logged("restore backup", || session::restore(app, &folder))?),
-        Call::LoadSample {} => json(logged("load sample", || session::load_sample(app))?),
-        Call::LeaveSample {} => json(logged("leave sample", || session::leave_sample(app))?),
-        Call::StepInto { party } => json(session::switch_sample_party(app, &party)?),
-        Call::Unlock { passphrase } => json(logged("unlock", || session::unlock(app, passphrase))?),
-        Call::Home {} => json(home::home(&*workspace()?)?),
-        Call::Search { text, limit } => json(search::search(&*workspace()?, &text, limit)?),
+        Call::Restore { folder } => to_json(run_logged("restore backup", || session::restore(app, &folder))?),
+        Call::LoadSample {} => to_json(run_logged("load sample", || session::load_sample(app))?),
+        Call::LeaveSample {} => to_json(run_logged("leave sample", || session::leave_sample(app))?),
+        Call::StepInto { party } => to_json(session::switch_sample_party(app, &party)?),
+        Call::Unlock { passphrase } => to_json(run_logged("unlock", || session::unlock(app, passphrase))?),
+        Call::Home {} => to_json(home::home_page(&*workspace()?)?),
+        Call::Search { text, limit } => to_json(search::search(&*workspace()?, &text, limit)?),
         Call::Tariff { text, limit } => {
             let (language, limit) = (settings::language(&app.local_store)?, check_limit(limit, 100)?);
-            json(tariff::search(&text, language, limit as usize))
+            to_json(tariff::search(&text, language, limit as usize))
         }
-        Call::Places(query) => json(gazetteer::calls::places(&query)?),
-        Call::Locate(list) => json(gazetteer::calls::locate(&list)),
+        Call::Places(query) => to_json(gazetteer::calls::search_places(&query)?),
+        Call::Locate(list) => to_json(gazetteer::calls::locate(&list)),
         Call::List {
             table,
             text,
@@ -105,7 +105,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             descending,
             offset,
             limit,
-        } => json(search::list(
+        } => to_json(search::list(
             &*workspace()?,
             search::PageRequest {
                 table,
@@ -119,32 +119,34 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
                 limit,
             },
         )?),
-        Call::Open { subject } => json(detail::open(&*workspace()?, &subject)?),
-        Call::Trace { subject } => json(trace::trace(&*workspace()?, &subject)?),
-        Call::Parties {} => json(views::parties(&*workspace()?)?),
-        Call::SaveDraft { id, form, kind } => json(drafts::save(&*workspace()?, id, kind, form)?),
-        Call::Drafts {} => json(drafts::all(&workspace()?.local_store)?),
-        Call::DiscardDraft { id } => json(attach::discard_draft(&*workspace()?, &id)?),
-        Call::Check { payload, private } => json(review::check(&*workspace()?, *payload, private.unwrap_or_default())?),
+        Call::Open { subject } => to_json(detail::open(&*workspace()?, &subject)?),
+        Call::Trace { subject } => to_json(trace::trace(&*workspace()?, &subject)?),
+        Call::Parties {} => to_json(views::party_views(&*workspace()?)?),
+        Call::SaveDraft { id, form, kind } => to_json(drafts::save(&*workspace()?, id, kind, form)?),
+        Call::Drafts {} => to_json(drafts::load_all(&workspace()?.local_store)?),
+        Call::DiscardDraft { id } => to_json(attach::discard_draft(&*workspace()?, &id)?),
+        Call::Check { payload, private } => {
+            to_json(review::check(&*workspace()?, *payload, private.unwrap_or_default())?)
+        }
         Call::Review {
             payloads,
             attached,
             private,
         } => {
             let (attached, private) = (attached.unwrap_or_default(), private.unwrap_or_default());
-            json(review::review(&*workspace()?, &payloads, attached, &private)?)
+            to_json(review::review(&*workspace()?, &payloads, attached, &private)?)
         }
-        Call::Sign { review, draft } => json(review::sign(&*workspace()?, &review, draft.as_deref())?),
-        Call::Record { id } => json(ledger_pages::record(&*workspace()?, &id)?),
-        Call::Consequences { record } => json(record_effects::for_record(&*workspace()?, &record)?),
-        Call::Blocks { below, limit } => json(ledger_pages::blocks(&*workspace()?, below, limit)?),
+        Call::Sign { review, draft } => to_json(review::sign(&*workspace()?, &review, draft.as_deref())?),
+        Call::Record { id } => to_json(ledger_pages::record_detail(&*workspace()?, &id)?),
+        Call::Consequences { record } => to_json(record_effects::for_record(&*workspace()?, &record)?),
+        Call::Blocks { below, limit } => to_json(ledger_pages::blocks_page(&*workspace()?, below, limit)?),
         Call::Records {
             from,
             to,
             height,
             offset,
             limit,
-        } => json(ledger_pages::records(
+        } => to_json(ledger_pages::records_page(
             &*workspace()?,
             ledger_pages::RecordQuery {
                 from,
@@ -158,30 +160,30 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             file,
             anchor,
             not_before,
-        } => json(verify::verify(
+        } => to_json(verify::verify(
             &app.trust_store(),
             &file,
             anchor.as_deref(),
             not_before,
         )?),
-        Call::VerifyCode { code } => json(verify::verify_code(&*workspace()?, &code)?),
-        Call::PinNetwork { anchor } => json(trusted_networks::pin(&app.trust_store(), &anchor)?),
-        Call::UnpinNetwork { network } => json(trusted_networks::unpin(&app.trust_store(), &network)?),
-        Call::Pinned {} => json(trusted_networks::list(&app.trust_store())?),
-        Call::Export { subject, record, r#as } => json(export::export(&*workspace()?, subject, record, &r#as)?),
+        Call::VerifyCode { code } => to_json(verify::verify_code(&*workspace()?, &code)?),
+        Call::PinNetwork { anchor } => to_json(trusted_networks::pin(&app.trust_store(), &anchor)?),
+        Call::UnpinNetwork { network } => to_json(trusted_networks::unpin(&app.trust_store(), &network)?),
+        Call::Pinned {} => to_json(trusted_networks::list(&app.trust_store())?),
+        Call::Export { subject, record, r#as } => to_json(export::export(&*workspace()?, subject, record, &r#as)?),
         Call::Paper {
             paper: kind,
             subject,
             language,
             evidence,
-        } => json(pdf::export_pdf(&*workspace()?, kind, &subject, &language, evidence)?),
+        } => to_json(pdf::export_pdf(&*workspace()?, kind, &subject, &language, evidence)?),
         Call::ImportPreview {
             name,
             file,
             r#as,
             mapping,
             options,
-        } => json(import::preview(
+        } => to_json(import::preview(
             &*workspace()?,
             &app.local_store,
             name,
@@ -190,40 +192,40 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             mapping,
             options.unwrap_or_default(),
         )?),
-        Call::ImportTemplate { r#as, language } => json(import::template::file(&r#as, &language)?),
+        Call::ImportTemplate { r#as, language } => to_json(import::template::template_file(&r#as, &language)?),
         Call::ImportStart {
             import,
             mapping,
             mended: corrections,
-        } => json(import::start(&workspace()?, &import, mapping, corrections)?),
-        Call::ImportProgress { import } => json(import::progress(&*workspace()?, &import)?),
-        Call::ImportCancel { import } => json(import::cancel(&*workspace()?, &import)?),
-        Call::Settings {} => json(settings::read(&app.local_store)?),
-        Call::ChangeSettings { settings } => json(settings::save(&app.local_store, &app.listeners, settings)?),
-        Call::Backup {} => json(backup::write(&*workspace()?, app.folder.path())?),
-        Call::Fsck {} => json(storage::fsck(app)?),
-        Call::Repair {} => json(repair::repair(app)?),
-        Call::ConfirmVotesLost {} => json(session::confirm_votes_lost(app)?),
-        Call::Network {} => json(page::network(&*workspace()?)?),
+        } => to_json(import::start(&workspace()?, &import, mapping, corrections)?),
+        Call::ImportProgress { import } => to_json(import::progress(&*workspace()?, &import)?),
+        Call::ImportCancel { import } => to_json(import::cancel(&*workspace()?, &import)?),
+        Call::Settings {} => to_json(settings::read(&app.local_store)?),
+        Call::ChangeSettings { settings } => to_json(settings::save(&app.local_store, &app.listeners, settings)?),
+        Call::Backup {} => to_json(backup::write(&*workspace()?, app.folder.path())?),
+        Call::Fsck {} => to_json(storage::fsck(app)?),
+        Call::Repair {} => to_json(repair::repair(app)?),
+        Call::ConfirmVotesLost {} => to_json(session::confirm_votes_lost(app)?),
+        Call::Network {} => to_json(page::network_page(&*workspace()?)?),
         Call::ApproveRules {} => {
             upgrade::approve(&*workspace()?)?;
-            json(page::network(&*workspace()?)?)
+            to_json(page::network_page(&*workspace()?)?)
         }
         Call::OpenToOthers { address } => {
-            logged("open to others", || validator_setup::open_to_others(app, &address))?;
-            json(page::network(&*workspace()?)?)
+            run_logged("open to others", || validator_setup::open_to_others(app, &address))?;
+            to_json(page::network_page(&*workspace()?)?)
         }
-        Call::SeatMake { name, address } => json(logged("become validator", || {
+        Call::SeatMake { name, address } => to_json(run_logged("become validator", || {
             validator_setup::create_validator_file(app, &name, &address)
         })?),
-        Call::Invite {} => json(page::invite(&*workspace()?)?),
+        Call::Invite {} => to_json(page::invite(&*workspace()?)?),
         Call::Trust { invitation } => {
             repair::trust_invitation(app, &decode_base64(&invitation, "invitation")?)?;
-            json(page::network(&*workspace()?)?)
+            to_json(page::network_page(&*workspace()?)?)
         }
-        Call::BringLook { folder } => json(migrate::preview(&*workspace()?, &folder)?),
-        Call::Bring { folder, subjects } => json(migrate::migrate(&*workspace()?, &folder, &subjects)?),
-        Call::Desks {} => json(direct_exchange::page(&*workspace()?)?),
+        Call::BringLook { folder } => to_json(migrate::preview(&*workspace()?, &folder)?),
+        Call::Bring { folder, subjects } => to_json(migrate::migrate(&*workspace()?, &folder, &subjects)?),
+        Call::Desks {} => to_json(direct_exchange::exchange_page(&*workspace()?)?),
         Call::DeskListen { port } => update_direct_exchange(app, |workspace| direct_exchange::listen(workspace, port)),
         Call::DeskMeet { card } => {
             update_direct_exchange(app, |workspace| direct_exchange::add_contact(workspace, &card))
@@ -238,29 +240,29 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             update_direct_exchange(app, |workspace| direct_exchange::dismiss_rejected(workspace, &id))
         }
         Call::DocumentAttach { name, media_type, file } => {
-            json(attach::attach(&*workspace()?, &name, &media_type, &file)?)
+            to_json(attach::attach(&*workspace()?, &name, &media_type, &file)?)
         }
-        Call::DocumentDetach { id } => json(attach::detach(&*workspace()?, &id)?),
-        Call::PictureKeep { file } => json(pictures::store(&*workspace()?, &file)?),
-        Call::Picture { hash, seller } => json(pictures::load(&*workspace()?, &hash, &seller)?),
-        Call::Documents {} => json(attachments::page(&*workspace()?)?),
+        Call::DocumentDetach { id } => to_json(attach::detach(&*workspace()?, &id)?),
+        Call::PictureKeep { file } => to_json(pictures::store(&*workspace()?, &file)?),
+        Call::Picture { hash, seller } => to_json(pictures::load(&*workspace()?, &hash, &seller)?),
+        Call::Documents {} => to_json(attachments::documents_page(&*workspace()?)?),
         Call::DocumentSave { record, place, to } => {
-            json(attachments::save(&*workspace()?, &record, &place, to.as_deref())?)
+            to_json(attachments::save(&*workspace()?, &record, &place, to.as_deref())?)
         }
-        Call::Keys {} => json(mandates::page(&*workspace()?)?),
+        Call::Keys {} => to_json(mandates::keys_page(&*workspace()?)?),
         Call::KitMake { to, language } => {
             let language = parse_language(&language)?;
-            json(kit::create(&*workspace()?, to.as_deref(), language)?)
+            to_json(kit::create(&*workspace()?, to.as_deref(), language)?)
         }
-        Call::KitTry { words: phrase } => json(kit::test_phrase(&*workspace()?, &phrase)?),
-        Call::KitForget {} => json(kit::delete_sheets(&*workspace()?)?),
-        Call::NextRoot {} => json(mandates::next_root_key(&*workspace()?)?),
+        Call::KitTry { words: phrase } => to_json(kit::test_phrase(&*workspace()?, &phrase)?),
+        Call::KitForget {} => to_json(kit::delete_sheets(&*workspace()?)?),
+        Call::NextRoot {} => to_json(mandates::next_root_key(&*workspace()?)?),
         Call::Recover {
             words: phrase,
             reason,
             suspected_since,
             passphrase,
-        } => json(recover::recover(
+        } => to_json(recover::recover(
             app,
             RecoveryRequest {
                 phrase,
@@ -271,25 +273,27 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
                 passphrase,
             },
         )?),
-        Call::ContractTemplates { order } => json(contracts::templates(&*workspace()?, &order)?),
-        Call::ContractClause { order, clause } => json(contracts::clause_text(&*workspace()?, &order, &clause)?),
-        Call::ContractReplay { contract, height } => json(contracts::replay(&*workspace()?, &contract, height)?),
-        Call::Credit { about } => json(credit::credit_page(&*workspace()?, &about)?),
+        Call::ContractTemplates { order } => to_json(contracts::clause_templates(&*workspace()?, &order)?),
+        Call::ContractClause { order, clause } => to_json(contracts::clause_text(&*workspace()?, &order, &clause)?),
+        Call::ContractReplay { contract, height } => to_json(contracts::replay(&*workspace()?, &contract, height)?),
+        Call::Credit { about } => to_json(credit::credit_page(&*workspace()?, &about)?),
         Call::Promise {
             trade,
             dragged,
             from,
             to,
-        } => json(credit::deposit_model(&trade, dragged, (from, to))?),
-        Call::FilingDraft { shipment, regime } => json(customs::draft(&*workspace()?, &shipment, regime)?),
-        Call::CustomsCheck { typed, filing } => {
-            json(customs::check(&*workspace()?, typed.as_deref(), filing.as_deref())?)
+        } => to_json(credit::deposit_model(&trade, dragged, (from, to))?),
+        Call::FilingDraft { shipment, regime } => {
+            to_json(customs::draft_declaration(&*workspace()?, &shipment, regime)?)
         }
-        Call::CebExport { filing, particulars } => json(customs::messages(
+        Call::CustomsCheck { typed, filing } => {
+            to_json(customs::check(&*workspace()?, typed.as_deref(), filing.as_deref())?)
+        }
+        Call::CebExport { filing, particulars } => to_json(customs::messages(
             &*workspace()?,
             &filing,
             particulars.map(|given| *given),
         )?),
-        Call::About {} => json(storage::about(app)?),
+        Call::About {} => to_json(storage::support_info(app)?),
     }
 }

@@ -14,13 +14,13 @@ pub const CARD_PREFIX: &str = contacts::CARD_PREFIX;
 ///
 /// # Errors
 /// The file cannot be imported.
-pub fn import(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
+pub fn parse_import(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
     import::parse_standalone(bytes, party)
 }
 
 /// Reads a scanned GS1 label as pairs of application identifier and value; none if it is other text.
 #[must_use]
-pub fn label(text: &str) -> Option<Vec<(String, String)>> {
+pub fn parse_label(text: &str) -> Option<Vec<(String, String)>> {
     crate::reference::gs1::Label::parse(text).map(|label| label.elements)
 }
 
@@ -28,6 +28,6 @@ pub fn label(text: &str) -> Option<Vec<(String, String)>> {
 ///
 /// # Errors
 /// The text is not a contact card.
-pub fn card(text: &str) -> Result<String, UserError> {
+pub fn round_trip_card(text: &str) -> Result<String, UserError> {
     ContactCard::parse(text)?.to_text()
 }

@@ -72,7 +72,7 @@ macro_rules! areas {
 }
 
 /// The files that the core reads, each in the order of [`Language`].
-const AREAS: &[[&str; 3]] = &areas![
+const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "alliance",
     "contracts",
     "credit",
@@ -95,13 +95,13 @@ pub fn catalog(language: Language) -> &'static BTreeMap<String, String> {
     CATALOGS[language as usize].get_or_init(|| {
         // A malformed file fails the tidy tests; here its messages are only omitted.
         let parse = |area: &[&str; 3]| serde_json::from_str::<Catalog>(area[language as usize]).unwrap_or_default();
-        AREAS.iter().flat_map(parse).collect()
+        CATALOG_SOURCES.iter().flat_map(parse).collect()
     })
 }
 
 /// Finds the text for a key or an error code. `cli.<code>` replaces the UI's text of an error where the terminal
 /// needs other words: a flag, a command or a technical cause.
-fn template(language: Language, code: &str) -> Option<&'static String> {
+fn find_template(language: Language, code: &str) -> Option<&'static String> {
     let reason = code.replacen("import.", "import.reasons.", 1);
     let keys = [
         format!("cli.{code}"),
@@ -116,7 +116,7 @@ fn template(language: Language, code: &str) -> Option<&'static String> {
 /// Formats the message for `code` with its values. An unknown code is shown as it is, followed by its values.
 #[must_use]
 pub fn format_message(language: Language, code: &str, values: &BTreeMap<String, String>) -> String {
-    let Some(template) = template(language, code) else {
+    let Some(template) = find_template(language, code) else {
         let values: Vec<String> = values.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         return if values.is_empty() {
             code.to_owned()
@@ -151,7 +151,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     /// Errors that the window never shows.
-    const CLI_ONLY: [ErrorCode; 7] = [
+    const CLI_ONLY_ERRORS: [ErrorCode; 7] = [
         ErrorCode::BadWeight,
         ErrorCode::FileLarge,
         ErrorCode::FolderMissing,
@@ -161,20 +161,20 @@ mod tests {
         ErrorCode::RatingsLine,
     ];
 
-    fn has(key: &str) -> bool {
+    fn has_message(key: &str) -> bool {
         catalog(Language::En).contains_key(key)
     }
 
     #[test]
     fn every_error_has_a_message() {
         for code in ErrorCode::ALL {
-            let sections: &[&str] = if CLI_ONLY.contains(code) {
+            let sections: &[&str] = if CLI_ONLY_ERRORS.contains(code) {
                 &["cli"]
             } else {
                 &["errors", "rules"]
             };
             let mut keys = sections.iter().map(|section| format!("{section}.{}", code.as_str()));
-            assert!(keys.any(|key| has(&key)), "{code:?}");
+            assert!(keys.any(|key| has_message(&key)), "{code:?}");
         }
     }
 
@@ -195,7 +195,7 @@ mod tests {
         for kind in systems::KINDS {
             let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
             assert!(
-                has(&format!("kinds.{kind}")) && has(&format!("actions.{kind}")),
+                has_message(&format!("kinds.{kind}")) && has_message(&format!("actions.{kind}")),
                 "{kind}"
             );
         }
@@ -217,7 +217,7 @@ mod tests {
             }
         }
         assert!(keys.len() > 100);
-        keys.retain(|key| !key.ends_with(['.', '}']) && template(Language::En, key).is_none());
+        keys.retain(|key| !key.ends_with(['.', '}']) && find_template(Language::En, key).is_none());
         assert!(keys.is_empty(), "{keys:?}");
     }
 

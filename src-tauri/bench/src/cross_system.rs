@@ -2,10 +2,10 @@
 //! large consignment.
 
 use super::large_ledger::elapsed_ms;
-use super::measure::{quantile, rounded};
+use super::measure::{quantile, round_to_thousandths};
 use super::network::{STALL_TIMEOUT, bench_error};
 use super::solo::{create_ledger, ensure_confirmed, scratch_path, set_up_firms};
-use super::traffic::{FIRMS, Traffic};
+use super::traffic::{FIRM_COUNT, Traffic};
 use super::workload::Workload;
 use app::{App, ErrorCode, Options, UserError};
 use ledger::{Party, Record};
@@ -19,22 +19,22 @@ use systems::customs::formats::{self, eu};
 use systems::customs::trade_documents::TradeDocuments;
 
 /// Number of ledgers on which arrivals are measured.
-const LEDGERS: usize = 3;
+const LEDGER_COUNT: usize = 3;
 /// Rounds per ledger.
-const ROUNDS: usize = 15;
+const ROUNDS_PER_LEDGER: usize = 15;
 /// Arrivals per round submitted singly, one block each.
 const SINGLE_ARRIVALS: usize = 8;
 /// Arrivals per round submitted in one block.
 const BATCHED_ARRIVALS: usize = 100;
 /// Index of the firm that sells in most trades and is scored. Firm 0 governs the ledger, so trades settled with it
 /// corroborate the others.
-const SELLER: usize = 1;
+const SELLER_INDEX: usize = 1;
 /// Number offset that separates standalone shipments from those of trades.
 const STANDALONE_OFFSET: usize = 1_000_000;
 /// Repetitions of the score and customs measurements.
 const REPETITIONS: usize = 9;
 /// Lines of the consignment.
-const LINES: usize = 200;
+const CONSIGNMENT_LINES: usize = 200;
 
 /// `bench rooms`.
 pub fn run() -> Result<Value, UserError> {
@@ -46,7 +46,7 @@ pub fn run() -> Result<Value, UserError> {
 
 fn measure(folder: &Path) -> Result<Value, UserError> {
     let mut arrivals = ArrivalTimings::default();
-    for other in 1..LEDGERS {
+    for other in 1..LEDGER_COUNT {
         arrivals.measure_on_new_ledger(&folder.join(other.to_string()))?;
     }
     let path = &folder.join("scored");
@@ -60,20 +60,20 @@ fn measure(folder: &Path) -> Result<Value, UserError> {
         .map(|timings| median(timings) * 1000.0 / BATCHED_ARRIVALS as f64);
     let [lone_plain, lone_propagated] = arrivals.single.map(median);
     Ok(json!({
-        "plain_us": rounded(plain),
-        "five_rooms_us": rounded(propagated),
-        "ratio": rounded(ratio),
-        "lone_plain_ms": rounded(lone_plain),
-        "lone_five_rooms_ms": rounded(lone_propagated),
-        "lone_ratio": rounded(lone_ratio),
+        "plain_us": round_to_thousandths(plain),
+        "five_rooms_us": round_to_thousandths(propagated),
+        "ratio": round_to_thousandths(ratio),
+        "lone_plain_ms": round_to_thousandths(lone_plain),
+        "lone_five_rooms_ms": round_to_thousandths(lone_propagated),
+        "lone_ratio": round_to_thousandths(lone_ratio),
         "subjects_moved": arrivals.subjects_written,
-        "score_unread_ms": rounded(score.cold[0]),
-        "score_first_look_ms": rounded(first_look),
-        "score_ms": rounded(median(score.cold)),
-        "score_again_ms": rounded(median(score.warm)),
+        "score_unread_ms": round_to_thousandths(score.cold[0]),
+        "score_first_look_ms": round_to_thousandths(first_look),
+        "score_ms": round_to_thousandths(median(score.cold)),
+        "score_again_ms": round_to_thousandths(median(score.warm)),
         "score_settled": score.settled,
-        "check_ms": rounded(median(check.ms)),
-        "check_lines": LINES,
+        "check_ms": round_to_thousandths(median(check.ms)),
+        "check_lines": CONSIGNMENT_LINES,
         "check_findings": check.findings,
     }))
 }
@@ -112,7 +112,7 @@ impl ArrivalTimings {
         let mut traffic = set_up_firms(&bench.node, Workload::Trades)?;
         measure_arrivals(&bench.node, &mut traffic, self)?;
         bench.node.wait_for_views();
-        Ok(traffic.operators(FIRMS)[SELLER])
+        Ok(traffic.operators(FIRM_COUNT)[SELLER_INDEX])
     }
 }
 
@@ -142,12 +142,12 @@ impl Journeys {
 /// Alternates arrivals with and without subscribers. Each is timed through the whole node: canonical check, signature,
 /// rules, states, index, disk.
 fn measure_arrivals(node: &Node, traffic: &mut Traffic, timings: &mut ArrivalTimings) -> Result<(), UserError> {
-    for round in 0..ROUNDS {
+    for round in 0..ROUNDS_PER_LEDGER {
         let mut journeys = [Journeys::default(), Journeys::default()];
         for place in 0..SINGLE_ARRIVALS + BATCHED_ARRIVALS {
             let number = round * (SINGLE_ARRIVALS + BATCHED_ARRIVALS) + place;
-            journeys[0].add(traffic.shipment(STANDALONE_OFFSET + number)?)?;
-            journeys[1].add(trade(traffic, number)?)?;
+            journeys[0].add(traffic.shipment_records(STANDALONE_OFFSET + number)?)?;
+            journeys[1].add(trade_records(traffic, number)?)?;
         }
         for journeys in &mut journeys {
             ensure_confirmed(node.submit(std::mem::take(&mut journeys.before))?)?;
@@ -172,13 +172,13 @@ fn measure_arrivals(node: &Node, traffic: &mut Traffic, timings: &mut ArrivalTim
 }
 
 /// Every fourth trade has another seller, because a firm with a single trading partner is not corroborated.
-fn trade(traffic: &mut Traffic, number: usize) -> Result<Vec<Record>, UserError> {
+fn trade_records(traffic: &mut Traffic, number: usize) -> Result<Vec<Record>, UserError> {
     let seller = if number.is_multiple_of(4) {
-        number / 4 % FIRMS
+        number / 4 % FIRM_COUNT
     } else {
-        SELLER
+        SELLER_INDEX
     };
-    traffic.trade(number, seller, 1 + number % (FIRMS - 3))
+    traffic.trade_records(number, seller, 1 + number % (FIRM_COUNT - 3))
 }
 
 /// Milliseconds from record bytes to their certificate. The asynchronous views catch up first.
@@ -268,7 +268,7 @@ struct CheckTimings {
 
 /// Times parsing a declaration and checking it against order, payment, waybill and packages.
 fn measure_customs_check() -> Result<CheckTimings, UserError> {
-    let documents: TradeDocuments = serde_json::from_value(consignment()).map_err(bench_error)?;
+    let documents: TradeDocuments = serde_json::from_value(large_consignment()).map_err(bench_error)?;
     let file = serde_json::to_vec(&eu::write(&documents)?).map_err(bench_error)?;
     let mut checked = CheckTimings {
         ms: Vec::with_capacity(REPETITIONS),
@@ -290,8 +290,8 @@ fn measure_customs_check() -> Result<CheckTimings, UserError> {
 }
 
 /// A consignment of bed linen in two hundred designs, with consistent documents.
-fn consignment() -> Value {
-    let lines = |line: fn(usize) -> Value| (1..=LINES).map(line).collect::<Vec<Value>>();
+fn large_consignment() -> Value {
+    let lines = |line: fn(usize) -> Value| (1..=CONSIGNMENT_LINES).map(line).collect::<Vec<Value>>();
     let ordered = |number: usize| json!({"number": number, "item": format!("DC-{number}"), "description": format!("Duvet cover, design {number}"), "quantity": "10", "unit": "H87", "price": "18", "total": "180"});
     let declared = |number: usize| {
         json!({"number": number, "item": format!("DC-{number}"), "tariff": "6302310090", "description": format!("Duvet cover of cotton sateen, design {number}"),
@@ -325,12 +325,18 @@ mod tests {
         let folder = TempFolder::create().unwrap();
         let bench = create_ledger(&folder.0).unwrap();
         let mut traffic = set_up_firms(&bench.node, Workload::Trades).unwrap();
-        let seller = traffic.operators(FIRMS)[SELLER];
+        let seller = traffic.operators(FIRM_COUNT)[SELLER_INDEX];
         // The buyer is corroborated only later, when it sells to the governing firm.
         for number in 0..8 {
-            ensure_confirmed(bench.node.submit(traffic.trade(number, SELLER, 2).unwrap()).unwrap()).unwrap();
+            ensure_confirmed(
+                bench
+                    .node
+                    .submit(traffic.trade_records(number, SELLER_INDEX, 2).unwrap())
+                    .unwrap(),
+            )
+            .unwrap();
         }
-        let later = traffic.trade(8, SELLER + 2, FIRMS - 3).unwrap();
+        let later = traffic.trade_records(8, SELLER_INDEX + 2, FIRM_COUNT - 3).unwrap();
         let earlier = bench.node.head().unwrap().height;
         ensure_confirmed(bench.node.submit(later).unwrap()).unwrap();
         bench.node.wait_for_views();
@@ -365,7 +371,7 @@ mod tests {
         std::sync::Arc::new(CreditFileCache::default()).subscribe(&bench.node);
         let heights = subscribe_to_heights(&bench.node);
         for number in 0..8 {
-            let trade = traffic.trade(number, SELLER, 1 + number).unwrap();
+            let trade = traffic.trade_records(number, SELLER_INDEX, 1 + number).unwrap();
             ensure_confirmed(bench.node.submit(trade).unwrap()).unwrap();
         }
         wait_for_head(&bench.node, &heights).unwrap();
@@ -373,10 +379,10 @@ mod tests {
             let file = Subject::owned("credit", party, "self").unwrap();
             bench.node.snapshot(&file, &code_hash()).unwrap().is_some()
         };
-        let firms = traffic.operators(FIRMS);
+        let firms = traffic.operators(FIRM_COUNT);
         assert_eq!(
             firms.iter().filter(|party| has_snapshot(party)).collect::<Vec<_>>(),
-            [&firms[SELLER]]
+            [&firms[SELLER_INDEX]]
         );
     }
 }

@@ -1,7 +1,7 @@
 //! Benchmarks the latency from *Sign* to *Confirmed* for a single record on its author's light node, using the same
 //! calls as the UI.
 
-use super::measure::{quantile, rounded};
+use super::measure::{quantile, round_to_thousandths};
 use super::network::{BenchNetwork, LATENCY_SAMPLES, STALL_TIMEOUT, bench_error};
 use super::solo::scratch_path;
 use super::traffic::Traffic;
@@ -89,7 +89,7 @@ fn join(network: &BenchNetwork, path: &Path, validators: usize) -> Result<Deskto
         "call": "set-up", "profile": profile, "passphrase": "only to measure", "invitation": invitation,
     }))?;
     let party: Party = serde_json::from_value(session["party"].clone()).map_err(bench_error)?;
-    network.submit_sequentially(&[traffic.admit(validators, &party)?], committed)?;
+    network.submit_sequentially(&[traffic.admission_votes(validators, &party)?], committed)?;
     desktop.wait_until(&json!({ "call": "session" }), |session| {
         !session["party_view"].is_null() && session["unsent"] == 0
     })?;
@@ -112,9 +112,9 @@ fn measure(path: &Path, validators: usize) -> Result<Value, UserError> {
     Ok(json!({
         "validators": validators,
         "records": latencies.len(),
-        "p50_ms": rounded(quantile(&latencies, 0.5)),
-        "p99_ms": rounded(quantile(&latencies, 0.99)),
-        "most_ms": rounded(quantile(&latencies, 1.0)),
+        "p50_ms": round_to_thousandths(quantile(&latencies, 0.5)),
+        "p99_ms": round_to_thousandths(quantile(&latencies, 0.99)),
+        "most_ms": round_to_thousandths(quantile(&latencies, 1.0)),
         "confirmed_by_sign": at_once,
     }))
 }

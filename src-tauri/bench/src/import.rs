@@ -1,6 +1,6 @@
 //! Benchmarks a spreadsheet import, including signing and confirmation.
 
-use super::measure::rounded;
+use super::measure::round_to_thousandths;
 use super::solo::scratch_path;
 use app::{App, ErrorCode, Options, UserError};
 use base64::Engine;
@@ -43,5 +43,7 @@ fn measure(path: &std::path::Path, records: usize) -> Result<Value, UserError> {
     }
     let seconds = start.elapsed().as_secs_f64();
     let accepted = &progress["report"]["accepted"];
-    Ok(json!({"rows": records, "accepted": accepted, "state": progress["state"], "seconds": rounded(seconds)}))
+    Ok(
+        json!({"rows": records, "accepted": accepted, "state": progress["state"], "seconds": round_to_thousandths(seconds)}),
+    )
 }

@@ -1,9 +1,9 @@
 //! Benchmarks start-up, search and evidence verification on a large ledger. Start-up is compared with an empty ledger
 //! in the same run.
 
-use super::measure::{quantile, rounded};
+use super::measure::{quantile, round_to_thousandths};
 use super::solo::{BenchNode, create_ledger, ensure_confirmed, scratch_path};
-use super::traffic::{PER_SHIPMENT, Traffic};
+use super::traffic::{RECORDS_PER_SHIPMENT, Traffic};
 use app::{ErrorCode, UserError};
 use ledger::{Subject, Trust, Verdict};
 use node::{Clock, DataFolder, Node, RowQuery, SystemClock};
@@ -26,11 +26,11 @@ fn filled_ledger(path: &Path, records: usize) -> Result<BenchNode, UserError> {
     for batch in traffic.setup_records()? {
         ensure_confirmed(bench.node.submit(batch)?)?;
     }
-    let shipments = records.div_ceil(PER_SHIPMENT);
+    let shipments = records.div_ceil(RECORDS_PER_SHIPMENT);
     for first in (0..shipments).step_by(SHIPMENTS_PER_BATCH) {
-        let mut batch = Vec::with_capacity(SHIPMENTS_PER_BATCH * PER_SHIPMENT);
+        let mut batch = Vec::with_capacity(SHIPMENTS_PER_BATCH * RECORDS_PER_SHIPMENT);
         for shipment in first..shipments.min(first + SHIPMENTS_PER_BATCH) {
-            batch.extend(traffic.shipment(shipment)?);
+            batch.extend(traffic.shipment_records(shipment)?);
         }
         ensure_confirmed(bench.node.submit(batch)?)?;
     }
@@ -72,7 +72,7 @@ pub fn elapsed_ms(start: Instant) -> f64 {
 }
 
 /// `bench start`: compares a ledger of `records` records with an empty one.
-pub fn start(records: usize) -> Result<Value, UserError> {
+pub fn bench_startup(records: usize) -> Result<Value, UserError> {
     let path = scratch_path("start")?;
     let outcome = (|| {
         drop(filled_ledger(&path.join("full"), records)?);
@@ -83,7 +83,7 @@ pub fn start(records: usize) -> Result<Value, UserError> {
         );
         let (empty, full) = (quantile(&empty, 0.5), quantile(&full, 0.5));
         Ok(
-            json!({"records": records, "empty_ms": rounded(empty), "full_ms": rounded(full), "added_ms": rounded(full - empty)}),
+            json!({"records": records, "empty_ms": round_to_thousandths(empty), "full_ms": round_to_thousandths(full), "added_ms": round_to_thousandths(full - empty)}),
         )
     })();
     let _ignored = std::fs::remove_dir_all(&path);
@@ -91,7 +91,7 @@ pub fn start(records: usize) -> Result<Value, UserError> {
 }
 
 /// `bench search`: measures text and number searches, table pages, and opening a subject with its history.
-pub fn search(records: usize) -> Result<Value, UserError> {
+pub fn bench_search(records: usize) -> Result<Value, UserError> {
     let path = scratch_path("search")?;
     let outcome = measure_search(&path, records);
     let _ignored = std::fs::remove_dir_all(&path);
@@ -100,7 +100,7 @@ pub fn search(records: usize) -> Result<Value, UserError> {
 
 fn measure_search(path: &Path, records: usize) -> Result<Value, UserError> {
     let bench = filled_ledger(path, records)?;
-    let shipments = records.div_ceil(PER_SHIPMENT);
+    let shipments = records.div_ceil(RECORDS_PER_SHIPMENT);
     let (mut searches, mut openings, mut pages) = (Vec::new(), Vec::new(), Vec::new());
     for round in 0..SEARCH_RUNS {
         // A prime stride spreads the samples over the ledger.
@@ -143,18 +143,18 @@ fn measure_search(path: &Path, records: usize) -> Result<Value, UserError> {
         bench.node.rows(&query)?;
         pages.push(elapsed_ms(start));
     }
-    let pages: Vec<f64> = pages.into_iter().map(rounded).collect();
+    let pages: Vec<f64> = pages.into_iter().map(round_to_thousandths).collect();
     searches.sort_by(f64::total_cmp);
     openings.sort_by(f64::total_cmp);
     Ok(json!({
         "records": records, "pages_ms": pages,
-        "search_p50_ms": rounded(quantile(&searches, 0.5)), "search_p99_ms": rounded(quantile(&searches, 0.99)),
-        "open_p50_ms": rounded(quantile(&openings, 0.5)), "open_p99_ms": rounded(quantile(&openings, 0.99)),
+        "search_p50_ms": round_to_thousandths(quantile(&searches, 0.5)), "search_p99_ms": round_to_thousandths(quantile(&searches, 0.99)),
+        "open_p50_ms": round_to_thousandths(quantile(&openings, 0.5)), "open_p99_ms": round_to_thousandths(quantile(&openings, 0.99)),
     }))
 }
 
 /// `bench verify`: repeatedly verifies the evidence of a subject with `records` records.
-pub fn verify(records: usize) -> Result<Value, UserError> {
+pub fn bench_verify(records: usize) -> Result<Value, UserError> {
     let path = scratch_path("verify")?;
     let outcome = (|| {
         let bench = create_ledger(&path)?;
@@ -181,8 +181,8 @@ pub fn verify(records: usize) -> Result<Value, UserError> {
         }
         latencies.sort_by(f64::total_cmp);
         Ok(
-            json!({"records": records, "bytes": evidence.len(), "make_ms": rounded(build_ms),
-            "p50_ms": rounded(quantile(&latencies, 0.5)), "p99_ms": rounded(quantile(&latencies, 0.99))}),
+            json!({"records": records, "bytes": evidence.len(), "make_ms": round_to_thousandths(build_ms),
+            "p50_ms": round_to_thousandths(quantile(&latencies, 0.5)), "p99_ms": round_to_thousandths(quantile(&latencies, 0.99))}),
         )
     })();
     let _ignored = std::fs::remove_dir_all(&path);

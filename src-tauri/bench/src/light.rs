@@ -1,10 +1,10 @@
 //! Benchmarks the initial sync of a light node over HTTPS: from the invitation to the newest header of a long chain,
 //! and then the records of the subjects it follows.
 
-use super::measure::rounded;
+use super::measure::round_to_thousandths;
 use super::network::{node_key, vote_key};
 use super::solo::scratch_path;
-use super::traffic::{FIRMS, PER_SHIPMENT, Traffic};
+use super::traffic::{FIRM_COUNT, RECORDS_PER_SHIPMENT, Traffic};
 use app::{ErrorCode, UserError};
 use ledger::{
     Anchor, Checkpoint, Clock as GenesisClock, Genesis, Profile, Record, SecretKey, Subject, Time, Trusted, Validator,
@@ -25,7 +25,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 /// Validators of the chain.
-const VALIDATORS: usize = 4;
+const VALIDATOR_COUNT: usize = 4;
 /// Number of validator set changes in the chain.
 const SET_CHANGES: u64 = 24;
 /// Block interval. A million blocks span less than the seven days within which records must be confirmed.
@@ -104,9 +104,9 @@ pub(super) fn serve_chain(path: &Path, blocks: u64) -> Result<ServedChain, UserE
     let folder = DataFolder::open(path.join("validator"))?;
     let span = i64::try_from(blocks).unwrap_or(i64::MAX / BLOCK_INTERVAL_MILLIS) * BLOCK_INTERVAL_MILLIS;
     let start = SystemClock.now().plus_millis(-span - 60_000);
-    let keys: Vec<SecretKey> = (0..VALIDATORS).map(vote_key).collect();
+    let keys: Vec<SecretKey> = (0..VALIDATOR_COUNT).map(vote_key).collect();
     // Parties do not depend on the network id, so they can be derived before the genesis.
-    let parties = Traffic::new(ledger::Hash::of(b""), start, 1)?.operators(VALIDATORS);
+    let parties = Traffic::new(ledger::Hash::of(b""), start, 1)?.operators(VALIDATOR_COUNT);
     let validator = |(key, party): (&SecretKey, &ledger::Party)| Validator {
         key: key.public(),
         party: *party,
@@ -173,15 +173,15 @@ fn generate_chain(
         let height = i64::try_from(fixture.height()).unwrap_or(0) + 1;
         fixture.append_block(start.plus_millis(height * BLOCK_INTERVAL_MILLIS), records, keys)
     };
-    for records in traffic.alliance_setup_records(VALIDATORS)? {
+    for records in traffic.alliance_setup_records(VALIDATOR_COUNT)? {
         block(&mut fixture, records)?;
     }
     let mut shipments = BTreeSet::new();
-    let count = FOLLOWED_RECORDS.div_ceil(PER_SHIPMENT).div_ceil(FIRMS) * FIRMS;
+    let count = FOLLOWED_RECORDS.div_ceil(RECORDS_PER_SHIPMENT).div_ceil(FIRM_COUNT) * FIRM_COUNT;
     for first in (0..count).step_by(SHIPMENTS_PER_BLOCK) {
         let mut records = Vec::new();
         for number in first..count.min(first + SHIPMENTS_PER_BLOCK) {
-            records.extend(traffic.shipment(number)?);
+            records.extend(traffic.shipment_records(number)?);
         }
         shipments.extend(records.iter().flat_map(Record::subjects).cloned());
         block(&mut fixture, records)?;
@@ -189,7 +189,7 @@ fn generate_chain(
     let between = (blocks.saturating_sub(fixture.height()) / (SET_CHANGES + 1)).max(4);
     for change in 0..SET_CHANGES {
         let weight = 1 + (change + 1) % 2;
-        for records in traffic.change_weight(VALIDATORS, &keys[0].public(), weight, change)? {
+        for records in traffic.change_weight(VALIDATOR_COUNT, &keys[0].public(), weight, change)? {
             block(&mut fixture, records)?;
         }
         for _ in 2..between {
@@ -262,7 +262,7 @@ fn sync_light_node(
 }
 
 fn rounded_elapsed_ms(started: Instant) -> f64 {
-    rounded(started.elapsed().as_secs_f64() * 1_000.0)
+    round_to_thousandths(started.elapsed().as_secs_f64() * 1_000.0)
 }
 
 pub(super) fn wait_until(started: Instant, mut done: impl FnMut() -> Result<bool, UserError>) -> Result<(), UserError> {

@@ -1,7 +1,7 @@
 //! Benchmarks the cost of serving light nodes, and the bandwidth that an idle light node uses.
 
 use super::light::{CountingProxy, ServedChain, bench_error, serve_chain, wait_until};
-use super::measure::{cpu_ms, rounded};
+use super::measure::{cpu_ms, round_to_thousandths};
 use super::network::vote_key;
 use super::solo::scratch_path;
 use app::UserError;
@@ -156,7 +156,7 @@ fn measure_request(driver: &mut Driver, request: &BenchRequest) -> Result<Value,
                 let request = serde_json::from_slice(&request_bytes).map_err(bench_error)?;
                 serde_json::to_vec(&driver.headers_for(&request)?).map_err(bench_error)
             })?;
-            Ok(json!({"asked_bytes": request_bytes.len(), "bytes": bytes, "cpu_us": rounded(micros)}))
+            Ok(json!({"asked_bytes": request_bytes.len(), "bytes": bytes, "cpu_us": round_to_thousandths(micros)}))
         }
         BenchRequest::Page(case) => {
             let request_bytes = serde_json::to_vec(&case.request).map_err(bench_error)?;
@@ -166,9 +166,9 @@ fn measure_request(driver: &mut Driver, request: &BenchRequest) -> Result<Value,
                 let request_bytes = serde_json::to_vec(request).map_err(bench_error)?;
                 beyond = measure_cpu(|| serve_page(driver, &request_bytes))?.0;
             }
-            let block_micros = case.baseline.as_ref().map(|_| rounded(micros - beyond));
+            let block_micros = case.baseline.as_ref().map(|_| round_to_thousandths(micros - beyond));
             Ok(
-                json!({"asked_bytes": request_bytes.len(), "bytes": bytes, "cpu_us": rounded(micros), "block_us": block_micros}),
+                json!({"asked_bytes": request_bytes.len(), "bytes": bytes, "cpu_us": round_to_thousandths(micros), "block_us": block_micros}),
             )
         }
     }
@@ -225,6 +225,6 @@ fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
     network.stop();
     node.close();
     Ok(
-        json!({"look_bytes": rounded(bytes as f64 / IDLE_SYNC_ROUNDS), "look_cpu_ms_both_ends": rounded(cpu / IDLE_SYNC_ROUNDS)}),
+        json!({"look_bytes": round_to_thousandths(bytes as f64 / IDLE_SYNC_ROUNDS), "look_cpu_ms_both_ends": round_to_thousandths(cpu / IDLE_SYNC_ROUNDS)}),
     )
 }

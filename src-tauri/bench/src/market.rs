@@ -1,9 +1,9 @@
 //! Benchmarks marketplace search: a table page with its counts, by text in three languages and by filters.
 
 use super::large_ledger::elapsed_ms;
-use super::measure::{quantile, rounded};
+use super::measure::{quantile, round_to_thousandths};
 use super::solo::{BenchNode, create_ledger, ensure_confirmed, scratch_path};
-use super::traffic::{FIRMS, Traffic, payload};
+use super::traffic::{FIRM_COUNT, Traffic, build_payload};
 use app::{ErrorCode, UserError};
 use ledger::{Party, Record};
 use node::{Clock, RowQuery, SystemClock};
@@ -18,14 +18,14 @@ const QUERY_RUNS: usize = 25;
 /// Products submitted per batch.
 const PRODUCTS_PER_BATCH: usize = 2_000;
 /// The listed goods: names in three languages, HS code, material.
-const GOODS: [([&str; 3], &str, &str); 4] = [
+const LISTED_GOODS: [([&str; 3], &str, &str); 4] = [
     (["Duvet cover", "被套", "Bettbezug"], "630221", "cotton"),
     (["Tea caddy", "茶叶罐", "Teedose"], "732399", "steel"),
     (["Running shoe", "跑鞋", "Laufschuh"], "640411", "polyester"),
     (["Desk lamp", "台灯", "Schreibtischlampe"], "940521", "bamboo"),
 ];
 const ORIGINS: [&str; 3] = ["CN", "VN", "DE"];
-const YEAR: i64 = 365 * 24 * 60 * 60 * 1000;
+const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1000;
 
 /// `bench market`: uses `records / 2` products, since each takes one record to define and one to list.
 pub fn run(records: usize) -> Result<Value, UserError> {
@@ -39,7 +39,7 @@ fn measure(path: &Path, products: usize) -> Result<Value, UserError> {
     let bench = filled_ledger(path, products)?;
     let mut all = Vec::new();
     let mut searches = serde_json::Map::new();
-    for (name, query) in queries(products) {
+    for (name, query) in search_queries(products) {
         let mut latencies = Vec::with_capacity(QUERY_RUNS);
         let mut total = 0;
         for _ in 0..QUERY_RUNS {
@@ -51,19 +51,19 @@ fn measure(path: &Path, products: usize) -> Result<Value, UserError> {
             return Err(UserError::new(ErrorCode::BenchNotFound).with("value", name));
         }
         latencies.sort_by(f64::total_cmp);
-        let p50 = rounded(quantile(&latencies, 0.5));
+        let p50 = round_to_thousandths(quantile(&latencies, 0.5));
         searches.insert(name, json!({"found": total, "p50_ms": p50}));
         all.extend(latencies);
     }
     all.sort_by(f64::total_cmp);
-    let [p50, p99] = [0.5, 0.99].map(|share| rounded(quantile(&all, share)));
+    let [p50, p99] = [0.5, 0.99].map(|share| round_to_thousandths(quantile(&all, share)));
     Ok(json!({"products": products, "p50_ms": p50, "p99_ms": p99, "searches": searches}))
 }
 
 fn filled_ledger(path: &Path, products: usize) -> Result<BenchNode, UserError> {
     let bench = create_ledger(path)?;
     let mut traffic = Traffic::new(bench.node.network(), SystemClock.now(), 1)?;
-    let sellers = traffic.operators(FIRMS);
+    let sellers = traffic.operators(FIRM_COUNT);
     for batch in traffic.setup_records()? {
         ensure_confirmed(bench.node.submit(batch)?)?;
     }
@@ -80,7 +80,7 @@ fn filled_ledger(path: &Path, products: usize) -> Result<BenchNode, UserError> {
 
 /// The records that define and list a product; every tenth has a safety claim backed by a certificate.
 fn listing_records(traffic: &mut Traffic, firms: &[Party], number: usize) -> Result<Vec<Record>, UserError> {
-    let ([en, zh, de], hs, material) = GOODS[number % GOODS.len()];
+    let ([en, zh, de], hs, material) = LISTED_GOODS[number % LISTED_GOODS.len()];
     let (seller, certifier) = (number % firms.len(), (number + 1) % firms.len());
     let own = format!("P-{number}");
     let product = format!("product:{}:{own}", firms[seller]);
@@ -89,7 +89,7 @@ fn listing_records(traffic: &mut Traffic, firms: &[Party], number: usize) -> Res
     let mut claims = Vec::new();
     if number.is_multiple_of(10) {
         let certified = json!({"number": own, "standard": "EN 71-3", "holder": firms[seller], "scope": [product],
-            "about": ["safety"], "valid_from": SystemClock.now(), "valid_until": SystemClock.now().plus_millis(YEAR)});
+            "about": ["safety"], "valid_from": SystemClock.now(), "valid_until": SystemClock.now().plus_millis(YEAR_MS)});
         drafts.push((certifier, "marketplace.certified.1", certified));
         let evidence = format!("certificate:{}:{own}", firms[certifier]);
         claims.push(json!({"about": "safety", "text": {"en": "Harms nobody."}, "evidence": evidence}));
@@ -103,11 +103,11 @@ fn listing_records(traffic: &mut Traffic, firms: &[Party], number: usize) -> Res
     ));
     drafts
         .into_iter()
-        .map(|(signer, kind, body)| traffic.sign(signer, &payload(kind, body)?))
+        .map(|(signer, kind, body)| traffic.sign(signer, &build_payload(kind, body)?))
         .collect()
 }
 
-fn queries(products: usize) -> Vec<(String, RowQuery)> {
+fn search_queries(products: usize) -> Vec<(String, RowQuery)> {
     let query = |text: &str, offers: OfferFilter| RowQuery {
         type_filter: vec!["listing".to_owned()],
         text: text.to_owned(),

@@ -17,7 +17,7 @@ pub fn process_cpu_ms(process: u32) -> f64 {
 }
 
 /// Resident memory of this process in bytes (Linux; 0 elsewhere).
-pub fn rss() -> f64 {
+pub fn resident_bytes() -> f64 {
     let text = std::fs::read_to_string("/proc/self/statm").unwrap_or_default();
     text.split_whitespace()
         .nth(1)
@@ -38,6 +38,6 @@ pub fn quantile(sorted: &[f64], share: f64) -> f64 {
 }
 
 /// Rounds to three decimal places.
-pub fn rounded(value: f64) -> f64 {
+pub fn round_to_thousandths(value: f64) -> f64 {
     (value * 1000.0).round() / 1000.0
 }

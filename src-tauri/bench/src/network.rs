@@ -1,6 +1,6 @@
 //! Benchmarks the consensus throughput of validator processes over HTTPS, against the machine's baseline.
 
-use super::measure::{process_cpu_ms, quantile, rounded};
+use super::measure::{process_cpu_ms, quantile, round_to_thousandths};
 use super::pacer::Pacer;
 use super::solo::{scratch_path, verify_sample};
 use super::traffic::Traffic;
@@ -51,7 +51,7 @@ pub fn node_key(index: usize) -> SecretKey {
 }
 
 /// Production limits, except for request rates raised to what the benchmark needs.
-pub fn limits() -> Limits {
+pub fn bench_limits() -> Limits {
     let mut limits = Limits::default();
     for row in &mut limits.routes {
         if matches!(row.path, Asked::Records | Asked::RecordStatus) {
@@ -195,7 +195,7 @@ impl BenchNetwork {
     }
 
     /// Records that all validators have committed.
-    fn committed(&self) -> u64 {
+    fn committed_records(&self) -> u64 {
         let reported = self.processes.iter().map(|one| one.records.load(Ordering::Relaxed));
         reported
             .map(|records| if records == u64::MAX { 0 } else { records })
@@ -207,13 +207,13 @@ impl BenchNetwork {
         self.processes.iter().map(|one| process_cpu_ms(one.child.id())).sum()
     }
 
-    fn client(&self) -> Result<Transport, UserError> {
+    fn start_client(&self) -> Result<Transport, UserError> {
         let config = TransportConfig {
             key: Arc::new(SecretKey::from_seed(&node::random()?)),
             network: self.genesis.network(),
             listen: None,
             workers: 1,
-            limits: limits(),
+            limits: bench_limits(),
         };
         let net = Transport::start(config, Arc::new(NullHandler)).map_err(node::NodeError::from)?;
         for descriptor in &self.descriptors {
@@ -245,21 +245,21 @@ impl BenchNetwork {
 
     /// Submits each batch after the previous one is committed everywhere. Returns the total of committed records.
     pub(super) fn submit_sequentially(&self, batches: &[Vec<Record>], mut committed: u64) -> Result<u64, UserError> {
-        let client = self.client()?;
+        let client = self.start_client()?;
         for batch in batches {
             committed += batch.len() as u64;
             self.submit(&client, 0, &encode_request(batch))?;
-            self.wait_for(committed)?;
+            self.wait_for_records(committed)?;
         }
         client.stop();
         Ok(committed)
     }
 
-    fn wait_for(&self, records: u64) -> Result<(), UserError> {
+    fn wait_for_records(&self, records: u64) -> Result<(), UserError> {
         let (mut moved, mut at) = (Instant::now(), 0);
-        while self.committed() < records {
-            if self.committed() != at {
-                (moved, at) = (Instant::now(), self.committed());
+        while self.committed_records() < records {
+            if self.committed_records() != at {
+                (moved, at) = (Instant::now(), self.committed_records());
             }
             if moved.elapsed() > STALL_TIMEOUT {
                 return Err(bench_error(format!(
@@ -287,7 +287,7 @@ fn generate_load(
     time: Duration,
     rate: Option<f64>,
 ) -> Result<Throughput, UserError> {
-    let (before, started) = (network.committed(), Instant::now());
+    let (before, started) = (network.committed_records(), Instant::now());
     let pacer = Pacer::new(before, started);
     let first = from.load(Ordering::Relaxed);
     let over = AtomicBool::new(false);
@@ -298,7 +298,7 @@ fn generate_load(
             scope.spawn(move || {
                 let sent = run_client(network, index, batches, from, over, &|sent: usize| {
                     let sent_here = ((sent - first) * RECORDS_PER_REQUEST) as u64;
-                    let done = pacer.smoothed(network.committed(), Instant::now());
+                    let done = pacer.smoothed_count(network.committed_records(), Instant::now());
                     let in_flight = sent_here.saturating_sub(done - before);
                     let early = rate.is_some_and(|rate| sent_here as f64 > started.elapsed().as_secs_f64() * rate);
                     in_flight >= MAX_IN_FLIGHT || early
@@ -312,12 +312,12 @@ fn generate_load(
             });
         }
         std::thread::sleep(WARM_UP);
-        let (start, cpu, at) = (Instant::now(), network.cpu_ms(), network.committed());
+        let (start, cpu, at) = (Instant::now(), network.cpu_ms(), network.committed_records());
         std::thread::sleep(time);
         let counted = Throughput {
-            per_s: (network.committed() - at) as f64 / start.elapsed().as_secs_f64(),
+            per_s: (network.committed_records() - at) as f64 / start.elapsed().as_secs_f64(),
             cpu_ms: network.cpu_ms() - cpu,
-            records: network.committed() - at,
+            records: network.committed_records() - at,
         };
         over.store(true, Ordering::Relaxed);
         counted
@@ -336,7 +336,7 @@ fn run_client(
     over: &AtomicBool,
     is_throttled: &dyn Fn(usize) -> bool,
 ) -> Result<(), UserError> {
-    let net = network.client()?;
+    let net = network.start_client()?;
     while !over.load(Ordering::Relaxed) {
         if is_throttled(from.load(Ordering::Relaxed)) {
             std::thread::sleep(THROTTLE_SLEEP);
@@ -353,7 +353,7 @@ fn run_client(
 
 /// Sorted milliseconds from submitting a single record until it is reported in a block.
 fn measure_latency(network: &BenchNetwork, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
-    let net = network.client()?;
+    let net = network.start_client()?;
     let mut latencies = Vec::with_capacity(LATENCY_SAMPLES);
     for record in records.into_iter().take(LATENCY_SAMPLES) {
         let index = latencies.len() % network.descriptors.len();
@@ -421,7 +421,7 @@ fn measure(
         }
     };
     let sent = next.load(Ordering::Relaxed).min(batches.len());
-    network.wait_for(expected + (sent * RECORDS_PER_REQUEST) as u64)?;
+    network.wait_for_records(expected + (sent * RECORDS_PER_REQUEST) as u64)?;
     let latencies = measure_latency(&network, workload.batch(&mut traffic, batches.len())?)?;
     let again = node::measure_baseline(&path.join("bound-after"), &sample)?;
     let bound_per_s = bound.per_s.max(again.per_s) / validators as f64;
@@ -433,18 +433,18 @@ fn measure(
         "mix": workload.name(),
         "kinds": count_kinds(&sample),
         "records": full.records,
-        "committed_per_s": rounded(full.per_s),
-        "bound_per_s": rounded(bound_per_s),
-        "bound_ratio": rounded(full.per_s / bound_per_s),
+        "committed_per_s": round_to_thousandths(full.per_s),
+        "bound_per_s": round_to_thousandths(bound_per_s),
+        "bound_ratio": round_to_thousandths(full.per_s / bound_per_s),
         "bound_parts": {
-            "verify_per_s": rounded(bound.verify_per_s.max(again.verify_per_s)),
-            "insert_per_s": rounded(bound.insert_per_s.max(again.insert_per_s)),
+            "verify_per_s": round_to_thousandths(bound.verify_per_s.max(again.verify_per_s)),
+            "insert_per_s": round_to_thousandths(bound.insert_per_s.max(again.insert_per_s)),
         },
-        "cpu_ms_per_record": rounded(full.cpu_ms / (full.records.max(1)) as f64),
-        "soak_per_s": soaked.as_ref().map(|soaked| rounded(soaked.per_s)),
-        "soak_cpu_ms_per_record": soaked.as_ref().map(|soaked| rounded(soaked.cpu_ms / (soaked.records.max(1)) as f64)),
-        "p50_ms": rounded(quantile(&latencies, 0.5)),
-        "p99_ms": rounded(quantile(&latencies, 0.99)),
+        "cpu_ms_per_record": round_to_thousandths(full.cpu_ms / (full.records.max(1)) as f64),
+        "soak_per_s": soaked.as_ref().map(|soaked| round_to_thousandths(soaked.per_s)),
+        "soak_cpu_ms_per_record": soaked.as_ref().map(|soaked| round_to_thousandths(soaked.cpu_ms / (soaked.records.max(1)) as f64)),
+        "p50_ms": round_to_thousandths(quantile(&latencies, 0.5)),
+        "p99_ms": round_to_thousandths(quantile(&latencies, 0.99)),
         "checked": checked,
     }))
 }

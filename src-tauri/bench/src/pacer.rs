@@ -27,7 +27,7 @@ impl Pacer {
     }
 
     /// The smoothed value of `committed` at `now`.
-    pub fn smoothed(&self, committed: u64, now: Instant) -> u64 {
+    pub fn smoothed_count(&self, committed: u64, now: Instant) -> u64 {
         let mut steps = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if committed > steps.committed {
             steps.seconds = (now - steps.at).as_secs_f64();
@@ -59,7 +59,7 @@ mod tests {
             (1_300, 8_100, 6_100),
             (9_000, 8_100, 8_100),
         ] {
-            assert_eq!(pacer.smoothed(committed, at(millis)), even, "after {millis} ms");
+            assert_eq!(pacer.smoothed_count(committed, at(millis)), even, "after {millis} ms");
         }
     }
 }

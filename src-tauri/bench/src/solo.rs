@@ -1,6 +1,6 @@
 //! Benchmarks the throughput of a solo node, against the baseline of the same threads on the same bytes.
 
-use super::measure::{cpu_ms, file_size, quantile, rounded, rss};
+use super::measure::{cpu_ms, file_size, quantile, resident_bytes, round_to_thousandths};
 use super::traffic::Traffic;
 use super::workload::{RECORDS_PER_REQUEST as REQUEST, Workload, count_kinds, encode_each};
 use app::{ErrorCode, UserError};
@@ -15,7 +15,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 /// Records per batch, as in an import. Several batches are in flight at once.
-const BATCH: usize = 240;
+const BATCH_SIZE: usize = 240;
 const MAX_BATCHES_IN_FLIGHT: usize = 48;
 /// Number of single records whose latency is measured afterwards.
 const LATENCY_SAMPLES: usize = 240;
@@ -86,13 +86,13 @@ struct LoadResult {
 }
 
 /// Submits all records with a sliding window of batches. Each batch is parsed on arrival, as a peer's would be.
-fn send(node: &Node, signed: &[Vec<u8>]) -> Result<LoadResult, UserError> {
+fn submit_all(node: &Node, signed: &[Vec<u8>]) -> Result<LoadResult, UserError> {
     let (start, cpu) = (Instant::now(), cpu_ms());
-    let batches = signed.chunks(BATCH).count();
+    let batches = signed.chunks(BATCH_SIZE).count();
     let mut memory = Vec::with_capacity(batches);
     let mut latencies = Vec::with_capacity(batches);
     let mut waiting = VecDeque::new();
-    for batch in signed.chunks(BATCH) {
+    for batch in signed.chunks(BATCH_SIZE) {
         let sent = Instant::now();
         let records = batch
             .iter()
@@ -102,7 +102,7 @@ fn send(node: &Node, signed: &[Vec<u8>]) -> Result<LoadResult, UserError> {
         waiting.push_back((sent, node.submit_batch(records)?));
         if waiting.len() >= MAX_BATCHES_IN_FLIGHT {
             await_oldest_batch(&mut waiting, &mut latencies)?;
-            memory.push(rss());
+            memory.push(resident_bytes());
         }
     }
     while !waiting.is_empty() {
@@ -143,7 +143,7 @@ fn measure(path: &Path, records: usize, workload: Workload) -> Result<Value, Use
     signed.truncate(records);
     let bytes: f64 = signed.iter().map(|record| record.len() as f64).sum();
     let bound = node::measure_baseline(&path.join("bound"), &signed)?;
-    let sent = send(&bench.node, &signed)?;
+    let sent = submit_all(&bench.node, &signed)?;
     let again = node::measure_baseline(&path.join("bound-after"), &signed)?;
     let best = bound.per_s.max(again.per_s);
     bench.node.wait_for_views();
@@ -168,24 +168,24 @@ fn measure(path: &Path, records: usize, workload: Workload) -> Result<Value, Use
         "records": records,
         "mix": workload.name(),
         "kinds": count_kinds(&signed),
-        "bytes_per_record": rounded(bytes / records as f64),
-        "committed_per_s": rounded(per_s),
-        "bound_per_s": rounded(best),
-        "bound_ratio": rounded(per_s / best),
+        "bytes_per_record": round_to_thousandths(bytes / records as f64),
+        "committed_per_s": round_to_thousandths(per_s),
+        "bound_per_s": round_to_thousandths(best),
+        "bound_ratio": round_to_thousandths(per_s / best),
         "bound_parts": {
-            "verify_batch_256_one_thread_per_s": rounded(bound.verify_per_s.max(again.verify_per_s)),
-            "insert_indexed_full_groups_1000_per_s": rounded(bound.insert_per_s.max(again.insert_per_s)),
+            "verify_batch_256_one_thread_per_s": round_to_thousandths(bound.verify_per_s.max(again.verify_per_s)),
+            "insert_indexed_full_groups_1000_per_s": round_to_thousandths(bound.insert_per_s.max(again.insert_per_s)),
             "engine_md_6": {"verify_batch_256_per_s": 77000, "insert_batch_1000_indexed_per_s": 89000},
             "engine_md_10": {"verify_batch_256_per_s": 77500, "insert_groups_1000_per_s": 64900},
         },
-        "cpu_ms_per_record": rounded(sent.cpu_ms / records as f64),
-        "disk_ratio": rounded(ledger / bytes),
-        "views_ratio": rounded(views / bytes),
-        "rss_ratio": rounded(rss_ratio),
-        "batch_p50_ms": rounded(quantile(&latencies, 0.5)),
-        "batch_p99_ms": rounded(quantile(&latencies, 0.99)),
-        "p50_ms": rounded(quantile(&lone, 0.5)),
-        "p99_ms": rounded(quantile(&lone, 0.99)),
+        "cpu_ms_per_record": round_to_thousandths(sent.cpu_ms / records as f64),
+        "disk_ratio": round_to_thousandths(ledger / bytes),
+        "views_ratio": round_to_thousandths(views / bytes),
+        "rss_ratio": round_to_thousandths(rss_ratio),
+        "batch_p50_ms": round_to_thousandths(quantile(&latencies, 0.5)),
+        "batch_p99_ms": round_to_thousandths(quantile(&latencies, 0.99)),
+        "p50_ms": round_to_thousandths(quantile(&lone, 0.5)),
+        "p99_ms": round_to_thousandths(quantile(&lone, 0.99)),
         "fsck_clean": fsck.clean,
         "verified_by_evidence": verified,
     }))

@@ -8,7 +8,7 @@
 
 mod trade;
 
-pub use trade::PER_TRADE;
+pub use trade::RECORDS_PER_TRADE;
 
 use ledger::{Commitment, Hash, Party, PublicKey, Record, RecordDraft, SecretKey, Subject, Time};
 use serde_json::{Value, json};
@@ -19,12 +19,12 @@ use trade::TradeStates;
 use app::{ErrorCode, UserError};
 
 /// How many firms take part.
-pub const FIRMS: usize = 16;
+pub const FIRM_COUNT: usize = 16;
 /// How many records a shipment has.
-pub const PER_SHIPMENT: usize = 12;
+pub const RECORDS_PER_SHIPMENT: usize = 12;
 
 /// Filler text that brings a record to about a kilobyte, as real remarks do.
-const REMARK: &str = "Counted twice at the gate with the driver, wrapped and strapped, corner boards in place, seal intact and photographed, \
+const FILLER_REMARK: &str = "Counted twice at the gate with the driver, wrapped and strapped, corner boards in place, seal intact and photographed, \
 no moisture inside, floor dry, humidity card blue; papers complete: packing list, CIM/SMGS consignment note, commercial invoice.";
 
 /// A firm with its key.
@@ -51,7 +51,7 @@ impl Traffic {
     /// # Errors
     /// Never in practice: the generated inputs are always valid.
     pub fn new(network: Hash, start: Time, seed: u64) -> Result<Self, UserError> {
-        let firms = (0..FIRMS)
+        let firms = (0..FIRM_COUNT)
             .map(|number| {
                 let key =
                     SecretKey::from_seed(Hash::of(format!("sealroad-bench {seed} {number}").as_bytes()).as_bytes());
@@ -74,7 +74,7 @@ impl Traffic {
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn restarted(&self) -> Result<Self, UserError> {
+    pub fn fresh_copy(&self) -> Result<Self, UserError> {
         Self::new(self.network, self.start, self.seed)
     }
 
@@ -85,11 +85,11 @@ impl Traffic {
     pub fn setup_records(&mut self) -> Result<[Vec<Record>; 2], UserError> {
         let mut firms = Vec::new();
         let mut products = Vec::new();
-        for number in 0..FIRMS {
+        for number in 0..FIRM_COUNT {
             let name = format!("Jilin Home Textiles {number}");
-            firms.push(self.sign(number, &payload("parties.registered.1", json!({"profile":
+            firms.push(self.sign(number, &build_payload("parties.registered.1", json!({"profile":
                 {"country": "CN", "identifiers": [], "name": {"en": name, "zh": format!("吉林家纺{number}厂")}, "roles": ["manufacturer", "exporter"]}}))?)?);
-            products.push(self.sign(number, &payload("supply-chain.product-defined.1", json!(
+            products.push(self.sign(number, &build_payload("supply-chain.product-defined.1", json!(
                 {"number": "DUVET-220", "name": {"en": "Duvet cover 220 × 240", "zh": "被套220×240", "de": "Bettbezug 220 × 240"}, "unit": "H87", "net_grams": 1450, "hs": "630221"}))?)?);
         }
         Ok([firms, products])
@@ -114,8 +114,8 @@ impl Traffic {
         let [firms, products] = self.setup_records()?;
         let (first, others) = firms.split_at(operators.min(firms.len()));
         let mut votes = Vec::new();
-        for firm_index in operators..FIRMS {
-            votes.extend(self.admit(operators, &self.firms[firm_index].party.clone())?);
+        for firm_index in operators..FIRM_COUNT {
+            votes.extend(self.admission_votes(operators, &self.firms[firm_index].party.clone())?);
         }
         Ok(vec![first.to_vec(), votes, others.to_vec(), products])
     }
@@ -124,9 +124,9 @@ impl Traffic {
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn admit(&mut self, operators: usize, party: &Party) -> Result<Vec<Record>, UserError> {
+    pub fn admission_votes(&mut self, operators: usize, party: &Party) -> Result<Vec<Record>, UserError> {
         let body = json!({"party": party, "standing": "admitted", "reason": "founding member"});
-        let vote = payload("alliance.member-voted.1", body)?;
+        let vote = build_payload("alliance.member-voted.1", body)?;
         // More than a third of the weight admits.
         (0..=operators / 3).map(|operator| self.sign(operator, &vote)).collect()
     }
@@ -145,12 +145,12 @@ impl Traffic {
     ) -> Result<[Vec<Record>; 2], UserError> {
         let changes = json!([{"key": key, "party": self.firms[0].party, "weight": weight}]);
         let body = json!({"changes": changes, "reason": format!("change {change}")});
-        let proposal = self.sign(0, &payload("alliance.validators-proposed.1", body)?)?;
+        let proposal = self.sign(0, &build_payload("alliance.validators-proposed.1", body)?)?;
         let mut votes = Vec::new();
         // A further vote would be rejected, because the proposal is already decided.
         for operator in 1..operators - 1 {
             let body = json!({"proposal": proposal.id(), "approve": true});
-            votes.push(self.sign(operator, &payload("alliance.validators-voted.1", body)?)?);
+            votes.push(self.sign(operator, &build_payload("alliance.validators-voted.1", body)?)?);
         }
         Ok([vec![proposal], votes])
     }
@@ -161,9 +161,9 @@ impl Traffic {
     /// See [`Traffic::new`].
     pub fn appoint_authorities(&mut self, operators: usize) -> Result<Vec<Record>, UserError> {
         let mut votes = Vec::new();
-        for party in self.operators(FIRMS) {
+        for party in self.operators(FIRM_COUNT) {
             let body = json!({"party": party, "standing": "authority", "reason": "customs office"});
-            let vote = payload("alliance.member-voted.1", body)?;
+            let vote = build_payload("alliance.member-voted.1", body)?;
             for operator in 0..=operators * 2 / 3 {
                 votes.push(self.sign(operator, &vote)?);
             }
@@ -175,16 +175,21 @@ impl Traffic {
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn shipment(&mut self, number: usize) -> Result<Vec<Record>, UserError> {
-        let firm_index = number % FIRMS;
+    pub fn shipment_records(&mut self, number: usize) -> Result<Vec<Record>, UserError> {
+        let firm_index = number % FIRM_COUNT;
         let product = self.firms[firm_index].product.clone();
-        let mut records = self.pack(number, [firm_index, (firm_index + 1) % FIRMS], product.as_str(), None)?;
-        records.extend(self.transport(number, firm_index)?);
+        let mut records = self.packing_records(
+            number,
+            [firm_index, (firm_index + 1) % FIRM_COUNT],
+            product.as_str(),
+            None,
+        )?;
+        records.extend(self.transport_records(number, firm_index)?);
         Ok(records)
     }
 
     /// Makes a lot, plans its shipment (for `order`, if given) and packs it.
-    fn pack(
+    fn packing_records(
         &mut self,
         number: usize,
         [from, to]: [usize; 2],
@@ -196,7 +201,7 @@ impl Traffic {
             format!("lot:{party}:L-{number}"),
             format!("shipment:{party}:S-{number}"),
         );
-        let ([xian, border, duisburg], at, amount) = (places(), self.event_time(), amount());
+        let ([xian, border, duisburg], at, amount) = (route_places(), self.event_time(), shipment_quantity());
         let lot_made = json!({"number": format!("L-{number}"), "product": product, "quantity": amount, "place": xian, "at": at, "origin": "CN"});
         let mut planned = json!({"number": format!("S-{number}"), "consignor": {"party": party}, "consignee": {"party": buyer}, "legs": [
             {"from": xian, "to": border, "mode": "rail"}, {"from": border, "to": duisburg, "mode": "rail"}]});
@@ -211,22 +216,22 @@ impl Traffic {
         ];
         let drafts = drafts.into_iter();
         drafts
-            .map(|(kind, body)| self.sign(from, &payload(kind, body)?))
+            .map(|(kind, body)| self.sign(from, &build_payload(kind, body)?))
             .collect()
     }
 
     /// Transport to Duisburg with a delay and a damage, then delivery and inspection.
-    fn transport(&mut self, number: usize, firm_index: usize) -> Result<Vec<Record>, UserError> {
+    fn transport_records(&mut self, number: usize, firm_index: usize) -> Result<Vec<Record>, UserError> {
         let party = self.firms[firm_index].party;
         let (lot, shipment) = (
             format!("lot:{party}:L-{number}"),
             format!("shipment:{party}:S-{number}"),
         );
-        let ([xian, border, duisburg], at) = (places(), self.event_time());
-        let exception = |code: &str| json!({"shipment": shipment, "code": code, "packages": ["C-1"], "place": border, "at": at, "note": REMARK});
-        let mut records = Vec::with_capacity(PER_SHIPMENT);
+        let ([xian, border, duisburg], at) = (route_places(), self.event_time());
+        let exception = |code: &str| json!({"shipment": shipment, "code": code, "packages": ["C-1"], "place": border, "at": at, "note": FILLER_REMARK});
+        let mut records = Vec::with_capacity(RECORDS_PER_SHIPMENT);
         let mut add = |traffic: &mut Self, kind: &str, body: Value| -> Result<Hash, UserError> {
-            let record = traffic.sign(firm_index, &payload(kind, body)?)?;
+            let record = traffic.sign(firm_index, &build_payload(kind, body)?)?;
             records.push(record.clone());
             Ok(record.id())
         };
@@ -247,7 +252,7 @@ impl Traffic {
         add(
             self,
             "logistics.exception-resolved.1",
-            json!({"shipment": shipment, "exception": late, "note": REMARK}),
+            json!({"shipment": shipment, "exception": late, "note": FILLER_REMARK}),
         )?;
         add(
             self,
@@ -257,7 +262,7 @@ impl Traffic {
         add(
             self,
             "supply-chain.inspected.1",
-            json!({"about": lot, "outcome": "passed", "at": at, "note": REMARK}),
+            json!({"about": lot, "outcome": "passed", "at": at, "note": FILLER_REMARK}),
         )?;
         Ok(records)
     }
@@ -271,20 +276,20 @@ impl Traffic {
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn offer(&mut self, number: usize) -> Result<[Record; 2], UserError> {
-        self.list(0, number)
+    pub fn first_firm_listing(&mut self, number: usize) -> Result<[Record; 2], UserError> {
+        self.listing_records(0, number)
     }
 
-    fn list(&mut self, firm_index: usize, number: usize) -> Result<[Record; 2], UserError> {
+    fn listing_records(&mut self, firm_index: usize, number: usize) -> Result<[Record; 2], UserError> {
         let number = format!("P-{number}");
         let product = format!("product:{}:{number}", self.firms[firm_index].party);
         let defined = json!({"number": number, "name": {"en": "Duvet cover 220 × 240"}, "unit": "H87"});
         let page = json!({"origin": "CN", "materials": [], "pictures": [], "identifiers": {}, "claims": []});
         Ok([
-            self.sign(firm_index, &payload("supply-chain.product-defined.1", defined)?)?,
+            self.sign(firm_index, &build_payload("supply-chain.product-defined.1", defined)?)?,
             self.sign(
                 firm_index,
-                &payload("marketplace.listed.1", json!({"product": product, "page": page}))?,
+                &build_payload("marketplace.listed.1", json!({"product": product, "page": page}))?,
             )?,
         ])
     }
@@ -294,12 +299,13 @@ impl Traffic {
     /// # Errors
     /// See [`Traffic::new`].
     pub fn long_history(&mut self, records: usize) -> Result<(Subject, Vec<Record>), UserError> {
-        let mut history: Vec<Record> = self.shipment(0)?.into_iter().take(1).collect();
+        let mut history: Vec<Record> = self.shipment_records(0)?.into_iter().take(1).collect();
         let lot = history[0].subjects()[0].clone();
         for number in history.len()..records {
             let at = self.event_time();
-            let body = json!({"about": lot, "outcome": "passed", "at": at, "note": format!("{number}: {REMARK}")});
-            history.push(self.sign(0, &payload("supply-chain.inspected.1", body)?)?);
+            let body =
+                json!({"about": lot, "outcome": "passed", "at": at, "note": format!("{number}: {FILLER_REMARK}")});
+            history.push(self.sign(0, &build_payload("supply-chain.inspected.1", body)?)?);
         }
         Ok((lot, history))
     }
@@ -356,7 +362,7 @@ impl Traffic {
 }
 
 /// The origin, the border crossing and the destination.
-fn places() -> [Value; 3] {
+fn route_places() -> [Value; 3] {
     [
         json!({"name": "Xi'an International Port", "country": "CN", "locode": "CNXIA", "point": {"lat_e6": 34_350_000, "lon_e6": 109_000_000}}),
         json!({"name": "Małaszewicze", "country": "PL", "locode": "PLMAA", "point": {"lat_e6": 52_030_000, "lon_e6": 23_520_000}}),
@@ -365,7 +371,7 @@ fn places() -> [Value; 3] {
 }
 
 /// The quantity in one shipment.
-fn amount() -> Value {
+fn shipment_quantity() -> Value {
     json!({"value": 480, "scale": 0, "unit": "H87"})
 }
 
@@ -374,6 +380,6 @@ fn bad_record_error(error: impl ToString) -> UserError {
 }
 
 /// Builds a payload from a kind and a JSON body.
-pub fn payload(kind: &str, body: Value) -> Result<Payload, UserError> {
+pub fn build_payload(kind: &str, body: Value) -> Result<Payload, UserError> {
     serde_json::from_value(json!({"kind": kind, "body": body})).map_err(bad_record_error)
 }

@@ -1,6 +1,6 @@
 //! Runs one validator of a benchmark network as a child process, until its standard input closes.
 
-use super::network::{limits, node_key, vote_key};
+use super::network::{bench_limits, node_key, vote_key};
 use app::{ErrorCode, UserError};
 use node::{DataFolder, Invitation, Network, NetworkConfig, Node, Options, SystemClock};
 use serde_json::json;
@@ -29,7 +29,7 @@ pub fn run(folder: &Path, index: usize) -> Result<(), UserError> {
         validators: invitation.seats,
         party: None,
         workers: 1,
-        limits: limits(),
+        limits: bench_limits(),
     };
     let network = Network::start(&node, membership)?;
     let stopped = Arc::new(AtomicBool::new(false));

@@ -1,7 +1,7 @@
 //! Benchmark workloads: shipments only, or whole trades across all systems. Records are signed in advance on all cores.
 
 use super::network::bench_error;
-use super::traffic::{FIRMS, PER_SHIPMENT, PER_TRADE, Traffic};
+use super::traffic::{FIRM_COUNT, RECORDS_PER_SHIPMENT, RECORDS_PER_TRADE, Traffic};
 use app::UserError;
 use bytes::Bytes;
 use ledger::Record;
@@ -9,9 +9,9 @@ use std::collections::BTreeSet;
 use std::num::NonZeroUsize;
 
 /// Records per request. A request holds whole shipments or trades, since their records depend on each other.
-pub const RECORDS_PER_REQUEST: usize = FIRMS * PER_TRADE;
+pub const RECORDS_PER_REQUEST: usize = FIRM_COUNT * RECORDS_PER_TRADE;
 /// Shipments per request.
-const SHIPMENTS_PER_REQUEST: usize = RECORDS_PER_REQUEST / PER_SHIPMENT;
+const SHIPMENTS_PER_REQUEST: usize = RECORDS_PER_REQUEST / RECORDS_PER_SHIPMENT;
 
 /// The kinds of record that a benchmark submits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,10 +49,11 @@ impl Workload {
         match self {
             Self::Shipments => {
                 let first = number * SHIPMENTS_PER_REQUEST;
-                let shipments = (first..first + SHIPMENTS_PER_REQUEST).map(|shipment| traffic.shipment(shipment));
+                let shipments =
+                    (first..first + SHIPMENTS_PER_REQUEST).map(|shipment| traffic.shipment_records(shipment));
                 Ok(shipments.collect::<Result<Vec<_>, _>>()?.concat())
             }
-            Self::Trades => traffic.trades(number),
+            Self::Trades => traffic.interleaved_trades(number),
         }
     }
 
@@ -66,7 +67,7 @@ impl Workload {
         let batches = records.div_ceil(RECORDS_PER_REQUEST);
         let cores = std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
         let sign = |core: usize| -> Result<Vec<T>, UserError> {
-            let mut traffic = traffic.restarted()?;
+            let mut traffic = traffic.fresh_copy()?;
             let own = (core..batches).step_by(cores);
             own.map(|number| Ok(form(&self.batch(&mut traffic, number)?))).collect()
         };

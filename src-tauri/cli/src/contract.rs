@@ -1,6 +1,6 @@
 //! `sealroad contract replay`: re-evaluates a contract record by record and compares the result with the ledger.
 
-use super::governance::{list, text};
+use super::governance::{list_field, text_field};
 use super::{CliContext, maintenance, print_json};
 use crate::output::outln;
 use app::Result;
@@ -38,11 +38,11 @@ pub(super) fn run(context: &CliContext, command: &ContractCommand) -> Result<u8>
 }
 
 fn print_replay(context: &CliContext, replay: &Value) {
-    for record in list(replay, "records") {
-        let kind = text(record, "kind");
+    for record in list_field(replay, "records") {
+        let kind = text_field(record, "kind");
         let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
         let kind_label = context.translate(&format!("kinds.{kind}"), &[]);
-        let [height, time, id] = ["height", "time", "record"].map(|name| text(record, name));
+        let [height, time, id] = ["height", "time", "record"].map(|name| text_field(record, name));
         outln!("{height}  {time}  {kind_label}  {id}");
         for (place, value) in record["changed"].as_object().into_iter().flatten() {
             outln!("    {place} = {value}");
@@ -50,7 +50,7 @@ fn print_replay(context: &CliContext, replay: &Value) {
     }
     context.print_fields("terminal.replay-as-of", replay, &["height", "time"]);
     print_clauses(context, replay.get("contract").unwrap_or(replay));
-    let code = match text(replay, "state") == text(replay, "ledger") {
+    let code = match text_field(replay, "state") == text_field(replay, "ledger") {
         true => "terminal.replay-equal",
         false => "terminal.replay-differs",
     };
@@ -59,10 +59,10 @@ fn print_replay(context: &CliContext, replay: &Value) {
 
 /// Prints each clause of a contract with its calculation.
 pub(super) fn print_clauses(context: &CliContext, contract: &Value) {
-    for (place, clause) in list(contract, "clauses").enumerate() {
-        outln!("{}. {}", place + 1, text(&clause["text"], context.language.tag()));
-        for line in list(&clause["now"], "lines") {
-            outln!("    {}", text(line, context.language.tag()));
+    for (place, clause) in list_field(contract, "clauses").enumerate() {
+        outln!("{}. {}", place + 1, text_field(&clause["text"], context.language.tag()));
+        for line in list_field(&clause["now"], "lines") {
+            outln!("    {}", text_field(line, context.language.tag()));
         }
     }
 }

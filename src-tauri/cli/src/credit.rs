@@ -83,7 +83,7 @@ fn print_role(context: &CliContext, code: &str, role: &CreditRole) {
 fn print_ranking(file: &Path) -> Result<u8> {
     let bytes = read_file(file)?;
     let text = String::from_utf8_lossy(&bytes);
-    let ratings = rank::read(&text).map_err(|bad| ErrorCode::RatingsLine.with("line", bad.line))?;
+    let ratings = rank::parse_ratings(&text).map_err(|bad| ErrorCode::RatingsLine.with("line", bad.line))?;
     let mut table = "party,score".to_owned();
     for (party, score) in rank::rank(&ratings) {
         let (sign, size) = (if score < 0 { "-" } else { "" }, score.unsigned_abs());

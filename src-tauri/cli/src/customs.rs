@@ -1,7 +1,7 @@
 //! `sealroad customs check | tariff` and `sealroad ceb export`: checks trade documents before filing, looks up tariff
 //! codes, and writes China Customs messages.
 
-use super::governance::{list, text};
+use super::governance::{list_field, text_field};
 use super::{CliContext, file_error, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
 use app::core::convert::{decode_base64, in_language};
@@ -109,15 +109,15 @@ fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u
 fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let cases: Vec<Value> = client.call_as(json!({ "call": "customs-check", "typed": null, "filing": id }))?;
-    let findings = cases.iter().flat_map(|case| list(case, "findings"));
+    let findings = cases.iter().flat_map(|case| list_field(case, "findings"));
     let found = findings.map(|finding| FindingOutput {
-        check: text(finding, "check"),
-        field: text(finding, "field"),
-        records: list(finding, "records")
+        check: text_field(finding, "check"),
+        field: text_field(finding, "field"),
+        records: list_field(finding, "records")
             .filter_map(Value::as_str)
             .map(str::to_owned)
             .collect(),
-        reason: text(&finding["reason"], context.language.tag()),
+        reason: text_field(&finding["reason"], context.language.tag()),
         of: id.to_owned(),
     });
     Ok(found.collect())
@@ -202,10 +202,13 @@ pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8> 
     let exported = client.call(call)?;
     std::fs::create_dir_all(&export.out).map_err(|error| UserError::file(&export.out, &error))?;
     let put = |name: &str, content: &[u8]| context.save(&export.out.join(name), content);
-    for file in list(&exported, "files") {
-        put(&text(file, "name"), &decode_base64(&text(file, "content"), "content")?)?;
+    for file in list_field(&exported, "files") {
+        put(
+            &text_field(file, "name"),
+            &decode_base64(&text_field(file, "content"), "content")?,
+        )?;
     }
-    let mut problems = list(&exported, "problems").peekable();
+    let mut problems = list_field(&exported, "problems").peekable();
     if problems.peek().is_none() {
         return Ok(0);
     }

@@ -1,8 +1,8 @@
 //! `sealroad documents`: lists the documents attached to records with their download status, and saves readable copies.
 
 use super::client::{self, Client};
-use super::governance::{list, text};
-use super::network::AsJson;
+use super::governance::{list_field, text_field};
+use super::network::JsonFlag;
 use super::{CliContext, absolute_path, maintenance, print_json, print_output};
 use crate::output::outln;
 use app::Result;
@@ -14,7 +14,7 @@ use std::path::PathBuf;
 #[derive(Debug, Subcommand)]
 pub(super) enum DocumentsCommand {
     /// List the documents attached to records, newest first: your own and those that other firms disclosed to you.
-    List(AsJson),
+    List(JsonFlag),
     /// Save a readable copy of a document; never overwrites a file.
     Save(SaveArgs),
 }
@@ -37,7 +37,7 @@ pub(super) struct SaveArgs {
 /// Runs a document subcommand.
 pub(super) fn run(context: &CliContext, command: &DocumentsCommand) -> Result<u8> {
     match command {
-        DocumentsCommand::List(AsJson { json }) => print_list(context, *json),
+        DocumentsCommand::List(JsonFlag { json }) => print_list(context, *json),
         DocumentsCommand::Save(save) => save_copy(context, save),
     }
 }
@@ -49,16 +49,20 @@ fn print_list(context: &CliContext, as_json: bool) -> Result<u8> {
         return print_json(&page).map(|()| 0);
     }
     let mut any = false;
-    for line in list(&page, "documents") {
+    for line in list_field(&page, "documents") {
         any = true;
-        let (have, of) = (number(line, "have"), number(line, "of"));
-        let status = match text(line, "standing").as_str() {
+        let (have, of) = (number_field(line, "have"), number_field(line, "of"));
+        let status = match text_field(line, "standing").as_str() {
             "here" => context.translate("terminal.document-here", &[]),
             "coming" => context.translate("terminal.document-coming", &[("have", &have), ("of", &of)]),
             _ => context.translate("terminal.document-awaited", &[]),
         };
-        let (record, place, name) = (text(line, "record"), text(line, "place"), text(line, "name"));
-        outln!("{record} {place}  {name}  {}  {status}", number(line, "size"));
+        let (record, place, name) = (
+            text_field(line, "record"),
+            text_field(line, "place"),
+            text_field(line, "name"),
+        );
+        outln!("{record} {place}  {name}  {}  {status}", number_field(line, "size"));
     }
     if !any {
         context.print("terminal.documents-none", &[]);
@@ -66,7 +70,7 @@ fn print_list(context: &CliContext, as_json: bool) -> Result<u8> {
     Ok(0)
 }
 
-fn number(line: &Value, name: &str) -> String {
+fn number_field(line: &Value, name: &str) -> String {
     line[name].as_u64().unwrap_or_default().to_string()
 }
 

@@ -57,12 +57,12 @@ pub(super) struct ValidatorChangeArgs {
 pub(super) fn print_party(context: &CliContext) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let session = client.request("session")?;
-    outln!("{}", text(&session, "party"));
+    outln!("{}", text_field(&session, "party"));
     Ok(0)
 }
 
 /// Prints the ledger's height, its validators and which of them are reachable.
-pub(super) fn status(context: &CliContext, json: bool) -> Result<u8> {
+pub(super) fn show_status(context: &CliContext, json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let page = client.request("network")?;
     print_output(&page, json, |page| print_status(context, page))
@@ -83,7 +83,7 @@ fn print_rules(context: &CliContext, page: &Value) {
     // A node that still runs the first release has no rule sets to report.
     let Some(rules) = page.get("rules") else { return };
     let code = match (
-        text(rules, "current") == text(rules, "newest"),
+        text_field(rules, "current") == text_field(rules, "newest"),
         rules["approved"] == true,
     ) {
         (true, _) => "terminal.rules-current",
@@ -93,7 +93,7 @@ fn print_rules(context: &CliContext, page: &Value) {
     context.print_fields(code, rules, &["current", "newest"]);
 }
 
-pub(super) fn text(value: &Value, name: &str) -> String {
+pub(super) fn text_field(value: &Value, name: &str) -> String {
     match value.get(name) {
         Some(Value::String(text)) => text.clone(),
         Some(Value::Null) | None => String::new(),
@@ -101,7 +101,7 @@ pub(super) fn text(value: &Value, name: &str) -> String {
     }
 }
 
-pub(super) fn list<'a>(value: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> {
+pub(super) fn list_field<'a>(value: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> {
     value[name].as_array().into_iter().flatten()
 }
 
@@ -119,7 +119,7 @@ fn print_status(context: &CliContext, page: &Value) {
     match page.get("catching_up") {
         Some(of) => context.print(
             "terminal.status-catching-up",
-            &[("height", &text(page, "height")), ("of", &of.to_string())],
+            &[("height", &text_field(page, "height")), ("of", &of.to_string())],
         ),
         None if page.get("height") == Some(&json!(0)) => context.print("terminal.status-no-block", &[]),
         None => {}
@@ -128,21 +128,21 @@ fn print_status(context: &CliContext, page: &Value) {
         context.print(halt, &[]);
     }
     context.print_fields("terminal.status-quorum", &page["quorum"], &["weight", "of", "needed"]);
-    for validator in list(page, "validators") {
+    for validator in list_field(page, "validators") {
         let agreed = validator["agreed"] == true;
         outln!(
             "  {} {}  {}  {}",
             if agreed { "✓" } else { "–" },
             localized_name(context, validator),
-            text(validator, "weight"),
-            text(validator, "key")
+            text_field(validator, "weight"),
+            text_field(validator, "key")
         );
     }
-    for proposal in list(page, "proposals") {
-        let (yes, no) = (text(proposal, "yes_weight"), text(proposal, "no_weight"));
+    for proposal in list_field(page, "proposals") {
+        let (yes, no) = (text_field(proposal, "yes_weight"), text_field(proposal, "no_weight"));
         let values = [
-            ("id", &*text(proposal, "id")),
-            ("reason", &text(proposal, "reason")),
+            ("id", &*text_field(proposal, "id")),
+            ("reason", &text_field(proposal, "reason")),
             ("yes", &yes),
             ("no", &no),
         ];
@@ -150,7 +150,7 @@ fn print_status(context: &CliContext, page: &Value) {
     }
     print_rules(context, page);
     print_members(context, page);
-    for peer in list(page, "peers") {
+    for peer in list_field(page, "peers") {
         print_peer(context, peer);
     }
 }
@@ -160,8 +160,8 @@ fn print_members(context: &CliContext, page: &Value) {
         let count = pending.len().to_string();
         context.print("terminal.status-pending", &[("count", &count)]);
     }
-    for member in list(page, "members") {
-        let code = match text(member, "standing").as_str() {
+    for member in list_field(page, "members") {
+        let code = match text_field(member, "standing").as_str() {
             "admitted" => "terminal.member-admitted",
             "suspended" => "terminal.member-suspended",
             "authority" => "terminal.member-authority",
@@ -171,7 +171,7 @@ fn print_members(context: &CliContext, page: &Value) {
             "  {}  {}  {}",
             context.translate(code, &[]),
             localized_name(context, member),
-            text(member, "party")
+            text_field(member, "party")
         );
     }
 }
@@ -188,8 +188,8 @@ fn print_peer(context: &CliContext, peer: &Value) {
     });
     outln!(
         "  {}  {}  {seen}{}",
-        text(peer, "name"),
-        text(peer, "key"),
+        text_field(peer, "name"),
+        text_field(peer, "key"),
         refusals.concat()
     );
 }
@@ -208,7 +208,7 @@ pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, memb
 }
 
 pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8> {
-    let code = if text(receipt, "status") == "confirmed" {
+    let code = if text_field(receipt, "status") == "confirmed" {
         "terminal.vote-confirmed"
     } else {
         "terminal.vote-signed"
@@ -246,7 +246,7 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
 fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Value>> {
     let page = client.request("network")?;
     let operator = |key: &str| -> Result<Value> {
-        let found = list(&page, "validators").find(|validator| text(validator, "key") == key);
+        let found = list_field(&page, "validators").find(|validator| text_field(validator, "key") == key);
         let party = found.and_then(|validator| validator.get("party")).cloned();
         party.ok_or_else(|| ErrorCode::AllianceValidatorUnknown.with("value", key))
     };
@@ -273,7 +273,7 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
     for key in &change.remove {
         changes.push(json!({ "key": key, "party": operator(key)?, "weight": 0 }));
     }
-    changes.sort_by_key(|change| text(change, "key"));
+    changes.sort_by_key(|change| text_field(change, "key"));
     Ok(changes)
 }
 
@@ -290,17 +290,17 @@ pub(super) fn submit(client: &Client, payload: Value) -> Result<Value> {
 
 /// Signs a review unless it has problems, and waits briefly for confirmation.
 pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value> {
-    if let Some(problem) = list(review, "problems").next() {
+    if let Some(problem) = list_field(review, "problems").next() {
         return Err(serde_json::from_value(problem.clone()).unwrap_or_else(UserError::bad_reply));
     }
-    let signed = client.call(json!({ "call": "sign", "review": text(review, "review"), "draft": null }))?;
+    let signed = client.call(json!({ "call": "sign", "review": text_field(review, "review"), "draft": null }))?;
     let first = |place: usize| signed["records"][0][place].as_str().unwrap_or_default().to_owned();
     let (record, mut status) = (first(0), first(1));
     let until = Instant::now() + DECISION_TIMEOUT;
     while status != "confirmed" && Instant::now() < until {
         std::thread::sleep(POLL_INTERVAL);
         let detail = client.call(json!({ "call": "record", "id": record }))?;
-        status = text(&detail["entry"], "status");
+        status = text_field(&detail["entry"], "status");
     }
     Ok(json!({ "record": record, "status": status }))
 }

@@ -1,7 +1,7 @@
 //! `sealroad import | template | export`: imports and exports files.
 
 use super::client::Client;
-use super::governance::{list, text};
+use super::governance::{list_field, text_field};
 use super::{CliContext, TempFolder, print_json, read_file};
 use crate::output::outln;
 use app::api::ImportOptions;
@@ -93,10 +93,10 @@ pub(super) struct TemplateArgs {
 }
 
 /// Writes an empty workbook to fill in and import; needs no ledger.
-pub(super) fn template(context: &CliContext, template: &TemplateArgs) -> Result<u8> {
+pub(super) fn write_template(context: &CliContext, template: &TemplateArgs) -> Result<u8> {
     context.save(
         &template.out,
-        &app::features::import::template::bytes(&template.kind, context.language)?,
+        &app::features::import::template::template_bytes(&template.kind, context.language)?,
     )?;
     Ok(0)
 }
@@ -177,12 +177,12 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     if !import.dry_run {
         ensure_not_halted(&client)?;
     }
-    let refused = list(&report, "refused").count();
+    let refused = list_field(&report, "refused").count();
     let accepted = report["accepted"].as_u64().unwrap_or_default();
     Ok(match (refused, accepted) {
         (0, _) => 0,
         // Row 0 stands for the file as a whole, which could not be read.
-        (_, 0) if list(&report, "refused").all(|problem| problem["row"] == 0) => 2,
+        (_, 0) if list_field(&report, "refused").all(|problem| problem["row"] == 0) => 2,
         _ => 1,
     })
 }
@@ -215,21 +215,21 @@ fn print_report(context: &CliContext, report: &Value) {
     if let Some(when) = report["already_imported"].as_str() {
         context.print("terminal.already-imported", &[("time", when)]);
     }
-    let count = |name: &str| list(report, name).count().to_string();
+    let count = |name: &str| list_field(report, name).count().to_string();
     context.print(
         "terminal.imported",
         &[
-            ("rows", &text(report, "rows")),
-            ("accepted", &text(report, "accepted")),
+            ("rows", &text_field(report, "rows")),
+            ("accepted", &text_field(report, "accepted")),
             ("refused", &count("refused")),
             ("doubtful", &count("doubtful")),
         ],
     );
-    for note in list(report, "notes") {
-        outln!("{}", text(note, "reason"));
+    for note in list_field(report, "notes") {
+        outln!("{}", text_field(note, "reason"));
     }
-    for problem in list(report, "refused").chain(list(report, "doubtful")) {
-        let columns = ["row", "id", "field", "value", "reason"].map(|name| text(problem, name));
+    for problem in list_field(report, "refused").chain(list_field(report, "doubtful")) {
+        let columns = ["row", "id", "field", "value", "reason"].map(|name| text_field(problem, name));
         outln!("  {}", columns.join("\t"));
     }
 }

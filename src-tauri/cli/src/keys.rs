@@ -1,8 +1,8 @@
 //! `sealroad keys`: manages signing authority, the printed recovery kit, and recovery with it.
 
 use super::client::{self, Client};
-use super::governance::{self, text};
-use super::network::AsJson;
+use super::governance::{self, text_field};
+use super::network::JsonFlag;
 use super::{CliContext, absolute_path, file_error, keys_output, maintenance, print_output, read_file};
 use app::business::parties::phrase;
 use app::core::convert::encode_base64;
@@ -21,7 +21,7 @@ const MAX_PHRASE_BYTES: u64 = 4096;
 #[derive(Debug, Subcommand)]
 pub(super) enum KeysCommand {
     /// Show the firm's authorised keys, its current recovery kit, and this installation's key.
-    Show(AsJson),
+    Show(JsonFlag),
     /// Manage the printed recovery kit.
     Kit {
         #[command(subcommand)]
@@ -67,11 +67,11 @@ pub(super) enum KitCommand {
         json: bool,
     },
     /// Check that the words typed on standard input match the kit.
-    Try(AsJson),
+    Try(JsonFlag),
     /// Activate the kit last created here, once it has been checked; it replaces the previous one.
-    Name(AsJson),
+    Name(JsonFlag),
     /// Delete the file of the recovery sheet.
-    Forget(AsJson),
+    Forget(JsonFlag),
 }
 
 /// Arguments of `keys recover`.
@@ -130,7 +130,7 @@ pub(super) struct GrantArgs {
 /// Runs a key subcommand.
 pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8> {
     match command {
-        KeysCommand::Show(AsJson { json }) => show(context, json),
+        KeysCommand::Show(JsonFlag { json }) => show_keys(context, json),
         KeysCommand::Kit { command } => run_kit(context, &command),
         KeysCommand::Recover(recover) => run_recover(context, &recover),
         KeysCommand::Join { file, party, json } => join(context, &file, &party, json),
@@ -156,7 +156,7 @@ pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8> {
         KeysCommand::ReplaceRoot(why) => {
             let client = Client::open_unlocked(context)?;
             let next = client.request("next-root")?;
-            let body = revocation_body(&text(&next, "key"), &why);
+            let body = revocation_body(&text_field(&next, "key"), &why);
             drop(client);
             submit(context, "parties.root-replaced.1", body, why.json)
         }
@@ -181,7 +181,7 @@ fn submit(context: &CliContext, kind: &str, body: Value, as_json: bool) -> Resul
     governance::print_receipt(context, &receipt, as_json)
 }
 
-fn show(context: &CliContext, as_json: bool) -> Result<u8> {
+fn show_keys(context: &CliContext, as_json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     if let Client::Local(app) = &client {
         client::unlock_if_known(context, app)?;
@@ -201,19 +201,19 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8> {
                 keys_output::print_kit_created(context, created)
             })
         }
-        KitCommand::Try(AsJson { json }) => {
+        KitCommand::Try(JsonFlag { json }) => {
             let recovery_phrase = read_phrase(context)?;
             let tried = client.call(json!({ "call": "kit-try", "words": *recovery_phrase }))?;
             print_output(&tried, *json, |tried| keys_output::print_kit_verified(context, tried))
         }
-        KitCommand::Name(AsJson { json }) => {
+        KitCommand::Name(JsonFlag { json }) => {
             let page = client.request("keys")?;
             let key = page.pointer("/new_kit/key").ok_or(ErrorCode::KeysNoNewKit)?;
             let body = json!({ "key": key });
             let receipt = governance::submit(&client, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
             governance::print_receipt(context, &receipt, *json)
         }
-        KitCommand::Forget(AsJson { json }) => {
+        KitCommand::Forget(JsonFlag { json }) => {
             let page = client.request("kit-forget")?;
             print_output(&page, *json, |page| keys_output::print_keys(context, page))
         }
@@ -264,7 +264,7 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
     let read = phrase::parse(&recovery_phrase)?;
     let client = Client::open(context)?;
     let session = client.request("session")?;
-    if text(&session, "stage") == "first-run" {
+    if text_field(&session, "stage") == "first-run" {
         let file = recover.invitation.as_ref().ok_or(ErrorCode::FirstRun)?;
         let of = read.owner.map(|(_, party)| party.to_string());
         let party = recover.party.clone().or(of).ok_or(ErrorCode::KeysWhichFirm)?;

@@ -1,7 +1,7 @@
 //! Formats the text output of `sealroad keys`.
 
 use super::CliContext;
-use super::governance::{list, text};
+use super::governance::{list_field, text_field};
 use crate::output::outln;
 use qrcode::QrCode;
 use qrcode::render::unicode;
@@ -14,23 +14,23 @@ pub(super) fn print_keys(context: &CliContext, page: &Value) {
         None => context.print("keys.party-unseen", &[]),
     }
     print_kits(context, page);
-    for key in list(page, "keys") {
-        let status = match text(key, "standing").as_str() {
+    for key in list_field(page, "keys") {
+        let status = match text_field(key, "standing").as_str() {
             "in-force" => "terminal.keys-in-force",
             "expiring" => "terminal.keys-expiring",
             "expired" => "terminal.keys-expired",
             _ => "terminal.keys-revoked",
         };
-        let (until, revoked) = (text(key, "until"), text(key, "revoked"));
+        let (until, revoked) = (text_field(key, "until"), text_field(key, "revoked"));
         let status = context.translate(status, &[("until", &until), ("revoked", &revoked)]);
-        let kinds: Vec<&str> = list(key, "kinds").filter_map(Value::as_str).collect();
+        let kinds: Vec<&str> = list_field(key, "kinds").filter_map(Value::as_str).collect();
         outln!(
             "  {}  {}  {status}  {}",
-            text(key, "label"),
+            text_field(key, "label"),
             kinds.join(","),
-            text(key, "key")
+            text_field(key, "key")
         );
-        let since = text(key, "suspected_since");
+        let since = text_field(key, "suspected_since");
         if !since.is_empty() {
             context.print("terminal.keys-suspected", &[("since", &since)]);
         }
@@ -39,7 +39,7 @@ pub(super) fn print_keys(context: &CliContext, page: &Value) {
             context.print_fields("terminal.keys-doubtful", key, &["key"]);
         }
     }
-    for pending in list(page, "pending") {
+    for pending in list_field(page, "pending") {
         context.print_fields("terminal.keys-pending", pending, &["kind", "record"]);
     }
     print_own_key(context, page);
@@ -56,12 +56,16 @@ fn print_kits(context: &CliContext, page: &Value) {
             }
             continue;
         };
-        let code = if text(kit, "tried").is_empty() { untried } else { tried };
+        let code = if text_field(kit, "tried").is_empty() {
+            untried
+        } else {
+            tried
+        };
         context.print_fields(code, kit, &["fingerprint", "named", "tried"]);
         if kit["doubtful"] == true {
             context.print("terminal.kit-doubtful", &[]);
         }
-        let file = text(kit, "file");
+        let file = text_field(kit, "file");
         if !file.is_empty() {
             context.print("terminal.kit-file", &[("path", &file)]);
         }
@@ -72,7 +76,7 @@ fn print_own_key(context: &CliContext, page: &Value) {
     let Some(own_key) = page.get("ours").filter(|own_key| !own_key.is_null()) else {
         return;
     };
-    let code = match text(own_key, "standing").as_str() {
+    let code = match text_field(own_key, "standing").as_str() {
         "root" => "terminal.keys-ours-root",
         "granted" => "terminal.keys-ours-granted",
         "ended" => "terminal.keys-ours-ended",
@@ -83,7 +87,7 @@ fn print_own_key(context: &CliContext, page: &Value) {
 
 /// Prints this installation's key as text and as a QR code, for the person who grants its mandate.
 pub(super) fn print_own_key_with_qr(context: &CliContext, page: &Value) {
-    let key = text(&page["ours"], "key");
+    let key = text_field(&page["ours"], "key");
     if let Ok(code) = QrCode::new(&key) {
         outln!("{}", code.render::<unicode::Dense1x2>().build());
     }
@@ -92,8 +96,8 @@ pub(super) fn print_own_key_with_qr(context: &CliContext, page: &Value) {
 
 /// Prints the file and fingerprint of a new kit.
 pub(super) fn print_kit_created(context: &CliContext, created: &Value) {
-    let path = text(&created["file"], "path");
-    let values = [("path", &*path), ("fingerprint", &text(created, "fingerprint"))];
+    let path = text_field(&created["file"], "path");
+    let values = [("path", &*path), ("fingerprint", &text_field(created, "fingerprint"))];
     context.print("terminal.kit-made", &values);
 }
 

@@ -234,7 +234,7 @@ impl CliContext {
 
     /// Prints a translated message whose placeholders are the named members of a reply.
     pub(crate) fn print_fields(&self, code: &str, reply: &serde_json::Value, names: &[&str]) {
-        let texts: Vec<String> = names.iter().map(|name| governance::text(reply, name)).collect();
+        let texts: Vec<String> = names.iter().map(|name| governance::text_field(reply, name)).collect();
         let values: Vec<(&str, &str)> = names.iter().copied().zip(texts.iter().map(String::as_str)).collect();
         self.print(code, &values);
     }
@@ -302,7 +302,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Fsck { json } => maintenance::fsck(context, json),
         Command::Repair { json } => repair::run(context, json),
         Command::Import(import) => import_export::import(context, &import),
-        Command::Template(template) => import_export::template(context, &template),
+        Command::Template(template) => import_export::write_template(context, &template),
         Command::Export(export) => import_export::export(context, &export),
         Command::Network { command } => network::run(context, command),
         Command::Documents { command } => documents::run(context, &command),
@@ -318,7 +318,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             nothing_later,
             metrics_port,
         } => validator::run(context, NodeOptions { port, views }, nothing_later, metrics_port),
-        Command::Status { json } => governance::status(context, json),
+        Command::Status { json } => governance::show_status(context, json),
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
         Command::Restore { folder, nothing_later } => maintenance::restore(context, &folder, nothing_later),
         Command::Story { out, json } => story::run(context, out.as_deref(), json),

@@ -1,7 +1,7 @@
 //! `sealroad fsck | network id | backup | restore`: ledger maintenance commands.
 
 use super::client::{self, Client};
-use super::governance::{list, text};
+use super::governance::{list_field, text_field};
 use super::{CliContext, print_json, read_file};
 use crate::output::outln;
 use app::features::sample;
@@ -146,7 +146,7 @@ fn copy_all(from: &Path, to: &Path) -> Result<()> {
     for entry in std::fs::read_dir(from).map_err(failed)? {
         let entry = entry.map_err(failed)?;
         let (name, path) = (entry.file_name(), entry.path());
-        if ["lock", "backups", app::core::log_file::FOLDER, PASSPHRASE_FILE]
+        if ["lock", "backups", app::core::log_file::LOG_FOLDER, PASSPHRASE_FILE]
             .iter()
             .any(|other| name == *other)
         {
@@ -172,19 +172,19 @@ fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
         "terminal.fsck-faults"
     };
     context.print_fields(code, report, &["height", "root"]);
-    for fault in list(report, "faults") {
-        let columns = ["file", "height", "record", "what"].map(|name| text(fault, name));
+    for fault in list_field(report, "faults") {
+        let columns = ["file", "height", "record", "what"].map(|name| text_field(fault, name));
         outln!("  {}", columns.join(" "));
     }
     for (file, advice) in FSCK_ADVICE {
-        if list(report, "faults").any(|fault| fault["file"] == file) {
+        if list_field(report, "faults").any(|fault| fault["file"] == file) {
             context.print(advice, &[]);
         }
     }
 }
 
 /// Prints the network id of the ledger, or of an invitation so that it can be compared before joining.
-pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Result<u8> {
+pub(super) fn print_network_id(context: &CliContext, invitation: Option<&Path>) -> Result<u8> {
     if let Some(file) = invitation {
         outln!("{}", Invitation::parse(&read_file(file)?)?.genesis.network());
         return Ok(0);

@@ -1,7 +1,7 @@
 //! `sealroad network bring`: migrates products and lots from a solo ledger to an alliance.
 
 use super::client::Client;
-use super::governance::list;
+use super::governance::list_field;
 use super::{CliContext, print_json};
 use crate::output::outln;
 use app::{ErrorCode, Result, UserError};
@@ -58,15 +58,15 @@ pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8> {
     Ok(u8::from(!refused.is_empty()))
 }
 
-fn text<'a>(line: &'a Value, pointer: &str) -> &'a str {
+fn text_at<'a>(line: &'a Value, pointer: &str) -> &'a str {
     line.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
 }
 
 /// The subjects whose id or number equals a command-line argument.
 fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>> {
-    let named =
-        list(page, "lines").filter(|line| [text(line, "/row/subject"), text(line, "/row/number")].contains(&argument));
-    let subjects: Vec<String> = named.map(|line| text(line, "/row/subject").to_owned()).collect();
+    let named = list_field(page, "lines")
+        .filter(|line| [text_at(line, "/row/subject"), text_at(line, "/row/number")].contains(&argument));
+    let subjects: Vec<String> = named.map(|line| text_at(line, "/row/subject").to_owned()).collect();
     if subjects.is_empty() {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", argument));
     }
@@ -74,14 +74,14 @@ fn matching_subjects(page: &Value, argument: &str) -> Result<Vec<String>> {
 }
 
 fn print_page(context: &CliContext, page: &Value) {
-    for line in list(page, "lines") {
-        let state = match text(line, "/state") {
+    for line in list_field(page, "lines") {
+        let state = match text_at(line, "/state") {
             "ready" => "terminal.bring-ready",
             "here" => "terminal.bring-here",
             "recalled" => "terminal.bring-recalled",
             "foreign" => "terminal.bring-foreign",
             _ => "terminal.bring-gone",
         };
-        outln!("  {}  {}", text(line, "/row/number"), context.translate(state, &[]));
+        outln!("  {}  {}", text_at(line, "/row/number"), context.translate(state, &[]));
     }
 }

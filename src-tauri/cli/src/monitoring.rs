@@ -13,13 +13,13 @@ use prometheus_client::registry::Registry;
 use serde_json::json;
 use std::sync::Arc;
 
-const OPEN_METRICS: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+const METRICS_CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 /// The routes. They need no token, so they show nothing about parties or records.
 pub(crate) fn router(app: Arc<App>) -> Router {
     Router::new()
-        .route("/health", get(|State(app)| respond(app, health)))
-        .route("/metrics", get(|State(app)| respond(app, metrics)))
+        .route("/health", get(|State(app)| respond(app, health_response)))
+        .route("/metrics", get(|State(app)| respond(app, metrics_response)))
         .with_state(app)
 }
 
@@ -28,24 +28,24 @@ async fn respond(app: Arc<App>, render: fn(&NodeMetrics) -> Response) -> Respons
     let snapshot = tokio::task::spawn_blocking(move || app.workspace().map(|workspace| workspace.node.metrics()));
     match snapshot.await {
         Ok(Ok(snapshot)) => render(&snapshot),
-        Ok(Err(error)) => halted(&error.code),
+        Ok(Err(error)) => halted_response(&error.code),
         Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
     }
 }
 
-fn halted(code: &str) -> Response {
+fn halted_response(code: &str) -> Response {
     let body = json!({ "status": "halted", "code": code });
     (StatusCode::SERVICE_UNAVAILABLE, Json(body)).into_response()
 }
 
-fn health(node: &NodeMetrics) -> Response {
+fn health_response(node: &NodeMetrics) -> Response {
     match node.halt {
-        Some(halt) => halted(halt.code()),
+        Some(halt) => halted_response(halt.code()),
         None => Json(json!({ "status": "ok", "height": node.height })).into_response(),
     }
 }
 
-fn metrics(node: &NodeMetrics) -> Response {
+fn metrics_response(node: &NodeMetrics) -> Response {
     let block_time = node
         .block_time
         .and_then(|time| u64::try_from(time.millis() / 1_000).ok());
@@ -76,7 +76,7 @@ fn metrics(node: &NodeMetrics) -> Response {
     }
     let mut text = String::new();
     match encode(&mut text, &registry) {
-        Ok(()) => ([(header::CONTENT_TYPE, OPEN_METRICS)], text).into_response(),
+        Ok(()) => ([(header::CONTENT_TYPE, METRICS_CONTENT_TYPE)], text).into_response(),
         Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
     }
 }

@@ -56,7 +56,7 @@ pub(super) enum NetworkCommand {
         seat: PathBuf,
     },
     /// Show the validators and which of them are reachable.
-    Status(AsJson),
+    Status(JsonFlag),
     /// Write the invitation that others join with, and show it as a QR code.
     Invite {
         /// File to write.
@@ -84,12 +84,12 @@ pub(super) enum NetworkCommand {
     /// Propose another validator set, or vote on a proposal; more than two thirds of the weight decide.
     SetValidators(governance::ValidatorChangeArgs),
     /// Approve the newest rule set, after a backup; it comes into force once more than two thirds of the weight have approved.
-    ApproveRules(AsJson),
+    ApproveRules(JsonFlag),
 }
 
 /// Whether to print JSON.
 #[derive(Debug, Args)]
-pub(super) struct AsJson {
+pub(super) struct JsonFlag {
     /// Print JSON.
     #[arg(long)]
     pub(super) json: bool,
@@ -183,7 +183,7 @@ impl From<RoleArg> for Role {
 /// Runs a network subcommand.
 pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
     match command {
-        NetworkCommand::Id { invitation } => maintenance::network_id(context, invitation.as_deref()),
+        NetworkCommand::Id { invitation } => maintenance::print_network_id(context, invitation.as_deref()),
         NetworkCommand::Party => governance::print_party(context),
         NetworkCommand::New(new) => create_network(context, &new),
         NetworkCommand::Open { address } => open_to_others(context, &address),
@@ -191,14 +191,14 @@ pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
         NetworkCommand::Join(join) => join_network(context, &join),
         NetworkCommand::Bring(args) => migrate::run(context, &args),
         NetworkCommand::Know { seat: path } => save_validator_address(context, &path),
-        NetworkCommand::Status(AsJson { json }) => governance::status(context, json),
+        NetworkCommand::Status(JsonFlag { json }) => governance::show_status(context, json),
         NetworkCommand::Invite { out, json } => invite(context, &out, json),
-        NetworkCommand::Trust { file } => trust(context, &file),
+        NetworkCommand::Trust { file } => trust_invitation(context, &file),
         NetworkCommand::Admit { member, authority } => {
             governance::vote_on_member(context, &member, if authority { "authority" } else { "admitted" })
         }
         NetworkCommand::Suspend(member) => governance::vote_on_member(context, &member, "suspended"),
-        NetworkCommand::ApproveRules(AsJson { json }) => governance::approve_rules(context, json),
+        NetworkCommand::ApproveRules(JsonFlag { json }) => governance::approve_rules(context, json),
         NetworkCommand::SetValidators(change) => governance::change_validators(context, &change),
     }
 }
@@ -353,7 +353,7 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
     Ok(0)
 }
 
-fn trust(context: &CliContext, file: &Path) -> Result<u8> {
+fn trust_invitation(context: &CliContext, file: &Path) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let invitation = encode_base64(&read_file(file)?);
     let page = client.call(json!({ "call": "trust", "invitation": invitation }))?;

@@ -1,6 +1,6 @@
 //! `sealroad moved`: prints the effects of a record across all systems, and those of the responses to it.
 
-use super::governance::{list, text};
+use super::governance::{list_field, text_field};
 use super::{CliContext, maintenance, print_json};
 use crate::output::outln;
 use app::Result;
@@ -26,14 +26,14 @@ pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8> {
         return Ok(0);
     }
     print_effects(context, &seen);
-    for answer in list(&seen, "followed") {
+    for answer in list_field(&seen, "followed") {
         let record = answer.get("record").unwrap_or(answer);
-        let kind = text(&record["payload"], "kind");
+        let kind = text_field(&record["payload"], "kind");
         let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
         outln!(
             "{}  {}",
             context.translate(&format!("kinds.{kind}"), &[]),
-            text(record, "id")
+            text_field(record, "id")
         );
         print_effects(context, answer);
     }
@@ -41,12 +41,12 @@ pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8> {
 }
 
 fn print_effects(context: &CliContext, effects: &Value) {
-    for moved in list(effects, "moved") {
-        let (row, took) = (moved.get("row").unwrap_or(moved), text(moved, "took"));
+    for moved in list_field(effects, "moved") {
+        let (row, took) = (moved.get("row").unwrap_or(moved), text_field(moved, "took"));
         let how = context.translate(&["terminal.moved.", &took].concat(), &[]);
-        outln!("    {}  {how}", text(row, "subject"));
-        for change in list(moved, "changes").filter(|_| took == "changed") {
-            let [what, before, after] = ["what", "before", "after"].map(|name| text(change, name));
+        outln!("    {}  {how}", text_field(row, "subject"));
+        for change in list_field(moved, "changes").filter(|_| took == "changed") {
+            let [what, before, after] = ["what", "before", "after"].map(|name| text_field(change, name));
             outln!("        {what}: {before} → {after}");
         }
     }

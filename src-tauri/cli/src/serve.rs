@@ -45,7 +45,7 @@ const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
 /// The content security policy. It matches `tauri.conf.json`, except that calls go to this origin instead of `ipc:` and
 /// framing is forbidden.
-const POLICY: &str = "default-src 'self'; connect-src 'self'; img-src 'self' data: blob:; font-src 'self' data:; \
+const CSP_DIRECTIVES: &str = "default-src 'self'; connect-src 'self'; img-src 'self' data: blob:; font-src 'self' data:; \
     style-src 'self' 'unsafe-inline'; object-src 'none'; frame-src 'none'; base-uri 'none'; form-action 'none'; \
     frame-ancestors 'none'";
 /// The verifier page declares its own stricter policy with its script's hash; this adds only what a page cannot declare
@@ -54,7 +54,7 @@ const VERIFIER_POLICY: &str = "frame-ancestors 'none'";
 /// The standalone verifier page for third parties.
 const VERIFIER_PAGE: &str = "verify.html";
 /// The icon that browsers request by default.
-const ICON: &str = "favicon.ico";
+const FAVICON: &str = "favicon.ico";
 
 /// The embedded UI build. Empty if the UI was not built; the CLI commands still work.
 #[derive(Embed)]
@@ -108,22 +108,25 @@ async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLi
         let _ignored = sender.send(event);
     }));
     let url = format!("http://127.0.0.1:{}", address.port());
-    let terminated = termination().map_err(|error| port_error(port, &error))?;
+    let terminated = termination_signal().map_err(|error| port_error(port, &error))?;
     let mut line = ready(&app, &url, &token)?;
     if let Some(port) = metrics_port {
         let (listener, address) = bind_loopback(port).await?;
         let guard = middleware::from_fn_with_state(address, guard_host_and_origin);
-        tokio::spawn(accept(listener, monitoring::router(Arc::clone(&app)).layer(guard)));
+        tokio::spawn(accept_connections(
+            listener,
+            monitoring::router(Arc::clone(&app)).layer(guard),
+        ));
         line["metrics"] = format!("http://{address}").into();
     }
-    app.folder().announce(&url, &token)?;
+    app.folder().publish_address(&url, &token)?;
     let state = ServerState {
         app,
         token: Arc::clone(&token),
         events,
     };
     let router = Router::new()
-        .route("/call", post(call))
+        .route("/call", post(handle_call))
         .route("/events", get(stream_events))
         .fallback(get(serve_asset))
         .layer(middleware::from_fn_with_state(address, guard_host_and_origin))
@@ -133,7 +136,7 @@ async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLi
     errln!("{url}/?token={token}");
     // Running calls finish on blocking threads, which the runtime waits for; event streams are dropped.
     tokio::select! {
-        () = accept(listener, router) => {}
+        () = accept_connections(listener, router) => {}
         () = terminated => {}
         // Without a handler the signal would end the process by itself.
         _ = tokio::signal::ctrl_c() => {}
@@ -152,7 +155,7 @@ fn port_error(port: u16, error: &std::io::Error) -> UserError {
 }
 
 /// Accepts connections forever, serving each in its own task.
-async fn accept(listener: tokio::net::TcpListener, router: Router) {
+async fn accept_connections(listener: tokio::net::TcpListener, router: Router) {
     let slots = Arc::new(Semaphore::new(MAX_CONNECTIONS));
     while let Ok(slot) = Arc::clone(&slots).acquire_owned().await {
         let stream = match listener.accept().await {
@@ -178,7 +181,7 @@ async fn accept(listener: tokio::net::TcpListener, router: Router) {
 
 /// Resolves on SIGTERM. The handler is installed before the address is printed.
 #[cfg(unix)]
-fn termination() -> std::io::Result<impl Future<Output = ()>> {
+fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
     let mut signal = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
     Ok(async move {
         signal.recv().await;
@@ -186,7 +189,7 @@ fn termination() -> std::io::Result<impl Future<Output = ()>> {
 }
 
 #[cfg(not(unix))]
-fn termination() -> std::io::Result<impl Future<Output = ()>> {
+fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
     Ok(std::future::pending())
 }
 
@@ -215,7 +218,7 @@ async fn guard_host_and_origin(
     let is_verifier = request.uri().path().trim_start_matches('/') == VERIFIER_PAGE;
     let mut response = next.run(request).await;
     let headers = response.headers_mut();
-    let policy = if is_verifier { VERIFIER_POLICY } else { POLICY };
+    let policy = if is_verifier { VERIFIER_POLICY } else { CSP_DIRECTIVES };
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy));
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
@@ -229,7 +232,7 @@ async fn guard_host_and_origin(
 }
 
 /// Compares the token in constant time.
-fn is_token(state: &ServerState, presented: &str) -> bool {
+fn is_valid_token(state: &ServerState, presented: &str) -> bool {
     let (presented, token) = (presented.as_bytes(), state.token.as_bytes());
     presented.len() == token.len() && presented.iter().zip(token).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }
@@ -239,7 +242,7 @@ fn payload_too_large(error: &UserError) -> Response {
     (StatusCode::PAYLOAD_TOO_LARGE, axum::Json(json!(error))).into_response()
 }
 
-fn forbidden() -> Response {
+fn unauthorized_response() -> Response {
     (
         StatusCode::UNAUTHORIZED,
         axum::Json(json!(UserError::new(ErrorCode::WrongToken))),
@@ -248,13 +251,13 @@ fn forbidden() -> Response {
 }
 
 /// Handles an API call. The token is checked before any of the body is read.
-async fn call(State(state): State<ServerState>, request: axum::extract::Request) -> Response {
+async fn handle_call(State(state): State<ServerState>, request: axum::extract::Request) -> Response {
     let presented = request
         .headers()
         .get(TOKEN_HEADER)
         .and_then(|value| value.to_str().ok());
-    if !is_token(&state, presented.unwrap_or_default()) {
-        return forbidden();
+    if !is_valid_token(&state, presented.unwrap_or_default()) {
+        return unauthorized_response();
     }
     let body = match tokio::time::timeout(BODY_TIMEOUT, to_bytes(request.into_body(), MAX_REQUEST_BYTES)).await {
         Ok(Ok(body)) => body,
@@ -282,8 +285,8 @@ async fn stream_events(State(state): State<ServerState>, uri: Uri) -> Response {
         .unwrap_or_default()
         .split('&')
         .find_map(|pair| pair.strip_prefix("token="));
-    if !is_token(&state, presented.unwrap_or_default()) {
-        return forbidden();
+    if !is_valid_token(&state, presented.unwrap_or_default()) {
+        return unauthorized_response();
     }
     let mut events = state.events.subscribe();
     let (sender, receiver) = unbounded_channel();
@@ -320,7 +323,7 @@ impl Stream for EventStream {
 /// Serves a UI asset; paths without a file extension get `index.html`.
 async fn serve_asset(uri: Uri) -> Response {
     let path = uri.path().trim_start_matches('/');
-    if path == ICON {
+    if path == FAVICON {
         let icon: &'static [u8] = include_bytes!("../../../icons/icon.ico");
         return ([(header::CONTENT_TYPE, media_type(path))], icon).into_response();
     }
@@ -359,7 +362,7 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
-    fn directives(policy: &str) -> BTreeMap<&str, &str> {
+    fn parse_directives(policy: &str) -> BTreeMap<&str, &str> {
         let parts = policy.split(';').map(str::trim);
         parts.map(|part| part.split_once(' ').unwrap()).collect()
     }
@@ -368,8 +371,8 @@ mod tests {
     fn browser_csp_matches_window_csp() {
         let text = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tauri.conf.json")).unwrap();
         let window: Value = serde_json::from_str(&text).unwrap();
-        let mut window = directives(window.pointer("/app/security/csp").unwrap().as_str().unwrap());
-        let mut ours = directives(POLICY);
+        let mut window = parse_directives(window.pointer("/app/security/csp").unwrap().as_str().unwrap());
+        let mut ours = parse_directives(CSP_DIRECTIVES);
         assert!(window.remove("connect-src").unwrap().starts_with("ipc:"));
         assert_eq!(ours.remove("connect-src"), Some("'self'"));
         assert_eq!(ours.remove("frame-ancestors"), Some("'none'"));

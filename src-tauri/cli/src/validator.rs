@@ -33,16 +33,16 @@ pub(super) fn run(
     }
     let node = Arc::clone(&app.workspace()?.node);
     // A sole validator that still has its votes needs no confirmation.
-    if nothing_later && (node.halted().is_some() || node.peer_heights()?.is_some()) {
+    if nothing_later && (node.halt_reason().is_some() || node.peer_heights()?.is_some()) {
         node.confirm_votes_lost()?;
     }
     drop(node);
-    let shown = page::network(&*app.workspace()?)?;
+    let shown = page::network_page(&*app.workspace()?)?;
     if shown.seated && shown.listen.is_none() {
         context.eprint("terminal.not-listening", &[]);
     }
     serve::serve_app(Arc::new(app), 0, metrics_port, |app, url, _| {
-        let page = page::network(&*app.workspace()?)?;
+        let page = page::network_page(&*app.workspace()?)?;
         Ok(json!({
             "url": url,
             "party": page.party,

@@ -5,7 +5,7 @@ use super::{CliContext, print_json, read_file, read_up_to};
 use crate::output::{errln, outln};
 use app::Result;
 use app::core::convert::{in_language, parse_anchor};
-use app::features::verify::{contract, recalls, report_json, verified_evidence};
+use app::features::verify::{contract_view, open_recalls, report_json, verified_evidence};
 use ledger::{Evidence, Report, Trust, Verdict};
 use serde_json::json;
 use std::path::Path;
@@ -41,7 +41,7 @@ pub(super) fn run(
         }
         let about = evidence.as_ref().map(|evidence| evidence.about.to_string());
         print_report(context, &report, about.as_deref());
-        if let Some(contract) = evidence.as_ref().and_then(contract) {
+        if let Some(contract) = evidence.as_ref().and_then(contract_view) {
             print_clauses(context, &json!(contract));
         }
     }
@@ -50,7 +50,7 @@ pub(super) fn run(
 
 /// Prints recalls of any goods in the file. They come first, because the holder must act on them.
 fn print_recalls(context: &CliContext, evidence: &Evidence) {
-    for (recall, goods) in recalls(evidence) {
+    for (recall, goods) in open_recalls(evidence) {
         context.print("verify.recalled", &[("goods", &goods.join(", "))]);
         let hazard = match recall.hazard {
             Hazard::Serious => "verify.hazard.serious",

@@ -2,7 +2,7 @@
 //! caller.
 
 use crate::context::{Proposal, Tendermint, Timeouts, Vote};
-use crate::engine::{Effect, Headers, Timer};
+use crate::engine::{Effect, HeadersById, Timer};
 use crate::message::{
     Message, Step, WalEntry, block_from_engine, kind_from_engine, polka_from_engine, proposal_from_engine,
     round_from_engine, vote_from_engine,
@@ -27,7 +27,7 @@ pub(crate) struct EffectInterpreter {
     key: Arc<SecretKey>,
     validators: ValidatorSet,
     height: u64,
-    headers: Headers,
+    headers: HeadersById,
     effects: Vec<Effect>,
     /// Set while the write-ahead log is replayed; no block is built then.
     pub(crate) replaying: bool,
@@ -44,7 +44,7 @@ impl EffectInterpreter {
             key,
             validators,
             height: 0,
-            headers: Headers::new(),
+            headers: HeadersById::new(),
             effects: Vec::new(),
             replaying: false,
             deferred_build: None,
@@ -113,12 +113,12 @@ impl EffectInterpreter {
         match effect {
             EngineEffect::CancelAllTimeouts(_) => self.effects.push(Effect::CancelAll),
             EngineEffect::CancelTimeout(timeout, _) => {
-                let timer = self.timer(timeout);
+                let timer = self.timer_for(timeout);
                 self.effects.extend(timer.map(Effect::Cancel));
             }
             EngineEffect::ScheduleTimeout(timeout, _) => {
                 let duration = timeouts.for_step(timeout.kind, timeout.round.as_u32().unwrap_or(0));
-                let timer = self.timer(timeout);
+                let timer = self.timer_for(timeout);
                 self.effects
                     .extend(timer.map(|timer| Effect::Schedule(timer, duration)));
             }
@@ -172,7 +172,7 @@ impl EffectInterpreter {
         Resume::Continue
     }
 
-    fn timer(&self, timeout: Timeout) -> Option<Timer> {
+    fn timer_for(&self, timeout: Timeout) -> Option<Timer> {
         Some(Timer {
             height: self.height,
             round: timeout.round.as_u32()?,
@@ -199,7 +199,7 @@ impl EffectInterpreter {
         certificate: &engine::CommitCertificate<Tendermint>,
         evidence: MisbehaviorEvidence<Tendermint>,
     ) {
-        let offences = double_votes(evidence);
+        let offences = double_vote_proofs(evidence);
         self.effects.extend(offences.into_iter().map(Effect::Offence));
         let mut signatures: Vec<CommitSignature> = certificate
             .commit_signatures
@@ -326,7 +326,7 @@ fn certificate_result(valid: bool) -> Result<(), CertificateError<Tendermint>> {
 }
 
 /// Converts conflicting votes and proposals to double-vote proofs. One pair per offender and kind is enough.
-fn double_votes(evidence: MisbehaviorEvidence<Tendermint>) -> Vec<DoubleVote> {
+fn double_vote_proofs(evidence: MisbehaviorEvidence<Tendermint>) -> Vec<DoubleVote> {
     let votes = evidence.votes.into_iter().flat_map(|(_, pairs)| pairs);
     let votes = votes.map(|(one, other)| DoubleVote::of_votes(vote_from_engine(&one), vote_from_engine(&other)));
     let proposals = evidence.proposals.into_iter().flat_map(|(_, pairs)| pairs);

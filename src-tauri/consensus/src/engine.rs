@@ -223,7 +223,7 @@ impl Engine {
             Input::Built { round, header } => self.on_built(round, header),
             Input::Validated { check, valid } => self.on_validated(check, valid),
             Input::Elapsed(timer) if self.started && timer.height == self.height() => {
-                self.run(EngineInput::TimeoutElapsed(timer.step.timeout(timer.round)))
+                self.run(EngineInput::TimeoutElapsed(timer.step.to_timeout(timer.round)))
             }
             Input::Elapsed(_) => Ok(Vec::new()),
         }
@@ -392,7 +392,7 @@ fn has_polka(state: &State<Tendermint>, check: &ValidationRequest) -> bool {
 }
 
 /// Headers of the height being decided, by BlockId.
-pub(crate) type Headers = BTreeMap<Hash, Header>;
+pub(crate) type HeadersById = BTreeMap<Hash, Header>;
 
 #[cfg(test)]
 #[path = "engine_tests.rs"]

@@ -32,33 +32,33 @@ impl Xorshift {
     }
 }
 
-fn key(at: usize) -> SecretKey {
+fn validator_key(at: usize) -> SecretKey {
     SecretKey::from_seed(&[u8::try_from(at + 1).unwrap(); 32])
 }
 
-fn network() -> Hash {
+fn network_id() -> Hash {
     Hash::of(b"engines")
 }
 
 fn validator_set(weights: &[u64]) -> ValidatorSet {
     let validators = weights.iter().enumerate().map(|(at, weight)| Validator {
-        key: key(at).public(),
-        party: Party::of(key(at).public()),
+        key: validator_key(at).public(),
+        party: Party::of(validator_key(at).public()),
         weight: *weight,
     });
     ValidatorSet::new(validators.collect()).unwrap()
 }
 
 /// Builds a header on top of `chain`; `salt` distinguishes headers of the same height.
-fn header(set: &ValidatorSet, chain: &[Header], salt: u64) -> Header {
+fn next_header(set: &ValidatorSet, chain: &[Header], salt: u64) -> Header {
     let height = u64::try_from(chain.len()).unwrap() + 1;
     Header {
         height,
         history_root: Hash::of(b"history"),
         index_root: Hash::of(&salt.to_be_bytes()),
-        network: network(),
+        network: network_id(),
         next_validators: set.hash(),
-        previous: chain.last().map_or(network(), Header::id),
+        previous: chain.last().map_or(network_id(), Header::id),
         records_count: 0,
         records_root: Hash::of(b""),
         rules: Hash::of(b"rules"),
@@ -95,7 +95,12 @@ impl Simulation {
     fn new(seed: u64, weights: &[u64], loss: usize) -> Self {
         let set = validator_set(weights);
         let nodes = (0..weights.len()).map(|at| SimValidator {
-            engine: Engine::new(network(), Arc::new(key(at)), set.clone(), Timeouts::default()),
+            engine: Engine::new(
+                network_id(),
+                Arc::new(validator_key(at)),
+                set.clone(),
+                Timeouts::default(),
+            ),
             chain: Vec::new(),
             log: Vec::new(),
             timers: Vec::new(),
@@ -149,11 +154,11 @@ impl Simulation {
             Effect::CancelAll => self.nodes[at].timers.clear(),
             Effect::Build { round, .. } => {
                 let salt = self.rng.next();
-                let header = header(&self.validator_set, &self.nodes[at].chain, salt);
+                let header = next_header(&self.validator_set, &self.nodes[at].chain, salt);
                 self.step(at, Input::Built { round, header });
             }
             Effect::Validate(check) => {
-                let valid = check.header.previous == self.nodes[at].chain.last().map_or(network(), Header::id);
+                let valid = check.header.previous == self.nodes[at].chain.last().map_or(network_id(), Header::id);
                 self.step(at, Input::Validated { check, valid });
             }
             Effect::Commit { header, certificate } => {
@@ -170,12 +175,12 @@ impl Simulation {
                 self.start(at);
             }
             Effect::Offence(proof) => {
-                proof.verify(&network()).unwrap();
+                proof.verify(&network_id()).unwrap();
                 assert!(
                     self.nodes
                         .iter()
                         .enumerate()
-                        .any(|(i, m)| m.byzantine && *proof.key() == key(i).public())
+                        .any(|(i, m)| m.byzantine && *proof.key() == validator_key(i).public())
                 );
                 self.offences += 1;
             }
@@ -211,10 +216,10 @@ impl Simulation {
                 && let Message::Vote(vote) = &message
             {
                 let block = vote.block.is_none().then(|| Hash::of(b"another"));
-                let bytes = vote_bytes(vote.kind, &network(), vote.height, vote.round, block.as_ref());
+                let bytes = vote_bytes(vote.kind, &network_id(), vote.height, vote.round, block.as_ref());
                 let second = SignedVote {
                     block,
-                    signature: key(from).sign(&bytes),
+                    signature: validator_key(from).sign(&bytes),
                     ..vote.clone()
                 };
                 self.enqueue(to, Message::Vote(second));
@@ -275,8 +280,8 @@ impl Simulation {
     fn restart(&mut self, at: usize) {
         self.nodes[at].up = true;
         self.nodes[at].engine = Engine::new(
-            network(),
-            Arc::new(key(at)),
+            network_id(),
+            Arc::new(validator_key(at)),
             self.validator_set.clone(),
             Timeouts::default(),
         );
@@ -352,7 +357,7 @@ fn restarted_validator_never_votes_twice() {
             for (at, node) in sim.nodes.iter().enumerate() {
                 for logged in &node.log {
                     if let WalEntry::Vote(vote) = logged
-                        && vote.key == key(at).public()
+                        && vote.key == validator_key(at).public()
                     {
                         let block = votes
                             .entry((at, vote.height, vote.round, vote.kind))
@@ -381,12 +386,12 @@ fn double_voter_is_reported_and_safety_holds() {
 #[test]
 fn ignores_votes_and_proposals_of_non_validators() {
     let mut sim = Simulation::new(5, &[1, 1, 1, 1], 0);
-    let bytes = vote_bytes(VoteKind::Precommit, &network(), 1, 0, None);
+    let bytes = vote_bytes(VoteKind::Precommit, &network_id(), 1, 0, None);
     let outsider = SecretKey::from_seed(&[99; 32]);
     let forged = SignedVote {
         block: None,
         height: 1,
-        key: key(1).public(),
+        key: validator_key(1).public(),
         kind: VoteKind::Precommit,
         round: 0,
         signature: outsider.sign(&bytes),
@@ -404,7 +409,7 @@ fn ignores_votes_and_proposals_of_non_validators() {
         );
     }
     let out_of_turn = ValidationRequest {
-        header: header(&sim.validator_set, &[], 1),
+        header: next_header(&sim.validator_set, &[], 1),
         round: 0,
         proof_round: None,
         has_polka: false,

@@ -14,7 +14,7 @@ fn party(at: u8) -> Party {
     Party::of(SecretKey::from_seed(&[at; 32]).public())
 }
 
-fn id(party: u8, number: usize) -> Hash {
+fn record_id(party: u8, number: usize) -> Hash {
     Hash::of(format!("{party} {number}").as_bytes())
 }
 
@@ -24,7 +24,7 @@ fn flooded_mempool(flooder: u8, bytes: usize) -> Mempool<u8> {
     let mut number = 0;
     let refused = loop {
         number += 1;
-        if let Err(refused) = mempool.add(id(flooder, number), party(flooder), bytes, flooder) {
+        if let Err(refused) = mempool.add(record_id(flooder, number), party(flooder), bytes, flooder) {
             break refused;
         }
     };
@@ -33,7 +33,7 @@ fn flooded_mempool(flooder: u8, bytes: usize) -> Mempool<u8> {
     for other in (1..=4).filter(|other| *other != flooder) {
         for number in 0..10 {
             assert_eq!(
-                mempool.add(id(other, number), party(other), TYPICAL_RECORD_BYTES, other),
+                mempool.add(record_id(other, number), party(other), TYPICAL_RECORD_BYTES, other),
                 Ok(true)
             );
         }

@@ -135,7 +135,7 @@ impl Step {
         }
     }
 
-    pub(crate) const fn timeout(self, round: u32) -> Timeout {
+    pub(crate) const fn to_timeout(self, round: u32) -> Timeout {
         let kind = match self {
             Self::Propose => TimeoutKind::Propose,
             Self::Prevote => TimeoutKind::Prevote,
@@ -226,7 +226,7 @@ impl WalEntry {
                 validated_value(*header, round, proof_round, proposer, good),
                 ValueOrigin::Consensus,
             ),
-            Self::Elapsed { step, round } => EngineInput::TimeoutElapsed(step.timeout(round)),
+            Self::Elapsed { step, round } => EngineInput::TimeoutElapsed(step.to_timeout(round)),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Tests which of a validator's proposed blocks the engine asks to validate.
 
-use super::{header, key, network, validator_set};
+use super::{network_id, next_header, validator_key, validator_set};
 use crate::context::Timeouts;
 use crate::engine::{Effect, Engine, Input, ValidationRequest};
 use crate::message::{Message, ProposedHeader};
@@ -9,31 +9,31 @@ use ledger::{Hash, Header, ValidatorSet};
 use std::sync::Arc;
 
 /// Builds a validator's proposal of this header, optionally claiming prevotes of an earlier round.
-fn proposal(by: usize, header: &Header, round: u32, proof_round: Option<u32>) -> Input {
+fn proposal_input(by: usize, header: &Header, round: u32, proof_round: Option<u32>) -> Input {
     let block = header.id();
-    let bytes = proposal_bytes(&network(), header.height, round, &block, proof_round);
+    let bytes = proposal_bytes(&network_id(), header.height, round, &block, proof_round);
     Input::Received(Message::Proposal(Box::new(ProposedHeader {
         header: header.clone(),
         proposal: SignedProposal {
             block,
             height: header.height,
-            key: key(by).public(),
+            key: validator_key(by).public(),
             proof_round,
             round,
-            signature: key(by).sign(&bytes),
+            signature: validator_key(by).sign(&bytes),
         },
     })))
 }
 
-fn prevote(by: usize, block: Hash, round: u32) -> Input {
-    let bytes = vote_bytes(VoteKind::Prevote, &network(), 1, round, Some(&block));
+fn prevote_input(by: usize, block: Hash, round: u32) -> Input {
+    let bytes = vote_bytes(VoteKind::Prevote, &network_id(), 1, round, Some(&block));
     Input::Received(Message::Vote(SignedVote {
         block: Some(block),
         height: 1,
-        key: key(by).public(),
+        key: validator_key(by).public(),
         kind: VoteKind::Prevote,
         round,
-        signature: key(by).sign(&bytes),
+        signature: validator_key(by).sign(&bytes),
     }))
 }
 
@@ -43,11 +43,16 @@ fn started_engine() -> (Engine, ValidatorSet, impl Fn(u32) -> usize) {
     let turns = set.clone();
     let proposer = move |round| {
         let turn = Engine::proposer(&turns, 1, round);
-        (0..4).find(|at| key(*at).public() == turn).unwrap()
+        (0..4).find(|at| validator_key(*at).public() == turn).unwrap()
     };
     // Pick a validator that does not propose in the first two rounds.
     let own = (0..4).find(|at| (0..2).all(|round| proposer(round) != *at)).unwrap();
-    let mut engine = Engine::new(network(), Arc::new(key(own)), set.clone(), Timeouts::default());
+    let mut engine = Engine::new(
+        network_id(),
+        Arc::new(validator_key(own)),
+        set.clone(),
+        Timeouts::default(),
+    );
     engine.step(Input::Start {
         height: 1,
         validators: set.clone(),
@@ -69,21 +74,21 @@ fn validation_requests(effects: Vec<Effect>) -> Vec<ValidationRequest> {
 #[test]
 fn claimed_polka_counts_only_once_prevotes_arrive() {
     let (mut engine, set, proposer) = started_engine();
-    let header = header(&set, &[], 1);
-    let claimed = proposal(proposer(4), &header, 4, Some(0));
+    let header = next_header(&set, &[], 1);
+    let claimed = proposal_input(proposer(4), &header, 4, Some(0));
     assert_eq!(
         validation_requests(engine.step(claimed.clone())),
         [],
         "it has no prevotes"
     );
-    let fresh = validation_requests(engine.step(proposal(proposer(0), &header, 0, None)));
+    let fresh = validation_requests(engine.step(proposal_input(proposer(0), &header, 0, None)));
     assert!(
         matches!(&fresh[..], [check] if !check.has_polka),
         "its time is compared"
     );
     let mut with_polka = Vec::new();
     for by in 0..4 {
-        with_polka.extend(validation_requests(engine.step(prevote(by, header.id(), 0))));
+        with_polka.extend(validation_requests(engine.step(prevote_input(by, header.id(), 0))));
     }
     assert!(
         matches!(&with_polka[..], [check] if check.has_polka && check.round == 4),
@@ -100,11 +105,11 @@ fn claimed_polka_counts_only_once_prevotes_arrive() {
 #[test]
 fn validates_only_first_block_of_each_round() {
     let (mut engine, set, proposer) = started_engine();
-    let headers: Vec<Header> = (0..50).map(|salt| header(&set, &[], salt)).collect();
+    let headers: Vec<Header> = (0..50).map(|salt| next_header(&set, &[], salt)).collect();
     let mut requests = Vec::new();
     for round in [0, 1, 5, 10, 11, 999_999] {
         for header in &headers {
-            requests.extend(validation_requests(engine.step(proposal(
+            requests.extend(validation_requests(engine.step(proposal_input(
                 proposer(round),
                 header,
                 round,
@@ -117,7 +122,7 @@ fn validates_only_first_block_of_each_round() {
     let second = headers[1].id();
     let mut with_polka = Vec::new();
     for by in 0..4 {
-        with_polka.extend(validation_requests(engine.step(prevote(by, second, 0))));
+        with_polka.extend(validation_requests(engine.step(prevote_input(by, second, 0))));
     }
     assert!(matches!(&with_polka[..], [check] if check.has_polka && check.header.id() == second));
 }

@@ -8,7 +8,7 @@ use crate::limits::ANCHOR_BYTES;
 use crate::validators::Genesis;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Form {
+enum AnchorFormat {
     #[serde(rename = "sealroad-anchor.1")]
     One,
 }
@@ -17,7 +17,7 @@ enum Form {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Anchor {
-    form: Form,
+    form: AnchorFormat,
     genesis: Genesis,
 }
 
@@ -26,7 +26,7 @@ impl Anchor {
     #[must_use]
     pub const fn of(genesis: Genesis) -> Self {
         Self {
-            form: Form::One,
+            form: AnchorFormat::One,
             genesis,
         }
     }

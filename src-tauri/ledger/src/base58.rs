@@ -8,7 +8,7 @@ const DIGIT_VALUES: [u8; 256] = digit_values();
 /// Digits decoded per step.
 const DIGITS_PER_STEP: usize = 10;
 /// 64-bit words for the longest number, 64 bytes, plus one to detect overflow.
-const WORDS: usize = 9;
+const MAX_WORDS: usize = 9;
 
 const fn digit_values() -> [u8; 256] {
     let mut table = [u8::MAX; 256];
@@ -29,7 +29,7 @@ pub(crate) fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
         return None;
     }
     let zeros = text.bytes().take_while(|byte| *byte == b'1').count();
-    let mut number = [0_u64; WORDS];
+    let mut number = [0_u64; MAX_WORDS];
     for digits in text.as_bytes()[zeros..].chunks(DIGITS_PER_STEP) {
         let (mut value, mut factor) = (0_u64, 1_u64);
         for byte in digits {
@@ -42,10 +42,10 @@ pub(crate) fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
         }
         for word in &mut number {
             let wide = u128::from(*word) * u128::from(factor) + u128::from(value);
-            (*word, value) = halves(wide);
+            (*word, value) = split_halves(wide);
         }
     }
-    let mut wide = [0; WORDS * 8];
+    let mut wide = [0; MAX_WORDS * 8];
     for (bytes, word) in wide.rchunks_mut(8).zip(number) {
         bytes.copy_from_slice(&word.to_be_bytes());
     }
@@ -59,29 +59,29 @@ pub(crate) fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
 }
 
 /// Splits into the low and the high half.
-const fn halves(wide: u128) -> (u64, u64) {
+const fn split_halves(wide: u128) -> (u64, u64) {
     (wide as u64, (wide >> 64) as u64)
 }
 
 /// Appends the digits of at most 64 bytes to `out`.
 pub(crate) fn encode(bytes: &[u8], out: &mut String) {
     let zeros = bytes.iter().take_while(|byte| **byte == 0).count();
-    let mut number = [0_u64; WORDS];
+    let mut number = [0_u64; MAX_WORDS];
     for (word, bytes) in number.iter_mut().zip(bytes.rchunks(8)) {
         *word = bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte));
     }
-    let mut used = bytes.len().div_ceil(8).min(WORDS);
-    let mut digits = [0_u8; WORDS * 12];
+    let mut used = bytes.len().div_ceil(8).min(MAX_WORDS);
+    let mut digits = [0_u8; MAX_WORDS * 12];
     let mut end = 0;
     while used > 0 {
         // Divide each word in two 32-bit halves: 128-bit division is a library call.
-        const PART: u64 = 58_u64.pow(5);
+        const FIVE_DIGIT_BASE: u64 = 58_u64.pow(5);
         let mut rest = 0_u64;
         for word in number[..used].iter_mut().rev() {
             let high = rest << 32 | *word >> 32;
-            let low = (high % PART) << 32 | (*word & 0xFFFF_FFFF);
-            *word = ((high / PART) << 32) | (low / PART);
-            rest = low % PART;
+            let low = (high % FIVE_DIGIT_BASE) << 32 | (*word & 0xFFFF_FFFF);
+            *word = ((high / FIVE_DIGIT_BASE) << 32) | (low / FIVE_DIGIT_BASE);
+            rest = low % FIVE_DIGIT_BASE;
         }
         for digit in &mut digits[end..end + 5] {
             *digit = u8::try_from(rest % 58).unwrap_or_default();
@@ -107,7 +107,7 @@ mod tests {
     use super::{decode, encode};
     use proptest::prelude::*;
 
-    fn encoded(bytes: &[u8]) -> String {
+    fn encode_to_string(bytes: &[u8]) -> String {
         let mut out = String::new();
         encode(bytes, &mut out);
         out
@@ -122,7 +122,7 @@ mod tests {
         #[test]
         fn encodes_like_bs58(zeros in 0_usize..6, bytes in prop::collection::vec(any::<u8>(), 0..58)) {
             let bytes = [vec![0; zeros], bytes].concat();
-            prop_assert_eq!(encoded(&bytes), bs58::encode(&bytes).into_string());
+            prop_assert_eq!(encode_to_string(&bytes), bs58::encode(&bytes).into_string());
         }
 
         #[test]
@@ -130,11 +130,11 @@ mod tests {
             let (mut key, mut signature) = (key, signature);
             key[..zeros].fill(0);
             signature[..zeros].fill(0);
-            for text in [encoded(&key), encoded(&signature), format!("1{}", encoded(&key)), format!("1{}", encoded(&signature))] {
+            for text in [encode_to_string(&key), encode_to_string(&signature), format!("1{}", encode_to_string(&key)), format!("1{}", encode_to_string(&signature))] {
                 prop_assert_eq!(decode::<34>(&text), reference_decode::<34>(&text));
                 prop_assert_eq!(decode::<64>(&text), reference_decode::<64>(&text));
             }
-            prop_assert_eq!(decode(&encoded(&signature)), Some(signature));
+            prop_assert_eq!(decode(&encode_to_string(&signature)), Some(signature));
         }
 
         #[test]
@@ -146,7 +146,7 @@ mod tests {
 
     #[test]
     fn handles_extreme_values() {
-        let (all, text) = ([0xFF; 64], encoded(&[0xFF; 64]));
+        let (all, text) = ([0xFF; 64], encode_to_string(&[0xFF; 64]));
         assert_eq!(decode(&text), Some(all));
         assert_eq!(decode::<64>(&"z".repeat(88)), None);
         assert_eq!(decode::<64>(&"1".repeat(64)), Some([0; 64]));

@@ -94,7 +94,7 @@ pub(crate) fn check_to_str(bytes: &[u8], max_depth: usize) -> Result<&str, Canon
         position: 0,
         max_depth,
     };
-    scan.value(0)?;
+    scan.scan_value(0)?;
     if scan.position < bytes.len() {
         scan.fail(Reason::Trailing)
     } else {
@@ -192,18 +192,18 @@ pub(crate) fn split_around_member<'a>(text: &'a str, span: &Range<usize>) -> (&'
 /// Counts the leading bytes that are printable ASCII other than `"` and `\\`. Scans eight at a time, so up to seven
 /// trailing bytes may go uncounted.
 fn plain_prefix_len(bytes: &[u8]) -> usize {
-    const ONES: u64 = u64::MAX / 255;
-    const HIGHS: u64 = ONES << 7;
+    const BYTE_LOW_BITS: u64 = u64::MAX / 255;
+    const BYTE_HIGH_BITS: u64 = BYTE_LOW_BITS << 7;
     // Sets the high bit of the lowest zero byte; higher bytes are arbitrary.
-    let zeros = |word: u64| word.wrapping_sub(ONES) & !word;
+    let zeros = |word: u64| word.wrapping_sub(BYTE_LOW_BITS) & !word;
     let (words, _) = bytes.as_chunks::<8>();
     let special = |word: &[u8; 8]| {
         let word = u64::from_le_bytes(*word);
-        let control = word.wrapping_sub(ONES * 0x20) & !word;
-        let quote = zeros(word ^ (ONES * u64::from(b'"')));
-        let escape = zeros(word ^ (ONES * u64::from(b'\\')));
-        let delete = zeros(word ^ (ONES * 0x7F));
-        (word | control | quote | escape | delete) & HIGHS
+        let control = word.wrapping_sub(BYTE_LOW_BITS * 0x20) & !word;
+        let quote = zeros(word ^ (BYTE_LOW_BITS * u64::from(b'"')));
+        let escape = zeros(word ^ (BYTE_LOW_BITS * u64::from(b'\\')));
+        let delete = zeros(word ^ (BYTE_LOW_BITS * 0x7F));
+        (word | control | quote | escape | delete) & BYTE_HIGH_BITS
     };
     let ends = words.iter().zip(0..).find_map(|(word, place)| match special(word) {
         0 => None,
@@ -281,21 +281,21 @@ impl<'a> Scanner<'a> {
         Ok(())
     }
 
-    fn value(&mut self, depth: usize) -> ScanResult {
+    fn scan_value(&mut self, depth: usize) -> ScanResult {
         match self.peek()? {
-            b'{' => self.object(depth + 1),
-            b'[' => self.array(depth + 1),
-            b'"' => self.string().map(|_| ()),
-            b't' => self.literal(b"true"),
-            b'f' => self.literal(b"false"),
-            b'n' => self.literal(b"null"),
-            b'-' | b'0'..=b'9' => self.number(),
+            b'{' => self.scan_object(depth + 1),
+            b'[' => self.scan_array(depth + 1),
+            b'"' => self.scan_string().map(|_| ()),
+            b't' => self.scan_literal(b"true"),
+            b'f' => self.scan_literal(b"false"),
+            b'n' => self.scan_literal(b"null"),
+            b'-' | b'0'..=b'9' => self.scan_number(),
             b'+' => self.fail(Reason::NumberForm),
             _ => self.fail(Reason::Unexpected),
         }
     }
 
-    fn literal(&mut self, word: &[u8]) -> ScanResult {
+    fn scan_literal(&mut self, word: &[u8]) -> ScanResult {
         if !self.bytes[self.position..].starts_with(word) {
             return self.fail(Reason::Unexpected);
         }
@@ -311,14 +311,14 @@ impl<'a> Scanner<'a> {
         Ok(())
     }
 
-    fn array(&mut self, depth: usize) -> ScanResult {
+    fn scan_array(&mut self, depth: usize) -> ScanResult {
         self.open(depth)?;
         if self.peek()? == b']' {
             self.position += 1;
             return Ok(());
         }
         loop {
-            self.value(depth)?;
+            self.scan_value(depth)?;
             if self.peek()? == b']' {
                 self.position += 1;
                 return Ok(());
@@ -327,7 +327,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    fn object(&mut self, depth: usize) -> ScanResult {
+    fn scan_object(&mut self, depth: usize) -> ScanResult {
         self.open(depth)?;
         if self.peek()? == b'}' {
             self.position += 1;
@@ -336,7 +336,7 @@ impl<'a> Scanner<'a> {
         let mut previous: Option<&'a str> = None;
         loop {
             let key_at = self.position;
-            let key = self.string()?;
+            let key = self.scan_string()?;
             if let Some(before) = previous {
                 let reason = match compare_keys(before, key) {
                     Ordering::Less => None,
@@ -349,7 +349,7 @@ impl<'a> Scanner<'a> {
             }
             previous = Some(key);
             self.expect_byte(b':')?;
-            self.value(depth)?;
+            self.scan_value(depth)?;
             if self.peek()? == b'}' {
                 self.position += 1;
                 return Ok(());
@@ -358,7 +358,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    fn number(&mut self) -> ScanResult {
+    fn scan_number(&mut self) -> ScanResult {
         let negative = self.bytes[self.position] == b'-';
         let start = self.position + usize::from(negative);
         let mut magnitude = 0_u64;
@@ -381,7 +381,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Scans a string and returns the text between its quotes.
-    fn string(&mut self) -> ScanResult<&'a str> {
+    fn scan_string(&mut self) -> ScanResult<&'a str> {
         self.expect_byte(b'"')?;
         let start = self.position;
         let mut ascii = true;

@@ -5,7 +5,7 @@ use crate::testing::vectors::{CANONICAL, not_canonical};
 use proptest::prelude::*;
 use sha2::{Digest, Sha256};
 
-fn reason(text: &str) -> Reason {
+fn rejection_reason(text: &str) -> Reason {
     check(text.as_bytes(), DEPTH).unwrap_err().reason
 }
 
@@ -42,16 +42,16 @@ fn accepts_canonical_and_rejects_the_rest() {
 
 #[test]
 fn reports_reason_and_offset() {
-    assert_eq!(reason("{\"b\":1,\"a\":2}"), Reason::KeyOrder);
-    assert_eq!(reason("{\"a\":1,\"a\":2}"), Reason::DuplicateKey);
-    assert_eq!(reason("[1.0]"), Reason::NotInteger);
-    assert_eq!(reason("[-0]"), Reason::NumberForm);
-    assert_eq!(reason("9007199254740992"), Reason::NumberRange);
-    assert_eq!(reason("\"\\n\""), Reason::Escape);
-    assert_eq!(reason("\"\u{202E}\""), Reason::Forbidden);
-    assert_eq!(reason("\"\u{378}\""), Reason::Unassigned);
-    assert_eq!(reason("\"e\u{301}\""), Reason::NotNfc);
-    assert_eq!(reason("[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]"), Reason::TooDeep);
+    assert_eq!(rejection_reason("{\"b\":1,\"a\":2}"), Reason::KeyOrder);
+    assert_eq!(rejection_reason("{\"a\":1,\"a\":2}"), Reason::DuplicateKey);
+    assert_eq!(rejection_reason("[1.0]"), Reason::NotInteger);
+    assert_eq!(rejection_reason("[-0]"), Reason::NumberForm);
+    assert_eq!(rejection_reason("9007199254740992"), Reason::NumberRange);
+    assert_eq!(rejection_reason("\"\\n\""), Reason::Escape);
+    assert_eq!(rejection_reason("\"\u{202E}\""), Reason::Forbidden);
+    assert_eq!(rejection_reason("\"\u{378}\""), Reason::Unassigned);
+    assert_eq!(rejection_reason("\"e\u{301}\""), Reason::NotNfc);
+    assert_eq!(rejection_reason("[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]"), Reason::TooDeep);
     assert_eq!(
         check(b"[1, 2]", DEPTH),
         Err(CanonicalError {
@@ -73,7 +73,7 @@ fn unicode_table_matches_published_vector() {
     let text = include_str!("../../../docs/vectors/unicode-15.1-assigned.json");
     let ranges: Vec<[u32; 2]> = serde_json::from_str(text).unwrap();
     let flat: Vec<u32> = ranges.iter().flat_map(|[first, last]| [*first, last + 1]).collect();
-    assert_eq!(flat, crate::unicode::BOUNDARIES);
+    assert_eq!(flat, crate::unicode::ASSIGNED_BOUNDARIES);
     assert!(
         is_assigned('\u{2FFC}') && is_assigned('\u{31EF}'),
         "the ideographic descriptions of 15.1"
@@ -158,7 +158,7 @@ fn writer_matches_published_number_stream() {
     println!("{lines} numbers agree");
 }
 
-fn cargo(args: &[&str]) -> String {
+fn run_cargo(args: &[&str]) -> String {
     let output = std::process::Command::new(env!("CARGO"))
         .args(args)
         .current_dir(env!("CARGO_MANIFEST_DIR"))
@@ -169,10 +169,10 @@ fn cargo(args: &[&str]) -> String {
 }
 
 fn published_table() -> Vec<u64> {
-    let version = cargo(&["--version", "--verbose"]);
+    let version = run_cargo(&["--version", "--verbose"]);
     let host = version.lines().find_map(|line| line.strip_prefix("host: ")).unwrap();
     // Only this platform's crates are fetched; without the filter, cargo needs those of all platforms.
-    let metadata = cargo(&["metadata", "--format-version=1", "--offline", "--filter-platform", host]);
+    let metadata = run_cargo(&["metadata", "--format-version=1", "--offline", "--filter-platform", host]);
     let metadata: serde_json::Value = serde_json::from_str(&metadata).unwrap();
     let packages = metadata["packages"].as_array().unwrap();
     let canonicalizer = packages
@@ -224,7 +224,7 @@ fn writer_matches_published_input_output_pairs() {
     }
 }
 
-fn json() -> impl Strategy<Value = serde_json::Value> {
+fn json_strategy() -> impl Strategy<Value = serde_json::Value> {
     let scalar = prop_oneof![
         any::<bool>().prop_map(serde_json::Value::from),
         (-9_007_199_254_740_991_i64..=9_007_199_254_740_991).prop_map(serde_json::Value::from),
@@ -241,15 +241,15 @@ fn json() -> impl Strategy<Value = serde_json::Value> {
 }
 
 /// Serialises a value with its members in reverse order.
-struct Reversed<'a>(&'a serde_json::Value);
+struct ReversedMembers<'a>(&'a serde_json::Value);
 
-impl serde::Serialize for Reversed<'_> {
+impl serde::Serialize for ReversedMembers<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0 {
             serde_json::Value::Object(map) => {
-                serializer.collect_map(map.iter().rev().map(|(key, value)| (key, Reversed(value))))
+                serializer.collect_map(map.iter().rev().map(|(key, value)| (key, ReversedMembers(value))))
             }
-            serde_json::Value::Array(list) => serializer.collect_seq(list.iter().map(Reversed)),
+            serde_json::Value::Array(list) => serializer.collect_seq(list.iter().map(ReversedMembers)),
             other => other.serialize(serializer),
         }
     }
@@ -277,15 +277,15 @@ fn values_outside_fast_path_are_canonicalised_or_rejected() {
 
 proptest! {
     #[test]
-    fn member_order_does_not_affect_output(value in json()) {
+    fn member_order_does_not_affect_output(value in json_strategy()) {
         let written = serde_json_canonicalizer::to_vec(&value).unwrap();
         let expected = check(&written, DEPTH).map(|()| written).map_err(|error| error.reason);
-        prop_assert_eq!(to_bytes(&Reversed(&value)).map_err(|error| error.reason), expected.clone());
+        prop_assert_eq!(to_bytes(&ReversedMembers(&value)).map_err(|error| error.reason), expected.clone());
         prop_assert_eq!(to_bytes(&value).map_err(|error| error.reason), expected);
     }
 
     #[test]
-    fn writer_output_passes_check_unless_not_nfc(value in json()) {
+    fn writer_output_passes_check_unless_not_nfc(value in json_strategy()) {
         let written = serde_json_canonicalizer::to_vec(&value).unwrap();
         match check(&written, DEPTH) {
             Ok(()) => prop_assert_eq!(&serde_json::from_slice::<serde_json::Value>(&written).unwrap(), &value),
@@ -303,7 +303,7 @@ proptest! {
     }
 
     #[test]
-    fn member_spans_match_parsed_values(value in json()) {
+    fn member_spans_match_parsed_values(value in json_strategy()) {
         if let serde_json::Value::Object(map) = &value
             && let Ok(bytes) = to_bytes(&value)
         {

@@ -48,7 +48,7 @@ pub struct ShownRecord {
 }
 
 impl ShownRecord {
-    fn inclusion(&self, count: u64) -> InclusionProof {
+    fn inclusion_proof(&self, count: u64) -> InclusionProof {
         InclusionProof {
             index: self.index,
             count,
@@ -92,7 +92,7 @@ pub struct Evidence {
 }
 
 #[derive(Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-evidence.1")]
     One,
     #[serde(rename = "sealroad-evidence.2")]
@@ -101,11 +101,11 @@ enum Form {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wire<'a> {
+struct WireEvidence<'a> {
     about: Subject,
     blocks: Vec<ShownBlock>,
     commit: CommitCertificate,
-    form: Form,
+    form: FormatTag,
     genesis: Genesis,
     head: Header,
     openings: Vec<Opening>,
@@ -159,12 +159,12 @@ impl Evidence {
             return Err(DocumentError::TooLong(bytes.len()));
         }
         canonical::check(bytes, EVIDENCE_DEPTH)?;
-        let wire: Wire<'_> = serde_json::from_slice(bytes).map_err(structure_error)?;
+        let wire: WireEvidence<'_> = serde_json::from_slice(bytes).map_err(structure_error)?;
         let sets = match (wire.form, wire.sets) {
-            (Form::One, None) => Vec::new(),
-            (Form::Two, Some(sets)) if !sets.is_empty() => sets,
-            (Form::One, _) => return Err(structure_error("form 1 has no `sets`")),
-            (Form::Two, _) => return Err(structure_error("form 2 has at least one of `sets`")),
+            (FormatTag::One, None) => Vec::new(),
+            (FormatTag::Two, Some(sets)) if !sets.is_empty() => sets,
+            (FormatTag::One, _) => return Err(structure_error("form 1 has no `sets`")),
+            (FormatTag::Two, _) => return Err(structure_error("form 2 has at least one of `sets`")),
         };
         let file = Self {
             about: wire.about,
@@ -173,9 +173,17 @@ impl Evidence {
             genesis: wire.genesis,
             head: wire.head,
             openings: wire.openings,
-            records: wire.records.into_iter().map(shown_record).collect::<Result<_, _>>()?,
+            records: wire
+                .records
+                .into_iter()
+                .map(parse_shown_record)
+                .collect::<Result<_, _>>()?,
             sets,
-            subjects: wire.subjects.into_iter().map(shown_subject).collect::<Result<_, _>>()?,
+            subjects: wire
+                .subjects
+                .into_iter()
+                .map(parse_shown_subject)
+                .collect::<Result<_, _>>()?,
         };
         file.check_form()?;
         // Serde accepts some alternative encodings that other implementations reject.
@@ -311,7 +319,7 @@ impl Evidence {
     }
 }
 
-fn shown_record(wire: WireRecord<'_>) -> Result<ShownRecord, DocumentError> {
+fn parse_shown_record(wire: WireRecord<'_>) -> Result<ShownRecord, DocumentError> {
     let record = Record::parse(wire.record.get().as_bytes()).map_err(structure_error)?;
     Ok(ShownRecord {
         height: wire.height,
@@ -321,7 +329,7 @@ fn shown_record(wire: WireRecord<'_>) -> Result<ShownRecord, DocumentError> {
     })
 }
 
-fn shown_subject(wire: WireSubject<'_>) -> Result<ShownSubject, DocumentError> {
+fn parse_shown_subject(wire: WireSubject<'_>) -> Result<ShownSubject, DocumentError> {
     if wire.proof.siblings.len() > SIBLINGS {
         return Err(structure_error("more than 256 siblings"));
     }

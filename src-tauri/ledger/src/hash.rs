@@ -55,10 +55,10 @@ impl Hash {
 
 impl fmt::Display for Hash {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const DIGITS: &[u8; 16] = b"0123456789abcdef";
+        const HEX_DIGITS: &[u8; 16] = b"0123456789abcdef";
         let mut text = [0; 64];
         for (pair, byte) in text.as_chunks_mut::<2>().0.iter_mut().zip(self.0) {
-            *pair = [DIGITS[usize::from(byte >> 4)], DIGITS[usize::from(byte & 15)]];
+            *pair = [HEX_DIGITS[usize::from(byte >> 4)], HEX_DIGITS[usize::from(byte & 15)]];
         }
         // Hexadecimal digits are ASCII.
         f.write_str(std::str::from_utf8(&text).unwrap_or_default())
@@ -75,14 +75,14 @@ impl FromStr for Hash {
     type Err = HashError;
 
     fn from_str(text: &str) -> Result<Self, HashError> {
-        lower_hex::<32>(text).map(Self).ok_or(HashError)
+        decode_lower_hex::<32>(text).map(Self).ok_or(HashError)
     }
 }
 
 crate::text::serde_as_text!(Hash, "64 lower-case hexadecimal digits");
 
 /// Decodes `N` bytes from exactly `2N` lower-case hexadecimal digits.
-pub(crate) fn lower_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
+pub(crate) fn decode_lower_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
     // Branch-free, because a branch per digit would be unpredictable.
     let is_digit = |byte: u8| (byte.wrapping_sub(b'0') < 10) | (byte.wrapping_sub(b'a') < 6);
     let good = text.len() == 2 * N && text.bytes().fold(true, |good, byte| good & is_digit(byte));

@@ -7,11 +7,11 @@ use crate::hash::Hash;
 /// complete subtree is stored once, at [`stored_hash_index`](tlog_tiles::stored_hash_index).
 pub use tlog_tiles::{Error as StoreError, Hash as StoredHash, HashReader, stored_hash_count, stored_hash_index};
 
-fn leaf(data: &Hash) -> Hash {
+fn leaf_hash(data: &Hash) -> Hash {
     Hash::of_parts(&[&[0], data.as_bytes()])
 }
 
-fn node(left: &Hash, right: &Hash) -> Hash {
+fn node_hash(left: &Hash, right: &Hash) -> Hash {
     Hash::of_parts(&[&[1], left.as_bytes(), right.as_bytes()])
 }
 
@@ -42,11 +42,11 @@ impl Frontier {
 
     /// Appends an id.
     pub fn push(&mut self, id: &Hash) {
-        let mut hash = leaf(id);
+        let mut hash = leaf_hash(id);
         // Merge with one complete subtree for each trailing one bit of the count.
         for _ in 0..self.count.trailing_ones() {
             if let Some(left) = self.peaks.pop() {
-                hash = node(&left, &hash);
+                hash = node_hash(&left, &hash);
             }
         }
         self.peaks.push(hash);
@@ -61,7 +61,7 @@ impl Frontier {
             .iter()
             .rev()
             .copied()
-            .reduce(|right, left| node(&left, &right));
+            .reduce(|right, left| node_hash(&left, &right));
         joined.unwrap_or_else(|| Hash::of(b""))
     }
 
@@ -120,19 +120,19 @@ pub fn verify(id: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> 
     if index >= count {
         return false;
     }
-    let (mut at, mut last, mut hash) = (index, count - 1, leaf(id));
+    let (mut at, mut last, mut hash) = (index, count - 1, leaf_hash(id));
     for sibling in path {
         if last == 0 {
             return false;
         }
         if at % 2 == 1 || at == last {
-            hash = node(sibling, &hash);
+            hash = node_hash(sibling, &hash);
             while at % 2 == 0 && at != 0 {
                 at >>= 1;
                 last >>= 1;
             }
         } else {
-            hash = node(&hash, sibling);
+            hash = node_hash(&hash, sibling);
         }
         at >>= 1;
         last >>= 1;

@@ -12,10 +12,10 @@ fn sample_ids(count: u64) -> Vec<Hash> {
 fn reference_root(ids: &[Hash]) -> Hash {
     match ids {
         [] => Hash::of(b""),
-        [one] => leaf(one),
+        [one] => leaf_hash(one),
         many => {
             let split = many.len().next_power_of_two() / 2;
-            node(&reference_root(&many[..split]), &reference_root(&many[split..]))
+            node_hash(&reference_root(&many[..split]), &reference_root(&many[split..]))
         }
     }
 }

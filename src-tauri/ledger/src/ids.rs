@@ -114,7 +114,7 @@ thread_local! {
 }
 
 impl PartySubjects {
-    fn with(party: &Party, take: impl Fn(&Self) -> Subject) -> Subject {
+    fn with_cached(party: &Party, take: impl Fn(&Self) -> Subject) -> Subject {
         PARTY_SUBJECTS.with_borrow_mut(|cached| {
             if cached.len() >= MAX_CACHED_PARTIES && !cached.contains_key(party) {
                 cached.clear();
@@ -150,7 +150,7 @@ impl Subject {
     /// `party:PARTY:self`, the subject that holds a party's keys.
     #[must_use]
     pub fn party(party: &Party) -> Self {
-        PartySubjects::with(party, |of| of.keys.clone())
+        PartySubjects::with_cached(party, |of| of.keys.clone())
     }
 
     /// `alliance:validators`, whose state's `set` is the validator set decided on (section 13).
@@ -164,7 +164,7 @@ impl Subject {
     /// `alliance:member/Z`, a party's membership status; Z is the party's did:key after `did:key:` (section 13).
     #[must_use]
     pub fn member(party: &Party) -> Self {
-        PartySubjects::with(party, |of| of.member.clone())
+        PartySubjects::with_cached(party, |of| of.member.clone())
     }
 
     /// `alliance:validator/Z`, the offences of a vote key; Z is the key's did:key after `did:key:` (section 13).
@@ -189,7 +189,7 @@ impl Subject {
     #[must_use]
     pub fn parts(&self) -> SubjectParts<'_> {
         // Every constructor yields text that `split` accepts, so the fallback is unreachable.
-        split(&self.0).unwrap_or(SubjectParts::Code {
+        split_subject(&self.0).unwrap_or(SubjectParts::Code {
             scheme: "",
             code: &self.0,
         })
@@ -226,7 +226,7 @@ impl FromStr for Subject {
             match &mut read[cache_slot(text)] {
                 Some(cached) if cached.as_str() == text => Ok(cached.clone()),
                 other => {
-                    split(text)?;
+                    split_subject(text)?;
                     Ok(other.insert(Self(text.into())).clone())
                 }
             }
@@ -256,7 +256,7 @@ fn cache_slot(text: &str) -> usize {
 
 crate::text::serde_as_text!(Subject, "a subject");
 
-fn split(text: &str) -> Result<SubjectParts<'_>, IdError> {
+fn split_subject(text: &str) -> Result<SubjectParts<'_>, IdError> {
     if !(SUBJECT_MIN..=SUBJECT_MAX).contains(&text.len()) {
         return Err(IdError::Length);
     }
@@ -403,7 +403,7 @@ impl FromStr for Kind {
         else {
             return Err(IdError::Kind);
         };
-        let form = form_number(form).ok_or(IdError::Kind)?;
+        let form = parse_form_number(form).ok_or(IdError::Kind)?;
         if !is_lowercase_name(system, 24) || !is_lowercase_name(name, 40) {
             return Err(IdError::Kind);
         }
@@ -428,7 +428,7 @@ pub(crate) fn is_lowercase_name(text: &str, max_len: usize) -> bool {
 }
 
 /// Parses a form number: `[1-9][0-9]{0,2}`.
-pub(crate) fn form_number(text: &str) -> Option<u16> {
+pub(crate) fn parse_form_number(text: &str) -> Option<u16> {
     let digits =
         (1..=3).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit()) && !text.starts_with('0');
     if digits { text.parse().ok() } else { None }

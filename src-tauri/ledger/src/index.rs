@@ -87,7 +87,7 @@ pub(crate) fn inner_hash(left: &Hash, right: &Hash) -> Hash {
 }
 
 /// Bit `at` of a key, most significant first.
-fn bit(key: &Hash, at: usize) -> bool {
+fn key_bit(key: &Hash, at: usize) -> bool {
     key.0[at / 8] >> (7 - at % 8) & 1 == 1
 }
 
@@ -95,7 +95,7 @@ impl IndexProof {
     /// Whether the index under `root` holds the value with this hash for `key`.
     #[must_use]
     pub fn verify_presence(&self, root: &Hash, key: &Hash, value: &Hash) -> bool {
-        self.leaf.is_none() && self.fold(key, leaf_hash(key, value)) == Some(*root)
+        self.leaf.is_none() && self.compute_root(key, leaf_hash(key, value)) == Some(*root)
     }
 
     /// Whether the index under `root` holds nothing for `key`.
@@ -107,18 +107,20 @@ impl IndexProof {
         }
         let start = match &self.leaf {
             None => EMPTY,
-            Some(other) if other.key == *key || (0..n).any(|at| bit(&other.key, at) != bit(key, at)) => return false,
+            Some(other) if other.key == *key || (0..n).any(|at| key_bit(&other.key, at) != key_bit(key, at)) => {
+                return false;
+            }
             Some(other) => leaf_hash(&other.key, &other.value),
         };
-        self.fold(key, start) == Some(*root)
+        self.compute_root(key, start) == Some(*root)
     }
 
-    fn fold(&self, key: &Hash, start: Hash) -> Option<Hash> {
+    fn compute_root(&self, key: &Hash, start: Hash) -> Option<Hash> {
         let n = self.siblings.len();
         if n > SIBLINGS {
             return None;
         }
-        let step = |hash: Hash, (j, sibling): (usize, &Hash)| match bit(key, n - j - 1) {
+        let step = |hash: Hash, (j, sibling): (usize, &Hash)| match key_bit(key, n - j - 1) {
             false => inner_hash(&hash, sibling),
             true => inner_hash(sibling, &hash),
         };

@@ -8,14 +8,14 @@ use jmt::{KeyHash, Sha256Jmt};
 use proptest::prelude::*;
 
 /// Generates keys with long common prefixes, so that they diverge deep in the tree.
-fn key(seed: u16) -> Hash {
+fn clustered_key(seed: u16) -> Hash {
     let mut key = Hash::of(&seed.to_be_bytes());
     let shared = usize::from(seed % 7) * 2;
     key.0[..shared].fill(if seed.is_multiple_of(3) { 0xA5 } else { 0xA4 });
     key
 }
 
-fn batches() -> impl Strategy<Value = Vec<Vec<(u16, Vec<u8>)>>> {
+fn batches_strategy() -> impl Strategy<Value = Vec<Vec<(u16, Vec<u8>)>>> {
     let change = (0_u16..400, proptest::collection::vec(any::<u8>(), 1..8));
     proptest::collection::vec(proptest::collection::vec(change, 1..40), 1..6)
 }
@@ -23,13 +23,13 @@ fn batches() -> impl Strategy<Value = Vec<Vec<(u16, Vec<u8>)>>> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn roots_and_proofs_match_jmt(batches in batches(), queries in proptest::collection::vec(0_u16..800, 20)) {
+    fn roots_and_proofs_match_jmt(batches in batches_strategy(), queries in proptest::collection::vec(0_u16..800, 20)) {
         let reference_store = MockTreeStore::default();
         let reference = Sha256Jmt::new(&reference_store);
         let mut store: BTreeMap<NibblePath, Node> = BTreeMap::new();
         let mut expected: BTreeMap<Hash, Vec<u8>> = BTreeMap::new();
         for (version, batch) in (0..).zip(&batches) {
-            let changes: BTreeMap<Hash, Vec<u8>> = batch.iter().map(|(seed, value)| (key(*seed), value.clone())).collect();
+            let changes: BTreeMap<Hash, Vec<u8>> = batch.iter().map(|(seed, value)| (clustered_key(*seed), value.clone())).collect();
             let values = changes.iter().map(|(key, value)| (KeyHash(key.0), Some(value.clone())));
             let (their_root, update_batch) = reference.put_value_set(values, version).unwrap();
             reference_store.write_tree_update_batch(update_batch).unwrap();
@@ -45,7 +45,7 @@ proptest! {
         }
         let version = batches.len() as u64 - 1;
         let root = root(&store).unwrap();
-        for key in queries.into_iter().map(key) {
+        for key in queries.into_iter().map(clustered_key) {
             let found = prove(&store, &key).unwrap();
             let (their_value, their_proof) = reference.get_with_proof(KeyHash(key.0), version).unwrap();
             prop_assert_eq!(found.value, expected.get(&key).map(|value| Hash::of(value)));
@@ -69,9 +69,9 @@ proptest! {
 #[test]
 fn empty_index_proves_absence() {
     let store: BTreeMap<NibblePath, Node> = BTreeMap::new();
-    let found = prove(&store, &key(1)).unwrap();
+    let found = prove(&store, &clustered_key(1)).unwrap();
     assert_eq!((found.value, root(&store).unwrap()), (None, EMPTY));
-    assert!(found.proof.verify_absence(&EMPTY, &key(1)));
+    assert!(found.proof.verify_absence(&EMPTY, &clustered_key(1)));
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn absence_proof_needs_leaf_on_the_key_path() {
             value: *value,
         });
         let n = proof.siblings.len();
-        let agrees = (0..n).all(|at| bit(key, at) == bit(&absent, at));
+        let agrees = (0..n).all(|at| key_bit(key, at) == key_bit(&absent, at));
         assert_eq!(proof.verify_absence(&root, &absent), agrees);
         assert!(!proof.verify_absence(&root, key), "a leaf is not its own absence");
         assert!(!proof.verify_presence(&root, key, value), "presence has no other leaf");

@@ -13,7 +13,7 @@ use ed25519_dalek::Signer;
 use crate::base58;
 
 /// The prefix of every did:key.
-const PREFIX: &str = "did:key:";
+const DID_KEY_PREFIX: &str = "did:key:";
 /// Characters of the part after `did:key:` (`z` and 47 of base58).
 const MULTIBASE_LENGTH: usize = 48;
 /// Multicodec code of an Ed25519 public key, as a variable-length integer (multiformats table, `ed25519-pub`).
@@ -98,7 +98,7 @@ impl PublicKey {
     /// The part after `did:key:` (`z6Mk…`, 48 characters).
     #[must_use]
     pub fn multibase(&self) -> String {
-        ascii(&self.multibase_bytes()).to_owned()
+        ascii_str(&self.multibase_bytes()).to_owned()
     }
 
     fn multibase_bytes(&self) -> [u8; MULTIBASE_LENGTH] {
@@ -125,16 +125,16 @@ impl PublicKey {
 }
 
 /// Converts bytes to text; base58 and `did:key:` are ASCII.
-fn ascii(text: &[u8]) -> &str {
+fn ascii_str(text: &[u8]) -> &str {
     std::str::from_utf8(text).unwrap_or_default()
 }
 
 impl fmt::Display for PublicKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = [0; DID_LENGTH];
-        text[..PREFIX.len()].copy_from_slice(PREFIX.as_bytes());
-        text[PREFIX.len()..].copy_from_slice(&self.multibase_bytes());
-        f.write_str(ascii(&text))
+        text[..DID_KEY_PREFIX.len()].copy_from_slice(DID_KEY_PREFIX.as_bytes());
+        text[DID_KEY_PREFIX.len()..].copy_from_slice(&self.multibase_bytes());
+        f.write_str(ascii_str(&text))
     }
 }
 
@@ -149,7 +149,7 @@ impl FromStr for PublicKey {
 
     fn from_str(text: &str) -> Result<Self, KeyError> {
         let coded = text
-            .strip_prefix(PREFIX)
+            .strip_prefix(DID_KEY_PREFIX)
             .and_then(|rest| rest.strip_prefix('z'))
             .ok_or(KeyError::Text)?;
         let digits: [u8; MULTIBASE_LENGTH - 1] = coded.as_bytes().try_into().map_err(|_| KeyError::Text)?;

@@ -84,7 +84,7 @@ impl From<SetChangeError> for LightError {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-trusted.1")]
     One,
 }
@@ -92,7 +92,7 @@ enum Form {
 /// The trusted header, with the data needed to prove a conflicting one a fork.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Head {
+struct TrustedHead {
     commit: CommitCertificate,
     header: Header,
     /// The set that certified `header`.
@@ -104,10 +104,10 @@ struct Head {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trusted {
-    form: Form,
+    form: FormatTag,
     genesis: Genesis,
     #[serde(deserialize_with = "Option::deserialize")]
-    head: Option<Head>,
+    head: Option<TrustedHead>,
     validators: ValidatorSet,
 }
 
@@ -117,7 +117,7 @@ impl Trusted {
     pub fn from_anchor(anchor: &Anchor) -> Self {
         let genesis = anchor.genesis().clone();
         Self {
-            form: Form::One,
+            form: FormatTag::One,
             validators: genesis.validators().clone(),
             genesis,
             head: None,
@@ -132,9 +132,9 @@ impl Trusted {
         checkpoint.verify()?;
         check_set_unchanged(checkpoint.header())?;
         Ok(Self {
-            form: Form::One,
+            form: FormatTag::One,
             genesis: checkpoint.genesis().clone(),
-            head: Some(Head {
+            head: Some(TrustedHead {
                 commit: checkpoint.commit().clone(),
                 header: checkpoint.header().clone(),
                 signers: checkpoint.validators().clone(),
@@ -288,9 +288,9 @@ impl Trusted {
 
     fn with_head(&self, header: &Header, commit: &CommitCertificate, validators: ValidatorSet) -> Self {
         Self {
-            form: Form::One,
+            form: FormatTag::One,
             genesis: self.genesis.clone(),
-            head: Some(Head {
+            head: Some(TrustedHead {
                 commit: commit.clone(),
                 header: header.clone(),
                 signers: self.validators.clone(),

@@ -13,14 +13,14 @@ fn trusted_genesis(ledger: &MemoryLedger) -> Trusted {
     Trusted::from_anchor(&Anchor::of(ledger.genesis.clone()))
 }
 
-fn certified(ledger: &MemoryLedger, height: u64) -> (Header, CommitCertificate) {
+fn certified_header(ledger: &MemoryLedger, height: u64) -> (Header, CommitCertificate) {
     let header = ledger.header(height).clone();
     let commit = ledger.certificate(&header, usize::MAX);
     (header, commit)
 }
 
-fn advance(trusted: &Trusted, ledger: &MemoryLedger, height: u64) -> Result<Trusted, LightError> {
-    let (header, commit) = certified(ledger, height);
+fn advance_to(trusted: &Trusted, ledger: &MemoryLedger, height: u64) -> Result<Trusted, LightError> {
+    let (header, commit) = certified_header(ledger, height);
     trusted.advance(&header, &commit, time(NOW))
 }
 
@@ -29,12 +29,12 @@ fn advances_through_set_changes_and_newest_headers() {
     let ledger = changed_alliance().ledger;
     let start = trusted_genesis(&ledger);
     assert_eq!((start.height(), start.time(), start.header()), (0, time(0), None));
-    let first = advance(&start, &ledger, 1).unwrap();
+    let first = advance_to(&start, &ledger, 1).unwrap();
     assert_eq!((first.height(), first.time()), (1, time(10)));
     let second = first.change(&ledger.set_change(2), time(NOW)).unwrap();
     assert_eq!(second.validators(), &validator_set(SETS[1]));
     let third = second.change(&ledger.set_change(4), time(NOW)).unwrap();
-    let last = advance(&third, &ledger, 7).unwrap();
+    let last = advance_to(&third, &ledger, 7).unwrap();
     assert_eq!(last.header(), Some(ledger.head()));
     assert_eq!(last.validators(), &validator_set(SETS[2]));
     assert_eq!(last.good_until(), time(70 + 30 * 86_400));
@@ -52,7 +52,7 @@ fn advances_through_set_changes_and_newest_headers() {
 fn checkpoint_is_equivalent_to_following_the_chain() {
     let ledger = changed_alliance().ledger;
     let of = |height, set: usize| {
-        let (header, commit) = certified(&ledger, height);
+        let (header, commit) = certified_header(&ledger, height);
         Checkpoint::of(ledger.genesis.clone(), header, commit, validator_set(SETS[set]))
     };
     let good = of(5, 2);
@@ -63,10 +63,13 @@ fn checkpoint_is_equivalent_to_following_the_chain() {
         crate::canonical::to_bytes(&serde_json::to_value(&good).unwrap()).unwrap()
     );
     let trusted = Trusted::from_checkpoint(&good).unwrap();
-    assert_eq!(Ok(&trusted), advance(&followed(&ledger), &ledger, 5).as_ref());
-    assert_eq!(advance(&trusted, &ledger, 7), advance(&followed(&ledger), &ledger, 7));
+    assert_eq!(Ok(&trusted), advance_to(&followed(&ledger), &ledger, 5).as_ref());
+    assert_eq!(
+        advance_to(&trusted, &ledger, 7),
+        advance_to(&followed(&ledger), &ledger, 7)
+    );
     assert_eq!(of(5, 1).verify(), Err(LightError::WrongSet));
-    let (header, commit) = certified(&ledger, 5);
+    let (header, commit) = certified_header(&ledger, 5);
     let foreign = MemoryLedger::new("Another", &["port"], Clock::System).genesis;
     let other = Checkpoint::of(foreign, header.clone(), commit, validator_set(SETS[2]));
     assert_eq!(other.verify(), Err(LightError::WrongNetwork));
@@ -86,7 +89,7 @@ fn checkpoint_is_equivalent_to_following_the_chain() {
 #[test]
 fn checkpoint_is_limited_to_65_536_bytes() {
     let ledger = changed_alliance().ledger;
-    let (header, commit) = certified(&ledger, 5);
+    let (header, commit) = certified_header(&ledger, 5);
     let genesis = ledger.genesis.clone();
     let of = |signatures: usize, more: usize| {
         let mut commit = commit.clone();
@@ -183,13 +186,13 @@ fn reports_first_error_in_protocol_order() {
 #[derive(serde::Deserialize)]
 struct Vectors {
     anchor: Anchor,
-    cases: Vec<Case>,
+    cases: Vec<VectorCase>,
     changes: Vec<SetChange>,
     now: Time,
 }
 
 #[derive(serde::Deserialize)]
-struct Case {
+struct VectorCase {
     changes: usize,
     checkpoint: Option<serde_json::Value>,
     error: Option<String>,
@@ -208,7 +211,7 @@ enum Step {
 }
 
 /// Returns a case's trusted state before its step.
-fn before_step(vectors: &Vectors, case: &Case) -> Result<Trusted, &'static str> {
+fn state_before_step(vectors: &Vectors, case: &VectorCase) -> Result<Trusted, &'static str> {
     let start = match &case.checkpoint {
         None => Trusted::from_anchor(&vectors.anchor),
         Some(checkpoint) => {
@@ -231,7 +234,7 @@ fn matches_light_client_vectors() {
     let vectors: Vectors = serde_json::from_slice(bytes).unwrap();
     assert!(vectors.cases.len() >= 30, "{}", vectors.cases.len());
     for case in &vectors.cases {
-        let before = before_step(&vectors, case);
+        let before = state_before_step(&vectors, case);
         let after = before.clone().and_then(|trusted| {
             let stepped = match &case.step {
                 None => Ok(trusted),
@@ -252,7 +255,7 @@ fn matches_light_client_vectors() {
 fn drift_and_trusting_period_bounds_are_inclusive() {
     let ledger = changed_alliance().ledger;
     let trusted = followed(&ledger);
-    let (header, commit) = certified(&ledger, 7);
+    let (header, commit) = certified_header(&ledger, 7);
     for now in [time(60), time(40 + 30 * 86_400)] {
         assert!(trusted.advance(&header, &commit, now).is_ok(), "{now}");
     }

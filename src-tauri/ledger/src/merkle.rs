@@ -13,14 +13,14 @@ pub fn leaf(bytes: &[u8]) -> Hash {
     Hash::of_parts(&[&[0], bytes])
 }
 
-fn node(left: &Hash, right: &Hash) -> Hash {
+fn node_hash(left: &Hash, right: &Hash) -> Hash {
     Hash::of_parts(&[&[1], left.as_bytes(), right.as_bytes()])
 }
 
 fn level_above(level: &[Hash]) -> Vec<Hash> {
     level
         .chunks(2)
-        .map(|pair| node(&pair[0], pair.last().unwrap_or(&pair[0])))
+        .map(|pair| node_hash(&pair[0], pair.last().unwrap_or(&pair[0])))
         .collect()
 }
 
@@ -76,15 +76,15 @@ impl InclusionProof {
         let mut path = self.path.iter();
         while n > 1 {
             if i % 2 == 0 && i == n - 1 {
-                value = node(&value, &value);
+                value = node_hash(&value, &value);
             } else {
                 let Some(sibling) = path.next().filter(|sibling| **sibling != value) else {
                     return false;
                 };
                 value = if i % 2 == 0 {
-                    node(&value, sibling)
+                    node_hash(&value, sibling)
                 } else {
-                    node(sibling, &value)
+                    node_hash(sibling, &value)
                 };
             }
             i /= 2;

@@ -32,7 +32,7 @@ fn distinguishes_two_lists_with_the_same_root() {
 #[test]
 fn inner_node_cannot_pose_as_leaf() {
     let leaves = sample_leaves(4);
-    let upper = [node(&leaves[0], &leaves[1]), node(&leaves[2], &leaves[3])];
+    let upper = [node_hash(&leaves[0], &leaves[1]), node_hash(&leaves[2], &leaves[3])];
     assert_eq!(
         root(&upper),
         root(&leaves),

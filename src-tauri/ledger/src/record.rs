@@ -57,9 +57,9 @@ pub enum RecordError {
 
 /// A parsed, well-formed record. Immutable and cheap to clone.
 #[derive(Clone)]
-pub struct Record(Arc<Inner>);
+pub struct Record(Arc<RecordData>);
 
-struct Inner {
+struct RecordData {
     text: Box<str>,
     body: Range<usize>,
     id: Hash,
@@ -82,7 +82,7 @@ struct Inner {
 
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wire<'a> {
+struct WireRecord<'a> {
     #[serde(borrow, deserialize_with = "raw")]
     body: &'a str,
     claimed: Time,
@@ -104,7 +104,7 @@ struct Wire<'a> {
 
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct Proof<'a> {
+struct WireProof<'a> {
     cryptosuite: &'a str,
     proof_purpose: &'a str,
     proof_value: &'a str,
@@ -138,7 +138,7 @@ impl Record {
             return Err(RecordError::TooLong(bytes.len()));
         }
         let text = canonical::check_to_str(bytes, limits::DEPTH)?;
-        let wire = match fast_parse::wire(text) {
+        let wire = match fast_parse::parse_wire(text) {
             Some(wire) => wire,
             None => serde_json::from_str(text).map_err(structure_error)?,
         };
@@ -154,7 +154,7 @@ impl Record {
         let mut signed = [0; 64];
         signed[..32].copy_from_slice(options.as_bytes());
         signed[32..].copy_from_slice(id.as_bytes());
-        Ok(Self(Arc::new(Inner {
+        Ok(Self(Arc::new(RecordData {
             body,
             id,
             leaf: crate::merkle::leaf(bytes),
@@ -317,7 +317,7 @@ impl fmt::Debug for Record {
     }
 }
 
-fn check_lists(wire: &Wire<'_>) -> Result<(), RecordError> {
+fn check_lists(wire: &WireRecord<'_>) -> Result<(), RecordError> {
     let list = |good: bool, name| if good { Ok(()) } else { Err(RecordError::List(name)) };
     list(
         (1..=limits::SUBJECTS).contains(&wire.subjects.len()) && is_strictly_ascending(&wire.subjects),
@@ -369,7 +369,7 @@ fn split_around_key<'a>(text: &'a str, key: &str, value: &Range<usize>) -> Optio
 
 /// Returns the key, the signature and `H(P)` of a proof.
 fn parse_proof(text: &str) -> Result<(PublicKey, [u8; 64], Hash), RecordError> {
-    let proof = match fast_parse::proof(text) {
+    let proof = match fast_parse::parse_wire_proof(text) {
         Some(proof) => proof,
         None => serde_json::from_str(text).map_err(structure_error)?,
     };

@@ -272,13 +272,13 @@ fn record_texts() -> Vec<String> {
 fn fast_parser_agrees_with_serde() {
     let (mut plain, mut other) = (0, 0);
     for text in record_texts() {
-        let Some(wire) = fast_parse::wire(&text) else {
+        let Some(wire) = fast_parse::parse_wire(&text) else {
             other += 1;
             continue;
         };
         plain += 1;
         assert_eq!(Some(&wire), serde_json::from_str(&text).ok().as_ref(), "{text}");
-        if let Some(proof) = fast_parse::proof(wire.proof) {
+        if let Some(proof) = fast_parse::parse_wire_proof(wire.proof) {
             assert_eq!(Some(proof), serde_json::from_str(wire.proof).ok(), "{text}");
         }
     }

@@ -14,9 +14,9 @@ use zeroize::{Zeroize, Zeroizing};
 use crate::block::{DocumentError, parse_document};
 use crate::text::is_strictly_ascending;
 
-const FORM: &str = "sealroad-sealed.1";
+const FORMAT_TAG: &str = "sealroad-sealed.1";
 
-type Suite = hpke::kem::X25519HkdfSha256;
+type KemSuite = hpke::kem::X25519HkdfSha256;
 
 /// Why a document cannot be sealed or opened.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -39,7 +39,7 @@ pub enum SealError {
 }
 
 /// A recipient's X25519 secret key. Zeroised on drop and never printed.
-pub struct RecipientSecret(<Suite as Kem>::PrivateKey);
+pub struct RecipientSecret(<KemSuite as Kem>::PrivateKey);
 
 impl RecipientSecret {
     /// Creates the key from 32 random bytes supplied by the caller.
@@ -47,7 +47,7 @@ impl RecipientSecret {
     /// # Errors
     /// If they are not an X25519 key.
     pub fn from_bytes(bytes: &[u8; 32]) -> Result<Self, SealError> {
-        <Suite as Kem>::PrivateKey::from_bytes(bytes)
+        <KemSuite as Kem>::PrivateKey::from_bytes(bytes)
             .map(Self)
             .map_err(|_| SealError::Key)
     }
@@ -55,12 +55,12 @@ impl RecipientSecret {
     /// The public key to which others seal.
     #[must_use]
     pub fn public(&self) -> [u8; 32] {
-        <Suite as Kem>::sk_to_pk(&self.0).to_bytes().into()
+        <KemSuite as Kem>::sk_to_pk(&self.0).to_bytes().into()
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-sealed.1")]
     One,
 }
@@ -80,7 +80,7 @@ struct Recipient {
 #[serde(deny_unknown_fields)]
 struct SealedDocument {
     cipher: String,
-    form: Form,
+    form: FormatTag,
     recipients: Vec<Recipient>,
 }
 
@@ -102,18 +102,18 @@ pub fn seal(
     }
     let payload = Payload {
         msg: content,
-        aad: FORM.as_bytes(),
+        aad: FORMAT_TAG.as_bytes(),
     };
     let cipher = ChaCha20Poly1305::new(content_key.into())
         .encrypt(&[0; 12].into(), payload)
         .map_err(|_| SealError::Opening)?;
     let wrap = |key: [u8; 32]| -> Result<Recipient, SealError> {
-        let public = <Suite as Kem>::PublicKey::from_bytes(&key).map_err(|_| SealError::Key)?;
+        let public = <KemSuite as Kem>::PublicKey::from_bytes(&key).map_err(|_| SealError::Key)?;
         let (enc, wrapped) = hpke::single_shot_seal_with_rng::<
             hpke::aead::ChaCha20Poly1305,
             hpke::kdf::HkdfSha256,
-            Suite,
-        >(&OpModeS::Base, &public, FORM.as_bytes(), content_key, b"", rng)
+            KemSuite,
+        >(&OpModeS::Base, &public, FORMAT_TAG.as_bytes(), content_key, b"", rng)
         .map_err(|_| SealError::Key)?;
         let wrapped = wrapped.try_into().map_err(|_| SealError::Key)?;
         Ok(Recipient {
@@ -125,7 +125,7 @@ pub fn seal(
     let recipients = keys.into_iter().map(wrap).collect::<Result<_, _>>()?;
     let sealed = SealedDocument {
         cipher: STANDARD.encode(cipher),
-        form: Form::One,
+        form: FormatTag::One,
         recipients,
     };
     Ok(crate::canonical::to_bytes(&sealed).map_err(DocumentError::Canonical)?)
@@ -146,12 +146,12 @@ pub fn open(document: &[u8], secret: &RecipientSecret) -> Result<Zeroizing<Vec<u
         .iter()
         .find(|one| one.key == own_key)
         .ok_or(SealError::NotForThisKey)?;
-    let enc = <Suite as Kem>::EncappedKey::from_bytes(&recipient.enc).map_err(|_| SealError::Opening)?;
-    let mut unwrapped = hpke::single_shot_open::<hpke::aead::ChaCha20Poly1305, hpke::kdf::HkdfSha256, Suite>(
+    let enc = <KemSuite as Kem>::EncappedKey::from_bytes(&recipient.enc).map_err(|_| SealError::Opening)?;
+    let mut unwrapped = hpke::single_shot_open::<hpke::aead::ChaCha20Poly1305, hpke::kdf::HkdfSha256, KemSuite>(
         &OpModeR::Base,
         &secret.0,
         &enc,
-        FORM.as_bytes(),
+        FORMAT_TAG.as_bytes(),
         &recipient.wrapped,
         b"",
     )
@@ -162,7 +162,7 @@ pub fn open(document: &[u8], secret: &RecipientSecret) -> Result<Zeroizing<Vec<u
             &[0; 12].into(),
             Payload {
                 msg: &cipher,
-                aad: FORM.as_bytes(),
+                aad: FORMAT_TAG.as_bytes(),
             },
         )
         .ok()

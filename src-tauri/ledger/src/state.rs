@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::block::DocumentError;
 use crate::canonical;
 use crate::hash::Hash;
-use crate::ids::{Subject, form_number, is_lowercase_name};
+use crate::ids::{Subject, is_lowercase_name, parse_form_number};
 use crate::limits::{DEPTH, LINKS, STATE_BYTES};
 use crate::text::is_strictly_ascending;
 
@@ -38,7 +38,7 @@ impl State {
         let structure = |error: serde_json::Error| DocumentError::Structure(error.to_string());
         let common: CommonMembers<'_> = serde_json::from_slice(bytes).map_err(structure)?;
         let (name, number) = common.form.split_once('.').unwrap_or_default();
-        if !is_lowercase_name(name, 20) || form_number(number).is_none() {
+        if !is_lowercase_name(name, 20) || parse_form_number(number).is_none() {
             return Err(DocumentError::Structure("`form` is not a form".into()));
         }
         if common.links.len() > LINKS || !is_strictly_ascending(&common.links) {

@@ -99,7 +99,7 @@ impl MemoryLedger {
     #[must_use]
     pub fn weighted(name: &str, validators: &[(&str, u64)], clock: Clock) -> Self {
         let voters = Voters::new(validators);
-        let set = voters.set(1).clone();
+        let set = voters.set_at(1).clone();
         let profile = if validators.len() == 1 {
             Profile::Solo
         } else {
@@ -122,19 +122,19 @@ impl MemoryLedger {
     /// height must not be committed yet.
     pub fn change_set(&mut self, height: u64, validators: &[(&str, u64)]) {
         assert!(height > u64::try_from(self.headers.len()).unwrap());
-        self.voters.change(height + 1, validators);
+        self.voters.record_change(height + 1, validators);
     }
 
     /// The validator set of a height.
     #[must_use]
     pub fn set(&self, height: u64) -> &ValidatorSet {
-        self.voters.set(height)
+        self.voters.set_at(height)
     }
 
     /// The names of the validators of a height.
     #[must_use]
     pub fn validators(&self, height: u64) -> Vec<&str> {
-        self.voters.names(height)
+        self.voters.names_at(height)
     }
 
     /// A draft by the party of that name.
@@ -191,13 +191,13 @@ impl MemoryLedger {
             history_root,
             index_root: batch.root,
             network: self.genesis.network(),
-            next_validators: self.voters.set(height + 1).hash(),
+            next_validators: self.voters.set_at(height + 1).hash(),
             previous: self.headers.last().map_or_else(|| self.genesis.network(), Header::id),
             records_count: u64::try_from(leaves.len()).unwrap(),
             records_root: merkle::root(&leaves),
             rules: Hash::of(b"rules"),
             time,
-            validators: self.voters.set(height).hash(),
+            validators: self.voters.set_at(height).hash(),
         });
         self.blocks.push(records);
         let header = self.headers.last().unwrap();
@@ -208,7 +208,7 @@ impl MemoryLedger {
     /// The certificate of a header, signed by the first `signers` validators of its height.
     #[must_use]
     pub fn certificate(&self, header: &Header, signers: usize) -> CommitCertificate {
-        let mut names = self.voters.names(header.height);
+        let mut names = self.voters.names_at(header.height);
         names.truncate(signers);
         certificate_of(header, 0, &names)
     }

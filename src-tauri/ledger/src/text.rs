@@ -39,8 +39,8 @@ pub(crate) mod hex_bytes {
     }
 
     pub(crate) fn deserialize<'de, const N: usize, D: Deserializer<'de>>(deserializer: D) -> Result<[u8; N], D::Error> {
-        struct Digits<const N: usize>;
-        impl<const N: usize> de::Visitor<'_> for Digits<N> {
+        struct HexVisitor<const N: usize>;
+        impl<const N: usize> de::Visitor<'_> for HexVisitor<N> {
             type Value = [u8; N];
 
             fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -48,11 +48,11 @@ pub(crate) mod hex_bytes {
             }
 
             fn visit_str<E: de::Error>(self, text: &str) -> Result<[u8; N], E> {
-                let read = crate::hash::lower_hex(text);
+                let read = crate::hash::decode_lower_hex(text);
                 read.ok_or_else(|| E::custom("not lower-case hexadecimal of the right length"))
             }
         }
-        deserializer.deserialize_str(Digits)
+        deserializer.deserialize_str(HexVisitor)
     }
 }
 

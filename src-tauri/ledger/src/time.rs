@@ -19,7 +19,7 @@ const MIN_MILLIS: i64 = 946_684_800_000;
 /// 9999-12-31T23:59:59.999Z in milliseconds since 1970.
 const MAX_MILLIS: i64 = 253_402_300_799_999;
 /// The format template; `0` marks a digit.
-const TEMPLATE: &[u8; 24] = b"0000-00-00T00:00:00.000Z";
+const TIMESTAMP_TEMPLATE: &[u8; 24] = b"0000-00-00T00:00:00.000Z";
 
 impl Time {
     /// The earliest valid time: the start of the year 2000.
@@ -61,7 +61,7 @@ impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // In range by construction, so the conversion always gives a value.
         let t = DateTime::from_timestamp_millis(self.0).unwrap_or_default();
-        let (t, millis, mut text) = (t.naive_utc(), t.timestamp_subsec_millis(), *TEMPLATE);
+        let (t, millis, mut text) = (t.naive_utc(), t.timestamp_subsec_millis(), *TIMESTAMP_TEMPLATE);
         let numbers = [
             t.year().unsigned_abs(),
             t.month(),
@@ -92,8 +92,8 @@ impl FromStr for Time {
 
     fn from_str(text: &str) -> Result<Self, TimeError> {
         let bytes = text.as_bytes();
-        let fits = bytes.len() == TEMPLATE.len()
-            && bytes.iter().zip(TEMPLATE).all(|(byte, shape)| match shape {
+        let fits = bytes.len() == TIMESTAMP_TEMPLATE.len()
+            && bytes.iter().zip(TIMESTAMP_TEMPLATE).all(|(byte, shape)| match shape {
                 b'0' => byte.is_ascii_digit(),
                 _ => byte == shape,
             });

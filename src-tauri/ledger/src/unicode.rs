@@ -5,7 +5,7 @@
 //! `docs/vectors/unicode-15.1-assigned.json`; a test compares the two.
 
 /// Range boundaries, ascending: even indices start an assigned range, odd indices are the first code point after it.
-pub(crate) const BOUNDARIES: [u32; 1414] = [
+pub(crate) const ASSIGNED_BOUNDARIES: [u32; 1414] = [
     0x0, 0x378, 0x37A, 0x380, 0x384, 0x38B, 0x38C, 0x38D, 0x38E, 0x3A2, 0x3A3, 0x530, 0x531, 0x557, 0x559, 0x58B,
     0x58D, 0x590, 0x591, 0x5C8, 0x5D0, 0x5EB, 0x5EF, 0x5F5, 0x600, 0x70E, 0x70F, 0x74B, 0x74D, 0x7B2, 0x7C0, 0x7FB,
     0x7FD, 0x82E, 0x830, 0x83F, 0x840, 0x85C, 0x85E, 0x85F, 0x860, 0x86B, 0x870, 0x88F, 0x890, 0x892, 0x898, 0x984,
@@ -117,5 +117,5 @@ pub(crate) const BOUNDARIES: [u32; 1414] = [
 
 /// Whether Unicode 15.1 assigns `c` (controls and private use count as assigned; they are forbidden elsewhere).
 pub(crate) fn is_assigned(c: char) -> bool {
-    BOUNDARIES.partition_point(|boundary| *boundary <= u32::from(c)) % 2 == 1
+    ASSIGNED_BOUNDARIES.partition_point(|boundary| *boundary <= u32::from(c)) % 2 == 1
 }

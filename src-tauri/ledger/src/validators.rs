@@ -143,7 +143,7 @@ pub enum Profile {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-genesis.1")]
     One,
 }
@@ -154,8 +154,8 @@ enum Form {
 pub struct Genesis {
     clock: Clock,
     created: Time,
-    form: Form,
-    name: Name,
+    form: FormatTag,
+    name: NetworkName,
     #[serde(with = "crate::text::hex_bytes")]
     nonce: [u8; 16],
     profile: Profile,
@@ -165,9 +165,9 @@ pub struct Genesis {
 /// A network's name: 1–100 code points allowed in canonical text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String")]
-struct Name(String);
+struct NetworkName(String);
 
-impl TryFrom<String> for Name {
+impl TryFrom<String> for NetworkName {
     type Error = GenesisError;
 
     fn try_from(text: String) -> Result<Self, GenesisError> {
@@ -189,11 +189,11 @@ impl Genesis {
         nonce: [u8; 16],
         validators: ValidatorSet,
     ) -> Result<Self, GenesisError> {
-        let name = Name::try_from(name.to_owned())?;
+        let name = NetworkName::try_from(name.to_owned())?;
         Ok(Self {
             clock,
             created,
-            form: Form::One,
+            form: FormatTag::One,
             name,
             nonce,
             profile,

@@ -203,16 +203,16 @@ impl SignedProposal {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-double-vote.1")]
     One,
 }
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wire<T> {
+struct WirePair<T> {
     first: T,
-    form: Form,
+    form: FormatTag,
     second: T,
 }
 
@@ -410,10 +410,10 @@ impl DoubleVote {
 
 impl Serialize for DoubleVote {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let form = Form::One;
+        let form = FormatTag::One;
         match self {
-            Self::Votes { first, second } => Wire { first, form, second }.serialize(serializer),
-            Self::Proposals { first, second } => Wire { first, form, second }.serialize(serializer),
+            Self::Votes { first, second } => WirePair { first, form, second }.serialize(serializer),
+            Self::Proposals { first, second } => WirePair { first, form, second }.serialize(serializer),
         }
     }
 }
@@ -423,13 +423,13 @@ impl<'de> Deserialize<'de> for DoubleVote {
         /// Distinguished by their members: only a vote has `kind`, only a proposal `proof_round`.
         #[derive(Deserialize)]
         #[serde(untagged)]
-        enum Either {
-            Votes(Wire<SignedVote>),
-            Proposals(Wire<SignedProposal>),
+        enum WireDoubleVote {
+            Votes(WirePair<SignedVote>),
+            Proposals(WirePair<SignedProposal>),
         }
-        Ok(match Either::deserialize(deserializer)? {
-            Either::Votes(Wire { first, second, .. }) => Self::Votes { first, second },
-            Either::Proposals(Wire { first, second, .. }) => Self::Proposals { first, second },
+        Ok(match WireDoubleVote::deserialize(deserializer)? {
+            WireDoubleVote::Votes(WirePair { first, second, .. }) => Self::Votes { first, second },
+            WireDoubleVote::Proposals(WirePair { first, second, .. }) => Self::Proposals { first, second },
         })
     }
 }

@@ -5,12 +5,12 @@ use crate::limits::ROUND;
 use crate::testing::vectors::alliance::NOT_OF_ITS_FORM;
 use crate::testing::vote_key;
 
-fn network() -> Hash {
+fn network_id() -> Hash {
     Hash::of(b"network")
 }
 
 fn vote(kind: VoteKind, block: Option<Hash>) -> SignedVote {
-    signed(SignedVote {
+    sign_vote(SignedVote {
         block,
         height: 7,
         key: vote_key("port").public(),
@@ -20,13 +20,13 @@ fn vote(kind: VoteKind, block: Option<Hash>) -> SignedVote {
     })
 }
 
-fn signed(mut vote: SignedVote) -> SignedVote {
-    vote.signature = vote_key("port").sign(&vote.signed_bytes(&network()));
+fn sign_vote(mut vote: SignedVote) -> SignedVote {
+    vote.signature = vote_key("port").sign(&vote.signed_bytes(&network_id()));
     vote
 }
 
 fn proposal(block: Hash, proof_round: Option<u32>) -> SignedProposal {
-    signed_proposal(SignedProposal {
+    sign_proposal(SignedProposal {
         block,
         height: 7,
         key: vote_key("port").public(),
@@ -36,19 +36,19 @@ fn proposal(block: Hash, proof_round: Option<u32>) -> SignedProposal {
     })
 }
 
-fn signed_proposal(mut proposal: SignedProposal) -> SignedProposal {
-    proposal.signature = vote_key("port").sign(&proposal.signed_bytes(&network()));
+fn sign_proposal(mut proposal: SignedProposal) -> SignedProposal {
+    proposal.signature = vote_key("port").sign(&proposal.signed_bytes(&network_id()));
     proposal
 }
 
-fn blocks() -> (Hash, Hash) {
+fn two_block_ids() -> (Hash, Hash) {
     (Hash::of(b"one"), Hash::of(b"other"))
 }
 
 #[test]
 fn signed_bytes_are_canonical_and_domain_separated() {
-    let (one, _) = blocks();
-    let id = network();
+    let (one, _) = two_block_ids();
+    let id = network_id();
     let mut all = Vec::new();
     for kind in [VoteKind::Prevote, VoteKind::Precommit] {
         all.push(vote_bytes(kind, &id, 7, 2, Some(&one)));
@@ -78,14 +78,14 @@ fn signed_bytes_are_canonical_and_domain_separated() {
 
 #[test]
 fn votes_and_proposals_round_trip_and_are_network_bound() {
-    let (one, _) = blocks();
+    let (one, _) = two_block_ids();
     for vote in [
         vote(VoteKind::Prevote, Some(one)),
         vote(VoteKind::Prevote, None),
         vote(VoteKind::Precommit, Some(one)),
         vote(VoteKind::Precommit, None),
     ] {
-        assert!(vote.verify(&network()) && !vote.verify(&one));
+        assert!(vote.verify(&network_id()) && !vote.verify(&one));
         let bytes = vote.to_bytes();
         assert_eq!(SignedVote::parse(&bytes).as_ref(), Ok(&vote));
         let canonical = crate::canonical::to_bytes(&serde_json::to_value(&vote).unwrap());
@@ -95,12 +95,12 @@ fn votes_and_proposals_round_trip_and_are_network_bound() {
                 round: 3,
                 ..vote.clone()
             }
-            .verify(&network())
+            .verify(&network_id())
         );
-        assert!(!SignedVote { height: 8, ..vote }.verify(&network()));
+        assert!(!SignedVote { height: 8, ..vote }.verify(&network_id()));
     }
     for proposal in [proposal(one, None), proposal(one, Some(1))] {
-        assert!(proposal.verify(&network()) && !proposal.verify(&one));
+        assert!(proposal.verify(&network_id()) && !proposal.verify(&one));
         let bytes = proposal.to_bytes();
         assert_eq!(SignedProposal::parse(&bytes).as_ref(), Ok(&proposal));
         let canonical = crate::canonical::to_bytes(&serde_json::to_value(&proposal).unwrap());
@@ -109,7 +109,7 @@ fn votes_and_proposals_round_trip_and_are_network_bound() {
             proof_round: Some(0),
             ..proposal
         };
-        assert!(!moved.verify(&network()));
+        assert!(!moved.verify(&network_id()));
     }
     let text = String::from_utf8(vote(VoteKind::Prevote, None).to_bytes()).unwrap();
     for (from, to) in [
@@ -145,12 +145,12 @@ fn assert_round_trip(double: &DoubleVote) {
 
 #[test]
 fn double_vote_proof_is_independent_of_argument_order() {
-    let (one, other) = blocks();
+    let (one, other) = two_block_ids();
     for kind in [VoteKind::Prevote, VoteKind::Precommit] {
         let (one, other, nil) = (vote(kind, Some(one)), vote(kind, Some(other)), vote(kind, None));
         for (left, right) in [(&one, &other), (&one, &nil), (&other, &nil)] {
             let double = DoubleVote::of_votes(left.clone(), right.clone());
-            assert_eq!(double.verify(&network()), Ok(()));
+            assert_eq!(double.verify(&network_id()), Ok(()));
             assert_eq!(double, DoubleVote::of_votes(right.clone(), left.clone()));
             assert_eq!(double.key(), &vote_key("port").public());
             assert_eq!((double.height(), double.round()), (7, 2));
@@ -159,17 +159,17 @@ fn double_vote_proof_is_independent_of_argument_order() {
     }
     let (left, right) = (proposal(one, None), proposal(one, Some(0)));
     let double = DoubleVote::of_proposals(left.clone(), right.clone());
-    assert_eq!(double.verify(&network()), Ok(()));
+    assert_eq!(double.verify(&network_id()), Ok(()));
     assert_eq!(double, DoubleVote::of_proposals(right, left));
     assert_round_trip(&double);
 }
 
 #[test]
 fn proof_round_must_precede_round() {
-    let (one, other) = blocks();
+    let (one, other) = two_block_ids();
     let parsed = |proof_round| {
         let double = DoubleVote::of_proposals(proposal(one, None), proposal(other, proof_round));
-        DoubleVote::parse(&double.to_bytes()).map(|double| double.verify(&network()))
+        DoubleVote::parse(&double.to_bytes()).map(|double| double.verify(&network_id()))
     };
     for proof_round in [None, Some(0), Some(1)] {
         assert_eq!(parsed(proof_round), Ok(Ok(())));
@@ -184,20 +184,20 @@ fn proof_round_must_precede_round() {
 
 #[test]
 fn invalid_double_vote_reports_reason() {
-    let (one, other) = blocks();
+    let (one, other) = two_block_ids();
     let (first, second) = (vote(VoteKind::Prevote, Some(one)), vote(VoteKind::Prevote, Some(other)));
-    let verdict = |second: SignedVote| DoubleVote::of_votes(first.clone(), second).verify(&network());
+    let verdict = |second: SignedVote| DoubleVote::of_votes(first.clone(), second).verify(&network_id());
     let other_key = vote_key("stranger");
     let mut other_signer = second.clone();
     other_signer.key = other_key.public();
-    other_signer.signature = other_key.sign(&other_signer.signed_bytes(&network()));
+    other_signer.signature = other_key.sign(&other_signer.signed_bytes(&network_id()));
     assert_eq!(verdict(other_signer), Err(DoubleVoteError::TwoKeys));
-    let later = signed(SignedVote {
+    let later = sign_vote(SignedVote {
         height: 8,
         ..second.clone()
     });
     assert_eq!(verdict(later), Err(DoubleVoteError::TwoHeights));
-    let later = signed(SignedVote {
+    let later = sign_vote(SignedVote {
         round: 3,
         ..second.clone()
     });
@@ -217,7 +217,7 @@ fn invalid_double_vote_reports_reason() {
         first: second,
         second: first.clone(),
     };
-    assert_eq!(swapped.verify(&network()), Err(DoubleVoteError::Order));
+    assert_eq!(swapped.verify(&network_id()), Err(DoubleVoteError::Order));
     let mixed = format!(
         r#"{{"first":{},"form":"sealroad-double-vote.1","second":{}}}"#,
         String::from_utf8(first.to_bytes()).unwrap(),

@@ -10,12 +10,12 @@ use std::io::{Read, Seek, Write};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-const LOCK: &str = "lock";
-const LEDGER: &str = "ledger.db";
+const LOCK_FILE: &str = "lock";
+const LEDGER_FILE: &str = "ledger.db";
 /// Staging folder of a restore in progress, inside the data folder.
-pub(crate) const RESTORING: &str = "restoring";
+pub(crate) const RESTORING_DIR: &str = "restoring";
 /// The staging folder's name once it is complete.
-pub(crate) const RESTORED: &str = "restored";
+pub(crate) const RESTORED_DIR: &str = "restored";
 /// The suffixes of SQLite's WAL and shared-memory files.
 pub(crate) const LOG_SUFFIXES: [&str; 2] = ["-wal", "-shm"];
 
@@ -60,7 +60,7 @@ impl DataFolder {
     pub fn open_for_restore(path: impl Into<PathBuf>) -> Result<Self> {
         let path = path.into();
         std::fs::create_dir_all(&path).map_err(NodeError::io_at("make", &path))?;
-        let file = path.join(LOCK);
+        let file = path.join(LOCK_FILE);
         let mut options = OpenOptions::new();
         options.read(true).write(true).create(true).truncate(false);
         #[cfg(unix)]
@@ -102,20 +102,20 @@ impl DataFolder {
     /// Whether the folder contains a ledger.
     #[must_use]
     pub fn has_ledger(&self) -> bool {
-        self.path.join(LEDGER).exists()
+        self.path.join(LEDGER_FILE).exists()
     }
 
     /// Whether a restore was interrupted here; it must then be repeated instead of creating a new ledger.
     #[must_use]
     pub fn is_restoring(&self) -> bool {
-        self.path.join(RESTORING).exists()
+        self.path.join(RESTORING_DIR).exists()
     }
 
     /// Publishes this instance's address and token for a CLI on the same machine.
     ///
     /// # Errors
     /// The lock file cannot be written.
-    pub fn announce(&self, url: &str, token: &str) -> Result<()> {
+    pub fn publish_address(&self, url: &str, token: &str) -> Result<()> {
         self.write_holder(&LockHolder {
             pid: std::process::id(),
             url: url.to_owned(),
@@ -126,7 +126,11 @@ impl DataFolder {
     /// The address and token announced by the instance that currently holds the folder.
     #[must_use]
     pub fn running_instance(path: &Path) -> Option<(String, String)> {
-        let file = OpenOptions::new().read(true).write(true).open(path.join(LOCK)).ok()?;
+        let file = OpenOptions::new()
+            .read(true)
+            .write(true)
+            .open(path.join(LOCK_FILE))
+            .ok()?;
         if file.try_lock().is_ok() {
             return None; // not locked
         }
@@ -147,7 +151,7 @@ impl DataFolder {
 
 fn read_holder(path: &Path) -> Option<LockHolder> {
     let mut text = String::new();
-    File::open(path.join(LOCK))
+    File::open(path.join(LOCK_FILE))
         .ok()?
         .take(4096)
         .read_to_string(&mut text)
@@ -172,14 +176,14 @@ pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<()> {
     }
     let mut file = options.open(&temp).map_err(failed())?;
     file.write_all(bytes).and_then(|()| file.sync_all()).map_err(failed())?;
-    rename(&temp, path)
+    rename_durably(&temp, path)
 }
 
 /// Renames a synced file durably; without syncing the folder, a power loss could undo the rename.
 ///
 /// # Errors
 /// If the rename or the folder sync fails.
-pub fn rename(temp: &Path, path: &Path) -> Result<()> {
+pub fn rename_durably(temp: &Path, path: &Path) -> Result<()> {
     std::fs::rename(temp, path).map_err(NodeError::io_at("name", path))?;
     // Where folders cannot be opened (Windows), names are saved with the file.
     if let Some(folder) = path.parent().and_then(|folder| File::open(folder).ok()) {
@@ -195,20 +199,20 @@ pub fn rename(temp: &Path, path: &Path) -> Result<()> {
 /// # Errors
 /// If the ledger cannot be moved into place.
 pub fn finish_restore(folder: &Path) -> Result<()> {
-    let restored = folder.join(RESTORED);
-    if !folder.join(LEDGER).exists() {
+    let restored = folder.join(RESTORED_DIR);
+    if !folder.join(LEDGER_FILE).exists() {
         if !restored.exists() {
             return Ok(());
         }
         if restored.join(INVITATION_FILE).exists() {
-            rename(&restored.join(INVITATION_FILE), &folder.join(INVITATION_FILE))?;
+            rename_durably(&restored.join(INVITATION_FILE), &folder.join(INVITATION_FILE))?;
         }
         // The old file's WAL would be applied to the new file.
-        remove_logs(folder, LEDGER)?;
-        rename(&restored.join(LEDGER), &folder.join(LEDGER))?;
+        remove_logs(folder, LEDGER_FILE)?;
+        rename_durably(&restored.join(LEDGER_FILE), &folder.join(LEDGER_FILE))?;
     }
     // Once any ledger is in place, the staging folders are obsolete.
-    for left_over in [restored, folder.join(RESTORING)] {
+    for left_over in [restored, folder.join(RESTORING_DIR)] {
         let _absent = std::fs::remove_dir_all(left_over);
     }
     Ok(())
@@ -217,18 +221,18 @@ pub fn finish_restore(folder: &Path) -> Result<()> {
 /// Removes a database's WAL and shared-memory files.
 pub fn remove_logs(folder: &Path, name: &str) -> Result<()> {
     for log in LOG_SUFFIXES {
-        remove(&folder.join(format!("{name}{log}")))?;
+        remove_if_exists(&folder.join(format!("{name}{log}")))?;
     }
     Ok(())
 }
 
 /// Removes a database.
 pub fn remove_database(folder: &Path, name: &str) -> Result<()> {
-    remove(&folder.join(name))?;
+    remove_if_exists(&folder.join(name))?;
     remove_logs(folder, name)
 }
 
-fn remove(path: &Path) -> Result<()> {
+fn remove_if_exists(path: &Path) -> Result<()> {
     match std::fs::remove_file(path) {
         Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(NodeError::io_at("remove", path)(error)),
         _ => Ok(()),

@@ -16,13 +16,13 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
-const FILE: &str = "keys.sealed";
-const FORM: &str = "sealroad-keys.1";
+const KEYSTORE_FILE: &str = "keys.sealed";
+const FORMAT_TAG: &str = "sealroad-keys.1";
 const KEYCHAIN_SERVICE: &str = "Sealroad";
 const MIN_PASSPHRASE_CHARS: usize = 8;
 /// Argon2id cost parameters; see the module documentation.
-const MEMORY_KIB: u32 = 64 * 1024;
-const PASSES: u32 = 3;
+const ARGON2_MEMORY_KIB: u32 = 64 * 1024;
+const ARGON2_PASSES: u32 = 3;
 
 /// The credential that unlocks the key file.
 #[derive(Clone)]
@@ -78,7 +78,7 @@ impl Keystore {
     /// Whether the folder has a key file and how it is unlocked.
     #[must_use]
     pub fn state(folder: &DataFolder) -> KeyState {
-        match read(&folder.path().join(FILE)) {
+        match read_sealed_file(&folder.path().join(KEYSTORE_FILE)) {
             Ok(file) if file.header.lock == "keychain" => KeyState::Keychain,
             Err(NodeError::NoKeys(_)) => KeyState::None,
             _ => KeyState::Locked,
@@ -90,7 +90,7 @@ impl Keystore {
     /// # Errors
     /// [`NodeError::KeysExist`], [`NodeError::PassphraseTooShort`], [`NodeError::NoKeychain`], or it cannot be written.
     pub fn create(folder: &DataFolder, lock: &KeyLock) -> Result<Self> {
-        let path = folder.path().join(FILE);
+        let path = folder.path().join(KEYSTORE_FILE);
         if path.exists() {
             return Err(NodeError::KeysExist(folder.path().to_path_buf()));
         }
@@ -102,17 +102,17 @@ impl Keystore {
             KeyLock::Keychain => "keychain",
         };
         let header = SealedHeader {
-            form: FORM.to_owned(),
+            form: FORMAT_TAG.to_owned(),
             lock: name.to_owned(),
             salt: hex::encode(crate::random::<16>()?),
-            memory_kib: MEMORY_KIB,
-            passes: PASSES,
+            memory_kib: ARGON2_MEMORY_KIB,
+            passes: ARGON2_PASSES,
             party: None,
         };
         if matches!(lock, KeyLock::Keychain) {
-            keychain(&header)?
+            keychain_entry(&header)?
                 .set_secret(&crate::random::<32>()?)
-                .map_err(no_keychain)?;
+                .map_err(keychain_error)?;
         }
         let sealing = sealing_key(&header, lock)?;
         let store = Self {
@@ -131,8 +131,8 @@ impl Keystore {
     /// # Errors
     /// [`NodeError::NoKeys`], [`NodeError::WrongPassphrase`], [`NodeError::NoKeychain`], or the file is damaged.
     pub fn open(folder: &DataFolder, lock: &KeyLock) -> Result<Self> {
-        let path = folder.path().join(FILE);
-        let file = read(&path)?;
+        let path = folder.path().join(KEYSTORE_FILE);
+        let file = read_sealed_file(&path)?;
         let sealing = sealing_key(&file.header, lock)?;
         let seeds = unseal(&file, &sealing)?;
         let store = Self {
@@ -160,14 +160,14 @@ impl Keystore {
     /// # Errors
     /// As [`Keystore::open`].
     pub(crate) fn verify_file(folder: &Path, passphrase: Option<&str>) -> Result<()> {
-        let file = read(&folder.join(FILE))?;
+        let file = read_sealed_file(&folder.join(KEYSTORE_FILE))?;
         let header = &file.header;
         let bytes = |text: &str| hex::decode(text).map_or(0, |bytes| bytes.len());
         let wrong = [
             (!["argon2id", "keychain"].contains(&header.lock.as_str()), "lock"),
             (bytes(&header.salt) != 16, "salt"),
             (
-                header.memory_kib != MEMORY_KIB || header.passes != PASSES,
+                header.memory_kib != ARGON2_MEMORY_KIB || header.passes != ARGON2_PASSES,
                 "argon2id parameters",
             ),
             (bytes(&file.nonce) != 24, "nonce"),
@@ -175,7 +175,10 @@ impl Keystore {
             (bytes(&file.sealed) < 2 + 16, "length"),
         ];
         if let Some((_, member)) = wrong.into_iter().find(|(wrong, _)| *wrong) {
-            return Err(NodeError::damaged(FILE, format!("{member} not in the form we write")));
+            return Err(NodeError::damaged(
+                KEYSTORE_FILE,
+                format!("{member} not in the form we write"),
+            ));
         }
         if let (Some(passphrase), "argon2id") = (passphrase, header.lock.as_str()) {
             unseal(
@@ -270,7 +273,7 @@ impl Keystore {
                     aad: name.as_bytes(),
                 },
             )
-            .map_err(|_| NodeError::damaged(FILE, "could not be sealed"))?;
+            .map_err(|_| NodeError::damaged(KEYSTORE_FILE, "could not be sealed"))?;
         Ok(Some(hex::encode([nonce.as_slice(), &sealed].concat())))
     }
 
@@ -300,15 +303,15 @@ impl Keystore {
     /// # Errors
     /// It cannot be renamed.
     pub fn archive_key_file(folder: &DataFolder) -> Result<Option<PathBuf>> {
-        let path = folder.path().join(FILE);
+        let path = folder.path().join(KEYSTORE_FILE);
         if !path.exists() {
             return Ok(None);
         }
-        let free = (1_u32..).map(|n| folder.path().join(format!("{FILE}.lost-{n}")));
+        let free = (1_u32..).map(|n| folder.path().join(format!("{KEYSTORE_FILE}.lost-{n}")));
         let Some(archived) = free.into_iter().find(|archived| !archived.exists()) else {
             return Ok(None);
         };
-        crate::folder::rename(&path, &archived)?;
+        crate::folder::rename_durably(&path, &archived)?;
         Ok(Some(archived))
     }
 
@@ -329,7 +332,7 @@ impl Keystore {
         let aad = serde_json::to_vec(&self.header).unwrap_or_default();
         let sealed = XChaCha20Poly1305::new(&Key::from(*self.sealing))
             .encrypt(&XNonce::from(nonce), Payload { msg: &plain, aad: &aad })
-            .map_err(|_| NodeError::damaged(FILE, "could not be sealed"))?;
+            .map_err(|_| NodeError::damaged(KEYSTORE_FILE, "could not be sealed"))?;
         let file = SealedFile {
             header: self.header.clone(),
             nonce: hex::encode(nonce),
@@ -339,7 +342,7 @@ impl Keystore {
     }
 }
 
-fn read(path: &Path) -> Result<SealedFile> {
+fn read_sealed_file(path: &Path) -> Result<SealedFile> {
     let bytes = match std::fs::read(path) {
         Ok(bytes) => bytes,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
@@ -347,15 +350,15 @@ fn read(path: &Path) -> Result<SealedFile> {
         }
         Err(error) => return Err(NodeError::io("read the key file")(error)),
     };
-    let file: SealedFile = serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(FILE, error))?;
-    if file.header.form != FORM {
-        return Err(NodeError::damaged(FILE, format!("form {}", file.header.form)));
+    let file: SealedFile = serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(KEYSTORE_FILE, error))?;
+    if file.header.form != FORMAT_TAG {
+        return Err(NodeError::damaged(KEYSTORE_FILE, format!("form {}", file.header.form)));
     }
     Ok(file)
 }
 
 fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<BTreeMap<String, Zeroizing<[u8; 32]>>> {
-    let damaged = || NodeError::damaged(FILE, "not in the form we write");
+    let damaged = || NodeError::damaged(KEYSTORE_FILE, "not in the form we write");
     let nonce: [u8; 24] = hex::decode(&file.nonce)
         .ok()
         .and_then(|bytes| bytes.try_into().ok())
@@ -405,7 +408,7 @@ fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 3
     match lock {
         KeyLock::Passphrase(_) if header.lock != "argon2id" => return Err(NodeError::WrongPassphrase),
         KeyLock::Passphrase(text) => {
-            let salt = hex::decode(&header.salt).map_err(|_| NodeError::damaged(FILE, "salt"))?;
+            let salt = hex::decode(&header.salt).map_err(|_| NodeError::damaged(KEYSTORE_FILE, "salt"))?;
             // Clamped, so that a tampered file cannot demand unbounded memory.
             let params = Params::new(
                 header.memory_kib.clamp(8, 1 << 20),
@@ -413,13 +416,13 @@ fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 3
                 1,
                 Some(32),
             )
-            .map_err(|_| NodeError::damaged(FILE, "argon2id parameters"))?;
+            .map_err(|_| NodeError::damaged(KEYSTORE_FILE, "argon2id parameters"))?;
             Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
                 .hash_password_into(text.as_bytes(), &salt, &mut *key)
-                .map_err(|_| NodeError::damaged(FILE, "argon2id parameters"))?;
+                .map_err(|_| NodeError::damaged(KEYSTORE_FILE, "argon2id parameters"))?;
         }
         KeyLock::Keychain => {
-            let secret = Zeroizing::new(keychain(header)?.get_secret().map_err(no_keychain)?);
+            let secret = Zeroizing::new(keychain_entry(header)?.get_secret().map_err(keychain_error)?);
             *key = (**secret)
                 .try_into()
                 .map_err(|_| NodeError::NoKeychain("entry of another length".to_owned()))?;
@@ -428,10 +431,10 @@ fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 3
     Ok(key)
 }
 
-fn keychain(header: &SealedHeader) -> Result<keyring::Entry> {
-    keyring::Entry::new(KEYCHAIN_SERVICE, &header.salt).map_err(no_keychain)
+fn keychain_entry(header: &SealedHeader) -> Result<keyring::Entry> {
+    keyring::Entry::new(KEYCHAIN_SERVICE, &header.salt).map_err(keychain_error)
 }
 
-fn no_keychain(error: impl std::fmt::Display) -> NodeError {
+fn keychain_error(error: impl std::fmt::Display) -> NodeError {
     NodeError::NoKeychain(error.to_string())
 }

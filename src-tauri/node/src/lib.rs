@@ -55,7 +55,7 @@ pub use runtime::metrics::NodeMetrics;
 pub use runtime::node::{Node, Options};
 pub use runtime::receipt::{BatchTicket, Receipt, Ticket};
 pub use store::blob_store::{BlobStore, picture_type, seal};
-pub use store::local_store::{FRESH_VOTE, LocalStore};
+pub use store::local_store::{FRESH_VOTE_MARKER, LocalStore};
 pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
 pub use transport;
 pub use types::{CommitEvent, Head, Outcome};
@@ -75,7 +75,7 @@ pub mod sans_io {
 
 /// The parsers of untrusted network input, exported for fuzzing.
 pub mod fuzzing {
-    pub use crate::bft::message::records;
+    pub use crate::bft::message::parse_records;
     pub use crate::exchange::{ExchangeMessage, OpeningVerdict};
     pub use crate::p2p::ChunkRequest;
 }

@@ -147,7 +147,7 @@ impl Invitation {
     ///
     /// # Errors
     /// [`BadInvitation`] if its checkpoint is invalid or of another network.
-    pub fn trusted(&self) -> Result<Trusted> {
+    pub fn trusted_state(&self) -> Result<Trusted> {
         match &self.checkpoint {
             None => Ok(Trusted::from_anchor(&Anchor::of(self.genesis.clone()))),
             Some(checkpoint) if *checkpoint.genesis() != self.genesis => Err(BadInvitation::OtherNetwork.into()),

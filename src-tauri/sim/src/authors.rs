@@ -23,7 +23,7 @@ impl World {
             self.machines[at].vote = Arc::clone(&self.machines[at].next_vote);
             self.cache_vote_keys();
             if self.machines[at].driver.is_some() {
-                self.stop(at, CrashPoint::AfterSend)?;
+                self.crash_machine(at, CrashPoint::AfterSend)?;
                 self.queue.schedule(self.now + 50, SimEvent::StartValidator(at));
             }
         }

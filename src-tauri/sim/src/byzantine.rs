@@ -55,7 +55,7 @@ impl ByzantineValidator<'_> {
 }
 
 /// Outgoing messages, each with its recipient's index.
-type Outgoing = Vec<(usize, Vec<u8>)>;
+type OutgoingMessages = Vec<(usize, Vec<u8>)>;
 
 fn signed_vote(key: &SecretKey, network: &Hash, kind: VoteKind, at: (u64, u32), block: Option<Hash>) -> PeerMessage {
     let bytes = vote_bytes(kind, network, at.0, at.1, block.as_ref());
@@ -90,7 +90,7 @@ impl Adversary {
         to: &[usize],
         message: &PeerMessage,
         both: bool,
-    ) -> Outgoing {
+    ) -> OutgoingMessages {
         let split_only = !both;
         let both = both && rng.one_in(2);
         if let PeerMessage::Body { block, leaves: ids, .. } = message {
@@ -116,7 +116,7 @@ impl Adversary {
                 }
                 .to_bytes();
                 let other = PeerMessage::Engine(Message::Proposal(other)).to_bytes();
-                let mut sent = Outgoing::new();
+                let mut sent = OutgoingMessages::new();
                 for (at, half) in validator.others.iter().filter(|(at, _)| to.contains(at)) {
                     let second = *half == Some(1);
                     if second || both {
@@ -144,10 +144,10 @@ impl Adversary {
                 to.iter().map(|at| (*at, message.to_bytes())).collect()
             }
             PeerMessage::Engine(Message::Vote(vote)) => {
-                let mut sent: Outgoing = to.iter().map(|at| (*at, message.to_bytes())).collect();
+                let mut sent: OutgoingMessages = to.iter().map(|at| (*at, message.to_bytes())).collect();
                 let block = match vote.block {
                     Some(_) if rng.one_in(2) => None,
-                    _ => Some(Hash::of(&rng.next().to_be_bytes())),
+                    _ => Some(Hash::of(&rng.next_u64().to_be_bytes())),
                 };
                 let step = (vote.height, vote.round);
                 let second = signed_vote(validator.key, &validator.network, vote.kind, step, block).to_bytes();
@@ -160,11 +160,11 @@ impl Adversary {
     }
 
     /// All Byzantine validators vote for both blocks, each block to one half.
-    fn colluding_votes(&mut self, validator: &ByzantineValidator<'_>, at: (u64, u32), both: bool) -> Outgoing {
+    fn colluding_votes(&mut self, validator: &ByzantineValidator<'_>, at: (u64, u32), both: bool) -> OutgoingMessages {
         let Some((one, other)) = self.conflicting_blocks.get(&at).copied() else {
             return Vec::new();
         };
-        let mut sent = Outgoing::new();
+        let mut sent = OutgoingMessages::new();
         for (to, half) in validator.others {
             let Some(half) = half else { continue };
             let blocks = if *half == 0 { [one, other] } else { [other, one] };
@@ -191,14 +191,14 @@ impl Adversary {
         to: &[usize],
         message: &PeerMessage,
         always: bool,
-    ) -> Outgoing {
+    ) -> OutgoingMessages {
         if let PeerMessage::Body { block, leaves, .. } = message {
             self.bodies.insert(*block, leaves.clone());
         }
         if let Some(sent) = self.propose_invalid_block(validator, rng, message) {
             return sent;
         }
-        let mut sent = Outgoing::new();
+        let mut sent = OutgoingMessages::new();
         for at in to {
             if always || rng.one_in(3) {
                 self.false_messages += 1;
@@ -223,7 +223,7 @@ impl Adversary {
         validator: &ByzantineValidator<'_>,
         rng: &mut SimRng,
         message: &PeerMessage,
-    ) -> Option<Outgoing> {
+    ) -> Option<OutgoingMessages> {
         let PeerMessage::Engine(Message::Proposal(one)) = message else {
             return None;
         };
@@ -235,7 +235,7 @@ impl Adversary {
             return Some(self.propose_future_block(validator, one, leaves));
         }
         let mut forgery = one.clone();
-        let unknown = Hash::of(&rng.next().to_be_bytes());
+        let unknown = Hash::of(&rng.next_u64().to_be_bytes());
         let header = &mut forgery.header;
         match rng.below(6) {
             0 | 1 => header.index_root = unknown,
@@ -252,7 +252,7 @@ impl Adversary {
                 .sign(&proposal_bytes(&validator.network, height, round, &block, None));
         let body = PeerMessage::Body { height, block, leaves }.to_bytes();
         let proposal = PeerMessage::Engine(Message::Proposal(forgery)).to_bytes();
-        let mut sent: Outgoing = validator.others.iter().map(|(at, _)| (*at, body.clone())).collect();
+        let mut sent: OutgoingMessages = validator.others.iter().map(|(at, _)| (*at, body.clone())).collect();
         sent.extend(validator.others.iter().map(|(at, _)| (*at, proposal.clone())));
         self.conflicting_blocks.insert((height, round), (block, block));
         sent.extend(self.colluding_votes(validator, (height, round), false));
@@ -266,10 +266,10 @@ impl Adversary {
         validator: &ByzantineValidator<'_>,
         one: &ProposedHeader,
         leaves: Vec<Hash>,
-    ) -> Outgoing {
-        const HOUR: i64 = 3_600_000;
+    ) -> OutgoingMessages {
+        const HOUR_MILLIS: i64 = 3_600_000;
         let mut header = one.header.clone();
-        header.time = header.time.plus_millis(HOUR);
+        header.time = header.time.plus_millis(HOUR_MILLIS);
         let (height, round, block) = (header.height, one.proposal.round, header.id());
         let validators = u32::try_from(validator.colluders.len() + validator.victims.len()).unwrap_or(u32::MAX);
         let propose = |round, proof_round| {
@@ -291,7 +291,7 @@ impl Adversary {
             propose(round, None),
         ];
         let to_all = |bytes: Vec<u8>| validator.others.iter().map(move |(at, _)| (*at, bytes.clone()));
-        let mut sent: Outgoing = message.into_iter().flat_map(to_all).collect();
+        let mut sent: OutgoingMessages = message.into_iter().flat_map(to_all).collect();
         self.conflicting_blocks.insert((height, round), (block, block));
         sent.extend(self.colluding_votes(validator, (height, round), false));
         sent
@@ -304,7 +304,7 @@ impl Adversary {
         validator: &ByzantineValidator<'_>,
         rng: &mut SimRng,
         message: &PeerMessage,
-    ) -> Outgoing {
+    ) -> OutgoingMessages {
         let (height, block) = match message {
             PeerMessage::Engine(Message::Proposal(message)) => (message.header.height, message.proposal.block),
             PeerMessage::Body { height, block, .. } => (*height, *block),
@@ -313,7 +313,7 @@ impl Adversary {
         let ids = match rng.below(3) {
             0 => Vec::new(),
             1 => validator.invalid_records.iter().map(Record::id).collect(),
-            _ => vec![Hash::of(&rng.next().to_be_bytes()); 3],
+            _ => vec![Hash::of(&rng.next_u64().to_be_bytes()); 3],
         };
         self.false_messages += 1;
         let body = PeerMessage::Body {
@@ -322,11 +322,11 @@ impl Adversary {
             leaves: ids,
         }
         .to_bytes();
-        let mut sent: Outgoing = validator.others.iter().map(|(at, _)| (*at, body.clone())).collect();
+        let mut sent: OutgoingMessages = validator.others.iter().map(|(at, _)| (*at, body.clone())).collect();
         if rng.one_in(16) {
             let unproposed = (0..FLOOD_BLOCKS).map(|_| PeerMessage::Body {
                 height,
-                block: Hash::of(&rng.next().to_be_bytes()),
+                block: Hash::of(&rng.next_u64().to_be_bytes()),
                 leaves: Vec::new(),
             });
             let unproposed = unproposed.map(|message| message.to_bytes());
@@ -342,7 +342,7 @@ impl Adversary {
         rng: &mut SimRng,
         message: &PeerMessage,
     ) -> Option<Vec<u8>> {
-        let number = rng.next();
+        let number = rng.next_u64();
         let unknown = Hash::of(&number.to_be_bytes());
         let altered = match message {
             _ if rng.one_in(4) => return None,
@@ -421,11 +421,11 @@ impl Adversary {
             PeerMessage::Height(height) => (height.saturating_add(1), 0),
             _ => (1, 0),
         };
-        let unknown = Hash::of(&rng.next().to_be_bytes());
+        let unknown = Hash::of(&rng.next_u64().to_be_bytes());
         let victim = validator.victims.get(rng.below(validator.victims.len())).copied();
         let other_network = Hash::of(b"another network");
         let message = match rng.below(9) {
-            0 => return (0..rng.below(200)).map(|_| rng.next().to_be_bytes()[0]).collect(),
+            0 => return (0..rng.below(200)).map(|_| rng.next_u64().to_be_bytes()[0]).collect(),
             1 => {
                 return self
                     .observed
@@ -515,7 +515,7 @@ fn forged_block(decided: &DecidedBlock, rng: &mut SimRng, validator: &ByzantineV
             signatures.extend(own.iter().cloned());
             signatures.extend(own);
         }
-        5 => forgery.header.index_root = Hash::of(&rng.next().to_be_bytes()),
+        5 => forgery.header.index_root = Hash::of(&rng.next_u64().to_be_bytes()),
         6 => forgery.certificate.round += 1,
         _ => {
             forgery.header.height += 1;

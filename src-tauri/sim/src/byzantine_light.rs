@@ -93,8 +93,8 @@ impl Forger<'_> {
         for validator in self.genesis.validators().validators() {
             if signed.iter().all(|one| one.key != validator.key) {
                 let mut signature = [0; 64];
-                signature[..8].copy_from_slice(&rng.next().to_be_bytes());
-                signature[32..40].copy_from_slice(&rng.next().to_be_bytes());
+                signature[..8].copy_from_slice(&rng.next_u64().to_be_bytes());
+                signature[32..40].copy_from_slice(&rng.next_u64().to_be_bytes());
                 let key = validator.key;
                 signed.push(CommitSignature { key, signature });
             }
@@ -152,7 +152,7 @@ impl LightAdversary {
             1 if rng.one_in(2) => response.head = Some(forger.certify_with_padding(rng, forged)),
             1 => response.head = Some(forger.certify_with_duplicates(forged)),
             2 => match &mut response.head {
-                Some(head) => head.header.records_root = dummy_hash(rng.next()),
+                Some(head) => head.header.records_root = dummy_hash(rng.next_u64()),
                 None => response.head = Some(forger.certify(forged)),
             },
             3 => return forge_set_change(forger, response, forged),
@@ -177,7 +177,7 @@ impl LightAdversary {
             }
             8 => return corrupt_bytes(rng, serde_json::to_vec(&response).unwrap_or_default(), eclipsed),
             9 => {
-                forged.network = dummy_hash(rng.next());
+                forged.network = dummy_hash(rng.next_u64());
                 response.head = Some(forger.certify(forged));
             }
             10 => response.changes.clear(),
@@ -269,7 +269,7 @@ fn tamper_with_records(forger: &Forger<'_>, rng: &mut SimRng, page: &mut Page, a
             .as_mut()
             .and_then(|proved| proved.proof.siblings.first_mut())
         {
-            Some(sibling) => *sibling = dummy_hash(rng.next()),
+            Some(sibling) => *sibling = dummy_hash(rng.next_u64()),
             None => return false,
         },
         _ => match shown.proved.as_mut() {
@@ -313,7 +313,7 @@ fn tamper_with_subjects(rng: &mut SimRng, page: &mut Page) -> bool {
             *state = other;
         }
         _ => match page.subjects.iter_mut().find_map(|shown| shown.proved.as_mut()) {
-            Some(Proved { proof, .. }) => proof.siblings.push(dummy_hash(rng.next())),
+            Some(Proved { proof, .. }) => proof.siblings.push(dummy_hash(rng.next_u64())),
             None => return false,
         },
     }

@@ -6,7 +6,7 @@ use super::plan::Scenario;
 use super::world::{SimAbort, World};
 
 /// One hour in milliseconds, the maximum clock skew.
-const HOUR: i64 = 3_600_000;
+const HOUR_MILLIS: i64 = 3_600_000;
 
 impl World {
     /// Injects the scenario's next fault, or heals the network once the fault phase is over.
@@ -49,7 +49,7 @@ impl World {
         self.trace_event(b"heals", &[], &[]);
         self.queue.heal();
         self.healed = true;
-        self.workload.release();
+        self.workload.release_held_tracks();
         self.heal_light_nodes();
         self.machines
             .iter_mut()
@@ -64,7 +64,7 @@ impl World {
                 let stay_away = too_many || (self.plan.scenario == Scenario::Crashes && self.rng.one_in(2));
                 for at in faulty.into_iter().filter(|_| stay_away) {
                     if self.machines[at].driver.is_some() {
-                        self.stop(at, CrashPoint::AfterSend)?;
+                        self.crash_machine(at, CrashPoint::AfterSend)?;
                     }
                     self.offline.insert(at);
                 }
@@ -76,7 +76,7 @@ impl World {
 
     /// Makes the network drop, duplicate and delay messages.
     fn degrade_network(&mut self) {
-        self.count("troubles");
+        self.increment_counter("troubles");
         let pick = |world: &mut Self, from: [usize; 4]| from[world.rng.below(4)];
         self.queue.loss = pick(self, [0, 4, 10, 30]);
         self.queue.duplication = pick(self, [0, 3, 10, 30]);
@@ -94,7 +94,7 @@ impl World {
             2 => count / 2,
             _ => self.rng.below(count),
         };
-        self.count("cuts");
+        self.increment_counter("cuts");
         let first = self.rng.below(count);
         for at in 0..split_size {
             self.queue.partitions[(first + at) % count] = 1;
@@ -112,18 +112,18 @@ impl World {
 
     /// Skews the clocks: faulty ones by up to an hour, the others within the tolerance.
     fn skew_clocks(&mut self) {
-        self.count("skews");
+        self.increment_counter("skews");
         for at in 0..self.machines.len() {
             let wrong = match self.rng.below(4) {
-                0 => HOUR,
-                1 => -HOUR,
-                2 => i64::try_from(self.rng.between(0, 7_200_000)).unwrap_or(0) - HOUR,
+                0 => HOUR_MILLIS,
+                1 => -HOUR_MILLIS,
+                2 => i64::try_from(self.rng.between(0, 7_200_000)).unwrap_or(0) - HOUR_MILLIS,
                 // A clock that is occasionally right would let the others make progress.
-                _ if self.plan.too_many => HOUR,
+                _ if self.plan.too_many => HOUR_MILLIS,
                 _ => 0,
             };
-            let max_skew = if self.faulty.contains(&at) { HOUR } else { 2_000 };
-            self.machines[at].clock.set(wrong.clamp(-max_skew, max_skew));
+            let max_skew = if self.faulty.contains(&at) { HOUR_MILLIS } else { 2_000 };
+            self.machines[at].clock.set_skew(wrong.clamp(-max_skew, max_skew));
         }
     }
 }

@@ -32,7 +32,7 @@ pub fn invariant_violation(rule: &'static str, what: impl Into<String>) -> Invar
 }
 
 /// A slot in which a key may sign once: key, height, round and vote kind, or `None` for the proposal.
-type Slot = (PublicKey, u64, u32, Option<VoteKind>);
+type SigningSlot = (PublicKey, u64, u32, Option<VoteKind>);
 
 /// Tracks the canonical chain and everything that honest validators signed.
 pub struct Invariants {
@@ -45,7 +45,7 @@ pub struct Invariants {
     last_nonempty_height: u64,
     /// Blocks that light nodes trust before any honest validator has stored them.
     claims: BTreeMap<u64, Hash>,
-    signed: BTreeMap<Slot, Vec<u8>>,
+    signed: BTreeMap<SigningSlot, Vec<u8>>,
     /// Keys of the Byzantine validators.
     byzantine: BTreeSet<PublicKey>,
     /// Double votes that honest validators reported.
@@ -79,7 +79,7 @@ impl Invariants {
     }
 
     /// Number of committed records.
-    pub fn records(&self) -> usize {
+    pub fn record_count(&self) -> usize {
         self.records.len()
     }
 

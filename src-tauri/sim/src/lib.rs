@@ -27,7 +27,7 @@ use std::collections::BTreeMap;
 use world::{SimAbort, World};
 
 pub use plan::{Mutant, Plan, Scenario};
-pub use world::genesis;
+pub use world::build_genesis;
 
 /// The result of a simulation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -112,14 +112,14 @@ pub fn run_with(plan: &Plan, double_signed: &[(Record, Record)]) -> Result<SimRe
         millis: world.now,
         heights: world.invariants.height(),
         deciding_millis: world.decision_time.0 / world.decision_time.1.max(1),
-        records: world.invariants.records(),
+        records: world.invariants.record_count(),
         busiest: world.machines.iter().map(|machine| machine.busiest).max().unwrap_or(0),
         faults,
         traffic: world.traffic.clone(),
         trace: world.trace,
         ok: violation.is_none(),
         broken: violation,
-        command: plan.command(),
+        command: plan.replay_command(),
     })
 }
 
@@ -166,7 +166,7 @@ impl SimArgs {
         plan.shipments = self.shipments.map_or(plan.shipments, usize::from);
         plan.faulty_millis = if self.calm { 0 } else { plan.faulty_millis };
         plan.validators = self.validators.map_or(plan.validators, usize::from);
-        let usual = Plan::lights(plan.scenario, plan.validators);
+        let usual = Plan::default_light_count(plan.scenario, plan.validators);
         plan.lights = self.lights.map_or(usual, usize::from);
         plan.too_many = self.one_too_many;
         plan.mutant = self.mutant;

@@ -52,7 +52,7 @@ impl World {
         let Some(driver) = &self.light_nodes[at].driver else {
             return Ok(());
         };
-        let mut followed = driver.followed().map_err(UserError::from)?;
+        let mut followed = driver.followed_subjects().map_err(UserError::from)?;
         if let Some(request) = request {
             followed.retain(|(subject, _)| request.subjects.iter().any(|known| known.subject == *subject));
         }
@@ -79,7 +79,7 @@ impl World {
         if !self.healed || !self.workload.is_done() {
             return Ok(());
         }
-        let records = self.invariants.records();
+        let records = self.invariants.record_count();
         let light_node = &self.light_nodes[at];
         let Some(driver) = &light_node.driver else {
             return Ok(());
@@ -90,7 +90,7 @@ impl World {
         {
             return Ok(());
         }
-        let followed = driver.followed().map_err(UserError::from)?;
+        let followed = driver.followed_subjects().map_err(UserError::from)?;
         for (subject, seen) in &followed {
             let held = driver.record_positions(subject).map_err(UserError::from)?;
             if *seen == 0 || held != self.invariants.positions(subject) {
@@ -107,10 +107,10 @@ impl World {
     pub(super) fn describe_unsynced(&self) -> String {
         let mut lacking = Vec::new();
         for (at, light_node) in self.light_nodes.iter().enumerate() {
-            if light_node.synced_records == Some(self.invariants.records()) {
+            if light_node.synced_records == Some(self.invariants.record_count()) {
                 continue;
             }
-            let followed = light_node.driver.as_ref().map(|driver| driver.followed());
+            let followed = light_node.driver.as_ref().map(|driver| driver.followed_subjects());
             let followed = followed.and_then(Result::ok).unwrap_or_default();
             let lacks = |subject: &Subject| {
                 let held = light_node

@@ -9,8 +9,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-const LEDGER: &str = "ledger.db";
-const LOG: &str = "ledger.db-wal";
+const LEDGER_FILE: &str = "ledger.db";
+const WAL_FILE: &str = "ledger.db-wal";
 /// The file with a light node's high-water mark.
 const HIGH_WATER_MARK: &str = "head.json";
 
@@ -163,7 +163,7 @@ impl SimLightNode {
     /// Handles the response to its request.
     pub fn handle_response(&mut self, now: u64, body: &[u8]) -> Result<SyncStep, UserError> {
         if self.planned_crash.is_some() {
-            self.log_length = fs::metadata(self.folder.join(LOG)).map_or(0, |found| found.len());
+            self.log_length = fs::metadata(self.folder.join(WAL_FILE)).map_or(0, |found| found.len());
             self.high_water_mark = fs::read(self.folder.join(HIGH_WATER_MARK)).ok();
         }
         let Some(driver) = &mut self.driver else {
@@ -187,7 +187,7 @@ impl SimLightNode {
 
     /// Bytes that the last response appended to the log, if that was its final write.
     fn bytes_written(&self) -> u64 {
-        let length = fs::metadata(self.folder.join(LOG)).map_or(0, |found| found.len());
+        let length = fs::metadata(self.folder.join(WAL_FILE)).map_or(0, |found| found.len());
         if self.has_raised_mark() {
             0
         } else {
@@ -197,19 +197,19 @@ impl SimLightNode {
 
     /// Simulates a crash. The next start sees the files as they are now, except that the last log write may be torn, or
     /// the high-water mark, which is written last, may be lost. Returns whether a write was torn.
-    pub fn stop(&mut self, stop: CrashPoint, torn: u64) -> Result<bool, UserError> {
+    pub fn crash(&mut self, stop: CrashPoint, torn: u64) -> Result<bool, UserError> {
         self.planned_crash = None;
         self.pending_request = None;
         self.restarts += 1;
         let next = self.folder.with_extension(self.restarts.to_string());
         fs::create_dir_all(&next).map_err(file_error(&next))?;
-        for name in [LEDGER, LOG, HIGH_WATER_MARK] {
+        for name in [LEDGER_FILE, WAL_FILE, HIGH_WATER_MARK] {
             copy_if_exists(&self.folder.join(name), &next.join(name))?;
         }
         let written = self.bytes_written();
         let is_torn = stop == CrashPoint::TornWrite && written > 0;
         if is_torn {
-            let log = next.join(LOG);
+            let log = next.join(WAL_FILE);
             let file = fs::OpenOptions::new()
                 .write(true)
                 .open(&log)

@@ -26,7 +26,7 @@ const TAG_PAGE: u8 = 2;
 const TAG_HONEST: u8 = 3;
 const TAG_FORGED: u8 = 4;
 
-fn frame(tag: u8, number: u64, body: &[u8]) -> Arc<[u8]> {
+fn encode_frame(tag: u8, number: u64, body: &[u8]) -> Arc<[u8]> {
     [&[tag], &number.to_be_bytes()[..], body].concat().into()
 }
 
@@ -43,7 +43,7 @@ impl World {
             let party = self.workload.parties[at % self.workload.parties.len()];
             let mut light_node =
                 SimLightNode::create(at, &self.folder.0, &self.genesis, &self.time, party, validators.clone())?;
-            let records = self.workload.all();
+            let records = self.workload.all_records();
             for _ in 0..3 {
                 let record = records[self.rng.below(records.len())];
                 light_node.follow(record.subjects().iter().cloned());
@@ -143,7 +143,7 @@ impl World {
         };
         self.count_traffic(name, body.len());
         let from = self.machines.len() + light_node;
-        let bytes = frame(tag, number, body);
+        let bytes = encode_frame(tag, number, body);
         self.queue.transmit(&mut self.rng, self.now, from, peer, &bytes);
     }
 
@@ -173,7 +173,7 @@ impl World {
         let Ok(PeerMessage::Records(records)) = PeerMessage::parse(body) else {
             return Ok(());
         };
-        self.count("brought_by_light");
+        self.increment_counter("brought_by_light");
         let (candidates, _) = self.verify_signatures(&records);
         self.handle(at, BftEvent::Records { from: None, candidates })
     }
@@ -239,7 +239,7 @@ impl World {
             _ => "light_pages_told",
         };
         self.count_traffic(name, answer.len());
-        let bytes = frame(if is_forged { TAG_FORGED } else { TAG_HONEST }, number, &answer);
+        let bytes = encode_frame(if is_forged { TAG_FORGED } else { TAG_HONEST }, number, &answer);
         let to = self.machines.len() + light_node;
         self.queue.transmit(&mut self.rng, self.now, at, to, &bytes);
         Ok(())
@@ -274,7 +274,7 @@ impl World {
             return self.stop_light_node(at, stop);
         }
         if let Some((code, points)) = answered.blame {
-            self.count(code);
+            self.increment_counter(code);
             if points > 0 {
                 self.light_nodes[at].avoided.insert(from, self.now + AVOID_MILLIS);
             }
@@ -299,13 +299,13 @@ impl World {
     /// Crashes a light node and schedules its restart.
     fn stop_light_node(&mut self, at: usize, stop: CrashPoint) -> Result<(), SimAbort> {
         self.trace_event(b"stops light", &[at], &[]);
-        self.count("light_stops");
+        self.increment_counter("light_stops");
         if stop == CrashPoint::AfterSend {
             self.check_light_head(at)?;
         }
-        let torn = self.rng.next();
-        if self.light_nodes[at].stop(stop, torn)? {
-            self.count("light_torn");
+        let torn = self.rng.next_u64();
+        if self.light_nodes[at].crash(stop, torn)? {
+            self.increment_counter("light_torn");
         }
         let back = self.now + self.rng.between(100, 3_000);
         self.queue.schedule(back, SimEvent::StartLightNode(at));
@@ -327,8 +327,8 @@ impl World {
         let own: Vec<_> = own.cloned().collect();
         let (candidates, _) = self.verify_signatures(&own);
         if let Some(driver) = self.light_nodes[at].driver.as_mut().filter(|_| !candidates.is_empty()) {
-            driver.persist(&candidates).map_err(UserError::from)?;
-            self.count("signed_at_light");
+            driver.persist_candidates(&candidates).map_err(UserError::from)?;
+            self.increment_counter("signed_at_light");
         }
         Ok(())
     }
@@ -349,7 +349,7 @@ impl World {
                 light_node.planned_crash =
                     Some([CrashPoint::AfterSend, CrashPoint::BeforeSend, CrashPoint::TornWrite][self.rng.below(3)])
             }
-            2 => light_node.clock.set(wrong),
+            2 => light_node.clock.set_skew(wrong),
             _ if light_node.driver.is_some() && light_node.eclipsed_at.is_none() && !too_many => {
                 // Drop any honest response still in flight.
                 light_node.pending_request = None;
@@ -358,7 +358,7 @@ impl World {
             _ => return,
         }
         let name = ["light_dooms", "light_dooms", "light_skews", "light_captives"][pick];
-        self.count(name);
+        self.increment_counter(name);
     }
 
     /// Ends all light node faults.
@@ -367,7 +367,7 @@ impl World {
             light_node.planned_crash = None;
             light_node.eclipsed_at = None;
             light_node.avoided.clear();
-            light_node.clock.set(0);
+            light_node.clock.set_skew(0);
         }
     }
 
@@ -380,7 +380,7 @@ impl World {
 
     /// Whether every light node was fully synced when last checked.
     pub(super) fn light_nodes_are_synced(&self) -> bool {
-        let records = self.invariants.records();
+        let records = self.invariants.record_count();
         self.light_nodes
             .iter()
             .all(|light_node| light_node.synced_records == Some(records))

@@ -33,7 +33,7 @@ impl SkewedClock {
     }
 
     /// Sets the skew in milliseconds.
-    pub fn set(&self, skew_millis: i64) {
+    pub fn set_skew(&self, skew_millis: i64) {
         self.skew_millis.store(skew_millis, Ordering::Relaxed);
     }
 }
@@ -73,9 +73,9 @@ pub const CRASH_POINTS: [CrashPoint; 6] = [
     CrashPoint::TornWrite,
 ];
 
-const LEDGER: &str = "ledger.db";
-const VOTES: &str = "votes.db";
-const LOG: &str = "-wal";
+const LEDGER_FILE: &str = "ledger.db";
+const VOTES_FILE: &str = "votes.db";
+const WAL_SUFFIX: &str = "-wal";
 
 /// A simulated validator machine.
 pub struct Machine {
@@ -188,7 +188,7 @@ impl Machine {
     }
 
     /// Height and id of its newest block.
-    pub fn newest(&self) -> Result<Option<(u64, Hash)>, UserError> {
+    pub fn newest_block(&self) -> Result<Option<(u64, Hash)>, UserError> {
         let Some(driver) = &self.driver else { return Ok(None) };
         let newest = driver.block(driver.height())?;
         Ok(newest.map(|block| (block.header.height, block.header.id())))
@@ -264,7 +264,7 @@ impl Machine {
             crash_save_point_id(*stop) == 0 && (*stop != CrashPoint::TornWrite || self.written_log().is_some())
         });
         if after != before && stops != Some(CrashPoint::TornWrite) {
-            self.head = self.newest()?;
+            self.head = self.newest_block()?;
         }
         if after != before && self.mutant == Some(Mutant::VotesForgotten) {
             self.copy_votes(&self.folder.join("old"))?;
@@ -273,20 +273,20 @@ impl Machine {
     }
 
     /// Simulates a crash: the next start sees the files as they are now. Returns whether a write was torn.
-    pub fn stop(&mut self, stop: CrashPoint, torn: u64) -> Result<bool, UserError> {
+    pub fn crash(&mut self, stop: CrashPoint, torn: u64) -> Result<bool, UserError> {
         self.planned_crash = None;
         self.restarts += 1;
         let next = self.folder.with_extension(self.restarts.to_string());
         fs::create_dir_all(&next).map_err(file_error(&next))?;
-        for file in [LEDGER, VOTES] {
-            for name in [file.to_owned(), format!("{file}{LOG}")] {
+        for file in [LEDGER_FILE, VOTES_FILE] {
+            for name in [file.to_owned(), format!("{file}{WAL_SUFFIX}")] {
                 copy_if_exists(&self.folder.join(&name), &next.join(&name))?;
             }
         }
         let is_torn = stop == CrashPoint::TornWrite && self.tear_log(&next, torn)?;
         if self.mutant == Some(Mutant::VotesForgotten) {
             let old = self.folder.join("old");
-            for name in [VOTES.to_owned(), format!("{VOTES}{LOG}")] {
+            for name in [VOTES_FILE.to_owned(), format!("{VOTES_FILE}{WAL_SUFFIX}")] {
                 copy_if_exists(&old.join(&name), &next.join(&name))?;
             }
         }
@@ -299,7 +299,7 @@ impl Machine {
 
     /// Deletes its vote database but leaves its blocks.
     pub fn lose_votes(&self) -> Result<(), UserError> {
-        for name in [VOTES.to_owned(), format!("{VOTES}{LOG}")] {
+        for name in [VOTES_FILE.to_owned(), format!("{VOTES_FILE}{WAL_SUFFIX}")] {
             let path = self.folder.join(name);
             if path.exists() {
                 fs::remove_file(&path).map_err(file_error(&path))?;
@@ -319,8 +319,8 @@ impl Machine {
     }
 
     fn log_lengths(&self) -> [u64; 2] {
-        [LEDGER, VOTES].map(|file| {
-            let path = self.folder.join(format!("{file}{LOG}"));
+        [LEDGER_FILE, VOTES_FILE].map(|file| {
+            let path = self.folder.join(format!("{file}{WAL_SUFFIX}"));
             fs::metadata(path).map_or(0, |found| found.len())
         })
     }
@@ -341,7 +341,7 @@ impl Machine {
         let Some((at, grown)) = self.written_log() else {
             return Ok(false);
         };
-        let path = folder.join(format!("{}{LOG}", [LEDGER, VOTES][at]));
+        let path = folder.join(format!("{}{WAL_SUFFIX}", [LEDGER_FILE, VOTES_FILE][at]));
         let length = self.log_lengths_before[at] + torn % grown;
         let file = fs::OpenOptions::new()
             .write(true)
@@ -353,7 +353,7 @@ impl Machine {
 
     fn copy_votes(&self, to: &Path) -> Result<(), UserError> {
         fs::create_dir_all(to).map_err(file_error(to))?;
-        for name in [VOTES.to_owned(), format!("{VOTES}{LOG}")] {
+        for name in [VOTES_FILE.to_owned(), format!("{VOTES_FILE}{WAL_SUFFIX}")] {
             copy_if_exists(&self.folder.join(&name), &to.join(&name))?;
         }
         Ok(())

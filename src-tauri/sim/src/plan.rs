@@ -98,7 +98,7 @@ impl Plan {
         Self {
             seed,
             validators,
-            lights: Self::lights(Scenario::ALL[turn], validators),
+            lights: Self::default_light_count(Scenario::ALL[turn], validators),
             scenario: Scenario::ALL[turn],
             too_many: false,
             mutant: None,
@@ -112,7 +112,7 @@ impl Plan {
 
     /// The default number of light nodes for a scenario and validator count.
     #[must_use]
-    pub const fn lights(scenario: Scenario, validators: usize) -> usize {
+    pub const fn default_light_count(scenario: Scenario, validators: usize) -> usize {
         match scenario {
             Scenario::Light if validators >= 7 => 20,
             Scenario::Light => 10,
@@ -125,7 +125,7 @@ impl Plan {
     #[must_use]
     pub const fn with_scenario(mut self, scenario: Scenario) -> Self {
         self.scenario = scenario;
-        self.lights = Self::lights(scenario, self.validators);
+        self.lights = Self::default_light_count(scenario, self.validators);
         self
     }
 
@@ -138,7 +138,7 @@ impl Plan {
     /// The number of faulty validators in this run. Light nodes tolerate one less than a quorum, as long as the faulty
     /// ones decide no block.
     #[must_use]
-    pub fn faulty(&self) -> usize {
+    pub fn faulty_count(&self) -> usize {
         match (self.too_many, self.scenario) {
             (false, _) => self.tolerated_faulty(),
             (true, Scenario::Light) => self.validators - self.tolerated_faulty(),
@@ -154,7 +154,7 @@ impl Plan {
 
     /// The command that reproduces this plan.
     #[must_use]
-    pub fn command(&self) -> String {
+    pub fn replay_command(&self) -> String {
         let usual = Self::from_seed(self.seed);
         let mut command = format!("sealroad sim --seed {}", self.seed);
         let name = |value: Option<clap::builder::PossibleValue>| value.map(|one| one.get_name().to_owned());
@@ -167,7 +167,7 @@ impl Plan {
         if usual.validators != self.validators {
             command += &format!(" --validators {}", self.validators);
         }
-        if Self::lights(self.scenario, self.validators) != self.lights {
+        if Self::default_light_count(self.scenario, self.validators) != self.lights {
             command += &format!(" --lights {}", self.lights);
         }
         if usual.shipments != self.shipments {

@@ -16,7 +16,7 @@ impl SimRng {
     }
 
     /// The next number.
-    pub const fn next(&mut self) -> u64 {
+    pub const fn next_u64(&mut self) -> u64 {
         self.0 ^= self.0 >> 12;
         self.0 ^= self.0 << 25;
         self.0 ^= self.0 >> 27;
@@ -25,12 +25,12 @@ impl SimRng {
 
     /// A number in `0..bound`; 0 if `bound` is 0.
     pub fn below(&mut self, bound: usize) -> usize {
-        usize::try_from(self.next() >> 33).unwrap_or(0) % bound.max(1)
+        usize::try_from(self.next_u64() >> 33).unwrap_or(0) % bound.max(1)
     }
 
     /// A number in `min..=max`.
     pub const fn between(&mut self, min: u64, max: u64) -> u64 {
-        min + (self.next() >> 33) % (max.saturating_sub(min) + 1)
+        min + (self.next_u64() >> 33) % (max.saturating_sub(min) + 1)
     }
 
     /// True once in `n` times; never for 0.

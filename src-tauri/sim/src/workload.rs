@@ -2,7 +2,7 @@
 //! confirmed.
 
 use app::{ErrorCode, UserError};
-use bench::traffic::{Traffic, payload};
+use bench::traffic::{Traffic, build_payload};
 use ledger::{Genesis, Hash, Party, PublicKey, Record, Validator, ValidatorSet};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -71,7 +71,7 @@ impl SimWorkload {
         let senders: Vec<usize> = (0..firms - 1).filter(|firm_index| *firm_index != 1).collect();
         for number in 0..shipments {
             let firm_index = senders[number % senders.len()];
-            let records = traffic.shipment(firm_index + number / senders.len() * 16)?;
+            let records = traffic.shipment_records(firm_index + number / senders.len() * 16)?;
             let stages = vec![Stage { records, rekeys: None }];
             tracks.push(Track {
                 stages,
@@ -137,11 +137,11 @@ impl SimWorkload {
             changes.sort_by_key(|change| change.key);
             let operators: Vec<usize> = (0..=founders).filter(|at| of(&set, &parties[*at]).is_some()).collect();
             let body = json!({"changes": changes, "reason": "as agreed"});
-            let proposal = traffic.sign(operators[0], &payload("alliance.validators-proposed.1", body)?)?;
+            let proposal = traffic.sign(operators[0], &build_payload("alliance.validators-proposed.1", body)?)?;
             let body = json!({"proposal": proposal.id(), "approve": true});
             // More than two thirds; the proposer's approval is implied.
             let voters = &operators[1..=operators.len() * 2 / 3];
-            let yes = payload("alliance.validators-voted.1", body)?;
+            let yes = build_payload("alliance.validators-voted.1", body)?;
             let votes = voters.iter().map(|at| traffic.sign(*at, &yes));
             stages.push(Stage {
                 records: vec![proposal],
@@ -171,7 +171,7 @@ impl SimWorkload {
     }
 
     /// All valid records, in no particular order.
-    pub fn all(&self) -> Vec<&Record> {
+    pub fn all_records(&self) -> Vec<&Record> {
         let stages = self.tracks.iter().flat_map(|track| &track.stages);
         stages.flat_map(|stage| &stage.records).collect()
     }
@@ -184,7 +184,7 @@ impl SimWorkload {
     }
 
     /// Releases the tracks that waited for the end of the fault phase.
-    pub fn release(&mut self) {
+    pub fn release_held_tracks(&mut self) {
         self.tracks.iter_mut().for_each(|track| track.held = false);
     }
 
@@ -233,14 +233,14 @@ fn concerns_parties(record: &Record, parties: &[Party]) -> bool {
 fn build_invalid_records(genesis: &Genesis, traffic: &mut Traffic) -> Result<Vec<Record>, UserError> {
     let elsewhere = Hash::of(b"another network");
     let mut other_traffic = Traffic::new(elsewhere, genesis.created(), 1)?;
-    let mut bad = other_traffic.shipment(0)?;
+    let mut bad = other_traffic.shipment_records(0)?;
     bad.truncate(2);
     let inspected = |traffic: &mut Traffic, note: &str| {
         let place = traffic.operators(1)[0];
         let at = json!({"time": genesis.created(), "zone": "+08:00"});
         let about = format!("lot:{place}:L-0");
         let body = json!({"about": about, "outcome": "passed", "at": at, "note": note});
-        traffic.sign(0, &payload("supply-chain.inspected.1", body)?)
+        traffic.sign(0, &build_payload("supply-chain.inspected.1", body)?)
     };
     let (one, other) = (inspected(traffic, "one")?, inspected(traffic, "other")?);
     bad.extend(with_proof_of(&one, &other));

@@ -92,7 +92,7 @@ pub struct World {
 ///
 /// # Errors
 /// More validators than there are firms.
-pub fn genesis(validators: usize) -> Result<Genesis, UserError> {
+pub fn build_genesis(validators: usize) -> Result<Genesis, UserError> {
     let wrong = |what: String| UserError::new(ErrorCode::BadRecord).with("what", what);
     let start = ledger::Time::from_millis(GENESIS_MILLIS).map_err(|error| wrong(error.to_string()))?;
     // Parties do not depend on the network id, so they can be derived before the genesis.
@@ -108,7 +108,7 @@ pub fn genesis(validators: usize) -> Result<Genesis, UserError> {
 }
 
 /// Moves the temporary folder to a RAM disk if there is one, since syncing to disk is a hundred times slower.
-fn in_memory(folder: TempFolder) -> TempFolder {
+fn prefer_ram_disk(folder: TempFolder) -> TempFolder {
     let memory = std::path::Path::new("/dev/shm");
     match folder.0.file_name().filter(|_| memory.is_dir()) {
         Some(name) => TempFolder(memory.join(name)),
@@ -119,15 +119,15 @@ fn in_memory(folder: TempFolder) -> TempFolder {
 impl World {
     /// Creates the network of a plan and schedules its machines to start.
     pub fn create(plan: &Plan, double_signed: &[(Record, Record)]) -> Result<Self, UserError> {
-        let genesis = genesis(plan.validators)?;
+        let genesis = build_genesis(plan.validators)?;
         let mut rng = SimRng::new(plan.seed);
-        let folder = in_memory(TempFolder::create()?);
+        let folder = prefer_ram_disk(TempFolder::create()?);
         let time = Time::default();
         let count = plan.validators + usize::from(plan.changes_validator_set());
         let machines = (0..count).map(|at| Machine::create(at, &folder.0, &genesis, &time, plan.mutant));
         let mut machines = machines.collect::<Result<Vec<_>, _>>()?;
         let mut faulty = BTreeSet::new();
-        while faulty.len() < plan.faulty() {
+        while faulty.len() < plan.faulty_count() {
             faulty.insert(rng.below(plan.validators));
         }
         if matches!(plan.scenario, Scenario::DoubleVoter | Scenario::Liar) {
@@ -235,7 +235,7 @@ impl World {
                 self.machines[at].count_wake(self.now);
                 self.handle(at, BftEvent::Tick)
             }
-            SimEvent::StartValidator(at) => self.start(at),
+            SimEvent::StartValidator(at) => self.start_machine(at),
             SimEvent::StartLightNode(at) => self.start_light_node(at),
             SimEvent::SyncLightNode(at) => self.sync_light_node(at),
             SimEvent::SubmitRecords => self.submit_records(),
@@ -250,7 +250,7 @@ impl World {
         self.trace = Hash::of_parts(&[self.trace.as_bytes(), &now, what, &who, bytes]);
     }
 
-    pub(super) fn count(&mut self, what: &'static str) {
+    pub(super) fn increment_counter(&mut self, what: &'static str) {
         *self.counts.entry(what).or_default() += 1;
     }
 
@@ -268,7 +268,7 @@ impl World {
             return Ok(());
         }
         let Ok(message) = PeerMessage::parse(bytes) else {
-            self.count("unreadable");
+            self.increment_counter("unreadable");
             return Ok(());
         };
         if self.plan.scenario == Scenario::Liar {
@@ -312,7 +312,7 @@ impl World {
         for record in records {
             let (candidate, is_good) = self.verified.entry(record.leaf()).or_insert_with(|| {
                 let is_good = unchecked || record.verify_signature().is_ok();
-                (Arc::new(Candidate::read(record.clone())), is_good)
+                (Arc::new(Candidate::parse(record.clone())), is_good)
             });
             if *is_good {
                 good.push(Arc::clone(candidate));
@@ -328,7 +328,7 @@ impl World {
         let (mut actions, stop) = self.machines[at].handle(self.now, event)?;
         match stop {
             None => {
-                self.audit(at)?;
+                self.audit_new_blocks(at)?;
                 self.perform_actions(at, actions)?;
                 self.schedule_wake(at);
             }
@@ -340,7 +340,7 @@ impl World {
                 };
                 actions.truncate(sent_count);
                 self.perform_actions(at, actions)?;
-                self.stop(at, stop)?;
+                self.crash_machine(at, stop)?;
                 let back = self.now + self.rng.between(100, 4_000);
                 self.queue.schedule(back, SimEvent::StartValidator(at));
             }
@@ -363,29 +363,29 @@ impl World {
     }
 
     /// Crashes a machine.
-    pub(super) fn stop(&mut self, at: usize, stop: CrashPoint) -> Result<(), SimAbort> {
+    pub(super) fn crash_machine(&mut self, at: usize, stop: CrashPoint) -> Result<(), SimAbort> {
         self.trace_event(b"stops", &[at], &[]);
-        self.count("stops");
-        let torn = self.rng.next();
-        if self.machines[at].stop(stop, torn)? {
-            self.count("torn");
+        self.increment_counter("stops");
+        let torn = self.rng.next_u64();
+        if self.machines[at].crash(stop, torn)? {
+            self.increment_counter("torn");
         }
         let loses = self.plan.scenario == Scenario::Crashes && self.plan.mutant.is_none();
         if loses && self.faulty.contains(&at) && self.rng.one_in(3) {
-            self.count("votes_lost");
+            self.increment_counter("votes_lost");
             self.machines[at].lose_votes()?;
         }
         Ok(())
     }
 
-    fn start(&mut self, at: usize) -> Result<(), SimAbort> {
+    fn start_machine(&mut self, at: usize) -> Result<(), SimAbort> {
         if self.machines[at].driver.is_some() || self.offline.contains(&at) {
             return Ok(());
         }
         self.trace_event(b"starts", &[at], &[]);
         let machine = &mut self.machines[at];
         machine.start(self.now)?;
-        let (found, durable) = (machine.newest()?, machine.durable_head());
+        let (found, durable) = (machine.newest_block()?, machine.durable_head());
         let lost = durable.is_some_and(|(height, block)| match found {
             Some((now, newest)) => now < height || (now == height && newest != block),
             None => true,
@@ -397,13 +397,13 @@ impl World {
             )
             .into());
         }
-        self.audit(at)?;
+        self.audit_new_blocks(at)?;
         self.schedule_wake(at);
         Ok(())
     }
 
     /// Checks the blocks that a machine has stored since the last audit.
-    fn audit(&mut self, at: usize) -> Result<(), SimAbort> {
+    fn audit_new_blocks(&mut self, at: usize) -> Result<(), SimAbort> {
         while self.machines[at].honest && self.machines[at].audited < self.machines[at].height() {
             let height = self.machines[at].audited + 1;
             let Some(decided) = self.machines[at].block(height)? else {
@@ -432,11 +432,11 @@ impl World {
             match action {
                 BftAction::Send(to, message) => self.send_message(at, to, &message)?,
                 BftAction::Offence(proof) if self.machines[at].honest => {
-                    self.count("offences");
+                    self.increment_counter("offences");
                     self.invariants.check_offence(&proof)?;
                 }
                 BftAction::Blame(who, what) if self.machines[at].honest => {
-                    self.count("blamed");
+                    self.increment_counter("blamed");
                     let blamed = self.machines.iter().find(|machine| machine.name == who);
                     if blamed.is_some_and(|machine| machine.honest) {
                         return Err(invariant_violation(

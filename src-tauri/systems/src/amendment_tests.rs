@@ -2,7 +2,7 @@
 
 use crate::logistics::state::Stage;
 use crate::shared::amendment::Lifecycle;
-use crate::supply_chain::tests::{goods_setup, product, with_field};
+use crate::supply_chain::tests::{goods_setup, product_body, with_field};
 use crate::testing::{Scenario, Step, World, amount, day, place, profile, run_scenario_in};
 use crate::{RuleSet, State};
 use serde_json::{Value, json};
@@ -12,7 +12,7 @@ const SHIPMENT: &str = "shipment:@M:S";
 const AMEND_PRODUCT: &str = "supply-chain.product-amended";
 const AMEND_SHIPMENT: &str = "logistics.shipment-amended";
 
-fn amendment(revision: u32, details: Value) -> Value {
+fn amendment_body(revision: u32, details: Value) -> Value {
     json!({"revision": revision, "details": details, "lifecycle": "active", "former_codes": []})
 }
 
@@ -20,16 +20,20 @@ fn with_lifecycle(lifecycle: &str, amendment: Value) -> Value {
     with_field(amendment, "lifecycle", json!(lifecycle))
 }
 
-fn plan() -> Value {
+fn shipment_plan() -> Value {
     json!({"number": "S", "consignor": {"party": "@M"}, "consignee": {"party": "@B"},
         "legs": [{"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"}]})
 }
 
-fn cargo(packages: u32) -> Value {
-    with_field(plan(), "cargo", json!({"description": "Lamps", "packages": packages}))
+fn plan_with_cargo(packages: u32) -> Value {
+    with_field(
+        shipment_plan(),
+        "cargo",
+        json!({"description": "Lamps", "packages": packages}),
+    )
 }
 
-fn movement(locode: &str, at: u32) -> Value {
+fn movement_body(locode: &str, at: u32) -> Value {
     json!({"shipment": SHIPMENT, "place": place(locode), "at": day(at), "mode": "rail"})
 }
 
@@ -51,7 +55,7 @@ fn claim_count(world: &World, code: &str) -> usize {
 }
 
 fn amended_product_world() -> World {
-    let first = with_field(product("P", "H87"), "gtin", json!("09521000000018"));
+    let first = with_field(product_body("P", "H87"), "gtin", json!("09521000000018"));
     let second = with_field(
         with_field(first.clone(), "gtin", json!("09521000000025")),
         "hs",
@@ -59,13 +63,17 @@ fn amended_product_world() -> World {
     );
     let second = with_field(second, "name", json!({"en": "Desk lamp"}));
     let corrected = with_field(
-        amendment(1, second.clone()),
+        amendment_body(1, second.clone()),
         "former_codes",
         json!(["gs1:01/09521000000018"]),
     );
-    let tariff = |digits: &str| amendment(2, with_field(second.clone(), "tariff", json!(digits)));
+    let tariff = |digits: &str| amendment_body(2, with_field(second.clone(), "tariff", json!(digits)));
     let steps = vec![
-        step(AMEND_PRODUCT, amendment(1, first.clone()), "shared.no-such-subject"),
+        step(
+            AMEND_PRODUCT,
+            amendment_body(1, first.clone()),
+            "shared.no-such-subject",
+        ),
         step("supply-chain.product-defined", first, ""),
         Step("", "B", AMEND_PRODUCT, corrected.clone(), "shared.no-such-subject"),
         step(AMEND_PRODUCT, corrected.clone(), ""),
@@ -102,16 +110,16 @@ fn amendment_preserves_recall_and_party_link() {
     let partner = |name: &str| json!({"number": "Z", "profile": profile(name)});
     let recall = json!({"about": ["product:@M:P"], "hazard": "serious", "reason": {"en": "Fire"}, "instruction": {"en": "Return it"}});
     let steps = vec![
-        step("supply-chain.product-defined", product("P", "H87"), ""),
+        step("supply-chain.product-defined", product_body("P", "H87"), ""),
         step("supply-chain.recalled", recall, ""),
-        step(AMEND_PRODUCT, amendment(1, product("P", "SET")), ""),
+        step(AMEND_PRODUCT, amendment_body(1, product_body("P", "SET")), ""),
         step("parties.partner-named", partner("Typo"), ""),
         step(
             "parties.partner-linked",
             json!({"partner": "partner:@M:Z", "party": "@B"}),
             "",
         ),
-        step("parties.partner-amended", amendment(1, partner("Right")), ""),
+        step("parties.partner-amended", amendment_body(1, partner("Right")), ""),
     ];
     let world = run_scenario(RuleSet::Two, steps);
     assert!(world.state("product:@M:P").product().unwrap().recalled);
@@ -127,22 +135,30 @@ fn amendment_preserves_recall_and_party_link() {
 fn forwarded_cargo_world() -> World {
     let delivered = json!({"shipment": SHIPMENT, "place": place("DEDUI"), "at": day(21), "packages": 38});
     let eta = |revision| {
-        amendment(
+        amendment_body(
             revision,
-            with_field(cargo(38), "eta", json!("2026-01-20T00:00:00.000Z")),
+            with_field(plan_with_cargo(38), "eta", json!("2026-01-20T00:00:00.000Z")),
         )
     };
-    let other_consignee = amendment(4, with_field(cargo(38), "consignee", json!({"party": "@C"})));
+    let other_consignee = amendment_body(4, with_field(plan_with_cargo(38), "consignee", json!({"party": "@C"})));
     let steps = vec![
-        step("logistics.shipment-planned", cargo(40), ""),
-        step(AMEND_SHIPMENT, with_lifecycle("cancelled", amendment(1, cargo(40))), ""),
-        step("logistics.departed", movement("CNXIA", 10), "logistics.stage"),
-        step(AMEND_SHIPMENT, amendment(2, cargo(40)), ""),
-        step("logistics.departed", movement("CNXIA", 10), ""),
+        step("logistics.shipment-planned", plan_with_cargo(40), ""),
+        step(
+            AMEND_SHIPMENT,
+            with_lifecycle("cancelled", amendment_body(1, plan_with_cargo(40))),
+            "",
+        ),
+        step("logistics.departed", movement_body("CNXIA", 10), "logistics.stage"),
+        step(AMEND_SHIPMENT, amendment_body(2, plan_with_cargo(40)), ""),
+        step("logistics.departed", movement_body("CNXIA", 10), ""),
         step(AMEND_SHIPMENT, with_lifecycle("cancelled", eta(3)), "logistics.cancel"),
-        step(AMEND_SHIPMENT, amendment(3, plan()), "shared.amendment-fixed"),
+        step(
+            AMEND_SHIPMENT,
+            amendment_body(3, shipment_plan()),
+            "shared.amendment-fixed",
+        ),
         step(AMEND_SHIPMENT, eta(3), ""),
-        step("logistics.arrived", movement("DEDUI", 20), ""),
+        step("logistics.arrived", movement_body("DEDUI", 20), ""),
         step("logistics.delivered", delivered, ""),
         step(AMEND_SHIPMENT, other_consignee, "shared.amendment-fixed"),
     ];
@@ -169,16 +185,16 @@ fn packed_shipment_keeps_packages_and_cannot_be_cancelled() {
         "place": place("CNXIA"), "at": day(10)});
     let mut steps = goods_setup();
     steps.extend([
-        step("logistics.shipment-planned", plan(), ""),
+        step("logistics.shipment-planned", shipment_plan(), ""),
         step("logistics.packed", packed, ""),
         step(
             AMEND_SHIPMENT,
-            with_lifecycle("cancelled", amendment(1, plan())),
+            with_lifecycle("cancelled", amendment_body(1, shipment_plan())),
             "logistics.cancel",
         ),
         step(
             AMEND_SHIPMENT,
-            amendment(1, with_field(plan(), "container", json!("TSTU1000019"))),
+            amendment_body(1, with_field(shipment_plan(), "container", json!("TSTU1000019"))),
             "",
         ),
     ]);
@@ -192,17 +208,21 @@ fn packed_shipment_keeps_packages_and_cannot_be_cancelled() {
 
 fn rule_set_1_world() -> World {
     let national = with_field(
-        with_field(product("Q", "H87"), "hs", json!("940521")),
+        with_field(product_body("Q", "H87"), "hs", json!("940521")),
         "tariff",
         json!("94052100"),
     );
     let mandate = json!({"key": "@C", "label": "Clerk", "holder": "clerk", "kinds": [AMEND_SHIPMENT]});
     let mut steps = vec![
-        step("supply-chain.product-defined", product("P", "H87"), ""),
-        step(AMEND_PRODUCT, amendment(1, product("P", "SET")), "shared.rule-set"),
+        step("supply-chain.product-defined", product_body("P", "H87"), ""),
+        step(
+            AMEND_PRODUCT,
+            amendment_body(1, product_body("P", "SET")),
+            "shared.rule-set",
+        ),
         step("supply-chain.product-defined", national, "shared.rule-set"),
         step("parties.mandate-granted", mandate, "parties.kinds-pattern"),
-        step("logistics.shipment-planned", cargo(1), "shared.rule-set"),
+        step("logistics.shipment-planned", plan_with_cargo(1), "shared.rule-set"),
     ];
     let texts = ["bill_of_lading", "reference", "carrier", "conveyance"].map(|name| (name, json!("X")));
     let others = [
@@ -212,11 +232,11 @@ fn rule_set_1_world() -> World {
     for (name, value) in texts.into_iter().chain(others) {
         steps.push(step(
             "logistics.shipment-planned",
-            with_field(plan(), name, value),
+            with_field(shipment_plan(), name, value),
             "shared.rule-set",
         ));
     }
-    steps.push(step("logistics.shipment-planned", plan(), ""));
+    steps.push(step("logistics.shipment-planned", shipment_plan(), ""));
     run_scenario(RuleSet::One, steps)
 }
 
@@ -247,9 +267,9 @@ fn only_partners_may_omit_country_from_rule_set_2() {
 #[test]
 fn rejects_null_for_fields_added_in_rule_set_2() {
     let world = World::with_parties(&["M", "B"]);
-    let planned = world.payload("logistics.shipment-planned", &plan()).unwrap();
+    let planned = world.payload("logistics.shipment-planned", &shipment_plan()).unwrap();
     let defined = world
-        .payload("supply-chain.product-defined", &product("P", "H87"))
+        .payload("supply-chain.product-defined", &product_body("P", "H87"))
         .unwrap();
     let members = "more_containers bill_of_lading reference carrier conveyance eta cargo".split(' ');
     for (payload, name) in members.map(|name| (&planned, name)).chain([(&defined, "tariff")]) {
@@ -261,7 +281,7 @@ fn rejects_null_for_fields_added_in_rule_set_2() {
 }
 
 /// The rule codes that these scenarios trigger.
-pub(crate) fn rules_seen() -> BTreeSet<&'static str> {
+pub(crate) fn triggered_rules() -> BTreeSet<&'static str> {
     let worlds = [amended_product_world(), forwarded_cargo_world(), rule_set_1_world()];
     worlds.into_iter().flat_map(|world| world.rules_seen).collect()
 }

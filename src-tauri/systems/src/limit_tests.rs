@@ -14,7 +14,7 @@ fn one_party_exhausts_exception_slots_only_under_set_1() {
     for (rules, accepted) in [(RuleSet::One, [10, 0]), (RuleSet::Two, [9, 1])] {
         let mut world = run_scenario_in(
             World::with_rule_set(rules),
-            Scenario("goods are packed", trade::packed()),
+            Scenario("goods are packed", trade::packed_steps()),
         );
         let raised = ["M", "B"].map(|who| {
             let outcomes = (0..11).map(|_| world.submit("", who, "logistics.exception-raised", body.clone()));

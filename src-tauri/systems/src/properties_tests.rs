@@ -40,7 +40,7 @@ fn random_action() -> impl Strategy<Value = RandomAction> {
         })
 }
 
-const NAMES: [&str; 3] = ["M", "C", "B"];
+const PARTY_NAMES: [&str; 3] = ["M", "C", "B"];
 
 /// Builds the record for an action. The lots, items, shipments and earlier record that it names may or may not exist.
 #[expect(clippy::too_many_lines, reason = "one arm for each kind of record")]
@@ -54,13 +54,16 @@ fn record_for(action: &RandomAction, world: &World) -> (&'static str, &'static s
         day: on,
         own,
     } = action.clone();
-    let (who, other) = (if own { NAMES[a % 3] } else { NAMES[who] }, NAMES[b % 3]);
+    let (who, other) = (
+        if own { PARTY_NAMES[a % 3] } else { PARTY_NAMES[who] },
+        PARTY_NAMES[b % 3],
+    );
     // Time advances, with some records out of order.
     let on = u32::try_from(world.history.len() / 6).unwrap().min(24) + on + 2;
     let taken = if own { a } else { b };
-    let lot = |n: usize| format!("lot:@{}:L{n}", NAMES[n % 3]);
+    let lot = |n: usize| format!("lot:@{}:L{n}", PARTY_NAMES[n % 3]);
     let kg = |value: i64| amount(value, "KGM");
-    let shipment = format!("shipment:@{}:S{}", NAMES[a % 3], a % 2);
+    let shipment = format!("shipment:@{}:S{}", PARTY_NAMES[a % 3], a % 2);
     let lot_name = lot(a);
     let about = world.subject(if kind < 23 { &shipment } else { &lot_name });
     let known = world
@@ -97,7 +100,7 @@ fn record_for(action: &RandomAction, world: &World) -> (&'static str, &'static s
     let content = |received: bool| {
         let mut content = json!({"subject": lot(taken), "quantity": kg(value / 4)});
         if received {
-            content["received_in"] = json!(format!("shipment:@{}:S{}", NAMES[b % 3], b % 2));
+            content["received_in"] = json!(format!("shipment:@{}:S{}", PARTY_NAMES[b % 3], b % 2));
         }
         json!([{"mark": "1", "kind": "CT", "contents": [content]}])
     };
@@ -156,7 +159,7 @@ fn record_for(action: &RandomAction, world: &World) -> (&'static str, &'static s
             json!({"about": [lot(a)], "hazard": "other", "reason": {"en": "r"}, "instruction": {"en": "i"}}),
         ),
         30 => {
-            let event = captured::tests::observed(a, value % 3);
+            let event = captured::tests::observation_event(a, value % 3);
             let mut record = captured::record_from_text(&event.to_string()).unwrap();
             if value % 5 == 4 {
                 record.epcs.clear();
@@ -180,7 +183,7 @@ fn record_for(action: &RandomAction, world: &World) -> (&'static str, &'static s
 }
 
 fn initial_world() -> World {
-    let mut world = World::with_parties(&NAMES);
+    let mut world = World::with_parties(&PARTY_NAMES);
     world
         .submit(
             "",
@@ -193,7 +196,7 @@ fn initial_world() -> World {
     world.submit("", "M", "supply-chain.product-defined", product).unwrap();
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     for n in 0..3 {
-        let (owner, other) = (NAMES[n], format!("@{}", NAMES[(n + 1) % 3]));
+        let (owner, other) = (PARTY_NAMES[n], format!("@{}", PARTY_NAMES[(n + 1) % 3]));
         let made = json!({"number": format!("L{n}"), "product": "product:@M:P", "quantity": amount(100, "KGM"), "place": place("CNXIA"), "at": day(1), "origin": "CN"});
         world.submit("", owner, "supply-chain.lot-made", made).unwrap();
         let plan = json!({"number": format!("S{}", n % 2), "consignor": {"party": format!("@{owner}")}, "consignee": {"party": other}, "legs": [leg]});
@@ -229,7 +232,7 @@ proptest! {
             let Ok(access) = payload.access_set(&party(who)) else { continue };
             let record = world.sign(who, &payload, &access);
             let alliance = world.alliance.clone();
-            let at = BlockContext { height: 9, time: World::now(), alliance: &alliance };
+            let at = BlockContext { height: 9, time: World::start_time(), alliance: &alliance };
             for (subject, entry) in &world.entries {
                 let after = apply(Some(&entry.state), subject, &record, &payload, &at);
                 prop_assert!(!after.to_canonical().is_empty());

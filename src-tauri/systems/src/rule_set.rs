@@ -19,7 +19,7 @@ pub enum RuleSet {
     Two,
 }
 
-static HASHES: LazyLock<[Hash; 2]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
+static DOCUMENT_HASHES: LazyLock<[Hash; 2]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
 
 static SET_1_KINDS: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| serde_json::from_value(RuleSet::One.document()["kinds"].take()).unwrap_or_default());
@@ -53,7 +53,7 @@ impl RuleSet {
     /// The hash of its document: `rules` in a header.
     #[must_use]
     pub fn hash(self) -> Hash {
-        HASHES[self as usize]
+        DOCUMENT_HASHES[self as usize]
     }
 
     /// The set that a header names; none if this program lacks it.
@@ -63,10 +63,10 @@ impl RuleSet {
     }
 
     /// Rejects a payload that a node with only this rule set could not parse.
-    pub(crate) fn admits(self, payload: &Payload) -> Result<()> {
+    pub(crate) fn check_payload(self, payload: &Payload) -> Result<()> {
         match self {
             Self::One => {
-                uses_only(&SET_1_KINDS, payload)?;
+                check_known_kinds(&SET_1_KINDS, payload)?;
                 if let Payload::PartnerNamed(partner) = payload {
                     require(!partner.profile.country.is_empty(), "shared.country", "profile.country")?;
                 }
@@ -95,7 +95,7 @@ const fn has_later_members(payload: &Payload) -> bool {
     }
 }
 
-fn uses_only(kinds: &BTreeSet<String>, payload: &Payload) -> Result<()> {
+fn check_known_kinds(kinds: &BTreeSet<String>, payload: &Payload) -> Result<()> {
     require(kinds.contains(payload.kind_text()), "shared.rule-set", "")?;
     let Payload::MandateGranted(mandate) = payload else {
         return Ok(());
@@ -147,12 +147,12 @@ mod tests {
         );
         let mut kinds = SET_1_KINDS.clone();
         assert_eq!(
-            (uses_only(&kinds, &revoked), uses_only(&kinds, &granted)),
+            (check_known_kinds(&kinds, &revoked), check_known_kinds(&kinds, &granted)),
             (Ok(()), Ok(()))
         );
         kinds.remove("parties.mandate-revoked.1");
-        assert_eq!(uses_only(&kinds, &revoked).unwrap_err().rule, "shared.rule-set");
-        let refused = uses_only(&kinds, &granted).unwrap_err();
+        assert_eq!(check_known_kinds(&kinds, &revoked).unwrap_err().rule, "shared.rule-set");
+        let refused = check_known_kinds(&kinds, &granted).unwrap_err();
         assert_eq!(
             (refused.rule, refused.field.as_str()),
             ("parties.kinds-pattern", "kinds.1")

@@ -73,7 +73,7 @@ pub fn authority_subjects(author: &Party) -> [Subject; 3] {
 /// The first violated rule. [`rules`] lists them all.
 pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -> Result<()> {
     let ValidatedPayload { payload, accesses } = validated;
-    ctx.alliance.rules.admits(payload)?;
+    ctx.alliance.rules.check_payload(payload)?;
     let [author, membership, validators] = authority_subjects(record.party());
     let meta = RecordMeta::from_record(record);
     if !parties::rules::revokes_own_key(&author, payload, ctx) {

@@ -26,14 +26,14 @@ pub(crate) struct Step(
 /// A titled sequence of steps. It starts with M, C and B registered.
 pub(crate) struct Scenario(pub &'static str, pub Vec<Step>);
 
-pub(crate) fn key(name: &str) -> SecretKey {
+pub(crate) fn secret_key(name: &str) -> SecretKey {
     let mut seed = [7; 32];
     seed[..name.len()].copy_from_slice(name.as_bytes());
     SecretKey::from_seed(&seed)
 }
 
 pub(crate) fn party(name: &str) -> Party {
-    Party::of(key(name).public())
+    Party::of(secret_key(name).public())
 }
 
 pub(crate) fn profile(name: &str) -> Value {
@@ -71,7 +71,7 @@ pub(crate) struct World {
 impl Default for World {
     fn default() -> Self {
         let validator = Validator {
-            key: key("V").public(),
+            key: secret_key("V").public(),
             party: party("M"),
             weight: 1,
         };
@@ -87,7 +87,7 @@ impl Default for World {
             history: Vec::new(),
             rules_seen: BTreeSet::new(),
             height: 0,
-            time: Self::now(),
+            time: Self::start_time(),
             same_block: false,
         }
     }
@@ -118,7 +118,10 @@ impl World {
         let mut world = Self::default();
         let mut validators: Vec<Validator> = Vec::new();
         for (name, weight) in operators {
-            let (vote_key, other) = (key(&format!("V{name}")).public(), key(&format!("W{name}")).public());
+            let (vote_key, other) = (
+                secret_key(&format!("V{name}")).public(),
+                secret_key(&format!("W{name}")).public(),
+            );
             let first = validators.iter().all(|validator| validator.key != vote_key);
             validators.push(Validator {
                 key: if first { vote_key } else { other },
@@ -140,7 +143,7 @@ impl World {
     }
 
     /// The witnessed time when a world begins.
-    pub(crate) fn now() -> Time {
+    pub(crate) fn start_time() -> Time {
         "2026-03-01T12:00:00.000Z".parse().unwrap()
     }
 
@@ -219,7 +222,7 @@ impl World {
                 .map(|(name, value)| Commitment::to(name, value, &Hash::of(b"salt")).unwrap())
                 .collect(),
         };
-        draft.sign(&key(signer)).unwrap()
+        draft.sign(&secret_key(signer)).unwrap()
     }
 
     /// Validates a record against exactly the entries that the rules may read.

@@ -1,6 +1,6 @@
 //! Tests that span all systems: kinds, rule coverage and the shared rules.
 
-use crate::supply_chain::tests::{product, with_field};
+use crate::supply_chain::tests::{product_body, with_field};
 use crate::testing::{Step, World, party, run_scenario, run_scenario_in};
 use crate::{Payload, rules};
 use ledger::{Kind, Record};
@@ -77,7 +77,7 @@ fn rules_for_invalid_provenance() -> BTreeSet<&'static str> {
     let verdict_for = |network: &str, time: &str| {
         let provenance =
             json!({"evidence": "a".repeat(64), "network": network, "record": "b".repeat(64), "time": time});
-        let body = with_field(product("P", "H87"), "brought", provenance);
+        let body = with_field(product_body("P", "H87"), "brought", provenance);
         let payload = world.payload("supply-chain.product-defined", &body).unwrap();
         let access = payload.access_set(&party("M")).unwrap();
         let record = world.sign("M", &payload, &access);
@@ -99,12 +99,12 @@ fn rules_for_invalid_provenance() -> BTreeSet<&'static str> {
 
 /// A departure that omits the shipment's order from its subjects is rejected.
 fn rule_for_omitted_subscriber() -> &'static str {
-    let steps = crate::testing::trade::packed();
+    let steps = crate::testing::trade::packed_steps();
     let world = run_scenario_in(
         World::with_parties(&["M", "C", "B"]),
         crate::testing::Scenario("goods are packed", steps),
     );
-    let departed = crate::testing::trade::movement("", "logistics.departed", "CNXIA", 10).3;
+    let departed = crate::testing::trade::movement_step("", "logistics.departed", "CNXIA", 10).3;
     let payload = world.payload("logistics.departed", &departed).unwrap();
     let access = payload.access_set(&party("M")).unwrap();
     let record = world.sign("M", &payload, &access);
@@ -115,7 +115,7 @@ fn rule_for_omitted_subscriber() -> &'static str {
 fn every_rule_is_triggered_by_a_scenario() {
     let mut seen = rules_for_tampered_records();
     seen.insert(rule_for_omitted_subscriber());
-    seen.extend(crate::amendment_tests::rules_seen());
+    seen.extend(crate::amendment_tests::triggered_rules());
     seen.extend(rules_for_invalid_provenance());
     let systems = [
         crate::parties::tests::scenarios(),
@@ -174,7 +174,7 @@ fn shipment_view_lists_movements_and_custody() {
             json!({"number": "Z", "profile": crate::testing::profile("Z")}),
         )
         .unwrap();
-    for Step(label, who, kind, body, rule) in crate::logistics::tests::handover().1 {
+    for Step(label, who, kind, body, rule) in crate::logistics::tests::handover_scenario().1 {
         let outcome = world.submit(label, who, kind, body);
         assert_eq!(outcome.is_ok(), rule.is_empty());
     }
@@ -187,10 +187,10 @@ fn shipment_view_lists_movements_and_custody() {
             record,
             payload,
             height: *height,
-            time: World::now(),
+            time: World::start_time(),
         })
         .collect();
-    let view = crate::view::shipment(&subject, &world.entries[&subject], &history).unwrap();
+    let view = crate::view::shipment_view(&subject, &world.entries[&subject], &history).unwrap();
     assert_eq!(
         (view.stage, view.holder),
         (

@@ -7,27 +7,28 @@ use crate::shared::amendment::Lifecycle;
 use crate::shared::context::{Entry, Lookup};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::places;
-use crate::shared::state_parts::{StoredPlace, number, subject_of};
+use crate::shared::state_parts::{StoredPlace, subject_number, subject_of};
 use crate::supply_chain::state::{GoodsStatus, first_link};
 use crate::{Payload, State};
 use ledger::{Hash, Record, Subject};
 use std::collections::BTreeSet;
 
-pub use crate::contracts::view::{ContractView, contract};
+pub use crate::contracts::view::{ContractView, contract_view};
 pub use crate::credit::view::{
-    CallView, CreditFileView, FinanceOfferView, FinanceView, GuaranteeView, InquiryView, credit_file, finance,
-    guarantee, inquiry,
+    CallView, CreditFileView, FinanceOfferView, FinanceView, GuaranteeView, InquiryView, credit_file_view,
+    finance_view, guarantee_view, inquiry_view,
 };
-pub use crate::customs::view::{FilingStatus, FilingView, filing};
-pub use crate::logistics::view::{ShipmentView, Stage, shipment};
+pub use crate::customs::view::{FilingStatus, FilingView, filing_view};
+pub use crate::logistics::view::{ShipmentView, Stage, shipment_view};
 pub use crate::marketplace::view::{
-    CertificateView, InvoiceView, ListingView, OrderView, ReviewView, certificate, invoice, listing, order, reviews,
+    CertificateView, InvoiceView, ListingView, OrderView, ReviewView, certificate_view, invoice_view, listing_view,
+    order_view, review_views,
 };
-pub use crate::parties::view::{PartyView, party};
+pub use crate::parties::view::{PartyView, party_view};
 pub use crate::shared::context::CommittedRecord;
 pub use crate::shared::row::{Row, name_of};
-pub use crate::supply_chain::captured::{EventView, event};
-pub use crate::supply_chain::view::{LotView, ProductView, SerialView, lot, product, serial};
+pub use crate::supply_chain::captured::{EventView, event_view};
+pub use crate::supply_chain::view::{LotView, ProductView, SerialView, lot_view, product_view, serial_view};
 
 /// Builds the row of `subject`, whose newest record is `last`.
 #[must_use]
@@ -39,7 +40,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
             .owner()
             .map(|party| name_of(&Subject::party(&party), lookup))
             .unwrap_or_default(),
-        ..Row::bare(subject)
+        ..Row::from_subject(subject)
     };
     match entry.state.as_ref() {
         State::Party(party) => {
@@ -63,12 +64,12 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
             goods_row(&mut row, &lot.links, &lot.standing, lookup);
         }
         State::Serial(serial) => {
-            row.code = first_link(&serial.links, "gs1").map(number);
+            row.code = first_link(&serial.links, "gs1").map(subject_number);
             row.place = Some(places::localised_name(&serial.place));
             row.shipment = serial.shipment().map(ToString::to_string);
             goods_row(&mut row, &serial.links, &serial.standing, lookup);
         }
-        State::Event(event) => event.row(&mut row),
+        State::Event(event) => event.fill_row(&mut row),
         State::Code(code) => {
             row.r#type = "code".to_owned();
             row.code = Some(row.number.clone());
@@ -80,19 +81,19 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
                 .map(|claim| name_of(&claim.subject, lookup))
                 .unwrap_or_default();
         }
-        State::Shipment(shipment) => shipment_row(&mut row, shipment, lookup),
-        State::Listing(listing) => listing.row(&mut row, lookup),
-        State::Certificate(certificate) => certificate.row(&mut row, lookup),
-        State::Review(review) => review.row(&mut row, lookup),
-        State::Filing(filing) => filing.row(&mut row, lookup),
-        State::Order(order) => order.row(&mut row, lookup),
-        State::Invoice(invoice) => invoice.row(&mut row, lookup),
-        State::Contract(contract) => crate::contracts::view::row(&mut row, contract, lookup),
+        State::Shipment(shipment) => fill_shipment_row(&mut row, shipment, lookup),
+        State::Listing(listing) => listing.fill_row(&mut row, lookup),
+        State::Certificate(certificate) => certificate.fill_row(&mut row, lookup),
+        State::Review(review) => review.fill_row(&mut row, lookup),
+        State::Filing(filing) => filing.fill_row(&mut row, lookup),
+        State::Order(order) => order.fill_row(&mut row, lookup),
+        State::Invoice(invoice) => invoice.fill_row(&mut row, lookup),
+        State::Contract(contract) => crate::contracts::view::fill_row(&mut row, contract, lookup),
         State::Credit(_) | State::Inquiry(_) | State::Guarantee(_) | State::Finance(_) => {
-            credit::row(&mut row, entry.state.as_ref(), lookup);
+            credit::fill_row(&mut row, entry.state.as_ref(), lookup);
         }
         State::Member(_) | State::Validators(_) | State::Validator(_) => {
-            alliance_row(&mut row, entry.state.as_ref(), lookup)
+            fill_alliance_row(&mut row, entry.state.as_ref(), lookup)
         }
     }
     mark_archived(&mut row, &entry.state);
@@ -146,7 +147,7 @@ pub struct Packing {
 
 /// Extracts the contents of a packing record; `None` for other kinds.
 #[must_use]
-pub fn packing(payload: Payload) -> Option<Packing> {
+pub fn packing_of(payload: Payload) -> Option<Packing> {
     match payload {
         Payload::Packed(packed) => {
             let contents = packed.packages.iter().flat_map(|package| &package.contents);
@@ -162,12 +163,12 @@ pub fn packing(payload: Payload) -> Option<Packing> {
 
 /// Whether the whole lot is packed into shipments.
 #[must_use]
-pub fn all_packed(state: &State) -> bool {
+pub fn is_fully_packed(state: &State) -> bool {
     matches!(state, State::Lot(lot) if lot.packed > 0 && lot.packed == lot.made)
 }
 
 /// Fills in name and status of an alliance subject. A member has its party's name once that is registered.
-fn alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
+fn fill_alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
     let key = alliance::key_of(&row.subject);
     row.number = key.clone().unwrap_or_else(|| row.number.clone());
     match state {
@@ -184,7 +185,7 @@ fn alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
 }
 
 /// From–to, in every language.
-fn route(from: &StoredPlace, to: &StoredPlace) -> LocalText {
+fn route_name(from: &StoredPlace, to: &StoredPlace) -> LocalText {
     let (from, to) = (places::localised_name(from), places::localised_name(to));
     let between = |from: Option<String>, to: Option<String>| Some(format!("{} → {}", from?, to?));
     LocalText {
@@ -194,8 +195,8 @@ fn route(from: &StoredPlace, to: &StoredPlace) -> LocalText {
     }
 }
 
-fn shipment_row(row: &mut Row, shipment: &crate::logistics::state::ShipmentState, lookup: &Lookup<'_>) {
-    row.name = route(&shipment.origin, &shipment.destination);
+fn fill_shipment_row(row: &mut Row, shipment: &crate::logistics::state::ShipmentState, lookup: &Lookup<'_>) {
+    row.name = route_name(&shipment.origin, &shipment.destination);
     row.set_counterparty([&shipment.consignee, &shipment.consignor].map(subject_of), lookup);
     row.code = shipment.container.clone().or_else(|| shipment.tracking.clone());
     row.quantity = Some(Quantity {

@@ -9,12 +9,12 @@ use systems::customs::checks::{Finding, check};
 use systems::customs::formats::ceb::{Message, write};
 use systems::customs::formats::{ParsedFiles, read};
 
-fn corpus() -> PathBuf {
+fn corpus_dir() -> PathBuf {
     PathBuf::from(std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set")).join("china-ceb")
 }
 
 /// Messages by their number: `603`.
-fn samples(corpus: &Path, side: &str) -> BTreeMap<String, Vec<u8>> {
+fn load_samples(corpus: &Path, side: &str) -> BTreeMap<String, Vec<u8>> {
     let files = std::fs::read_dir(corpus.join("samples").join(side)).unwrap();
     let named = files.map(|file| {
         let path = file.unwrap().path();
@@ -77,11 +77,11 @@ fn mutations(message: &[u8]) -> Vec<String> {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn sample_validation_agrees_with_schema() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let (mut read, mut valid, mut mistakes) = (0, 0, 0);
     for (side, name) in [("export", "出口"), ("import", "进口")] {
         let schema = Schema::read(&corpus, name);
-        for (number, message) in samples(&corpus, side) {
+        for (number, message) in load_samples(&corpus, side) {
             let deviations = read_message(&message).deviations;
             // A reply has nothing to check, which is not a format error.
             let reported: Vec<_> = deviations.iter().filter(|it| it.rule != "format.reply").collect();
@@ -115,15 +115,15 @@ fn sample_validation_agrees_with_schema() {
 }
 
 /// The contents of all elements of this name, extracted independently of the parser under test.
-fn texts<'a>(message: &'a str, name: &str) -> Vec<&'a str> {
+fn element_texts<'a>(message: &'a str, name: &str) -> Vec<&'a str> {
     let (start, end) = (format!("<ceb:{name}>"), format!("</ceb:{name}>"));
     let parts = message.split(&start).skip(1);
     parts.map(|part| part.split(&end).next().unwrap()).collect()
 }
 
 /// The first such element's value in hundred-thousandths.
-fn number(message: &str, name: &str) -> i128 {
-    let text = texts(message, name)[0];
+fn element_number(message: &str, name: &str) -> i128 {
+    let text = element_texts(message, name)[0];
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     format!("{whole}{part:0<5}").parse().unwrap()
 }
@@ -136,10 +136,10 @@ fn count_findings(reading: &ParsedFiles, wanted: impl Fn(&Finding) -> bool) -> u
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn finds_every_line_with_wrong_total() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let messages: BTreeMap<_, _> = ["export", "import"]
         .iter()
-        .flat_map(|side| samples(&corpus, side))
+        .flat_map(|side| load_samples(&corpus, side))
         .collect();
     let mut counts = BTreeMap::new();
     for (kind, list) in [
@@ -149,8 +149,10 @@ fn finds_every_line_with_wrong_total() {
         ("621", "InventoryList"),
     ] {
         let text = std::str::from_utf8(&messages[kind]).unwrap();
-        let lines = texts(text, list);
-        let wrong = |line: &&&str| number(line, "qty") * number(line, "price") != number(line, "totalPrice") * 100_000;
+        let lines = element_texts(text, list);
+        let wrong = |line: &&&str| {
+            element_number(line, "qty") * element_number(line, "price") != element_number(line, "totalPrice") * 100_000
+        };
         let wrong = lines.iter().filter(wrong).count();
         let multiplied =
             |it: &Finding| it.check == "arithmetic" && it.against.as_ref().is_some_and(|cell| cell.ends_with(".price"));
@@ -176,7 +178,7 @@ type CrossCheck = (
     &'static str,
 );
 
-const EXPORTS: &[CrossCheck] = &[
+const EXPORT_CHECKS: &[CrossCheck] = &[
     (
         "303",
         "Order",
@@ -219,7 +221,7 @@ const EXPORTS: &[CrossCheck] = &[
         "declaration.packages",
     ),
 ];
-const IMPORTS: &[CrossCheck] = &[
+const IMPORT_CHECKS: &[CrossCheck] = &[
     (
         "511",
         "Logistics",
@@ -257,10 +259,10 @@ const IMPORTS: &[CrossCheck] = &[
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn finds_every_mismatch_between_messages() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let mut counts = Vec::new();
-    for (side, list, all) in [("export", "603", EXPORTS), ("import", "621", IMPORTS)] {
-        let messages = samples(&corpus, side);
+    for (side, list, all) in [("export", "603", EXPORT_CHECKS), ("import", "621", IMPORT_CHECKS)] {
+        let messages = load_samples(&corpus, side);
         let text = |kind: &str| std::str::from_utf8(&messages[kind]).unwrap();
         let documents = ["303", "403", "505", "603", "311", "411", "511", "621"];
         let files = documents
@@ -268,15 +270,15 @@ fn finds_every_mismatch_between_messages() {
             .filter_map(|kind| Some((*kind, messages.get(*kind)?.as_slice())));
         let reading = read(&files.collect::<Vec<_>>()).unwrap();
         for (other, part, key, there, here, cell) in all {
-            let others = texts(text(other), part);
+            let others = element_texts(text(other), part);
             let differ = |declaration: &&&str| {
-                let same = |other: &&&str| texts(other, key)[0] == texts(declaration, key)[0];
+                let same = |other: &&&str| element_texts(other, key)[0] == element_texts(declaration, key)[0];
                 others
                     .iter()
                     .rfind(same)
-                    .is_some_and(|other| number(other, there) != number(declaration, here))
+                    .is_some_and(|other| element_number(other, there) != element_number(declaration, here))
             };
-            let lists = texts(text(list), "Inventory");
+            let lists = element_texts(text(list), "Inventory");
             let wanted = lists.iter().filter(differ).count();
             let between = |it: &Finding| {
                 let other = it.against.as_deref().unwrap_or_default();
@@ -302,8 +304,8 @@ fn finds_every_mismatch_between_messages() {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn written_messages_are_schema_valid() {
-    let corpus = corpus();
-    let messages = samples(&corpus, "export");
+    let corpus = corpus_dir();
+    let messages = load_samples(&corpus, "export");
     let files = ["303", "505", "603"].map(|kind| {
         let text = std::str::from_utf8(&messages[kind]).unwrap();
         (

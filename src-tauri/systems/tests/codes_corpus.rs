@@ -8,12 +8,12 @@ use std::path::PathBuf;
 
 use systems::shared::codes::{CodeRule, EuVat, LINTERS, Lei, S10, Uscc};
 
-fn corpus() -> PathBuf {
+fn corpus_dir() -> PathBuf {
     PathBuf::from(std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set"))
 }
 
 /// The rows of a CSV file without its header; quoting as in RFC 4180.
-fn rows(text: &str) -> Vec<Vec<String>> {
+fn parse_csv(text: &str) -> Vec<Vec<String>> {
     let (mut rows, mut row, mut field, mut quoted) = (Vec::new(), Vec::new(), String::new(), false);
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -36,7 +36,7 @@ fn rows(text: &str) -> Vec<Vec<String>> {
 }
 
 /// The cases are C string literals: `\x01` is one byte, `\"` a quotation mark.
-fn literal(text: &str) -> String {
+fn unescape_c_literal(text: &str) -> String {
     let mut out = String::new();
     let mut rest = text;
     while let Some(at) = rest.find('\\') {
@@ -57,18 +57,18 @@ fn literal(text: &str) -> String {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn linters_pass_gs1_cases() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let text = std::fs::read_to_string(corpus.join("gs1/linter-cases.csv")).unwrap();
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for row in rows(&text) {
+    for row in parse_csv(&text) {
         let Some((name, lint)) = LINTERS.iter().find(|(name, _)| *name == row[0]) else {
             continue;
         };
-        let input = literal(&row[1]);
+        let input = unescape_c_literal(&row[1]);
         match (lint(&input), row[2].as_str()) {
             (Ok(()), "pass") => {}
             (Err(error), "fail") => {
-                let marked = literal(&row[3]);
+                let marked = unescape_c_literal(&row[3]);
                 // Stars enclose the offending part; no case has a star of its own before it.
                 let place = marked.find('*').unwrap();
                 assert_eq!(error.at, marked[..place].chars().count(), "{row:?}");
@@ -94,11 +94,11 @@ const BELGIAN_SINCE_2023: [&str; 3] = ["BE1602602623", "BE1400521335", "BE140000
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn eu_vat_numbers_match_corpus() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let text = std::fs::read_to_string(corpus.join("identifiers/vat.csv")).unwrap();
     let outside = ["andorra", "brazil", "norway", "russia", "serbia", "switzerland"];
     let (mut counts, mut wrong): (BTreeMap<String, usize>, Vec<String>) = (BTreeMap::new(), Vec::new());
-    for row in rows(&text) {
+    for row in parse_csv(&text) {
         if outside.contains(&row[0].as_str()) || BELGIAN_SINCE_2023.contains(&row[1].as_str()) {
             continue;
         }
@@ -131,10 +131,10 @@ fn eu_vat_numbers_match_corpus() {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn company_codes_accept_only_correct_check_digit() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let text = std::fs::read_to_string(corpus.join("identifiers/other.csv")).unwrap();
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for row in rows(&text) {
+    for row in parse_csv(&text) {
         let (parse, checks): (fn(&str) -> bool, usize) = match row[0].as_str() {
             "uscc" => (|text| Uscc::parse(text).is_ok(), 1),
             "lei" => (|text| Lei::parse(text).is_ok(), 2),
@@ -160,7 +160,7 @@ fn company_codes_accept_only_correct_check_digit() {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn postal_numbers_match_corpus() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let text = std::fs::read_to_string(corpus.join("tracking/s10.json")).unwrap();
     let json: serde_json::Value = serde_json::from_str(&text).unwrap();
     let numbers = &json["tracking_numbers"][0]["test_numbers"];

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use systems::supply_chain::formats::epcis::{
-    EpcisDocument, EpcisError, check_query, event_hash, parse, prehash, summary, write,
+    EpcisDocument, EpcisError, check_query, event_hash, parse, prehash, summarise, write,
 };
 
 const MAX_DOCUMENT_BYTES: usize = 64 << 20;
@@ -14,12 +14,12 @@ const MAX_DOCUMENT_BYTES: usize = 64 << 20;
 /// Valid documents that the parser rejects, each with the reason; at most three are tolerated.
 const DEVIATIONS: [(&str, &str); 0] = [];
 
-fn corpus() -> PathBuf {
+fn corpus_dir() -> PathBuf {
     PathBuf::from(std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set")).join("epcis")
 }
 
 /// Files of a folder (not of its subfolders) with one of the endings, in order.
-fn files(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
+fn list_files(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let mut files: Vec<PathBuf> = entries
         .filter(|path| {
@@ -31,15 +31,15 @@ fn files(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
     files
 }
 
-fn name(path: &Path) -> String {
+fn file_name(path: &Path) -> String {
     path.file_name().unwrap().to_string_lossy().into_owned()
 }
 
-fn read(path: &Path) -> Result<EpcisDocument, Vec<EpcisError>> {
+fn read_document(path: &Path) -> Result<EpcisDocument, Vec<EpcisError>> {
     parse(&std::fs::read(path).unwrap(), MAX_DOCUMENT_BYTES)
 }
 
-fn hashes(document: &EpcisDocument) -> Vec<String> {
+fn event_hashes(document: &EpcisDocument) -> Vec<String> {
     document
         .events()
         .iter()
@@ -50,25 +50,25 @@ fn hashes(document: &EpcisDocument) -> Vec<String> {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn valid_documents_are_imported_and_survive_export() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let open = corpus.join("openepcis");
     let mut valid = Vec::new();
     for folder in ["Capture/Documents", "Capture/Events", "Query"] {
-        valid.extend(files(&open.join(folder), &["json"]));
+        valid.extend(list_files(&open.join(folder), &["json"]));
     }
     let (mut imported, mut events) = (0, 0);
     for path in &valid {
         if DEVIATIONS.iter().any(|(file, _)| path.ends_with(file)) {
             continue;
         }
-        let document = read(path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));
+        let document = read_document(path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));
         let text = write(&document);
         let again = parse(text.as_bytes(), MAX_DOCUMENT_BYTES).unwrap();
         assert_eq!(again, document, "{}", path.display());
         assert_eq!(write(&again), text);
-        assert_eq!(hashes(&again), hashes(&document), "{}", path.display());
+        assert_eq!(event_hashes(&again), event_hashes(&document), "{}", path.display());
         for event in document.events() {
-            let plain = summary(event, document.context());
+            let plain = summarise(event, document.context());
             assert!(plain.time.ends_with('Z') && plain.time.len() == 24, "{plain:?}");
         }
         imported += 1;
@@ -87,7 +87,7 @@ fn valid_documents_are_imported_and_survive_export() {
 }
 
 /// The invalid files, each with one error location that must be reported.
-const INVALID: [(&str, Option<usize>, &str); 17] = [
+const INVALID_FILES: [(&str, Option<usize>, &str); 17] = [
     (
         "Capture/Invalid/Combination_of_events_with_missing_mandatory_fields.json",
         Some(1),
@@ -174,12 +174,12 @@ const INVALID: [(&str, Option<usize>, &str); 17] = [
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn rejects_invalid_documents_with_location() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let open = corpus.join("openepcis");
-    let on_disk =
-        files(&open.join("Capture/Invalid"), &["json"]).len() + files(&open.join("Query/Invalid"), &["json"]).len();
-    for (file, event, place) in INVALID {
-        let errors = read(&open.join(file)).expect_err(file);
+    let on_disk = list_files(&open.join("Capture/Invalid"), &["json"]).len()
+        + list_files(&open.join("Query/Invalid"), &["json"]).len();
+    for (file, event, place) in INVALID_FILES {
+        let errors = read_document(&open.join(file)).expect_err(file);
         assert!(
             errors.iter().any(|e| e.event_index == event && e.path == place),
             "{file}: {errors:#?}"
@@ -202,18 +202,18 @@ fn rejects_invalid_documents_with_location() {
     }
     println!(
         "invalid documents refused with place {} of {on_disk}; invalid queries {} of 2",
-        INVALID.len(),
+        INVALID_FILES.len(),
         queries.len()
     );
-    assert_eq!(INVALID.len(), on_disk);
+    assert_eq!(INVALID_FILES.len(), on_disk);
 }
 
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn reports_every_error_in_a_document() {
-    let corpus = corpus();
-    let errors =
-        read(&corpus.join("openepcis/Capture/Invalid/Combination_of_multiple_invalid_fields.json")).unwrap_err();
+    let corpus = corpus_dir();
+    let errors = read_document(&corpus.join("openepcis/Capture/Invalid/Combination_of_multiple_invalid_fields.json"))
+        .unwrap_err();
     let places: Vec<_> = errors
         .iter()
         .map(|e| (e.event_index.unwrap(), e.path.as_str()))
@@ -234,23 +234,23 @@ fn reports_every_error_in_a_document() {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn published_hashes_are_reproduced() {
-    let corpus = corpus();
+    let corpus = corpus_dir();
     let (mut passed, mut total, mut wrong) = (0, 0, Vec::new());
-    for path in files(&corpus.join("event-hash/examples"), &["jsonld"]) {
+    for path in list_files(&corpus.join("event-hash/examples"), &["jsonld"]) {
         let expected = std::fs::read_to_string(path.with_extension("hashes")).unwrap();
         let expected: Vec<&str> = expected.split_whitespace().collect();
-        let document = read(&path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));
-        assert_eq!(document.events().len(), expected.len(), "{}", name(&path));
+        let document = read_document(&path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));
+        assert_eq!(document.events().len(), expected.len(), "{}", file_name(&path));
         for (event, hash) in document.events().iter().zip(expected) {
             total += 1;
             if event_hash(event, document.context()) == hash {
                 passed += 1;
             } else {
-                wrong.push(format!("{}: {}", name(&path), prehash(event, document.context())));
+                wrong.push(format!("{}: {}", file_name(&path), prehash(event, document.context())));
             }
         }
         let again = parse(write(&document).as_bytes(), MAX_DOCUMENT_BYTES).unwrap();
-        assert_eq!(hashes(&again), hashes(&document));
+        assert_eq!(event_hashes(&again), event_hashes(&document));
     }
     println!("event-hash vectors passed {passed} of {total}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -260,11 +260,11 @@ fn published_hashes_are_reproduced() {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn equivalent_events_have_equal_hashes() {
-    let corpus = corpus();
-    let sets = files(&corpus.join("event-hash/expected_equal"), &["json", "jsonld"]);
+    let corpus = corpus_dir();
+    let sets = list_files(&corpus.join("event-hash/expected_equal"), &["json", "jsonld"]);
     for path in &sets {
-        let document = read(path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));
-        let distinct: BTreeSet<String> = hashes(&document).into_iter().collect();
+        let document = read_document(path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));
+        let distinct: BTreeSet<String> = event_hashes(&document).into_iter().collect();
         assert!(
             document.events().len() > 1 && distinct.len() == 1,
             "{}: {distinct:?}",

@@ -8,12 +8,12 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::{BTreeMap, BTreeSet};
-use systems::credit::rank::{Rating, rank, read};
+use systems::credit::rank::{Rating, parse_ratings, rank};
 
 /// The party that founded the market and rated most.
 const FOUNDER: &str = "35";
 
-fn corpus() -> String {
+fn read_corpus() -> String {
     let folder = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let file = std::path::Path::new(&folder).join("trust/soc-sign-bitcoinotc.csv");
     std::fs::read_to_string(file).unwrap()
@@ -39,7 +39,7 @@ fn auc_permille(scores: &BTreeMap<&str, i64>, later: &[Rating<'_>]) -> u64 {
 }
 
 /// The mean rating of each party.
-fn mean<'a>(ratings: &[Rating<'a>]) -> Vec<(&'a str, i64)> {
+fn mean_ratings<'a>(ratings: &[Rating<'a>]) -> Vec<(&'a str, i64)> {
     let mut sums: BTreeMap<&str, (i64, i64)> = BTreeMap::new();
     for rating in ratings {
         let (sum, count) = sums.entry(rating.target).or_default();
@@ -91,8 +91,8 @@ fn eigentrust<'a>(ratings: &[Rating<'a>], before: Option<&str>) -> Vec<(&'a str,
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn ranking_predicts_better_than_mean_and_eigentrust() {
-    let text = corpus();
-    let mut all = read(&text).unwrap();
+    let text = read_corpus();
+    let mut all = parse_ratings(&text).unwrap();
     all.sort_by_key(|ratings| ratings.time);
     for without in [None, Some(FOUNDER)] {
         let ratings: Vec<Rating<'_>> = all
@@ -104,7 +104,12 @@ fn ranking_predicts_better_than_mean_and_eigentrust() {
             let (past, later) = ratings.split_at(ratings.len() * percent / 100);
             let figure = |scores: Vec<(&str, i64)>| auc_permille(&scores.into_iter().collect(), later);
             let ours = figure(rank(past));
-            let others = [mean(past), eigentrust(past, Some(FOUNDER)), eigentrust(past, None)].map(figure);
+            let others = [
+                mean_ratings(past),
+                eigentrust(past, Some(FOUNDER)),
+                eigentrust(past, None),
+            ]
+            .map(figure);
             println!(
                 "without {without:?}, after {percent} %: {ours}; mean, EigenTrust of the founder, of all: {others:?}"
             );
@@ -115,14 +120,14 @@ fn ranking_predicts_better_than_mean_and_eigentrust() {
 
 /// A Sybil ring of new parties, some of them rated by bribed honest ones. The generator has a fixed seed, so runs are
 /// reproducible.
-struct Ring {
+struct SybilRing {
     members: usize,
     /// Ratings that each member gives within the ring, at random times.
     inside: usize,
     bribed: usize,
 }
 
-impl Ring {
+impl SybilRing {
     fn ratings(&self, honest: &[Rating<'_>]) -> Vec<(String, String, i64)> {
         let mut seed = 7_u64;
         let mut draw = |below: usize| {
@@ -160,8 +165,8 @@ impl Ring {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn sybil_rings_gain_negligible_trust() {
-    let text = corpus();
-    let honest = read(&text).unwrap();
+    let text = read_corpus();
+    let honest = parse_ratings(&text).unwrap();
     let before: BTreeMap<&str, i64> = rank(&honest).into_iter().collect();
     // The last column is the ring's maximum share of all positive scores, in millionths.
     for (members, inside, bribed, max_share) in [
@@ -170,7 +175,7 @@ fn sybil_rings_gain_negligible_trust() {
         (300, 8, 10, 5_000),
         (500, 10, 30, 15_000),
     ] {
-        let ring = Ring {
+        let ring = SybilRing {
             members,
             inside,
             bribed,
@@ -205,8 +210,8 @@ fn sybil_rings_gain_negligible_trust() {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn negative_ratings_from_new_accounts_have_no_effect() {
-    let text = corpus();
-    let mut ratings = read(&text).unwrap();
+    let text = read_corpus();
+    let mut ratings = parse_ratings(&text).unwrap();
     let before = rank(&ratings);
     let best = before[0].0;
     let names: Vec<String> = (0..300).map(|number| format!("new{number}")).collect();

@@ -136,7 +136,7 @@ struct RefusalBody {
 }
 
 /// HTTP clients by peer and loopback flag; loopback connections bypass proxies.
-type Agents = BTreeMap<(PublicKey, bool), (Instant, reqwest::Client)>;
+type HttpClients = BTreeMap<(PublicKey, bool), (Instant, reqwest::Client)>;
 
 /// Sends requests to peers over pooled connections.
 pub struct PeerClient {
@@ -144,7 +144,7 @@ pub struct PeerClient {
     network: String,
     limits: Limits,
     book: Arc<PeerBook>,
-    agents: Mutex<Agents>,
+    agents: Mutex<HttpClients>,
 }
 
 impl PeerClient {
@@ -221,7 +221,7 @@ impl PeerClient {
     }
 
     /// The pooled HTTP client for a peer.
-    fn agent(&self, peer: PublicKey, loopback: bool) -> Result<reqwest::Client, RequestError> {
+    fn http_client(&self, peer: PublicKey, loopback: bool) -> Result<reqwest::Client, RequestError> {
         let now = Instant::now();
         let mut agents = self.agents.lock();
         if let Some((used, agent)) = agents.get_mut(&(peer, loopback)) {
@@ -265,7 +265,7 @@ impl PeerClient {
         query: &str,
         body: Bytes,
     ) -> Result<Bytes, RequestError> {
-        let agent = self.agent(peer, address.is_loopback())?;
+        let agent = self.http_client(peer, address.is_loopback())?;
         let mark = if query.is_empty() { "" } else { "?" };
         let url = format!("https://{address}{}{mark}{query}", route.url);
         let mut request = agent

@@ -162,7 +162,7 @@ impl Transport {
         let address = listener.local_addr().map_err(failed())?;
         let _inside = self.threads.enter();
         let listener = tokio::net::TcpListener::from_std(listener).map_err(failed())?;
-        let accept_task = server::accept(listener, self.acceptor.clone(), Arc::clone(&self.shared));
+        let accept_task = server::accept_loop(listener, self.acceptor.clone(), Arc::clone(&self.shared));
         let accept_task = self.threads.spawn(accept_task);
         *listening = Some(Listener { address, accept_task });
         info!(%address, "listening for peers");
@@ -201,7 +201,7 @@ impl Transport {
         let task = self
             .threads
             .spawn(async move { client.request(peer, path, &query, body).await });
-        task.await.unwrap_or_else(|_| Err(stopped()))
+        task.await.unwrap_or_else(|_| Err(stopped_error()))
     }
 
     /// The blocking form of [`Self::request`].
@@ -221,7 +221,7 @@ impl Transport {
             // The caller may have hung up.
             let _ignored = sender.send(client.request(peer, path, &query, body).await);
         }));
-        answer.recv().unwrap_or_else(|_| Err(stopped()))
+        answer.recv().unwrap_or_else(|_| Err(stopped_error()))
     }
 
     /// Requests a peer's known peers and stores them. Returns how many were new.
@@ -233,7 +233,7 @@ impl Transport {
         let now = Instant::now();
         self.book().add_discovered(&body, now).map_err(|error| {
             self.book()
-                .blame(peer, "net.bad-peers", Refusal::TooLarge.penalty(), now);
+                .penalise(peer, "net.bad-peers", Refusal::TooLarge.penalty(), now);
             RequestError::Broken {
                 what: error.to_string(),
             }
@@ -242,7 +242,7 @@ impl Transport {
 
     /// Opens a one-way message stream to a peer, which reads it with [`decode_frames`].
     #[must_use]
-    pub fn link(&self, peer: PublicKey, path: Path) -> Link {
+    pub fn open_link(&self, peer: PublicKey, path: Path) -> Link {
         Link::start(Arc::clone(&self.client), peer, path, &self.threads)
     }
 
@@ -284,7 +284,7 @@ pub fn own_address() -> IpAddr {
     usable.unwrap_or(Ipv4Addr::LOCALHOST.into())
 }
 
-fn stopped() -> RequestError {
+fn stopped_error() -> RequestError {
     RequestError::Unreachable {
         what: "the network has stopped".to_owned(),
     }

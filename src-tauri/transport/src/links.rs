@@ -196,7 +196,7 @@ async fn wait_for_backoff(book: &PeerBook, peer: &PublicKey, min_delay: Duration
 /// The send loop; one request at a time preserves the order.
 async fn run(client: Arc<PeerClient>, peer: PublicKey, path: Path, shared: Arc<SharedQueue>) {
     let max_bytes = client.limits().route(path).max_request;
-    let mut woken = client.book().woken();
+    let mut woken = client.book().subscribe_wakeups();
     let mut min_delay = Duration::ZERO;
     loop {
         wait_for_backoff(client.book(), &peer, min_delay, &mut woken).await;

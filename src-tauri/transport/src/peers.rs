@@ -164,7 +164,7 @@ fn count_code(counts: &mut BTreeMap<String, u64>, code: &str) {
     *counts.entry(code.to_owned()).or_default() += 1;
 }
 
-fn remaining(until: Option<Instant>, now: Instant) -> Duration {
+fn time_until(until: Option<Instant>, now: Instant) -> Duration {
     until.map_or(Duration::ZERO, |until| until.saturating_duration_since(now))
 }
 
@@ -195,7 +195,10 @@ impl PeerEntry {
     }
 
     fn ban_status(&self, now: Instant) -> BanStatus {
-        let (slowed, dropped) = (remaining(self.throttled_until, now), remaining(self.banned_until, now));
+        let (slowed, dropped) = (
+            time_until(self.throttled_until, now),
+            time_until(self.banned_until, now),
+        );
         if !dropped.is_zero() {
             BanStatus::Banned(dropped)
         } else if !slowed.is_zero() {
@@ -205,7 +208,7 @@ impl PeerEntry {
         }
     }
 
-    fn blame(&mut self, peer: PublicKey, code: &str, points: u32, now: Instant) {
+    fn penalise(&mut self, peer: PublicKey, code: &str, points: u32, now: Instant) {
         if points == 0 {
             return;
         }
@@ -213,7 +216,7 @@ impl PeerEntry {
         self.scored_at = now;
         if self.points >= BAN_THRESHOLD {
             // Anyone can make new keys and have them banned, so only known peers are worth a warning.
-            if self.source == PeerSource::Invited && remaining(self.banned_until, now).is_zero() {
+            if self.source == PeerSource::Invited && time_until(self.banned_until, now).is_zero() {
                 warn!(%peer, code, "banned peer");
             } else {
                 debug!(%peer, code, "banned peer");
@@ -221,7 +224,7 @@ impl PeerEntry {
             self.banned_until = Some(now + BAN_DURATION);
             // Reset the score, so that a minor fault after the ban does not trigger another.
             self.points = 0;
-        } else if self.points >= THROTTLE_THRESHOLD && remaining(self.throttled_until, now).is_zero() {
+        } else if self.points >= THROTTLE_THRESHOLD && time_until(self.throttled_until, now).is_zero() {
             self.throttled_until = Some(now + THROTTLE_DURATION);
         }
     }
@@ -321,7 +324,7 @@ impl PeerBook {
         let entries = self.entries();
         let mut shareable: Vec<_> = entries
             .iter()
-            .filter(|(_, entry)| !entry.addresses.is_empty() && remaining(entry.banned_until, now).is_zero())
+            .filter(|(_, entry)| !entry.addresses.is_empty() && time_until(entry.banned_until, now).is_zero())
             .filter(|(_, entry)| entry.source == PeerSource::Invited || entry.seen.is_some())
             .collect();
         shareable.sort_by_key(|(key, entry)| (std::cmp::Reverse(entry.seen), **key));
@@ -354,18 +357,18 @@ impl PeerBook {
     }
 
     /// Penalises a peer for something it sent.
-    pub fn blame(&self, key: PublicKey, code: &str, points: u32, now: Instant) {
+    pub fn penalise(&self, key: PublicKey, code: &str, points: u32, now: Instant) {
         debug!(peer = %key, code, points, "refused peer");
         // In a full book an unknown peer evicts another; it goes unrecorded only if all are invited.
         let _full = self.with_entry(key, PeerSource::Inbound, now, |entry| {
             count_code(&mut entry.refused_by_us, code);
-            entry.blame(key, code, points, now);
+            entry.penalise(key, code, points, now);
         });
     }
 
     /// Records that we refused a peer's request.
     pub fn on_refused_request(&self, key: PublicKey, refusal: Refusal, now: Instant) {
-        self.blame(key, refusal.code(), refusal.penalty(), now);
+        self.penalise(key, refusal.code(), refusal.penalty(), now);
     }
 
     /// Marks a known peer as seen, after a valid request or a transient refusal from it.
@@ -414,7 +417,7 @@ impl PeerBook {
             } else {
                 debug!(peer = %key, code = failure.code, "request to peer failed");
             }
-            entry.blame(key, failure.code, failure.points, now);
+            entry.penalise(key, failure.code, failure.points, now);
             let wait = back_off(entry.failures, failure.jitter).max(failure.retry_after.min(BAN_DURATION));
             entry.failures = entry.failures.saturating_add(1);
             entry.offline_since.get_or_insert(now);
@@ -441,7 +444,7 @@ impl PeerBook {
     pub fn backoff_remaining(&self, key: &PublicKey, now: Instant) -> Duration {
         self.entries()
             .get(key)
-            .map_or(Duration::ZERO, |entry| remaining(entry.retry_at, now))
+            .map_or(Duration::ZERO, |entry| time_until(entry.retry_at, now))
     }
 
     /// Resets all back-offs after the machine slept or the network came back, and wakes waiting senders.
@@ -453,7 +456,7 @@ impl PeerBook {
     }
 
     /// Changes whenever waiting senders should recheck their back-off.
-    pub(super) fn woken(&self) -> watch::Receiver<u64> {
+    pub(super) fn subscribe_wakeups(&self) -> watch::Receiver<u64> {
         self.woken.subscribe()
     }
 
@@ -468,7 +471,7 @@ impl PeerBook {
             ban_status: entry.ban_status(now),
             seen: entry.seen.map(|seen| now.saturating_duration_since(seen)),
             failures: entry.failures,
-            wait: remaining(entry.retry_at, now),
+            wait: time_until(entry.retry_at, now),
             refused_by_us: entry.refused_by_us.clone(),
             refused_by_peer: entry.refused_by_peer.clone(),
         };

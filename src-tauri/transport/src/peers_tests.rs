@@ -23,7 +23,7 @@ fn failure(code: &str) -> RequestFailure<'_> {
     }
 }
 
-fn book(now: Instant) -> PeerBook {
+fn sample_book(now: Instant) -> PeerBook {
     let book = PeerBook::new(key(0));
     book.invite(key(1), &[address("one.example:1"), address("192.0.2.1:1")], now)
         .unwrap();
@@ -33,7 +33,7 @@ fn book(now: Instant) -> PeerBook {
 #[test]
 fn responding_address_is_tried_first() {
     let now = Instant::now();
-    let book = book(now);
+    let book = sample_book(now);
     book.on_success(&key(1), &address("192.0.2.1:1"), now);
     assert_eq!(
         book.addresses(&key(1)),
@@ -59,7 +59,7 @@ fn backoff_doubles_with_jitter_and_resets_on_success_or_wake() {
         );
     }
     let now = Instant::now();
-    let book = book(now);
+    let book = sample_book(now);
     let first = book.on_failure(key(1), &failure("net.unreachable"), now);
     assert_eq!(book.backoff_remaining(&key(1), now), first);
     assert_eq!(book.backoff_remaining(&key(1), now + first), Duration::ZERO);
@@ -72,7 +72,7 @@ fn backoff_doubles_with_jitter_and_resets_on_success_or_wake() {
         book.on_failure(key(1), &with_retry_after, now),
         with_retry_after.retry_after
     );
-    let mut woken = book.woken();
+    let mut woken = book.subscribe_wakeups();
     assert!(!woken.has_changed().unwrap());
     book.wake();
     assert!(woken.has_changed().unwrap());
@@ -91,8 +91,8 @@ fn backoff_doubles_with_jitter_and_resets_on_success_or_wake() {
 #[test]
 fn inbound_request_shortens_backoff_of_unreachable_peer() {
     let now = Instant::now();
-    let book = book(now);
-    let mut woken = book.woken();
+    let book = sample_book(now);
+    let mut woken = book.subscribe_wakeups();
     let mut wait_after_inbound = |away| {
         let failure = RequestFailure {
             retry_after: MAX_BACKOFF,
@@ -119,7 +119,7 @@ fn inbound_request_shortens_backoff_of_unreachable_peer() {
 fn presence_follows_failures_and_successes() {
     let now = Instant::now();
     let later = |seconds| now + Duration::from_secs(seconds);
-    let book = book(now);
+    let book = sample_book(now);
     let presence = || book.presence(&key(1), later(9));
     assert_eq!(presence(), Presence::Untried);
     for failed in [1, 2] {
@@ -141,7 +141,7 @@ fn presence_follows_failures_and_successes() {
 #[test]
 fn misbehaving_peer_is_throttled_then_banned_then_forgiven() {
     let now = Instant::now();
-    let book = book(now);
+    let book = sample_book(now);
     let refuse = |times: u32, refusal, now| (0..times).for_each(|_| book.on_refused_request(key(1), refusal, now));
     refuse(4, Refusal::TooLarge, now);
     assert_eq!(book.ban_status(&key(1), now), BanStatus::Allowed);
@@ -172,7 +172,7 @@ fn misbehaving_peer_is_throttled_then_banned_then_forgiven() {
 #[test]
 fn peer_exchange_is_bounded() {
     let now = Instant::now();
-    let (sender, listener) = (book(now), PeerBook::new(key(1)));
+    let (sender, listener) = (sample_book(now), PeerBook::new(key(1)));
     sender.invite(key(2), &[address("two.example:2")], now).unwrap();
     assert_eq!(
         listener.add_discovered(&sender.peers_response(now), now).unwrap(),
@@ -220,7 +220,7 @@ fn peer_exchange_is_bounded() {
 #[test]
 fn unknown_peers_cannot_fill_the_book() {
     let now = Instant::now();
-    let book = book(now);
+    let book = sample_book(now);
     for number in 2..3000 {
         let later = now + Duration::from_millis(u64::from(number));
         book.on_refused_request(key(number), Refusal::Rate, later);

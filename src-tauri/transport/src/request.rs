@@ -26,7 +26,7 @@ const RESERVE_STEP_BYTES: usize = 64 * 1024;
 const MAX_BUFFERED_CHUNKS: usize = 2;
 
 /// A refused request.
-struct Refused {
+struct RefusedRequest {
     refusal: Refusal,
     /// The delay after which a retry may succeed.
     wait: Option<Duration>,
@@ -34,7 +34,7 @@ struct Refused {
     unread: bool,
 }
 
-impl From<Refusal> for Refused {
+impl From<Refusal> for RefusedRequest {
     fn from(refusal: Refusal) -> Self {
         Self {
             refusal,
@@ -44,15 +44,15 @@ impl From<Refusal> for Refused {
     }
 }
 
-impl Refused {
-    fn after(refusal: Refusal, wait: Duration) -> Self {
+impl RefusedRequest {
+    fn with_retry_after(refusal: Refusal, wait: Duration) -> Self {
         Self {
             wait: Some(wait),
             ..refusal.into()
         }
     }
 
-    const fn unread(mut self, unread: bool) -> Self {
+    const fn with_unread_body(mut self, unread: bool) -> Self {
         self.unread = unread;
         self
     }
@@ -77,7 +77,7 @@ pub async fn respond(connection: Arc<Connection>, request: Request<Incoming>) ->
     match ready {
         Ok((ready, route)) => {
             match ready.fault {
-                Some((code, points)) => connection.shared.book.blame(connection.peer, code, points, now),
+                Some((code, points)) => connection.shared.book.penalise(connection.peer, code, points, now),
                 None => connection.shared.book.mark_seen(&connection.peer, now),
             }
             let outgoing = ResponseBody::new(&connection, ready.source, route.max_reply, start + route.timeout);
@@ -85,13 +85,13 @@ pub async fn respond(connection: Arc<Connection>, request: Request<Incoming>) ->
             *response.status_mut() = StatusCode::from_u16(ready.status).unwrap_or(StatusCode::OK);
             response
         }
-        Err(refused) => refuse(&connection, &refused, now),
+        Err(refused) => refusal_response(&connection, &refused, now),
     }
 }
 
 /// Builds a refusal response with its code.
-fn refuse(connection: &Arc<Connection>, refused: &Refused, now: Instant) -> Response<ResponseBody> {
-    let Refused { refusal, wait, unread } = *refused;
+fn refusal_response(connection: &Arc<Connection>, refused: &RefusedRequest, now: Instant) -> Response<ResponseBody> {
+    let RefusedRequest { refusal, wait, unread } = *refused;
     connection.shared.book.on_refused_request(connection.peer, refusal, now);
     let body = serde_json::json!({ "refused": refusal.code(), "what": "" }).to_string();
     let within = connection.shared.limits.grace;
@@ -115,14 +115,14 @@ async fn serve(
     connection: &Arc<Connection>,
     request: Request<Incoming>,
     start: Instant,
-) -> Result<(ReadyResponse, &Route), Refused> {
+) -> Result<(ReadyResponse, &Route), RefusedRequest> {
     let unread = !request.body().is_end_stream();
     let admitted = admit(connection, &request, start);
-    let (route, role) = admitted.map_err(|refused| refused.unread(unread))?;
+    let (route, role) = admitted.map_err(|refused| refused.with_unread_body(unread))?;
     connection.shared.book.on_inbound_request(&connection.peer);
     let (parts, body) = request.into_parts();
     let buffer = read_body(connection, body, route, start).await;
-    let (body, held) = buffer.map_err(|refused| refused.unread(true))?;
+    let (body, held) = buffer.map_err(|refused| refused.with_unread_body(true))?;
     let peer_request = PeerRequest {
         path: route.path,
         query: parts.uri.query().unwrap_or_default().to_owned(),
@@ -169,15 +169,15 @@ fn admit<'a>(
     connection: &'a Connection,
     request: &Request<Incoming>,
     now: Instant,
-) -> Result<(&'a Route, Role), Refused> {
+) -> Result<(&'a Route, Role), RefusedRequest> {
     let shared = &connection.shared;
     if connection.surplus {
         return Err(Refusal::TooManyConnections.into());
     }
     match shared.book.ban_status(&connection.peer, now) {
         BanStatus::Allowed => {}
-        BanStatus::Throttled(wait) => return Err(Refused::after(Refusal::Throttled, wait)),
-        BanStatus::Banned(wait) => return Err(Refused::after(Refusal::Banned, wait)),
+        BanStatus::Throttled(wait) => return Err(RefusedRequest::with_retry_after(Refusal::Throttled, wait)),
+        BanStatus::Banned(wait) => return Err(RefusedRequest::with_retry_after(Refusal::Banned, wait)),
     }
     let headers = request.headers();
     if single_header(headers, NETWORK_HEADER) != Some(shared.network.to_string().as_bytes()) {
@@ -204,7 +204,7 @@ fn admit<'a>(
     let mut rates = shared.rates.lock();
     rates
         .try_acquire(rate_key, route, now)
-        .map_err(|wait| Refused::after(Refusal::Rate, wait))?;
+        .map_err(|wait| RefusedRequest::with_retry_after(Refusal::Rate, wait))?;
     Ok((route, role))
 }
 
@@ -216,7 +216,7 @@ fn single_header<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a [u8]> {
 }
 
 /// Reserves `bytes` from a memory budget shared by all peers.
-fn reserve_memory(all: &Arc<Semaphore>, bytes: usize) -> Result<OwnedSemaphorePermit, Refused> {
+fn reserve_memory(all: &Arc<Semaphore>, bytes: usize) -> Result<OwnedSemaphorePermit, RefusedRequest> {
     let kib = u32::try_from(bytes.div_ceil(1024)).map_err(|_| Refusal::TooLarge)?;
     Arc::clone(all)
         .try_acquire_many_owned(kib)
@@ -229,7 +229,7 @@ async fn read_body(
     mut body: Incoming,
     route: &Route,
     start: Instant,
-) -> Result<(Bytes, OwnedSemaphorePermit), Refused> {
+) -> Result<(Bytes, OwnedSemaphorePermit), RefusedRequest> {
     let declared = body
         .size_hint()
         .exact()
@@ -268,7 +268,7 @@ async fn read_body(
 }
 
 /// Acquires a permit of `semaphore` before `until`.
-async fn permit(semaphore: Arc<Semaphore>, until: Instant) -> Result<OwnedSemaphorePermit, Refused> {
+async fn acquire_permit(semaphore: Arc<Semaphore>, until: Instant) -> Result<OwnedSemaphorePermit, RefusedRequest> {
     match timeout_at(until.into(), semaphore.acquire_owned()).await {
         Ok(Ok(permit)) => Ok(permit),
         Ok(Err(_)) | Err(_) => Err(Refusal::Busy.into()),
@@ -282,10 +282,10 @@ async fn run_handler(
     role: Role,
     held: OwnedSemaphorePermit,
     until: Instant,
-) -> Result<ReadyResponse, Refused> {
+) -> Result<ReadyResponse, RefusedRequest> {
     let mut permits = Vec::new();
     for queue in connection.shared.handler_permits.semaphores_for(role) {
-        permits.push(permit(queue, until).await?);
+        permits.push(acquire_permit(queue, until).await?);
     }
     let (response_sender, ready) = oneshot::channel();
     let (service, peer) = (Arc::clone(&connection.shared.service), connection.peer);

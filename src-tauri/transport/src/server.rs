@@ -124,7 +124,7 @@ pub struct Connection {
 }
 
 /// The accept loop; spawns a task per connection.
-pub async fn accept(listener: TcpListener, acceptor: TlsAcceptor, shared: Arc<ServerState>) {
+pub async fn accept_loop(listener: TcpListener, acceptor: TlsAcceptor, shared: Arc<ServerState>) {
     loop {
         let (stream, address) = match listener.accept().await {
             Ok((stream, address)) => (stream, address.ip()),
@@ -143,12 +143,12 @@ pub async fn accept(listener: TcpListener, acceptor: TlsAcceptor, shared: Arc<Se
         tokio::spawn(async move {
             // Nagle's algorithm would delay every vote; failing to disable it only costs latency.
             let _slower = stream.set_nodelay(true);
-            serve(stream, address, slot, acceptor, shared).await;
+            serve_connection(stream, address, slot, acceptor, shared).await;
         });
     }
 }
 
-async fn serve(
+async fn serve_connection(
     stream: TcpStream,
     address: IpAddr,
     slot: ConnectionSlot,

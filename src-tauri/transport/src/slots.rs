@@ -32,14 +32,14 @@ impl SlotEntry {
 }
 
 #[derive(Default)]
-struct Inner {
+struct SlotTable {
     next: u64,
     entries: BTreeMap<u64, SlotEntry>,
     refused: u64,
     evicted: u64,
 }
 
-impl Inner {
+impl SlotTable {
     fn count(&self, of: impl Fn(&SlotEntry) -> bool) -> usize {
         self.entries.values().filter(|entry| of(entry)).count()
     }
@@ -98,7 +98,7 @@ impl Inner {
 
 /// The inbound connections.
 #[derive(Default)]
-pub struct ConnectionSlots(Mutex<Inner>);
+pub struct ConnectionSlots(Mutex<SlotTable>);
 
 /// Inbound connection statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -112,7 +112,7 @@ pub struct SlotStats {
 }
 
 impl ConnectionSlots {
-    fn inner(&self) -> MutexGuard<'_, Inner> {
+    fn inner(&self) -> MutexGuard<'_, SlotTable> {
         self.0.lock()
     }
 
@@ -185,7 +185,7 @@ impl ConnectionSlot {
         self.update(&mut self.slots.inner(), |entry| entry.busy = busy);
     }
 
-    fn update(&self, inner: &mut Inner, change: impl FnOnce(&mut SlotEntry)) {
+    fn update(&self, inner: &mut SlotTable, change: impl FnOnce(&mut SlotEntry)) {
         let now = inner.next_sequence();
         if let Some(entry) = inner.entries.get_mut(&self.id) {
             entry.last_active = now;

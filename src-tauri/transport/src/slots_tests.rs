@@ -12,7 +12,7 @@ fn key(seed: u8) -> PublicKey {
     SecretKey::from_seed(&[seed; 32]).public()
 }
 
-fn limits() -> Limits {
+fn small_limits() -> Limits {
     Limits {
         connections: 4,
         connections_per_address: 4,
@@ -24,8 +24,8 @@ fn limits() -> Limits {
 /// Opens and authenticates a connection for each (address, key, role).
 fn connect_all(slots: &Arc<ConnectionSlots>, all: &[(u8, u8, Role)]) -> Vec<ConnectionSlot> {
     let one = |&(last, seed, role): &(u8, u8, Role)| {
-        let slot = slots.acquire(address(last), &limits()).unwrap();
-        assert!(slot.authenticate(key(seed), role, &limits()));
+        let slot = slots.acquire(address(last), &small_limits()).unwrap();
+        assert!(slot.authenticate(key(seed), role, &small_limits()));
         slot
     };
     all.iter().map(one).collect()
@@ -61,7 +61,7 @@ fn evicts_unknown_peers_before_members_and_never_validators() {
     let all: Vec<_> = (1..).zip(roles).map(|(at, role)| (at, at, role)).collect();
     let held = connect_all(&slots, &all);
     held[2].set_busy(true);
-    assert_eq!(eviction_order(&slots, &held, &limits()), [2, 1, 3]);
+    assert_eq!(eviction_order(&slots, &held, &small_limits()), [2, 1, 3]);
     assert!(is_connected(&held[0]));
     let crowd = slots.stats();
     assert_eq!((crowd.refused, crowd.evicted), (1, 3));
@@ -75,7 +75,7 @@ fn evicts_longest_idle_before_busy() {
     held[0].set_busy(true);
     held[1].set_busy(true);
     held[1].set_busy(false);
-    assert_eq!(eviction_order(&slots, &held, &limits()), [2, 3, 1, 0]);
+    assert_eq!(eviction_order(&slots, &held, &small_limits()), [2, 3, 1, 0]);
 }
 
 #[test]
@@ -85,16 +85,16 @@ fn evicts_from_heaviest_user_first() {
     // key with most.
     let all = [(1, 1), (2, 2), (3, 3), (3, 4)].map(|(last, seed)| (last, seed, Role::Member));
     let by_address = connect_all(&slots, &all);
-    assert_eq!(eviction_order(&slots, &by_address, &limits()), [2, 0, 1, 3]);
+    assert_eq!(eviction_order(&slots, &by_address, &small_limits()), [2, 0, 1, 3]);
     let slots = Arc::default();
     let all = [(1, 1), (1, 2), (1, 3), (1, 3)].map(|(last, seed)| (last, seed, Role::Member));
     let by_key = connect_all(&slots, &all);
-    assert_eq!(eviction_order(&slots, &by_key, &limits()), [2, 0, 1, 3]);
+    assert_eq!(eviction_order(&slots, &by_key, &small_limits()), [2, 0, 1, 3]);
 }
 
 #[test]
 fn evicts_unauthenticated_only_when_they_hold_half() {
-    let (slots, limits) = (Arc::default(), limits());
+    let (slots, limits) = (Arc::default(), small_limits());
     let named = connect_all(
         &slots,
         &[(1, 1, Role::Member), (2, 2, Role::Member), (3, 3, Role::Member)],
@@ -114,7 +114,7 @@ fn evicts_unauthenticated_only_when_they_hold_half() {
 
 #[test]
 fn key_flood_does_not_lock_out_same_address() {
-    let (slots, limits) = (Arc::new(ConnectionSlots::default()), limits());
+    let (slots, limits) = (Arc::new(ConnectionSlots::default()), small_limits());
     let mut flood = Vec::new();
     for seed in 0..100 {
         flood.push(slots.acquire(address(1), &limits).unwrap());
@@ -138,7 +138,7 @@ fn address_flood_evicts_only_its_own_connections() {
     let slots = Arc::new(ConnectionSlots::default());
     let limits = Limits {
         connections_per_address: 2,
-        ..limits()
+        ..small_limits()
     };
     let other = slots.acquire(address(9), &limits).unwrap();
     let flood: Vec<ConnectionSlot> = (0..100).map(|_| slots.acquire(address(1), &limits).unwrap()).collect();
@@ -150,7 +150,7 @@ fn address_flood_evicts_only_its_own_connections() {
 
 #[test]
 fn per_key_limit_evicts_idle_connections_first() {
-    let (slots, limits) = (Arc::new(ConnectionSlots::default()), limits());
+    let (slots, limits) = (Arc::new(ConnectionSlots::default()), small_limits());
     let held = connect_all(&slots, &[(1, 1, Role::Validator), (2, 1, Role::Validator)]);
     held[0].set_busy(true);
     let three = slots.acquire(address(3), &limits).unwrap();

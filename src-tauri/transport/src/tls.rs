@@ -70,13 +70,13 @@ impl HandshakeFault {
     /// Classifies a handshake error.
     #[must_use]
     pub fn classify(error: &(dyn std::error::Error + 'static)) -> Self {
-        tls_error(error).map_or(Self::Broken, Self::from_tls_error)
+        find_tls_error(error).map_or(Self::Broken, Self::from_tls_error)
     }
 
     /// Classifies the TLS error in an error's source chain, if there is one.
     #[must_use]
     pub fn from_source_chain(error: &(dyn std::error::Error + 'static)) -> Option<Self> {
-        tls_error(error).map(Self::from_tls_error)
+        find_tls_error(error).map(Self::from_tls_error)
     }
 
     fn from_tls_error(error: &Error) -> Self {
@@ -98,7 +98,7 @@ impl HandshakeFault {
 }
 
 /// Finds the TLS error in a source chain; an I/O error hides its inner error from `source`.
-fn tls_error<'a>(error: &'a (dyn std::error::Error + 'static)) -> Option<&'a Error> {
+fn find_tls_error<'a>(error: &'a (dyn std::error::Error + 'static)) -> Option<&'a Error> {
     let mut next = Some(error);
     while let Some(error) = next {
         if let Some(found) = error.downcast_ref::<Error>() {
@@ -126,7 +126,7 @@ impl TlsIdentity {
     /// # Errors
     /// If the certificate cannot be built.
     pub fn new(key: Arc<SecretKey>) -> Result<Self, rcgen::Error> {
-        let signing_key = OurKey {
+        let signing_key = NodeKeySigner {
             public: key.public(),
             secret: key,
         };
@@ -139,12 +139,12 @@ impl TlsIdentity {
     }
 
     /// The certificate with its signing key.
-    pub const fn certified(&self) -> &Arc<CertifiedKey> {
+    pub const fn certified_key(&self) -> &Arc<CertifiedKey> {
         &self.certified
     }
 
     fn resolver(&self) -> Arc<SingleCertAndKey> {
-        Arc::new(SingleCertAndKey::from(Arc::clone(self.certified())))
+        Arc::new(SingleCertAndKey::from(Arc::clone(self.certified_key())))
     }
 
     /// The server configuration: TLS 1.3 only, with a client certificate required.
@@ -178,18 +178,18 @@ impl TlsIdentity {
 }
 
 /// Adapts the node key to the signing traits of rcgen and rustls.
-struct OurKey {
+struct NodeKeySigner {
     secret: Arc<SecretKey>,
     public: PublicKey,
 }
 
-impl fmt::Debug for OurKey {
+impl fmt::Debug for NodeKeySigner {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "OurKey({})", self.public)
     }
 }
 
-impl rcgen::PublicKeyData for OurKey {
+impl rcgen::PublicKeyData for NodeKeySigner {
     fn der_bytes(&self) -> &[u8] {
         self.public.as_bytes()
     }
@@ -199,16 +199,16 @@ impl rcgen::PublicKeyData for OurKey {
     }
 }
 
-impl rcgen::SigningKey for OurKey {
+impl rcgen::SigningKey for NodeKeySigner {
     fn sign(&self, message: &[u8]) -> Result<Vec<u8>, rcgen::Error> {
         Ok(self.secret.sign(message).to_vec())
     }
 }
 
-impl SigningKey for OurKey {
+impl SigningKey for NodeKeySigner {
     fn choose_scheme(&self, offered: &[SignatureScheme]) -> Option<Box<dyn Signer>> {
         offered.contains(&SignatureScheme::ED25519).then(|| {
-            let signer = OurKey {
+            let signer = NodeKeySigner {
                 secret: Arc::clone(&self.secret),
                 public: self.public,
             };
@@ -221,7 +221,7 @@ impl SigningKey for OurKey {
     }
 }
 
-impl Signer for OurKey {
+impl Signer for NodeKeySigner {
     fn sign(&self, message: &[u8]) -> Result<Vec<u8>, Error> {
         Ok(self.secret.sign(message).to_vec())
     }

@@ -21,10 +21,10 @@ pub const MAX_CHUNK_BYTES: u64 = 1 << 20;
 const KIB: usize = 1024;
 const MIB: usize = 1024 * KIB;
 /// 4,096 records of 1 KiB plus their length prefixes.
-const BATCH: usize = 4 * MIB + 64 * KIB;
+const MAX_BATCH_BYTES: usize = 4 * MIB + 64 * KIB;
 
 /// The largest block with its header and certificate, plus as much again for smaller messages in the same batch.
-const BLOCK: usize = 2 * ledger::limits::BLOCK_BYTES;
+const MAX_BLOCK_BYTES: usize = 2 * ledger::limits::BLOCK_BYTES;
 
 /// The endpoints of the peer protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -102,10 +102,10 @@ const fn route(
 pub const ROUTES: [Route; 12] = [
     //                                                              Columns: path, method, URL, maximum (request, reply) bytes, requests (per minute, burst), timeout in seconds,
     // minimum role.
-    route(Path::Records,       Method::POST, "/v1/records",          (BATCH,     MIB),      (1200, 60),  30, Role::Member),
-    route(Path::RecordsWanted, Method::POST, "/v1/records/wanted",   (256 * KIB, BATCH),    (1200, 60),  30, Role::Validator),
+    route(Path::Records,       Method::POST, "/v1/records",          (MAX_BATCH_BYTES,     MIB),      (1200, 60),  30, Role::Member),
+    route(Path::RecordsWanted, Method::POST, "/v1/records/wanted",   (256 * KIB, MAX_BATCH_BYTES),    (1200, 60),  30, Role::Validator),
     route(Path::RecordStatus,  Method::POST, "/v1/records/status",   (64 * KIB,  MIB),      (600,  30),  10, Role::Member),
-    route(Path::Consensus,     Method::POST, "/v1/consensus",        (BLOCK,     KIB),      (12000, 400), 20, Role::Validator),
+    route(Path::Consensus,     Method::POST, "/v1/consensus",        (MAX_BLOCK_BYTES,     KIB),      (12000, 400), 20, Role::Validator),
     route(Path::Head,          Method::GET,  "/v1/head",             (0,         64 * KIB), (600,  30),  10, Role::Unknown),
     route(Path::Blocks,        Method::GET,  "/v1/blocks",           (0,         16 * MIB), (1200, 60),  60, Role::Member),
     route(Path::Light,         Method::POST, "/v1/light",            (KIB,       4 * MIB),  (1800, 60),  20, Role::Unknown),
@@ -113,7 +113,7 @@ pub const ROUTES: [Route; 12] = [
     route(Path::Evidence,      Method::GET,  "/v1/evidence",         (0,         16 * MIB), (180,  10),  60, Role::Unknown),
     route(Path::Documents,     Method::GET,  "/v1/documents",        (0,         MIB),      (600,  30),  60, Role::Member),
     route(Path::Peers,         Method::GET,  "/v1/peers",            (0,         64 * KIB), (30,   10),  10, Role::Unknown),
-    route(Path::Exchange,      Method::POST, "/v1/exchange",         (BATCH,     BATCH),    (240,  30),  20, Role::Member),
+    route(Path::Exchange,      Method::POST, "/v1/exchange",         (MAX_BATCH_BYTES,     MAX_BATCH_BYTES),    (240,  30),  20, Role::Member),
 ];
 
 /// The limits that a node applies to its peers. The default is for production; tests use smaller ones.

@@ -4,16 +4,16 @@ use crate::{
     Result,
     process::Cmd,
     setup::{self, Level},
-    step::{self, Kind, Step},
+    step::{self, Step, StepKind},
     threshold::{Metric::Json, Threshold},
 };
 
 const TIMEOUT_MINUTES: u64 = 120;
 
 /// A name, what to run, and the thresholds for its JSON report.
-type Benchmark = (&'static str, Run, &'static [Threshold]);
+type Benchmark = (&'static str, BenchCommand, &'static [Threshold]);
 
-enum Run {
+enum BenchCommand {
     /// `sealroad bench` with these arguments, built with the profile `fast`.
     Fast(&'static str),
     /// The same with the profile `release`.
@@ -21,97 +21,97 @@ enum Run {
     Shell(&'static str),
 }
 
-use Run::{Fast, Release, Shell};
+use BenchCommand::{Fast, Release, Shell};
 
-const fn min(pointer: &'static str, limit: f64) -> Threshold {
+const fn at_least(pointer: &'static str, limit: f64) -> Threshold {
     Threshold::Min(Json(pointer), limit)
 }
 
-const fn max(pointer: &'static str, limit: f64) -> Threshold {
+const fn at_most(pointer: &'static str, limit: f64) -> Threshold {
     Threshold::Max(Json(pointer), limit)
 }
 
 /// A new light node syncs to the newest header, then fetches the records it follows.
-const LIGHT_SYNC: &[Threshold] = &[
-    min("/set_changes", 20.0),
-    max("/ms", 1_000.0),
-    max("/bytes", 100_000.0),
-    min("/followed_records", 10_000.0),
-    max("/catch_up_ms", 5_000.0),
+const LIGHT_SYNC_THRESHOLDS: &[Threshold] = &[
+    at_least("/set_changes", 20.0),
+    at_most("/ms", 1_000.0),
+    at_most("/bytes", 100_000.0),
+    at_least("/followed_records", 10_000.0),
+    at_most("/catch_up_ms", 5_000.0),
 ];
 
 #[rustfmt::skip]
 const BENCHMARKS: &[Benchmark] = &[
     ("solo", Fast("solo --records 200000"), &[
-        min("/committed_per_s", 10_000.0),
-        min("/bound_ratio", 0.40),
-        max("/disk_ratio", 1.6),
-        max("/rss_ratio", 1.1),
-        max("/p99_ms", 500.0),
-        min("/fsck_clean", 1.0),
-        min("/verified_by_evidence", 1_000.0),
+        at_least("/committed_per_s", 10_000.0),
+        at_least("/bound_ratio", 0.40),
+        at_most("/disk_ratio", 1.6),
+        at_most("/rss_ratio", 1.1),
+        at_most("/p99_ms", 500.0),
+        at_least("/fsck_clean", 1.0),
+        at_least("/verified_by_evidence", 1_000.0),
         // 70 % of the reference machine: on slower hardware the other figures are not comparable.
-        min("/bound_parts/verify_batch_256_one_thread_per_s", 53_900.0),
-        min("/bound_parts/insert_indexed_full_groups_1000_per_s", 45_430.0),
+        at_least("/bound_parts/verify_batch_256_one_thread_per_s", 53_900.0),
+        at_least("/bound_parts/insert_indexed_full_groups_1000_per_s", 45_430.0),
     ]),
     // Records of all systems, mixed, must reach four fifths of the plain rate.
     ("solo-mixed", Release("solo --records 200000 --rooms"), &[
-        min("/committed_per_s", 8_000.0),
-        min("/bound_ratio", 0.32),
-        min("/fsck_clean", 1.0),
+        at_least("/committed_per_s", 8_000.0),
+        at_least("/bound_ratio", 0.32),
+        at_least("/fsck_clean", 1.0),
     ]),
     ("network", Release("network --validators 4 --seconds 120 --soak 600"), &[
-        min("/committed_per_s", 10_000.0),
-        min("/soak_per_s", 4_500.0),
-        min("/checked/fsck_clean", 1.0),
-        min("/checked/roots_equal", 1.0),
-        min("/checked/verified_by_evidence", 1_000.0),
+        at_least("/committed_per_s", 10_000.0),
+        at_least("/soak_per_s", 4_500.0),
+        at_least("/checked/fsck_clean", 1.0),
+        at_least("/checked/roots_equal", 1.0),
+        at_least("/checked/verified_by_evidence", 1_000.0),
         // Only reported.
-        min("/bound_ratio", 0.0),
-        min("/cpu_ms_per_record", 0.0),
+        at_least("/bound_ratio", 0.0),
+        at_least("/cpu_ms_per_record", 0.0),
     ]),
     ("network-mixed", Release("network --validators 4 --seconds 120 --rooms"), &[
-        min("/committed_per_s", 8_000.0),
-        min("/kinds", 20.0),
-        min("/checked/fsck_clean", 1.0),
-        min("/checked/roots_equal", 1.0),
+        at_least("/committed_per_s", 8_000.0),
+        at_least("/kinds", 20.0),
+        at_least("/checked/fsck_clean", 1.0),
+        at_least("/checked/roots_equal", 1.0),
     ]),
-    ("light-1000", Fast("light --blocks 1000"), LIGHT_SYNC),
-    ("light-10000", Fast("light --blocks 10000"), LIGHT_SYNC),
-    ("light-100000", Fast("light --blocks 100000"), LIGHT_SYNC),
-    ("light-1000000", Fast("light --blocks 1000000"), LIGHT_SYNC),
+    ("light-1000", Fast("light --blocks 1000"), LIGHT_SYNC_THRESHOLDS),
+    ("light-10000", Fast("light --blocks 10000"), LIGHT_SYNC_THRESHOLDS),
+    ("light-100000", Fast("light --blocks 100000"), LIGHT_SYNC_THRESHOLDS),
+    ("light-1000000", Fast("light --blocks 1000000"), LIGHT_SYNC_THRESHOLDS),
     // From signing to confirmation, on the author's light node.
-    ("confirmation", Fast("desktop"), &[min("/records", 200.0), max("/p50_ms", 300.0), max("/p99_ms", 1_000.0)]),
-    ("startup", Fast("start --records 1000000"), &[max("/added_ms", 300.0)]),
-    ("search", Fast("search --records 1000000"), &[max("/search_p99_ms", 50.0), max("/open_p99_ms", 50.0)]),
-    ("product-search", Release("market --records 200000"), &[min("/products", 100_000.0), max("/p99_ms", 100.0)]),
-    ("import", Fast("import --records 1000"), &[max("/seconds", 3.0), min("/accepted", 1_000.0)]),
+    ("confirmation", Fast("desktop"), &[at_least("/records", 200.0), at_most("/p50_ms", 300.0), at_most("/p99_ms", 1_000.0)]),
+    ("startup", Fast("start --records 1000000"), &[at_most("/added_ms", 300.0)]),
+    ("search", Fast("search --records 1000000"), &[at_most("/search_p99_ms", 50.0), at_most("/open_p99_ms", 50.0)]),
+    ("product-search", Release("market --records 200000"), &[at_least("/products", 100_000.0), at_most("/p99_ms", 100.0)]),
+    ("import", Fast("import --records 1000"), &[at_most("/seconds", 3.0), at_least("/accepted", 1_000.0)]),
     // A record that affects five systems against a plain one; a credit score; checking a declaration of 200 lines.
     ("systems", Release("rooms"), &[
-        max("/ratio", 2.0),
-        max("/score_ms", 50.0),
-        max("/score_first_look_ms", 50.0),
-        max("/check_ms", 200.0),
+        at_most("/ratio", 2.0),
+        at_most("/score_ms", 50.0),
+        at_most("/score_first_look_ms", 50.0),
+        at_most("/check_ms", 200.0),
     ]),
-    ("verify", Fast("verify --records 100"), &[max("/p50_ms", 30.0)]),
+    ("verify", Fast("verify --records 100"), &[at_most("/p50_ms", 30.0)]),
     ("verify-browser", Shell("cargo test --workspace --test evidence -- --nocapture hundred_records"), &[
-        min("/p50_ms", 1.0),
-        max("/p50_ms", 300.0),
+        at_least("/p50_ms", 1.0),
+        at_most("/p50_ms", 300.0),
     ]),
     ("idle-window", Shell(
         "set -- --package sealroad --package sealroad-desktop --profile fast
          cargo build \"$@\" --bins --example empty-window &&
          cargo test \"$@\" --test e2e_desktop -- --include-ignored --nocapture idle::"
     ), &[
-        min("/seconds", 60.0),
-        max("/cpu_percent", 1.0),
-        max("/pss_mib", 300.0),
-        max("/above_empty_mib", 25.0),
+        at_least("/seconds", 60.0),
+        at_most("/cpu_percent", 1.0),
+        at_most("/pss_mib", 300.0),
+        at_most("/above_empty_mib", 25.0),
     ]),
 ];
 
 /// All benchmarks, or the one with this name.
-pub fn select(name: Option<&str>) -> Result<Vec<Step>> {
+pub fn select_benchmarks(name: Option<&str>) -> Result<Vec<Step>> {
     let selected = |benchmark: &&Benchmark| name.is_none_or(|name| name == benchmark.0);
     let steps: Vec<Step> = BENCHMARKS.iter().filter(selected).map(to_step).collect();
     if steps.is_empty() {
@@ -131,7 +131,7 @@ fn to_step((name, run, thresholds): &Benchmark) -> Step {
         Release(args) => sealroad("release", args),
         Shell(script) => Cmd::new("sh -c", TIMEOUT_MINUTES).arg(script),
     };
-    Step::new(&format!("bench {name}"), Kind::Benchmark, cmd).require(thresholds.iter().cloned())
+    Step::new(&format!("bench {name}"), StepKind::Benchmark, cmd).require(thresholds.iter().cloned())
 }
 
 /// Returns whether every threshold was met.

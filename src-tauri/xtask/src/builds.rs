@@ -6,20 +6,20 @@ use crate::{
     Result, paths,
     process::Cmd,
     setup::{self, Level},
-    step::{Kind, Step},
+    step::{Step, StepKind},
     threshold::{Metric::Before, Threshold::Min},
 };
 
 /// Names the older commit and says why it was chosen.
-const PIN: &str = "tests/faults/builds.json";
+const PIN_FILE: &str = "tests/faults/builds.json";
 
 /// Returns whether both builds reached consensus.
 pub fn run() -> Result<bool> {
     setup::prepare(Level::Cli)?;
-    let commit = paths::json_string(&paths::read_json(PIN)?, "commit")?;
+    let commit = paths::json_string(&paths::read_json(PIN_FILE)?, "commit")?;
     let test = Cmd::new("cargo test --workspace --test faults -- --ignored two_builds", 60);
     let test = test.env("SEALROAD_OTHER_BUILD", build_commit(&commit)?);
-    let step = Step::new("validators of two builds", Kind::Tests, test);
+    let step = Step::new("validators of two builds", StepKind::Tests, test);
     Ok(step.require([Min(Before("passed"), 1.0)]).run().failed == 0)
 }
 

@@ -19,9 +19,9 @@ use crate::{
 };
 
 /// Bugs that the fuzzer must find, each with its `target` and the expected message in `says`.
-pub const PLANTED_BUGS: &str = "tests/fuzz_targets/planted.json";
+pub const PLANTED_BUGS_FILE: &str = "tests/fuzz_targets/planted.json";
 /// Inputs that once crashed a target, in a directory for each target.
-const REGRESSIONS: &str = "tests/fuzz_targets/finds";
+const REGRESSIONS_DIR: &str = "tests/fuzz_targets/finds";
 const LOCK_FILE: &str = "tests/fuzz/Cargo.lock";
 const WORK_DIR: &str = "target/fuzz";
 const MAX_PARALLEL_TARGETS: usize = 2;
@@ -57,7 +57,7 @@ pub fn run(args: &[&str]) -> Result<bool> {
     targets.retain(|target| names.is_empty() || names.contains(&target.name.as_str()));
     match planted {
         true => find_planted_bugs(&fuzzer, &targets, seconds),
-        false => campaign(&fuzzer, &targets, seconds),
+        false => run_campaign(&fuzzer, &targets, seconds),
     }
 }
 
@@ -85,7 +85,7 @@ struct Fuzzer {
 }
 
 /// The result of fuzzing one target.
-struct Run {
+struct FuzzRun {
     executions: u64,
     /// Crashing inputs that this run added.
     crashes: Vec<PathBuf>,
@@ -124,7 +124,7 @@ impl Fuzzer {
     }
 
     /// Fuzzes a target, starting from its seeds, the corpus of earlier runs and `extra_inputs`.
-    fn fuzz(&self, target: &Target, seconds: u64, extra_inputs: Option<PathBuf>) -> Result<Run> {
+    fn fuzz(&self, target: &Target, seconds: u64, extra_inputs: Option<PathBuf>) -> Result<FuzzRun> {
         let dir = self.dir.join(&target.name);
         let (corpus, crash_dir) = (dir.join("corpus"), dir.join("crashes"));
         for dir in [&corpus, &crash_dir] {
@@ -145,7 +145,7 @@ impl Fuzzer {
         let mut crashes = paths::walk(&crash_dir, |_| false);
         crashes.retain(|crash| !known_crashes.contains(crash));
         let executions = counts::number_after(&output.text, "stat::number_of_executed_units:").unwrap_or(0);
-        Ok(Run {
+        Ok(FuzzRun {
             executions,
             crashes,
             output,
@@ -153,7 +153,7 @@ impl Fuzzer {
     }
 }
 
-impl Run {
+impl FuzzRun {
     fn is_clean(&self) -> bool {
         self.output.status.is_ok() && self.crashes.is_empty() && self.executions > 0
     }
@@ -167,11 +167,11 @@ impl Run {
     }
 }
 
-fn campaign(fuzzer: &Fuzzer, targets: &[Target], seconds: u64) -> Result<bool> {
+fn run_campaign(fuzzer: &Fuzzer, targets: &[Target], seconds: u64) -> Result<bool> {
     let parallel = thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_PARALLEL_TARGETS));
     println!("{} targets, {seconds} s each, {parallel} at a time", targets.len());
     let fuzz = |target: &Target| {
-        let regressions = Some(paths::repo(REGRESSIONS).join(&target.name)).filter(|dir| dir.is_dir());
+        let regressions = Some(paths::repo(REGRESSIONS_DIR).join(&target.name)).filter(|dir| dir.is_dir());
         fuzzer.fuzz(target, seconds, regressions)
     };
     let (mut clean, mut executions, mut crashes) = (0, 0, 0);
@@ -195,7 +195,7 @@ fn campaign(fuzzer: &Fuzzer, targets: &[Target], seconds: u64) -> Result<bool> {
         }
     }
     if crashes > 0 {
-        println!("copy a crashing input to {REGRESSIONS}/TARGET to make it a regression test");
+        println!("copy a crashing input to {REGRESSIONS_DIR}/TARGET to make it a regression test");
     }
     let total = targets.len();
     println!("{clean} targets clean of {total}, {executions} executions, {crashes} crashes");
@@ -205,7 +205,7 @@ fn campaign(fuzzer: &Fuzzer, targets: &[Target], seconds: u64) -> Result<bool> {
 /// Plants all bugs in one copy (each affects another target) and fuzzes it from an empty corpus.
 fn find_planted_bugs(original: &Fuzzer, targets: &[Target], seconds: u64) -> Result<bool> {
     let target_of = |bug: &Mutation| targets.iter().find(|target| bug.entry["target"] == *target.name);
-    let mut bugs = mutation::read_table(PLANTED_BUGS)?;
+    let mut bugs = mutation::read_table(PLANTED_BUGS_FILE)?;
     let all_targets = original.targets()?;
     for bug in &bugs {
         let name = paths::json_string(&bug.entry, "target")?;
@@ -234,7 +234,7 @@ fn find_planted_bugs(original: &Fuzzer, targets: &[Target], seconds: u64) -> Res
 }
 
 /// Succeeds if the run crashed because of this bug: with its message, on an input that the original code handles.
-fn confirm_crash(run: &Run, bug: &Mutation, original: Cmd) -> Result {
+fn confirm_crash(run: &FuzzRun, bug: &Mutation, original: Cmd) -> Result {
     let input = run.crashes.first().ok_or("no crash")?;
     if !run.output.text.contains(&paths::json_string(&bug.entry, "says")?) {
         return Err(format!("an unrelated crash: {}", run.crash_message()));

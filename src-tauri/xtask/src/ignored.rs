@@ -5,15 +5,15 @@ use std::env;
 use crate::{Result, process::Cmd};
 
 /// A test that will not run.
-pub struct Skipped {
+pub struct SkippedTest {
     pub name: String,
     pub reason: String,
 }
 
 /// The ignored tests among `targets` (cargo's flags) that match `filter` and whose condition does not hold.
-pub fn skipped_tests(targets: &str, filter: Option<&str>, long: bool) -> Result<Vec<Skipped>> {
+pub fn skipped_tests(targets: &str, filter: Option<&str>, long: bool) -> Result<Vec<SkippedTest>> {
     let cargo_test = |flags| Cmd::new(&format!("cargo test --workspace {targets} -- {flags}"), 60);
-    let names = list(cargo_test("--list --ignored").args(filter))?;
+    let names = list_tests(cargo_test("--list --ignored").args(filter))?;
     if names.is_empty() {
         return Ok(Vec::new());
     }
@@ -27,20 +27,23 @@ pub fn skipped_tests(targets: &str, filter: Option<&str>, long: bool) -> Result<
         let (name, reason) = (name.to_owned(), reason.trim_start_matches(", ").to_owned());
         match can_run(&reason, long) {
             Some(true) => {}
-            Some(false) => skipped.push(Skipped { name, reason }),
+            Some(false) => skipped.push(SkippedTest { name, reason }),
             None => return Err(format!("{name}: \"{reason}\" is not a condition in {}", file!())),
         }
     }
     // `--skip` matches substrings and must not drop other tests unnoticed.
     let is_skipped = |name: &String| skipped.iter().any(|test| test.name == *name);
     let is_hidden = |name: &String| !is_skipped(name) && skipped.iter().any(|test| name.contains(&test.name));
-    match list(cargo_test("--list").args(filter))?.into_iter().find(is_hidden) {
+    match list_tests(cargo_test("--list").args(filter))?
+        .into_iter()
+        .find(is_hidden)
+    {
         Some(name) => Err(format!("rename {name}: its name contains that of a skipped test")),
         None => Ok(skipped),
     }
 }
 
-fn list(cmd: Cmd) -> Result<Vec<String>> {
+fn list_tests(cmd: Cmd) -> Result<Vec<String>> {
     let output = cmd.read()?;
     let names = output.lines().filter_map(|line| line.strip_suffix(": test"));
     Ok(names.map(str::to_owned).collect())

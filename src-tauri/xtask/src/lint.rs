@@ -8,7 +8,7 @@ use crate::{
     Result, paths,
     process::Cmd,
     setup::{self, Level},
-    step::{self, Kind, Step},
+    step::{self, Step, StepKind},
 };
 
 /// Allowed for npm packages in addition to the licences in `deny.toml`; the fonts are under the OFL.
@@ -22,7 +22,7 @@ pub fn source_steps() -> Vec<Step> {
         ("biome", "npm --prefix ui run lint"),
         ("rustfmt", "cargo fmt --all -- --check"),
     ];
-    let step = |(name, line)| Step::new(name, Kind::Check, Cmd::new(line, 60));
+    let step = |(name, line)| Step::new(name, StepKind::Check, Cmd::new(line, 60));
     checks.map(step).into()
 }
 
@@ -34,7 +34,7 @@ pub fn run() -> Result<bool> {
     let rejected = rejected_npm_packages(&paths::read_json("ui/package-lock.json")?, &paths::read("deny.toml")?)?;
     step::print_result("npm licences", rejected.is_empty(), start.elapsed(), &rejected.concat());
     let deny = cargo_deny()?.args(["--workspace", "--locked", "check", "licenses", "bans"]);
-    let crates = Step::new("crate licences and bans", Kind::Check, deny).run();
+    let crates = Step::new("crate licences and bans", StepKind::Check, deny).run();
     Ok(sources.failed + crates.failed == 0 && rejected.is_empty())
 }
 

@@ -3,7 +3,7 @@
 use crate::{
     paths,
     process::Cmd,
-    step::{Kind, Step},
+    step::{Step, StepKind},
     threshold::{
         Metric::Before,
         Threshold::{self, Contains, Min},
@@ -72,7 +72,7 @@ pub fn remove_screenshots() {
 
 /// To be run one after the other: most build a copy of the repository.
 pub fn steps() -> Vec<Step> {
-    let check = |name: &str, line: &str| Step::new(name, Kind::Check, Cmd::new(line, 240));
+    let check = |name: &str, line: &str| Step::new(name, StepKind::Check, Cmd::new(line, 240));
     let clone = |name, mode| check(name, &format!("sh src-tauri/xtask/scripts/clone.sh {mode}"));
     let min = |label, count: u32| Min(Before(label), count.into());
     let screenshots = SCREENSHOTS.iter().flat_map(|(names, languages)| {

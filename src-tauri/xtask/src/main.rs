@@ -49,7 +49,7 @@ fn main() -> ExitCode {
             Ok(selection) => Ok(test::run(&selection)),
             Err(error) => return usage_error(&error),
         },
-        ["bench", name @ ..] if name.len() <= 1 => match bench::select(name.first().copied()) {
+        ["bench", name @ ..] if name.len() <= 1 => match bench::select_benchmarks(name.first().copied()) {
             Ok(benchmarks) => bench::run(benchmarks),
             Err(error) => return usage_error(&error),
         },

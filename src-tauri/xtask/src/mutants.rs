@@ -19,13 +19,13 @@ use crate::{
 };
 
 /// The mutations, each with the simulation's arguments in `plan`.
-pub const TABLE: &str = "tests/sim/mutants.json";
+pub const MUTANTS_FILE: &str = "tests/sim/mutants.json";
 /// Seeds to try before a mutant counts as a survivor.
 const MAX_SEEDS: u64 = 60;
 
 /// Returns whether all named mutants (or all, if none is named) were caught.
 pub fn run(names: &[&str]) -> Result<bool> {
-    let mut mutants = mutation::read_table(TABLE)?;
+    let mut mutants = mutation::read_table(MUTANTS_FILE)?;
     mutation::check_names(names, mutants.iter().map(|mutant| mutant.name.as_str()))?;
     mutants.retain(|mutant| names.is_empty() || names.contains(&mutant.name.as_str()));
     println!("building the unmodified program");
@@ -33,7 +33,7 @@ pub fn run(names: &[&str]) -> Result<bool> {
     let mut survivors = Vec::new();
     for mutant in &mutants {
         println!("{}: {}", mutant.name, mutant.description);
-        if let Err(error) = catch(mutant, &original) {
+        if let Err(error) = check_mutant_caught(mutant, &original) {
             println!("  NOT CAUGHT: {error}");
             survivors.push(mutant.name.as_str());
         }
@@ -57,7 +57,7 @@ fn build(name: &str, mutations: &[Mutation]) -> Result<PathBuf> {
 }
 
 /// Succeeds if a seed fails with the mutant, and all seeds up to it pass without.
-fn catch(mutant: &Mutation, original: &Path) -> Result {
+fn check_mutant_caught(mutant: &Mutation, original: &Path) -> Result {
     let mutated = build("mutated", slice::from_ref(mutant))?;
     let failure = first_failure(&mutated, mutant, MAX_SEEDS)?;
     let (seed, report) = failure.ok_or(format!("survived {MAX_SEEDS} seeds"))?;

@@ -81,7 +81,7 @@ mod tests {
     /// The tables quote source text, so a refactoring breaks them long before anyone runs them.
     #[test]
     fn every_mutation_matches_its_source_file() {
-        for table in [crate::mutants::TABLE, crate::fuzz::PLANTED_BUGS] {
+        for table in [crate::mutants::MUTANTS_FILE, crate::fuzz::PLANTED_BUGS_FILE] {
             for mutation in read_table(table).unwrap() {
                 mutation.apply(&paths::read(&mutation.file).unwrap()).unwrap();
             }

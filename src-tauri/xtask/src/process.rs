@@ -23,7 +23,7 @@ use crate::{Result, paths};
 
 /// Kills the process group `$0` once its standard input closes. SIGTERM comes first so that nextest can stop its tests,
 /// which have process groups of their own.
-const WATCHDOG: &str = "read -r _; kill -TERM -$0 && sleep 1 && kill -KILL -$0";
+const WATCHDOG_SCRIPT: &str = "read -r _; kill -TERM -$0 && sleep 1 && kill -KILL -$0";
 
 /// A command that runs in the repository root, without standard input.
 pub struct Cmd {
@@ -48,7 +48,7 @@ impl Cmd {
     }
 
     pub fn program(program: impl AsRef<OsStr>, timeout_minutes: u64) -> Self {
-        let mut command = self::command(program);
+        let mut command = self::clean_command(program);
         command.current_dir(paths::repo("")).stdin(Stdio::null());
         let timeout = Duration::from_secs(timeout_minutes * 60);
         Self { command, timeout }
@@ -82,8 +82,8 @@ impl Cmd {
 
     /// Runs the command and captures its output.
     pub fn output(self) -> Output {
-        static NEXT: AtomicU32 = AtomicU32::new(0);
-        let id = NEXT.fetch_add(1, Ordering::Relaxed);
+        static NEXT_LOG_ID: AtomicU32 = AtomicU32::new(0);
+        let id = NEXT_LOG_ID.fetch_add(1, Ordering::Relaxed);
         let log = paths::repo(format!("target/tmp/xtask-{}-{id}.log", std::process::id()));
         let output = self.output_to(&log);
         let _best_effort = fs::remove_file(log);
@@ -114,7 +114,7 @@ impl Cmd {
     fn wait(&mut self) -> io::Result<ExitStatus> {
         let mut child = self.command.process_group(0).spawn()?;
         let mut watchdog = Command::new("sh")
-            .args(["-c", WATCHDOG, &child.id().to_string()])
+            .args(["-c", WATCHDOG_SCRIPT, &child.id().to_string()])
             .stdin(Stdio::piped())
             .stderr(Stdio::null())
             .process_group(0)
@@ -141,7 +141,7 @@ impl Cmd {
 
 /// A [`Command`] without the variables that cargo sets for xtask itself. Build scripts watch them, so switching between
 /// `cargo` and `cargo xtask` would rebuild everything.
-pub fn command(program: impl AsRef<OsStr>) -> Command {
+pub fn clean_command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     for (name, _) in env::vars_os() {
         let text = name.to_string_lossy();

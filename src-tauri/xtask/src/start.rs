@@ -29,7 +29,7 @@ pub fn run(args: &[&str]) -> Result<i32> {
 
 /// Keeps the caller's working directory, to which paths in the arguments are relative.
 fn cargo_run(program: &str) -> Command {
-    let mut command = process::command("cargo");
+    let mut command = process::clean_command("cargo");
     command.args(["run", "--profile", "fast", "--package", program, "--bin", program]);
     command.arg("--manifest-path").arg(paths::repo("Cargo.toml")).arg("--");
     command

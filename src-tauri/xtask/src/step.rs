@@ -12,13 +12,13 @@ const TAIL_LINES: usize = 250;
 pub struct Step {
     name: String,
     cmd: Cmd,
-    kind: Kind,
+    kind: StepKind,
     thresholds: Vec<Threshold>,
 }
 
 /// How a step is counted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum StepKind {
     /// As one check.
     Check,
     /// As one check; also prints the thresholds that were met.
@@ -32,7 +32,7 @@ pub enum Kind {
 }
 
 impl Step {
-    pub fn new(name: &str, kind: Kind, cmd: Cmd) -> Self {
+    pub fn new(name: &str, kind: StepKind, cmd: Cmd) -> Self {
         Self {
             name: name.to_owned(),
             cmd,
@@ -53,7 +53,7 @@ impl Step {
         let mut details = String::new();
         for (met, line) in self.thresholds.iter().map(|threshold| threshold.check(&output.text)) {
             passed &= met;
-            if !met || self.kind == Kind::Benchmark {
+            if !met || self.kind == StepKind::Benchmark {
                 let _ = write!(details, "\n  {:<6} {line}", if met { "ok" } else { "MISSED" });
             }
         }
@@ -68,7 +68,7 @@ impl Step {
             let _ = write!(details, "\n  {error}\n  | {tail}");
         }
         let counts = self.kind.count(&output.text, passed);
-        if matches!(self.kind, Kind::Tests | Kind::FilteredTests) {
+        if matches!(self.kind, StepKind::Tests | StepKind::FilteredTests) {
             details.insert_str(0, &format!("  {counts}"));
         }
         print_result(&self.name, counts.failed == 0, output.elapsed, &details);
@@ -76,7 +76,7 @@ impl Step {
     }
 }
 
-impl Kind {
+impl StepKind {
     fn count(self, output: &str, passed: bool) -> Counts {
         match (self, Counts::parse(output)) {
             (Self::Check | Self::Benchmark, _) => Counts::single(passed),
@@ -118,12 +118,12 @@ mod tests {
     #[test]
     fn a_runner_fails_without_a_summary_or_a_clean_exit() {
         let empty = "test result: ok. 0 passed; 0 failed; 0 ignored; 0 measured; 2 filtered out";
-        assert_eq!(Kind::Tests.count(empty, true), Counts::default());
-        assert_eq!(Kind::Tests.count(empty, false).failed, 1);
-        assert_eq!(Kind::Tests.count("", true).failed, 1);
-        assert_eq!(Kind::Build.count("", false).failed, 1);
+        assert_eq!(StepKind::Tests.count(empty, true), Counts::default());
+        assert_eq!(StepKind::Tests.count(empty, false).failed, 1);
+        assert_eq!(StepKind::Tests.count("", true).failed, 1);
+        assert_eq!(StepKind::Build.count("", false).failed, 1);
         let unloadable_file = " Test Files  1 failed | 2 passed (3)\n      Tests  7 passed (7)\n";
-        assert_eq!(Kind::Tests.count(unloadable_file, false), Counts::new(7, 1, 0));
+        assert_eq!(StepKind::Tests.count(unloadable_file, false), Counts::new(7, 1, 0));
     }
 
     /// The first two steps wait for each other, so they would time out if run serially.
@@ -134,7 +134,7 @@ mod tests {
         let scripts = ["echo a > \"$0\"", "read -r line < \"$0\"", "kill -SEGV $$"];
         let step = |script: &str| {
             let name = format!("xtask self-test {}", &script[..4]);
-            Step::new(&name, Kind::Check, Cmd::new("sh -c", 1).arg(script).arg(&pipe))
+            Step::new(&name, StepKind::Check, Cmd::new("sh -c", 1).arg(script).arg(&pipe))
         };
         let counts = run_parallel(scripts.map(step).into());
         std::fs::remove_file(&pipe).unwrap();

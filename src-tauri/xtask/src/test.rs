@@ -5,11 +5,11 @@ use std::{num::NonZero, thread, time::Instant};
 use crate::{
     Result,
     counts::Counts,
-    ignored::{self, Skipped},
+    ignored::{self, SkippedTest},
     lint, long, paths,
     process::Cmd,
     setup::{self, Level},
-    step::{self, Kind, Step},
+    step::{self, Step, StepKind},
 };
 
 /// Each business system and its folders in `ui/src/features`.
@@ -25,9 +25,9 @@ const SYSTEMS: [(&str, &[&str]); 8] = [
 ];
 
 /// Test targets that fail under load: they type into real windows, or depend on clocks and time-outs.
-const EXCLUSIVE: [&str; 2] = ["e2e_desktop", "faults"];
+const EXCLUSIVE_TARGETS: [&str; 2] = ["e2e_desktop", "faults"];
 /// Test targets whose tests share an expensive fixture, which nextest would rebuild in each test's process.
-const SINGLE_PROCESS: [&str; 2] = ["byzantine", "tidy"];
+const SINGLE_PROCESS_TARGETS: [&str; 2] = ["byzantine", "tidy"];
 
 /// Which tests to run.
 #[derive(Default)]
@@ -69,11 +69,11 @@ impl Selection {
     }
 
     /// The Rust steps that must run alone, and those that may run beside others.
-    fn rust_steps(&self, skipped: &[Skipped]) -> (Vec<Step>, Vec<Step>) {
+    fn rust_steps(&self, skipped: &[SkippedTest]) -> (Vec<Step>, Vec<Step>) {
         let step = |name: &str, cmd: Cmd| {
             let cmd = cmd.args(["--workspace", "--no-fail-fast", "--", "--include-ignored"]);
             let skips = skipped.iter().flat_map(|test| ["--skip", &test.name]);
-            Step::new(name, Kind::Tests, cmd.args(&self.filter).args(skips))
+            Step::new(name, StepKind::Tests, cmd.args(&self.filter).args(skips))
         };
         if self.system.is_some() {
             return (vec![], vec![step("Rust tests", self.cmd("cargo test --lib"))]);
@@ -82,14 +82,14 @@ impl Selection {
             return (vec![step("Rust tests", self.cmd("cargo test --tests"))], vec![]);
         }
         let target = |name| step(&format!("Rust tests: {name}"), self.cmd("cargo test --test").arg(name));
-        let separate = EXCLUSIVE.iter().chain(&SINGLE_PROCESS);
+        let separate = EXCLUSIVE_TARGETS.iter().chain(&SINGLE_PROCESS_TARGETS);
         let others: Vec<String> = separate.map(|name| format!("not binary({name})")).collect();
         // Many tests wait for processes and sockets rather than compute.
         let threads = 2 * thread::available_parallelism().map_or(1, NonZero::get);
         let nextest = self.cmd(&format!("cargo nextest run --no-tests pass -j {threads} -E"));
         let mut shared = vec![step("Rust tests", nextest.arg(others.join(" and ")))];
-        shared.extend(SINGLE_PROCESS.map(target));
-        (EXCLUSIVE.map(target).into(), shared)
+        shared.extend(SINGLE_PROCESS_TARGETS.map(target));
+        (EXCLUSIVE_TARGETS.map(target).into(), shared)
     }
 
     fn other_steps(&self) -> Vec<Step> {
@@ -97,19 +97,19 @@ impl Selection {
         if let Some(folders) = self.system {
             let folders = folders.iter().map(|folder| format!("src/features/{folder}/"));
             let vitest = vitest.arg("--passWithNoTests").args(folders);
-            return vec![Step::new("UI tests", Kind::Tests, vitest)];
+            return vec![Step::new("UI tests", StepKind::Tests, vitest)];
         }
         let doc = self.cmd("cargo test --workspace --doc --no-fail-fast");
-        let doc = Step::new("Rust doc tests", Kind::Tests, doc.args(&self.filter));
+        let doc = Step::new("Rust doc tests", StepKind::Tests, doc.args(&self.filter));
         if let Some(filter) = &self.filter {
             let vitest = vitest.args(["--testNamePattern", filter]);
-            return vec![doc, Step::new("UI tests", Kind::FilteredTests, vitest)];
+            return vec![doc, Step::new("UI tests", StepKind::FilteredTests, vitest)];
         }
         let python = self.cmd("python3 -m unittest discover --verbose --start-directory tests/python");
         vec![
             doc,
-            Step::new("UI tests", Kind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)),
-            Step::new("Python tests", Kind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)),
+            Step::new("UI tests", StepKind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)),
+            Step::new("Python tests", StepKind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)),
         ]
     }
 }
@@ -118,7 +118,7 @@ impl Selection {
 pub fn run(selection: &Selection) -> bool {
     let start = Instant::now();
     let everything = selection.filter.is_none();
-    let mut results = vec![attempt("set-up", || setup::prepare(Level::Tests)).1];
+    let mut results = vec![run_preparation("set-up", || setup::prepare(Level::Tests)).1];
     if everything {
         results.push(step::run_parallel(lint::source_steps()));
     }
@@ -142,14 +142,14 @@ pub fn run(selection: &Selection) -> bool {
 fn run_tests(selection: &Selection) -> Counts {
     // Without target flags cargo also builds the example that a window test starts.
     let build = Cmd::new("cargo test --workspace --no-run", 90).args(selection.system.map(|_| "--lib"));
-    let build = Step::new("build", Kind::Build, build).run();
+    let build = Step::new("build", StepKind::Build, build).run();
     let mut results = vec![build];
     let mut parallel = selection.other_steps();
     let list = || ignored::skipped_tests(selection.cargo_targets(), selection.filter.as_deref(), selection.long);
-    let listed = (build.failed == 0).then(|| attempt("list ignored tests", list));
+    let listed = (build.failed == 0).then(|| run_preparation("list ignored tests", list));
     results.extend(listed.as_ref().map(|(_, counts)| *counts));
     if let Some((Some(skipped), _)) = listed {
-        for Skipped { name, reason } in &skipped {
+        for SkippedTest { name, reason } in &skipped {
             println!("  skipped {name}: {reason}");
         }
         let (exclusive, shared) = selection.rust_steps(&skipped);
@@ -167,7 +167,7 @@ fn run_tests(selection: &Selection) -> Counts {
 }
 
 /// Runs a preparatory task and prints its result. It counts only if it fails.
-fn attempt<T>(name: &str, task: impl FnOnce() -> Result<T>) -> (Option<T>, Counts) {
+fn run_preparation<T>(name: &str, task: impl FnOnce() -> Result<T>) -> (Option<T>, Counts) {
     let start = Instant::now();
     let result = task();
     let error = result.as_ref().err().map(|error| format!("\n{error}"));

@@ -1,8 +1,10 @@
 //! Tests that fsck locates bit flips in a light node's ledger, where each record is stored separately.
 
-use super::{FlipTrial, SEED, SplitMix64, dump_tables, merge_recent_entries, rounds};
-use crate::common::{Folder, vote_key};
-use crate::light::{latest_trust_root, matches_validator, prepare_light_node, start, subjects_of, wait_until};
+use super::{FlipTrial, SEED, SplitMix64, dump_tables, merge_recent_entries, round_count};
+use crate::common::{TempFolder, vote_key};
+use crate::light::{
+    latest_trust_root, matches_validator, prepare_light_node, start_light_node, subjects_of, wait_until,
+};
 use crate::sqlite_pages::{PAGE_SIZE, PageMap};
 use crate::start_alliance;
 use node::SystemClock;
@@ -12,7 +14,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Number of bit flips per page kind.
-const FLIPS: usize = 3;
+const FLIPS_PER_KIND: usize = 3;
 /// Tables that have rows in a light node's ledger.
 const NON_EMPTY_TABLES: [&str; 13] = [
     "blocks",
@@ -32,20 +34,20 @@ const NON_EMPTY_TABLES: [&str; 13] = [
 
 /// Copies a light node's ledger to a scratch folder. It holds followed subjects, a validator set change and a pending
 /// record.
-fn light_ledger_fixture() -> Folder {
+fn light_ledger_fixture() -> TempFolder {
     let mut alliance = start_alliance("light-flips");
     let path = prepare_light_node(&alliance, "light-flips", &latest_trust_root(&alliance));
-    let records = alliance.traffic.shipment(0).unwrap();
-    alliance.confirm(0, records.clone());
+    let records = alliance.traffic.shipment_records(0).unwrap();
+    alliance.submit_and_confirm(0, records.clone());
     for batch in alliance.traffic.change_weight(4, &vote_key(0).public(), 2, 1).unwrap() {
-        alliance.confirm(0, batch);
+        alliance.submit_and_confirm(0, batch);
     }
     for number in 1..3 {
-        let later = alliance.traffic.shipment(number).unwrap();
-        alliance.confirm(0, later);
+        let later = alliance.traffic.shipment_records(number).unwrap();
+        alliance.submit_and_confirm(0, later);
     }
     let followed = subjects_of(&records);
-    let light = start(&alliance, &path, Arc::new(SystemClock));
+    let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
     light.node.follow(followed.clone()).unwrap();
     let height = alliance.wait_for_same_height(1);
     wait_until("all of it", || {
@@ -55,11 +57,11 @@ fn light_ledger_fixture() -> Folder {
                 .all(|subject| matches_validator(&alliance, &light.node, subject))
     });
     light.stop();
-    let scratch = Folder::new("light-flip");
+    let scratch = TempFolder::new("light-flip");
     std::fs::create_dir_all(&scratch.0).unwrap();
     std::fs::copy(path.join("ledger.db"), scratch.0.join("ledger.db")).unwrap();
     let file = Connection::open(scratch.0.join("ledger.db")).unwrap();
-    let waiting = alliance.traffic.shipment(3).unwrap().swap_remove(0);
+    let waiting = alliance.traffic.shipment_records(3).unwrap().swap_remove(0);
     let (id, bytes) = (waiting.id(), waiting.bytes());
     file.execute(
         "INSERT INTO pending(id, record) VALUES(?1, ?2)",
@@ -103,7 +105,7 @@ fn fsck_reports_block_and_record_of_flipped_bit() {
     }
     let mut trial = FlipTrial::new(&file_bytes, &scratch.0, &before);
     let mut rng = SplitMix64(SEED);
-    let mut failures = trial.flip_kinds(&pages, FLIPS * rounds(), &mut rng);
+    let mut failures = trial.flip_page_kinds(&pages, FLIPS_PER_KIND * round_count(), &mut rng);
     for (number, record) in records.iter().enumerate() {
         let (at, bit) = (record.start + rng.below(record.len()), rng.below(8));
         if let Err(reason) = trial.flip(at, bit, true) {

@@ -109,11 +109,11 @@ impl RecordSigner {
         let ordered = json!({"number": "A-1", "seller": sells, "lines": [{"product": format!("product:{sells}:DUVET-220"), "quantity": quantity}],
             "delivery": {"incoterm": "DAP", "place": Self::place(), "by": self.world.genesis.created()}});
         let ordered = self.sign_body(buyer, "marketplace.ordered.1", &ordered);
-        self.world.confirm(1, vec![ordered.clone()]);
+        self.world.submit_and_confirm(1, vec![ordered.clone()]);
         self.world.wait_for_equal_heights(1);
         let accepted = json!({"order": order, "offer": ordered.id()});
         let accepted = self.sign_body(seller, "marketplace.accepted.1", &accepted);
-        self.world.confirm(1, vec![accepted]);
+        self.world.submit_and_confirm(1, vec![accepted]);
         // The next record is drafted against another validator's state, so wait for it to catch up.
         self.world.wait_for_equal_heights(1);
         order

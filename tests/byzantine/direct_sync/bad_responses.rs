@@ -1,7 +1,7 @@
 //! Tests Byzantine responses from a contact that listens, and that the desktop therefore polls every few seconds.
 
 use super::exchange_client::ExchangeResponse;
-use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner};
+use super::{BYZANTINE_FIRM, Desktop, ExchangeRequest, HONEST_FIRM, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner};
 use crate::flood::resident_kib;
 use crate::testnet::wait;
 use bytes::Bytes;
@@ -89,13 +89,13 @@ pub fn start_honest_peer(desktop: &Desktop) -> (MockPeer, Arc<Mutex<Vec<Hash>>>)
         };
         Reply::whole(have.to_json().into_bytes())
     };
-    (MockPeer::start(desktop, HONEST, Box::new(respond)), taken)
+    (MockPeer::start(desktop, HONEST_FIRM, Box::new(respond)), taken)
 }
 
 /// Starts an honest peer and waits until it receives an offer signed for it.
 pub fn sync_offer_to_honest_peer(desktop: &Desktop) -> (MockPeer, Vec<Record>) {
     let (honest, taken) = start_honest_peer(desktop);
-    let ours = RecordSigner::new(&desktop.world).pack_and_offer(OWN_FIRM, HONEST, "1");
+    let ours = RecordSigner::new(&desktop.world).pack_and_offer(OWN_FIRM, HONEST_FIRM, "1");
     desktop.submit(&ours);
     desktop.running().network.notify_outbox();
     let handed = || ours.iter().all(|record| taken.lock().unwrap().contains(&record.id()));
@@ -108,7 +108,7 @@ pub fn sync_offer_to_honest_peer(desktop: &Desktop) -> (MockPeer, Vec<Record>) {
 fn assert_syncs_despite(name: &str, codes: &[&str], respond: Responder) {
     let desktop = Desktop::new(name);
     let memory = resident_kib();
-    let byzantine = MockPeer::start(&desktop, BYZANTINE, respond);
+    let byzantine = MockPeer::start(&desktop, BYZANTINE_FIRM, respond);
     let failed = || {
         let view = desktop.running().network.status();
         let peer = view.peers.iter().find(|peer| peer.key == byzantine.key).cloned();
@@ -173,7 +173,7 @@ fn tolerates_slow_responses() {
 #[test]
 fn endless_requests_do_not_starve_other_peers() {
     let desktop = Desktop::new("desk-answer-asks");
-    let ours = RecordSigner::new(&desktop.world).pack_and_offer(OWN_FIRM, BYZANTINE, "1");
+    let ours = RecordSigner::new(&desktop.world).pack_and_offer(OWN_FIRM, BYZANTINE_FIRM, "1");
     desktop.submit(&ours);
     let count = Arc::new(AtomicU64::new(0));
     let party = desktop.world.parties[OWN_FIRM];
@@ -191,14 +191,14 @@ fn endless_requests_do_not_starve_other_peers() {
         };
         Reply::whole(message.to_json().into_bytes())
     };
-    let byzantine = MockPeer::start(&desktop, BYZANTINE, Box::new(respond));
+    let byzantine = MockPeer::start(&desktop, BYZANTINE_FIRM, Box::new(respond));
     wait(
         || byzantine.request_count() > 0,
         || desktop.describe_peer(&byzantine.key),
     );
     let (_honest, taken) = start_honest_peer(&desktop);
     let mut author = RecordSigner::new(&desktop.world);
-    let theirs = author.pack_and_offer(OWN_FIRM, HONEST, "2");
+    let theirs = author.pack_and_offer(OWN_FIRM, HONEST_FIRM, "2");
     desktop.submit(&theirs);
     desktop.running().network.notify_outbox();
     wait(
@@ -224,8 +224,8 @@ fn endless_requests_do_not_starve_other_peers() {
 fn refuses_forged_records_in_responses() {
     let desktop = Desktop::new("desk-answer-forged");
     let mut author = RecordSigner::new(&desktop.world);
-    let own = author.pack_and_offer(BYZANTINE, OWN_FIRM, "1");
-    let others = author.pack_and_offer(HONEST, OWN_FIRM, "1");
+    let own = author.pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
+    let others = author.pack_and_offer(HONEST_FIRM, OWN_FIRM, "1");
     let mut message = ExchangeRequest::from_records(&[own.clone(), others].concat());
     for record in &mut message.records[..4] {
         *record = record.replace("+08:00", "+07:00").replace("DEDUI", "DEHAM");
@@ -240,7 +240,7 @@ fn refuses_forged_records_in_responses() {
         Reply::whole(message.to_json().into_bytes())
     };
     let before = desktop.snapshot();
-    let byzantine = MockPeer::start(&desktop, BYZANTINE, Box::new(respond));
+    let byzantine = MockPeer::start(&desktop, BYZANTINE_FIRM, Box::new(respond));
     let refused = |rule: &str| {
         received
             .lock()

@@ -2,7 +2,7 @@
 
 use super::author::RecordSigner;
 use super::exchange_client::{ExchangeClient, ExchangeRequest};
-use crate::testnet::{Folder, RunningNode, Testnet, wait};
+use crate::testnet::{RunningNode, TempFolder, Testnet, wait};
 use ledger::{Hash, PublicKey, Record, SecretKey, Subject};
 use node::transport::{Address, Limits};
 use node::{Contact, DataFolder, Head, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
@@ -14,9 +14,9 @@ use std::sync::{Arc, Mutex};
 /// The desktop's own firm, by its index in the generated traffic.
 pub const OWN_FIRM: usize = 1;
 /// The Byzantine peer's firm.
-pub const BYZANTINE: usize = 0;
+pub const BYZANTINE_FIRM: usize = 0;
 /// An honest peer's firm.
-pub const HONEST: usize = 2;
+pub const HONEST_FIRM: usize = 2;
 /// A firm that is not a contact.
 pub const THIRD_PARTY: usize = 3;
 
@@ -34,7 +34,7 @@ pub struct DesktopSnapshot {
 /// The desktop under test.
 pub struct Desktop {
     pub world: Arc<Testnet>,
-    folder: Folder,
+    folder: TempFolder,
     key: [u8; 32],
     running: Option<RunningNode>,
     contacts: Mutex<Vec<Contact>>,
@@ -70,7 +70,7 @@ impl Desktop {
 
     /// Creates a desktop that has synced the firms and their products and is now offline.
     pub fn in_world(world: &Arc<Testnet>, name: &str) -> Self {
-        let folder = Folder::new(name);
+        let folder = TempFolder::new(name);
         let data_folder = DataFolder::open(&folder.0).unwrap();
         Node::prepare_light(&data_folder, &world.anchor()).unwrap();
         drop(data_folder);
@@ -110,7 +110,7 @@ impl Desktop {
 
     /// Syncs the latest header and the subjects needed to validate the test firms' goods.
     pub fn sync_firms(&self) {
-        let known: Vec<Subject> = [BYZANTINE, OWN_FIRM, HONEST, THIRD_PARTY]
+        let known: Vec<Subject> = [BYZANTINE_FIRM, OWN_FIRM, HONEST_FIRM, THIRD_PARTY]
             .into_iter()
             .flat_map(|firm| self.firm_subjects(firm))
             .collect();
@@ -291,12 +291,12 @@ impl Desktop {
     /// Asserts that direct sync still works: an honest peer sends an offer, the desktop accepts it, and both end up
     /// with both records.
     pub fn assert_still_syncs(&self) {
-        self.assert_still_syncs_with(&self.new_contact(HONEST));
+        self.assert_still_syncs_with(&self.new_contact(HONEST_FIRM));
     }
 
     pub fn assert_still_syncs_with(&self, honest: &ExchangeClient) {
         let mut author = RecordSigner::new(&self.world);
-        let records = author.pack_and_offer(HONEST, OWN_FIRM, &self.next_shipment_number());
+        let records = author.pack_and_offer(HONEST_FIRM, OWN_FIRM, &self.next_shipment_number());
         let ids: Vec<Hash> = records.iter().map(Record::id).collect();
         let answer = honest.send(&ExchangeRequest::from_records(&records)).unwrap();
         assert_eq!((&answer.have, &answer.not_kept.len()), (&ids, &0), "{answer:?}");

@@ -1,6 +1,8 @@
 //! Tests a Byzantine peer's false claims in an exchange: acknowledgements, rejections and requests for evidence.
 
-use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner, THIRD_PARTY};
+use super::{
+    BYZANTINE_FIRM, Desktop, ExchangeRequest, HONEST_FIRM, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner, THIRD_PARTY,
+};
 use crate::flood::resident_kib;
 use ledger::Hash;
 use serde_json::json;
@@ -13,7 +15,7 @@ fn fake_id(number: u64) -> Hash {
 #[test]
 fn ignores_acknowledgements_of_unknown_records() {
     let desktop = Desktop::new("desk-have");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
     for turn in 0..20 {
         let have = (turn * 1_024..(turn + 1) * 1_024).map(fake_id).collect();
@@ -33,9 +35,9 @@ fn ignores_acknowledgements_of_unknown_records() {
 #[test]
 fn third_party_acknowledgement_does_not_affect_recipient() {
     let desktop = Desktop::new("desk-have-other");
-    let (byzantine, honest) = (desktop.new_contact(BYZANTINE), desktop.new_contact(HONEST));
+    let (byzantine, honest) = (desktop.new_contact(BYZANTINE_FIRM), desktop.new_contact(HONEST_FIRM));
     let mut author = RecordSigner::new(&desktop.world);
-    let own_records = author.pack_and_offer(OWN_FIRM, HONEST, &desktop.next_shipment_number());
+    let own_records = author.pack_and_offer(OWN_FIRM, HONEST_FIRM, &desktop.next_shipment_number());
     desktop.submit(&own_records);
     let have = own_records.iter().map(ledger::Record::id).collect();
     let response = byzantine
@@ -57,10 +59,10 @@ fn third_party_acknowledgement_does_not_affect_recipient() {
 #[test]
 fn rejections_of_unknown_records_are_not_stored() {
     let desktop = Desktop::new("desk-complaints");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let (before, memory) = (desktop.snapshot(), resident_kib());
     let mut author = RecordSigner::new(&desktop.world);
-    let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE, &desktop.next_shipment_number());
+    let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE_FIRM, &desktop.next_shipment_number());
     desktop.submit(&own_records);
     for turn in 0..28_u64 {
         let complaint = |number: u64| {
@@ -97,9 +99,9 @@ fn rejections_of_unknown_records_are_not_stored() {
 #[test]
 fn rejections_of_pending_record_are_bounded() {
     let desktop = Desktop::new("desk-complains");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
-    let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE, &desktop.next_shipment_number());
+    let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE_FIRM, &desktop.next_shipment_number());
     desktop.submit(&own_records);
     let complain = |rule: String, values: serde_json::Value| {
         let one = json!({"against": [], "field": "", "id": own_records[3].id(), "rule": rule, "values": values});
@@ -135,7 +137,7 @@ fn rejections_of_pending_record_are_bounded() {
 #[test]
 fn requests_for_unknown_subjects_return_nothing() {
     let desktop = Desktop::new("desk-wants");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
     let wanted: Vec<String> = (0..1_024)
         .map(|number| format!("shipment:{}:S-{number}", desktop.world.parties[THIRD_PARTY]))
@@ -157,14 +159,14 @@ fn requests_for_unknown_subjects_return_nothing() {
 #[test]
 fn wanted_list_is_bounded_for_many_dependencies() {
     let desktop = Desktop::new("desk-rests");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
     let mut author = RecordSigner::new(&desktop.world);
     let place = json!({"name": "Xi'an International Port", "country": "CN", "locode": "CNXIA"});
     let at = json!({"time": desktop.world.genesis.created(), "zone": "+08:00"});
     let record = |message: usize| {
-        let body = json!({"shipment": author.shipment(BYZANTINE, &format!("none-{message}")), "place": place, "at": at, "mode": "rail"});
-        author.clone().sign_body(BYZANTINE, "logistics.arrived.1", &body)
+        let body = json!({"shipment": author.shipment(BYZANTINE_FIRM, &format!("none-{message}")), "place": place, "at": at, "mode": "rail"});
+        author.clone().sign_body(BYZANTINE_FIRM, "logistics.arrived.1", &body)
     };
     let records: Vec<_> = (0..256).map(record).collect();
     let response = byzantine.send(&ExchangeRequest::from_records(&records)).unwrap();
@@ -174,6 +176,6 @@ fn wanted_list_is_bounded_for_many_dependencies() {
     );
     println!("{} wanted, {} not kept", response.wanted.len(), response.not_kept.len());
     assert_eq!(desktop.snapshot(), before);
-    author.pack_shipment(BYZANTINE, OWN_FIRM, "after");
+    author.pack_shipment(BYZANTINE_FIRM, OWN_FIRM, "after");
     desktop.assert_still_syncs();
 }

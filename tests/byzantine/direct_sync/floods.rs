@@ -2,7 +2,8 @@
 
 use super::raw_client::{RawClient, request_head};
 use super::{
-    BYZANTINE, Desktop, ExchangeClient, ExchangeRequest, HONEST, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner,
+    BYZANTINE_FIRM, Desktop, ExchangeClient, ExchangeRequest, HONEST_FIRM, MAX_MEMORY_GROWTH_KIB, OWN_FIRM,
+    RecordSigner,
 };
 use crate::flood::resident_kib;
 use node::transport::{BanStatus, Limits, Path};
@@ -18,7 +19,7 @@ fn peer_status(desktop: &Desktop, sender: &ExchangeClient) -> Option<BanStatus> 
 #[test]
 fn rate_limits_message_flood() {
     let desktop = Desktop::new("desk-messages");
-    let (byzantine, honest) = (desktop.new_contact(BYZANTINE), desktop.new_contact(HONEST));
+    let (byzantine, honest) = (desktop.new_contact(BYZANTINE_FIRM), desktop.new_contact(HONEST_FIRM));
     let before = desktop.snapshot();
     // The client ignores all refusals.
     let codes = std::sync::Mutex::new(BTreeMap::<String, u64>::new());
@@ -54,7 +55,7 @@ fn limits_connections_of_a_contact() {
     let memory = resident_kib();
     let address = desktop.running().network.address().unwrap();
     let raw_client = RawClient::new();
-    desktop.add_contact(raw_client.key, BYZANTINE, Vec::new());
+    desktop.add_contact(raw_client.key, BYZANTINE_FIRM, Vec::new());
     let body = ExchangeRequest::default().to_json();
     let whole = format!(
         "{}{body}",
@@ -90,8 +91,8 @@ fn limits_connections_of_a_contact() {
 fn refuses_flood_of_unknown_peers() {
     let desktop = Desktop::new("desk-strangers");
     let (memory, before) = (resident_kib(), desktop.snapshot());
-    let honest = desktop.new_contact(HONEST);
-    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    let honest = desktop.new_contact(HONEST_FIRM);
+    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
     let message = ExchangeRequest::from_records(&records);
     let mut codes = BTreeMap::<String, u64>::new();
     let unknown_peers: Vec<ExchangeClient> = (0..40).map(|_| desktop.unknown_peer()).collect();
@@ -122,7 +123,7 @@ fn refuses_flood_of_unknown_peers() {
 fn does_not_serve_validator_endpoints() {
     let desktop = Desktop::new("desk-asked");
     let unknown_peer = desktop.unknown_peer();
-    let known = desktop.new_contact(BYZANTINE);
+    let known = desktop.new_contact(BYZANTINE_FIRM);
     for sender in [&unknown_peer, &known] {
         for path in [
             Path::Head,
@@ -148,8 +149,8 @@ fn does_not_serve_validator_endpoints() {
 #[test]
 fn refuses_removed_contact() {
     let desktop = Desktop::new("desk-forgotten");
-    let byzantine = desktop.new_contact(BYZANTINE);
-    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
+    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
     byzantine.send(&ExchangeRequest::default()).unwrap();
     desktop.remove_contact(&byzantine.key);
     let before = desktop.snapshot();

@@ -1,7 +1,7 @@
 //! Tests forged and outdated evidence attached to the records that a peer sends.
 
-use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner, THIRD_PARTY};
-use crate::byzantine_peer::certified_by;
+use super::{BYZANTINE_FIRM, Desktop, ExchangeRequest, HONEST_FIRM, OWN_FIRM, RecordSigner, THIRD_PARTY};
+use crate::byzantine_peer::sign_certificate;
 use crate::testnet::{Testnet, vote_key};
 use ledger::{Evidence, Record, Subject};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
@@ -41,20 +41,27 @@ impl EvidenceFixture {
     fn build() -> Self {
         let world = Arc::new(Testnet::create("desk-evidence"));
         let mut author = RecordSigner::new(&world);
-        let confirm = |records: Vec<Record>| records.into_iter().for_each(|one| world.confirm(1, vec![one]));
-        confirm(author.pack_shipment(BYZANTINE, THIRD_PARTY, "held"));
-        confirm(author.pack_shipment(BYZANTINE, THIRD_PARTY, "sold"));
-        let (held, sold) = (author.shipment(BYZANTINE, "held"), author.shipment(BYZANTINE, "sold"));
+        let confirm = |records: Vec<Record>| {
+            records
+                .into_iter()
+                .for_each(|one| world.submit_and_confirm(1, vec![one]))
+        };
+        confirm(author.pack_shipment(BYZANTINE_FIRM, THIRD_PARTY, "held"));
+        confirm(author.pack_shipment(BYZANTINE_FIRM, THIRD_PARTY, "sold"));
+        let (held, sold) = (
+            author.shipment(BYZANTINE_FIRM, "held"),
+            author.shipment(BYZANTINE_FIRM, "sold"),
+        );
         let (sold_before, lot_before) = (export_evidence(&world, &sold), export_evidence(&world, &world.lot));
         let mut selling = author.clone();
         let offer = selling.sign_body(
-            BYZANTINE,
+            BYZANTINE_FIRM,
             "logistics.handover-offered.1",
             &author.offer_body(&sold, THIRD_PARTY),
         );
         let accepted = selling.accept_offer(THIRD_PARTY, &offer);
         confirm(vec![offer, accepted]);
-        world.recall("moths");
+        world.recall_lot("moths");
         let (held_now, sold_now) = (export_evidence(&world, &held), export_evidence(&world, &sold));
         Self {
             held,
@@ -69,14 +76,14 @@ impl EvidenceFixture {
     }
 
     /// Signs the Byzantine firm's offer of a shipment to the desktop's firm.
-    fn offer(&self, shipment: &Subject) -> Record {
+    fn sign_offer(&self, shipment: &Subject) -> Record {
         let body = self.author.offer_body(shipment, OWN_FIRM);
         self.author
             .clone()
-            .sign_body(BYZANTINE, "logistics.handover-offered.1", &body)
+            .sign_body(BYZANTINE_FIRM, "logistics.handover-offered.1", &body)
     }
 
-    fn desktop(&self, name: &str) -> Desktop {
+    fn new_desktop(&self, name: &str) -> Desktop {
         Desktop::in_world(&self.world, name)
     }
 }
@@ -92,9 +99,9 @@ fn message_with(record: &Record, evidence: &[&String]) -> ExchangeRequest {
 #[test]
 fn accepts_offer_with_genuine_evidence() {
     let fixture = EvidenceFixture::shared();
-    let mut desktop = fixture.desktop("desk-true");
-    let byzantine = desktop.new_contact(BYZANTINE);
-    let offer = fixture.offer(&fixture.held);
+    let mut desktop = fixture.new_desktop("desk-true");
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
+    let offer = fixture.sign_offer(&fixture.held);
     let answer = byzantine.send(&message_with(&offer, &[])).unwrap();
     assert_eq!((answer.have.len(), answer.wanted), (0, vec![fixture.held.to_string()]));
     let answer = byzantine.send(&message_with(&offer, &[&fixture.held_now])).unwrap();
@@ -107,10 +114,10 @@ fn accepts_offer_with_genuine_evidence() {
 /// Asserts that forged evidence supports no record and is not cached.
 fn assert_forgery_refused(name: &str, forgery: impl Fn(&EvidenceFixture) -> String) {
     let fixture = EvidenceFixture::shared();
-    let desktop = fixture.desktop(name);
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let desktop = fixture.new_desktop(name);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
-    let (offer, forgery) = (fixture.offer(&fixture.held), forgery(&fixture));
+    let (offer, forgery) = (fixture.sign_offer(&fixture.held), forgery(&fixture));
     assert_ne!(forgery, fixture.held_now, "{name}: the evidence was not altered");
     for _ in 0..2 {
         let answer = byzantine.send(&message_with(&offer, &[&forgery])).unwrap();
@@ -137,7 +144,7 @@ fn refuses_too_few_signers() {
     assert_forgery_refused("desk-signers", |fixture| {
         alter_evidence(fixture, |evidence| {
             let keys = [vote_key(0), vote_key(1)];
-            evidence.commit = certified_by(&evidence.head, &keys);
+            evidence.commit = sign_certificate(&evidence.head, &keys);
         })
     });
 }
@@ -157,7 +164,7 @@ fn refuses_unknown_signers() {
     assert_forgery_refused("desk-unknown", |fixture| {
         alter_evidence(fixture, |evidence| {
             let keys: Vec<_> = (20..24).map(vote_key).collect();
-            evidence.commit = certified_by(&evidence.head, &keys);
+            evidence.commit = sign_certificate(&evidence.head, &keys);
         })
     });
 }
@@ -193,10 +200,10 @@ fn refuses_evidence_about_another_subject() {
 fn refuses_evidence_of_another_network() {
     let other = Arc::new(Testnet::create("desk-evidence-elsewhere"));
     let mut author = RecordSigner::new(&other);
-    for record in author.pack_shipment(BYZANTINE, THIRD_PARTY, "held") {
-        other.confirm(1, vec![record]);
+    for record in author.pack_shipment(BYZANTINE_FIRM, THIRD_PARTY, "held") {
+        other.submit_and_confirm(1, vec![record]);
     }
-    let file = export_evidence(&other, &author.shipment(BYZANTINE, "held"));
+    let file = export_evidence(&other, &author.shipment(BYZANTINE_FIRM, "held"));
     assert_forgery_refused("desk-evidence-network", move |_| file.clone());
 }
 
@@ -212,10 +219,10 @@ fn refuses_garbage_as_evidence() {
 #[test]
 fn older_evidence_does_not_replace_newer() {
     let fixture = EvidenceFixture::shared();
-    let mut desktop = fixture.desktop("desk-older");
-    let offer = fixture.offer(&fixture.sold);
+    let mut desktop = fixture.new_desktop("desk-older");
+    let offer = fixture.sign_offer(&fixture.sold);
     // An honest peer has sent the latest evidence.
-    let honest = desktop.new_contact(HONEST);
+    let honest = desktop.new_contact(HONEST_FIRM);
     honest
         .send(&ExchangeRequest {
             evidence: vec![fixture.sold_now.clone()],
@@ -226,7 +233,7 @@ fn older_evidence_does_not_replace_newer() {
     assert_eq!(cached.as_deref(), Some(fixture.sold_now.as_bytes()));
     let before = desktop.snapshot();
     for _ in 0..2 {
-        let byzantine = desktop.new_contact(BYZANTINE);
+        let byzantine = desktop.new_contact(BYZANTINE_FIRM);
         let answer = byzantine.send(&message_with(&offer, &[&fixture.sold_before])).unwrap();
         assert!(answer.have.is_empty(), "sold goods are taken: {answer:?}");
         assert_eq!(desktop.snapshot(), before);
@@ -249,10 +256,10 @@ fn newer_evidence_wins_within_one_message() {
         ("desk-together", [&fixture.sold_now, &fixture.sold_before]),
         ("desk-together-too", [&fixture.sold_before, &fixture.sold_now]),
     ] {
-        let desktop = fixture.desktop(name);
-        let byzantine = desktop.new_contact(BYZANTINE);
+        let desktop = fixture.new_desktop(name);
+        let byzantine = desktop.new_contact(BYZANTINE_FIRM);
         let answer = byzantine
-            .send(&message_with(&fixture.offer(&fixture.sold), &files))
+            .send(&message_with(&fixture.sign_offer(&fixture.sold), &files))
             .unwrap();
         assert!(answer.have.is_empty(), "{name}: sold goods are taken: {answer:?}");
         let cached = desktop.node().cached_evidence(&fixture.sold);
@@ -266,12 +273,12 @@ fn newer_evidence_wins_within_one_message() {
 #[test]
 fn older_evidence_does_not_hide_known_recall() {
     let fixture = EvidenceFixture::shared();
-    let mut desktop = fixture.desktop("desk-recall");
+    let mut desktop = fixture.new_desktop("desk-recall");
     let lot = fixture.world.lot.clone();
     desktop.sync_subjects(std::slice::from_ref(&lot));
     let known = desktop.node().entry(&lot).unwrap();
     assert!(known.is_some());
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     byzantine
         .send(&ExchangeRequest {
             evidence: vec![fixture.lot_before.clone()],
@@ -289,8 +296,8 @@ fn older_evidence_does_not_hide_known_recall() {
 #[test]
 fn repeated_evidence_is_cached_once() {
     let fixture = EvidenceFixture::shared();
-    let desktop = fixture.desktop("desk-again");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let desktop = fixture.new_desktop("desk-again");
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let memory = crate::flood::resident_kib();
     let message = ExchangeRequest {
         evidence: vec![fixture.held_now.clone(); 8],

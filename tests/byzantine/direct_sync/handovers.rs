@@ -1,6 +1,6 @@
 //! Tests Byzantine handovers: offers that were never made, conflicting answers, changed offers and goods sold twice.
 
-use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner, THIRD_PARTY};
+use super::{BYZANTINE_FIRM, Desktop, ExchangeRequest, HONEST_FIRM, OWN_FIRM, RecordSigner, THIRD_PARTY};
 use ledger::{Hash, Record};
 
 /// Submits an offer of the desktop's own shipment to a firm; its records stay in the outbox.
@@ -14,21 +14,21 @@ fn submit_own_offer(desktop: &Desktop, author: &mut RecordSigner, to: usize) -> 
 #[test]
 fn refuses_acceptance_of_offer_never_made() {
     let desktop = Desktop::new("desk-never");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
-    let packed = author.pack_shipment(OWN_FIRM, BYZANTINE, &desktop.next_shipment_number());
+    let packed = author.pack_shipment(OWN_FIRM, BYZANTINE_FIRM, &desktop.next_shipment_number());
     desktop.submit(&packed);
-    let to_another = submit_own_offer(&desktop, &mut author, HONEST);
+    let to_another = submit_own_offer(&desktop, &mut author, HONEST_FIRM);
     let before = desktop.snapshot();
     let shipment = author.shipment(OWN_FIRM, "100");
     let made_up = author.clone().sign_body(
-        BYZANTINE,
+        BYZANTINE_FIRM,
         "logistics.handover-accepted.1",
         &author.acceptance_body(&shipment, Hash::of(b"an offer")),
     );
-    let of_another = author.clone().accept_offer(BYZANTINE, &to_another);
+    let of_another = author.clone().accept_offer(BYZANTINE_FIRM, &to_another);
     let of_no_shipment = author.clone().sign_body(
-        BYZANTINE,
+        BYZANTINE_FIRM,
         "logistics.handover-accepted.1",
         &author.acceptance_body(&author.shipment(OWN_FIRM, "never"), to_another.id()),
     );
@@ -48,11 +48,11 @@ fn refuses_acceptance_of_offer_never_made() {
 #[test]
 fn first_of_two_conflicting_answers_counts() {
     let mut desktop = Desktop::new("desk-two");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
-    let offer = submit_own_offer(&desktop, &mut author, BYZANTINE);
-    let accepted = author.clone().accept_offer(BYZANTINE, &offer);
-    let declined = author.clone().end_offer(BYZANTINE, &offer);
+    let offer = submit_own_offer(&desktop, &mut author, BYZANTINE_FIRM);
+    let accepted = author.clone().accept_offer(BYZANTINE_FIRM, &offer);
+    let declined = author.clone().end_offer(BYZANTINE_FIRM, &offer);
     let answer = byzantine
         .send(&ExchangeRequest::from_records(&[accepted.clone(), declined.clone()]))
         .unwrap();
@@ -67,7 +67,7 @@ fn first_of_two_conflicting_answers_counts() {
         assert_eq!(desktop.snapshot().outbox, before.outbox);
     }
     desktop.restart();
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     byzantine
         .send(&ExchangeRequest::from_records(&[declined, accepted]))
         .unwrap();
@@ -79,13 +79,13 @@ fn first_of_two_conflicting_answers_counts() {
 #[test]
 fn accepted_offer_cannot_be_changed() {
     let mut desktop = Desktop::new("desk-changed");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let author = RecordSigner::new(&desktop.world);
     let mut before_offer = author.clone();
-    let packed = before_offer.pack_shipment(BYZANTINE, OWN_FIRM, "1");
+    let packed = before_offer.pack_shipment(BYZANTINE_FIRM, OWN_FIRM, "1");
     let mut offering = before_offer.clone();
-    let offer = author.offer_body(&author.shipment(BYZANTINE, "1"), OWN_FIRM);
-    let offered = offering.sign_body(BYZANTINE, "logistics.handover-offered.1", &offer);
+    let offer = author.offer_body(&author.shipment(BYZANTINE_FIRM, "1"), OWN_FIRM);
+    let offered = offering.sign_body(BYZANTINE_FIRM, "logistics.handover-offered.1", &offer);
     let first = [packed, vec![offered.clone()]].concat();
     assert_eq!(
         byzantine
@@ -99,17 +99,17 @@ fn accepted_offer_cannot_be_changed() {
     desktop.submit(std::slice::from_ref(&own));
     let before = desktop.snapshot();
     // At the first offer's turn: one offer to a third party, and a different one to us.
-    let elsewhere = author.offer_body(&author.shipment(BYZANTINE, "1"), THIRD_PARTY);
+    let elsewhere = author.offer_body(&author.shipment(BYZANTINE_FIRM, "1"), THIRD_PARTY);
     let elsewhere = before_offer
         .clone()
-        .sign_body(BYZANTINE, "logistics.handover-offered.1", &elsewhere);
+        .sign_body(BYZANTINE_FIRM, "logistics.handover-offered.1", &elsewhere);
     let again = before_offer
         .clone()
-        .sign_body(BYZANTINE, "logistics.handover-offered.1", &offer);
+        .sign_body(BYZANTINE_FIRM, "logistics.handover-offered.1", &offer);
     // A withdrawal at the turn of our acceptance.
     let mut on_top = before_offer.clone();
-    on_top.sign_body(BYZANTINE, "logistics.handover-offered.1", &offer);
-    let taken_back = on_top.end_offer(BYZANTINE, &offered);
+    on_top.sign_body(BYZANTINE_FIRM, "logistics.handover-offered.1", &offer);
+    let taken_back = on_top.end_offer(BYZANTINE_FIRM, &offered);
     for conflicting in [&elsewhere, &again, &taken_back] {
         let answer = byzantine
             .send(&ExchangeRequest::from_records(std::slice::from_ref(conflicting)))
@@ -130,17 +130,17 @@ fn accepted_offer_cannot_be_changed() {
 #[test]
 fn conflict_list_is_bounded_per_peer() {
     let desktop = Desktop::new("desk-contradictions");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
-    let shipment = author.shipment(BYZANTINE, "1");
-    let first = author.pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    let shipment = author.shipment(BYZANTINE_FIRM, "1");
+    let first = author.pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
     byzantine.send(&ExchangeRequest::from_records(&first)).unwrap();
     let own = author.clone().accept_offer(OWN_FIRM, &first[3]);
     desktop.submit(std::slice::from_ref(&own));
     let before = desktop.snapshot();
     for _ in 0..6 {
         let ended: Vec<Record> = (0..200)
-            .map(|_| author.clone().end_offer(BYZANTINE, &first[3]))
+            .map(|_| author.clone().end_offer(BYZANTINE_FIRM, &first[3]))
             .collect();
         let answer = byzantine.send(&ExchangeRequest::from_records(&ended)).unwrap();
         assert!(answer.have.is_empty(), "{answer:?}");
@@ -149,12 +149,12 @@ fn conflict_list_is_bounded_per_peer() {
     println!("{} contradictions of {shipment} are kept", after.conflicts.len());
     assert_eq!(after.outbox, before.outbox);
     // A conflict from another firm is still shown to the user.
-    let honest = desktop.new_contact(HONEST);
-    let peer_records = author.pack_and_offer(HONEST, OWN_FIRM, "contradicted");
+    let honest = desktop.new_contact(HONEST_FIRM);
+    let peer_records = author.pack_and_offer(HONEST_FIRM, OWN_FIRM, "contradicted");
     honest.send(&ExchangeRequest::from_records(&peer_records)).unwrap();
     let accepted = author.clone().accept_offer(OWN_FIRM, &peer_records[3]);
     desktop.submit(std::slice::from_ref(&accepted));
-    let taken_back = author.clone().end_offer(HONEST, &peer_records[3]);
+    let taken_back = author.clone().end_offer(HONEST_FIRM, &peer_records[3]);
     honest
         .send(&ExchangeRequest::from_records(std::slice::from_ref(&taken_back)))
         .unwrap();
@@ -175,11 +175,11 @@ fn conflict_list_is_bounded_per_peer() {
 #[test]
 fn yielding_a_conflict_rejects_only_dependent_records() {
     let desktop = Desktop::new("desk-yields");
-    let honest = desktop.new_contact(HONEST);
+    let honest = desktop.new_contact(HONEST_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
     let number = desktop.next_shipment_number();
-    let offered = author.pack_and_offer(OWN_FIRM, HONEST, &number);
-    let accepted = author.clone().accept_offer(HONEST, &offered[3]);
+    let offered = author.pack_and_offer(OWN_FIRM, HONEST_FIRM, &number);
+    let accepted = author.clone().accept_offer(HONEST_FIRM, &offered[3]);
     let ended = author.end_offer(OWN_FIRM, &offered[3]);
     let shipment = author.shipment(OWN_FIRM, &number);
     let again = author.sign_body(
@@ -206,9 +206,9 @@ fn yielding_a_conflict_rejects_only_dependent_records() {
 fn answer_to_newer_offer_survives_earlier_rejection() {
     let world = std::sync::Arc::new(crate::testnet::Testnet::create("desk-newer"));
     let mut desktop = Desktop::in_world(&world, "desk-newer-desktop");
-    let honest = desktop.new_contact(HONEST);
+    let honest = desktop.new_contact(HONEST_FIRM);
     let mut author = RecordSigner::new(&world);
-    let offered = author.pack_and_offer(HONEST, OWN_FIRM, "1");
+    let offered = author.pack_and_offer(HONEST_FIRM, OWN_FIRM, "1");
     assert_eq!(
         honest
             .send(&ExchangeRequest::from_records(&offered))
@@ -219,14 +219,14 @@ fn answer_to_newer_offer_survives_earlier_rejection() {
     );
     let declined = author.clone().end_offer(OWN_FIRM, &offered[3]);
     desktop.submit(std::slice::from_ref(&declined));
-    let taken_back = author.end_offer(HONEST, &offered[3]);
+    let taken_back = author.end_offer(HONEST_FIRM, &offered[3]);
     for record in offered.into_iter().chain([taken_back]) {
-        world.confirm(1, vec![record]);
+        world.submit_and_confirm(1, vec![record]);
     }
-    let shipment = author.shipment(HONEST, "1");
+    let shipment = author.shipment(HONEST_FIRM, "1");
     let evidence = world.validator(1).node.evidence(&shipment, Vec::new()).unwrap();
     let newer = author.sign_body(
-        HONEST,
+        HONEST_FIRM,
         "logistics.handover-offered.1",
         &author.offer_body(&shipment, OWN_FIRM),
     );
@@ -253,18 +253,18 @@ fn answer_to_newer_offer_survives_earlier_rejection() {
 fn double_sale_is_rejected_once_online() {
     let world = std::sync::Arc::new(crate::testnet::Testnet::create("desk-twice"));
     let mut desktop = Desktop::in_world(&world, "desk-twice-desktop");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut author = RecordSigner::new(&world);
-    let packed = author.pack_shipment(BYZANTINE, OWN_FIRM, "1");
-    let shipment = author.shipment(BYZANTINE, "1");
+    let packed = author.pack_shipment(BYZANTINE_FIRM, OWN_FIRM, "1");
+    let shipment = author.shipment(BYZANTINE_FIRM, "1");
     let mut elsewhere = author.clone();
     let to_them = elsewhere.sign_body(
-        BYZANTINE,
+        BYZANTINE_FIRM,
         "logistics.handover-offered.1",
         &author.offer_body(&shipment, THIRD_PARTY),
     );
     let to_us = author.sign_body(
-        BYZANTINE,
+        BYZANTINE_FIRM,
         "logistics.handover-offered.1",
         &author.offer_body(&shipment, OWN_FIRM),
     );
@@ -282,12 +282,12 @@ fn double_sale_is_rejected_once_online() {
     let onward = author.sign_body(
         OWN_FIRM,
         "logistics.handover-offered.1",
-        &author.offer_body(&shipment, HONEST),
+        &author.offer_body(&shipment, HONEST_FIRM),
     );
     desktop.submit(&[own.clone(), onward.clone()]);
     let sold = elsewhere.accept_offer(THIRD_PARTY, &to_them);
     for record in packed.into_iter().chain([to_them, sold]) {
-        world.confirm(1, vec![record]);
+        world.submit_and_confirm(1, vec![record]);
     }
     desktop.close();
     desktop.open_online();
@@ -303,7 +303,7 @@ fn double_sale_is_rejected_once_online() {
     desktop.close();
     desktop.open_offline();
     // Resending the offer does not restore it.
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let answer = byzantine.send(&ExchangeRequest::from_records(&[to_us])).unwrap();
     assert!(
         answer.have.is_empty() && desktop.snapshot().outbox.is_empty(),

@@ -1,7 +1,7 @@
 //! Tests killing a desktop process at a write or sync while it handles a message, then resending the message.
 
 use super::desktop::DesktopSnapshot;
-use super::{BYZANTINE, Desktop, ExchangeClient, ExchangeRequest, OWN_FIRM, RecordSigner};
+use super::{BYZANTINE_FIRM, Desktop, ExchangeClient, ExchangeRequest, OWN_FIRM, RecordSigner};
 use ledger::{Hash, Record, SecretKey};
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader, Read as _};
@@ -25,7 +25,7 @@ impl DesktopProcess {
             .arg(desktop.folder())
             .arg(key)
             .arg(SecretKey::from_seed(&SENDER_SEED).public().to_string())
-            .args([parties[OWN_FIRM].to_string(), parties[BYZANTINE].to_string()])
+            .args([parties[OWN_FIRM].to_string(), parties[BYZANTINE_FIRM].to_string()])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::inherit())
@@ -110,7 +110,7 @@ fn kill_during_message_loses_no_acknowledged_record() {
         let mut desktop = Desktop::new("desk-killed");
         let mut author = RecordSigner::new(&desktop.world);
         let records: Vec<Record> = (0..8)
-            .flat_map(|number| author.pack_and_offer(BYZANTINE, OWN_FIRM, &format!("killed-{number}")))
+            .flat_map(|number| author.pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, &format!("killed-{number}")))
             .collect();
         let ids: Vec<Hash> = records.iter().map(Record::id).collect();
         let message = ExchangeRequest::from_records(&records);
@@ -143,7 +143,7 @@ fn kill_during_message_loses_no_acknowledged_record() {
             ))
             .or_default() += 1;
         // After a resend, every record is stored exactly once.
-        desktop.add_contact(SecretKey::from_seed(&SENDER_SEED).public(), BYZANTINE, Vec::new());
+        desktop.add_contact(SecretKey::from_seed(&SENDER_SEED).public(), BYZANTINE_FIRM, Vec::new());
         let again = ExchangeClient::with_key(&desktop, &SENDER_SEED).send(&message).unwrap();
         assert_eq!(again.have, ids, "{label}");
         assert_eq!(desktop.snapshot().outbox, ids, "{label}");

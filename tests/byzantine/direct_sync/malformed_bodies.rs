@@ -1,7 +1,7 @@
 //! Tests request bodies that are malformed, oversized, truncated, slow or of the wrong declared length.
 
 use super::raw_client::{RawClient, request_head};
-use super::{BYZANTINE, Desktop, ExchangeClient, ExchangeRequest, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner};
+use super::{BYZANTINE_FIRM, Desktop, ExchangeClient, ExchangeRequest, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner};
 use crate::flood::resident_kib;
 use crate::proxy::{LinkMode, Proxy};
 use crate::testnet::wait;
@@ -20,7 +20,7 @@ fn assert_unreadable(name: &str, bodies: Vec<Vec<u8>>) {
     for body in bodies {
         let prefix = String::from_utf8_lossy(&body[..body.len().min(80)]).into_owned();
         // Use a new node key for each body, since repeated offences get a peer ignored.
-        let byzantine = desktop.new_contact(BYZANTINE);
+        let byzantine = desktop.new_contact(BYZANTINE_FIRM);
         assert_eq!(
             error_code(byzantine.send_bytes(body)),
             "net.unreadable",
@@ -84,7 +84,7 @@ fn refuses_malformed_messages() {
 fn refuses_malformed_records() {
     let world = crate::testnet::Testnet::shared();
     let record = RecordSigner::new(&world)
-        .pack_shipment(BYZANTINE, OWN_FIRM, "1")
+        .pack_shipment(BYZANTINE_FIRM, OWN_FIRM, "1")
         .remove(0);
     let deep = |open: &str, close: &str, times: usize| format!("{}1{}", open.repeat(times), close.repeat(times));
     let with = |record: String| {
@@ -155,7 +155,7 @@ fn refuses_oversized_lists() {
     let ids: Vec<Hash> = (0..60_000_u32).map(|number| Hash::of(&number.to_be_bytes())).collect();
     let world = crate::testnet::Testnet::shared();
     let record = RecordSigner::new(&world)
-        .pack_shipment(BYZANTINE, OWN_FIRM, "1")
+        .pack_shipment(BYZANTINE_FIRM, OWN_FIRM, "1")
         .remove(0);
     let complaint = |id: &Hash| serde_json::json!({"against": [], "field": "", "id": id, "rule": "", "values": {}});
     let subject = world.lot.to_string();
@@ -203,7 +203,7 @@ fn refuses_oversized_body() {
     let before = (desktop.snapshot(), resident_kib());
     let address = desktop.running().network.address().unwrap();
     let raw_client = RawClient::new();
-    desktop.add_contact(raw_client.key, BYZANTINE, Vec::new());
+    desktop.add_contact(raw_client.key, BYZANTINE_FIRM, Vec::new());
     for length in [MAX_MESSAGE_BYTES as u64 + 1, 1 << 40, u64::MAX - 1] {
         let mut connection = raw_client.connect(address);
         connection.send(request_head(&desktop, &format!("content-length: {length}\r\n\r\n")).as_bytes());
@@ -236,13 +236,13 @@ fn refuses_oversized_body() {
 #[test]
 fn refuses_wrong_content_length() {
     let desktop = Desktop::new("desk-length");
-    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
     let body = ExchangeRequest::from_records(&records).to_json();
     let before = desktop.snapshot();
     let address = desktop.running().network.address().unwrap();
     let send = |headers: &str, body: &str| {
         let raw_client = RawClient::new();
-        desktop.add_contact(raw_client.key, BYZANTINE, Vec::new());
+        desktop.add_contact(raw_client.key, BYZANTINE_FIRM, Vec::new());
         let mut connection = raw_client.connect(address);
         connection.send(format!("{}{body}", request_head(&desktop, headers)).as_bytes());
         (raw_client.key, connection.read_response())
@@ -288,7 +288,7 @@ fn truncated_message_stores_nothing() {
     let desktop = Desktop::new("desk-half");
     let mut author = RecordSigner::new(&desktop.world);
     let records: Vec<Record> = (0..12)
-        .flat_map(|number| author.pack_and_offer(BYZANTINE, OWN_FIRM, &format!("half-{number}")))
+        .flat_map(|number| author.pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, &format!("half-{number}")))
         .collect();
     let message = ExchangeRequest::from_records(&records);
     let before = desktop.snapshot();
@@ -297,7 +297,7 @@ fn truncated_message_stores_nothing() {
     for place in [0, 1, 100, 1_500, 4_000, 9_000, 20_000, 40_000] {
         proxy.set_modes(LinkMode::CutAfter(place), LinkMode::Pass);
         let peer = ExchangeClient::via(&desktop, Address::from(proxy.address));
-        desktop.add_contact(peer.key, BYZANTINE, Vec::new());
+        desktop.add_contact(peer.key, BYZANTINE_FIRM, Vec::new());
         let result = peer.send_bytes(message.to_json().into_bytes());
         assert!(result.is_err(), "{place}: {result:?}");
         assert_eq!(desktop.snapshot(), before, "{place}");
@@ -308,7 +308,7 @@ fn truncated_message_stores_nothing() {
     // The reply is cut: the records are stored, but the sender does not know and resends them.
     proxy.set_modes(LinkMode::Pass, LinkMode::CutAfter(2_200));
     let peer = ExchangeClient::via(&desktop, Address::from(proxy.address));
-    desktop.add_contact(peer.key, BYZANTINE, Vec::new());
+    desktop.add_contact(peer.key, BYZANTINE_FIRM, Vec::new());
     let result = peer.send_bytes(message.to_json().into_bytes());
     assert!(result.is_err(), "{result:?}");
     let ids: Vec<Hash> = records.iter().map(Record::id).collect();
@@ -317,7 +317,7 @@ fn truncated_message_stores_nothing() {
         || format!("{:?}", desktop.snapshot()),
     );
     proxy.set_modes(LinkMode::Pass, LinkMode::Pass);
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     assert_eq!(byzantine.send(&message).unwrap().have, ids);
     assert_eq!(desktop.snapshot().outbox, ids);
     desktop.assert_still_syncs();
@@ -330,7 +330,7 @@ fn cuts_off_slow_bodies() {
     let mut author = RecordSigner::new(&desktop.world);
     // More than TLS decrypts at once.
     let records: Vec<Record> = (0..40)
-        .flat_map(|number| author.pack_and_offer(BYZANTINE, OWN_FIRM, &format!("slow-{number}")))
+        .flat_map(|number| author.pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, &format!("slow-{number}")))
         .collect();
     let before = desktop.snapshot();
     let proxy = Proxy::start(desktop.running().network.address().unwrap());
@@ -340,7 +340,7 @@ fn cuts_off_slow_bodies() {
         .map(|_| ExchangeClient::via(&desktop, Address::from(proxy.address)))
         .collect();
     for peer in &slow {
-        desktop.add_contact(peer.key, BYZANTINE, Vec::new());
+        desktop.add_contact(peer.key, BYZANTINE_FIRM, Vec::new());
     }
     std::thread::scope(|scope| {
         let senders: Vec<_> = slow

@@ -18,7 +18,7 @@ mod records;
 mod slow;
 
 pub use author::RecordSigner;
-pub use desktop::{BYZANTINE, Desktop, HONEST, OWN_FIRM, THIRD_PARTY};
+pub use desktop::{BYZANTINE_FIRM, Desktop, HONEST_FIRM, OWN_FIRM, THIRD_PARTY};
 pub use exchange_client::{ExchangeClient, ExchangeRequest, ExchangeResponse};
 
 /// Maximum growth of resident memory during an attack, in KiB.
@@ -35,7 +35,7 @@ fn wait_for_refusal(desktop: &Desktop, byzantine: &ExchangeClient, code: &str) {
 fn assert_refused(name: &str, rule: &str, build_message: impl FnOnce(&Desktop) -> ExchangeRequest) -> ExchangeResponse {
     let desktop = Desktop::new(name);
     let message = build_message(&desktop);
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
     let answer = byzantine.send(&message).unwrap();
     assert_eq!(answer.rejection_rules(), vec![rule; answer.not_kept.len()], "{name}");

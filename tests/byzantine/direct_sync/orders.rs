@@ -1,6 +1,6 @@
 //! Tests the handover of an order's goods while no validator is reachable.
 
-use super::{Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner, THIRD_PARTY};
+use super::{Desktop, ExchangeRequest, HONEST_FIRM, OWN_FIRM, RecordSigner, THIRD_PARTY};
 use crate::testnet::Testnet;
 use ledger::Subject;
 use serde_json::json;
@@ -11,16 +11,16 @@ use std::sync::Arc;
 fn receiver_can_move_goods_on_after_offline_handover() {
     let testnet = Arc::new(Testnet::create("desk-order"));
     let mut desktop = Desktop::in_world(&testnet, "desk-order-desktop");
-    let honest = desktop.new_contact(HONEST);
+    let honest = desktop.new_contact(HONEST_FIRM);
     let mut author = RecordSigner::new(&testnet);
-    let order = author.confirm_order(THIRD_PARTY, HONEST);
-    for record in author.pack_for_orders(std::slice::from_ref(&order), HONEST, THIRD_PARTY, "1") {
-        testnet.confirm(1, vec![record]);
+    let order = author.confirm_order(THIRD_PARTY, HONEST_FIRM);
+    for record in author.pack_for_orders(std::slice::from_ref(&order), HONEST_FIRM, THIRD_PARTY, "1") {
+        testnet.submit_and_confirm(1, vec![record]);
     }
     testnet.wait_for_equal_heights(1);
-    let shipment = author.shipment(HONEST, "1");
+    let shipment = author.shipment(HONEST_FIRM, "1");
     let offer = author.sign_body(
-        HONEST,
+        HONEST_FIRM,
         "logistics.handover-offered.1",
         &author.offer_body(&shipment, OWN_FIRM),
     );

@@ -1,6 +1,6 @@
 //! Tests direct exchanges that exceed the size of one message.
 
-use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner};
+use super::{BYZANTINE_FIRM, Desktop, ExchangeRequest, HONEST_FIRM, OWN_FIRM, RecordSigner};
 use ledger::{Hash, Record};
 use serde_json::json;
 
@@ -8,10 +8,10 @@ use serde_json::json;
 #[test]
 fn remaining_records_follow_the_first_batch() {
     let desktop = Desktop::new("desk-rest");
-    let honest = desktop.new_contact(HONEST);
+    let honest = desktop.new_contact(HONEST_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
     let own_records: Vec<Record> = (0..70)
-        .flat_map(|_| author.pack_and_offer(OWN_FIRM, HONEST, &desktop.next_shipment_number()))
+        .flat_map(|_| author.pack_and_offer(OWN_FIRM, HONEST_FIRM, &desktop.next_shipment_number()))
         .collect();
     desktop.submit(&own_records);
     let first = honest.send(&ExchangeRequest::default()).unwrap().record_ids();
@@ -31,15 +31,15 @@ fn remaining_records_follow_the_first_batch() {
 #[test]
 fn response_caps_the_wanted_subjects() {
     let desktop = Desktop::new("desk-unknown-lots");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
-    let party = desktop.world.parties[BYZANTINE];
+    let party = desktop.world.parties[BYZANTINE_FIRM];
     let text = json!({"en": "Moths."});
     let recalls: Vec<Record> = (10..50)
         .map(|recall| {
             let about: Vec<String> = (10..42).map(|lot| format!("lot:{party}:L-{recall}-{lot}")).collect();
             let body = json!({"about": about, "hazard": "serious", "reason": text, "instruction": text});
-            author.sign_body(BYZANTINE, "supply-chain.recalled.1", &body)
+            author.sign_body(BYZANTINE_FIRM, "supply-chain.recalled.1", &body)
         })
         .collect();
     let response = byzantine.send(&ExchangeRequest::from_records(&recalls)).unwrap();

@@ -1,13 +1,15 @@
 //! Tests that a desktop rejects forged, foreign, replayed or irrelevant records from a Byzantine peer.
 
-use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner, THIRD_PARTY, assert_refused};
+use super::{
+    BYZANTINE_FIRM, Desktop, ExchangeRequest, HONEST_FIRM, OWN_FIRM, RecordSigner, THIRD_PARTY, assert_refused,
+};
 use crate::testnet::{Testnet, company_key};
 use ledger::{Record, SecretKey};
 use node::Clock as _;
 use serde_json::json;
 
 fn handover_records(desktop: &Desktop) -> Vec<Record> {
-    RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1")
+    RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1")
 }
 
 /// One character of each signature is changed.
@@ -45,9 +47,9 @@ fn rejects_records_signed_by_foreign_key() {
     for key in [company_key(THIRD_PARTY), SecretKey::from_seed(&[77; 32])] {
         assert_refused("desk-foreign-key", "shared.mandate", |desktop| {
             let mut author = RecordSigner::new(&desktop.world);
-            let records = author.clone().pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+            let records = author.clone().pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
             let body = serde_json::from_str(records[0].body_json()).unwrap();
-            let draft = author.draft(BYZANTINE, "supply-chain.lot-made.1", &body);
+            let draft = author.draft(BYZANTINE_FIRM, "supply-chain.lot-made.1", &body);
             ExchangeRequest::from_records(&[author.sign(draft, &key)])
         });
     }
@@ -61,7 +63,7 @@ fn rejects_records_of_third_parties() {
         ExchangeRequest::from_records(
             &[
                 author.pack_and_offer(THIRD_PARTY, OWN_FIRM, "1"),
-                author.pack_and_offer(HONEST, OWN_FIRM, "1"),
+                author.pack_and_offer(HONEST_FIRM, OWN_FIRM, "1"),
             ]
             .concat(),
         )
@@ -76,12 +78,12 @@ fn rejects_peer_using_another_companys_card() {
     let byzantine = desktop.new_contact(THIRD_PARTY);
     let before = desktop.snapshot();
     let mut author = RecordSigner::new(&desktop.world);
-    let own = author.pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    let own = author.pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
     let mut claimed = Vec::new();
     for record in author.clone().pack_and_offer(THIRD_PARTY, OWN_FIRM, "1").iter().take(1) {
         let body = serde_json::from_str(record.body_json()).unwrap();
         let draft = author.draft(THIRD_PARTY, "supply-chain.lot-made.1", &body);
-        claimed.push(author.sign(draft, &company_key(BYZANTINE)));
+        claimed.push(author.sign(draft, &company_key(BYZANTINE_FIRM)));
     }
     let response = byzantine
         .send(&ExchangeRequest::from_records(&[own, claimed].concat()))
@@ -106,9 +108,9 @@ fn rejects_peer_using_another_companys_card() {
 fn own_records_sent_back_do_not_enter_outbox() {
     let desktop = Desktop::new("desk-own");
     let mut author = RecordSigner::new(&desktop.world);
-    let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE, "1");
+    let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE_FIRM, "1");
     desktop.submit(&own_records[..3]);
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
     // The last record was never handed over; it was copied from a clerk's disk.
     let response = byzantine.send(&ExchangeRequest::from_records(&own_records)).unwrap();
@@ -126,7 +128,7 @@ fn own_records_sent_back_do_not_enter_outbox() {
 fn rejects_records_of_another_network() {
     let other = std::sync::Arc::new(Testnet::create("desk-elsewhere"));
     assert_refused("desk-network", "node.wrong-network", |_| {
-        ExchangeRequest::from_records(&RecordSigner::new(&other).pack_and_offer(BYZANTINE, OWN_FIRM, "1"))
+        ExchangeRequest::from_records(&RecordSigner::new(&other).pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1"))
     });
 }
 
@@ -136,10 +138,10 @@ fn rejects_expired_records() {
     assert_refused("desk-late", "node.too-late", |desktop| {
         let mut author = RecordSigner::new(&desktop.world);
         let body = serde_json::from_str(handover_records(desktop)[0].body_json()).unwrap();
-        let mut draft = author.draft(BYZANTINE, "supply-chain.lot-made.1", &body);
+        let mut draft = author.draft(BYZANTINE_FIRM, "supply-chain.lot-made.1", &body);
         draft.claimed = draft.claimed.plus_millis(-3_600_000);
         draft.until = draft.claimed.plus_millis(1);
-        ExchangeRequest::from_records(&[author.sign(draft, &company_key(BYZANTINE))])
+        ExchangeRequest::from_records(&[author.sign(draft, &company_key(BYZANTINE_FIRM))])
     });
 }
 
@@ -149,7 +151,7 @@ fn ignores_replayed_confirmed_records() {
     let mut desktop = Desktop::new("desk-old");
     let shipment = desktop.world.shipment.clone();
     desktop.sync_subjects(&[shipment.clone(), desktop.world.lot.clone()]);
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
     let old = |subject| {
         let history = desktop.world.validator(1).node.history(subject, 0, 100).unwrap();
@@ -167,7 +169,7 @@ fn ignores_replayed_confirmed_records() {
 #[test]
 fn deduplicates_repeated_records() {
     let desktop = Desktop::new("desk-same");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let records = handover_records(&desktop);
     let mut batch = records.clone();
     batch.extend(std::iter::repeat_n(records[0].clone(), 200));
@@ -186,7 +188,7 @@ fn deduplicates_repeated_records() {
 #[test]
 fn second_signature_does_not_replace_stored_record() {
     let desktop = Desktop::new("desk-second");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let records = handover_records(&desktop);
     byzantine.send(&ExchangeRequest::from_records(&records)).unwrap();
     let before = desktop.snapshot();
@@ -213,7 +215,7 @@ fn second_signature_does_not_replace_stored_record() {
 #[test]
 fn stores_only_valid_records_of_reversed_batch() {
     let desktop = Desktop::new("desk-order");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut records = handover_records(&desktop);
     records.reverse();
     let response = byzantine.send(&ExchangeRequest::from_records(&records)).unwrap();
@@ -237,18 +239,18 @@ fn stores_only_valid_records_of_reversed_batch() {
 #[test]
 fn defers_records_with_future_turns() {
     let desktop = Desktop::new("desk-turns");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
     for turn in [1_000, (1 << 53) - 2] {
         let mut author = RecordSigner::new(&desktop.world);
         let profile =
             json!({"profile": {"country": "CN", "identifiers": [], "name": {"en": "Other"}, "roles": ["exporter"]}});
-        let mut draft = author.draft(BYZANTINE, "parties.updated.1", &profile);
+        let mut draft = author.draft(BYZANTINE_FIRM, "parties.updated.1", &profile);
         assert!(!draft.seen.is_empty());
         draft.seen.values_mut().for_each(|seen| *seen = turn);
         let response = byzantine
             .send(&ExchangeRequest::from_records(&[
-                author.sign(draft, &company_key(BYZANTINE))
+                author.sign(draft, &company_key(BYZANTINE_FIRM))
             ]))
             .unwrap();
         assert!(response.have.is_empty() && response.wanted.len() == 1, "{response:?}");
@@ -260,18 +262,18 @@ fn defers_records_with_future_turns() {
 /// A flood of valid records that do not involve us must not fill the outbox.
 #[test]
 fn irrelevant_records_do_not_fill_outbox() {
-    const MESSAGES: usize = 24;
+    const MESSAGE_COUNT: usize = 24;
     let desktop = Desktop::new("desk-thousands");
-    let byzantine = desktop.new_contact(BYZANTINE);
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
     let mut stored = 0;
-    for message in 0..MESSAGES {
+    for message in 0..MESSAGE_COUNT {
         let product = |at: usize| {
             let number = format!("N-{message}-{at}");
             json!({"number": number, "name": {"en": "x".repeat(100)}, "unit": "H87", "net_grams": 1, "hs": "630221"})
         };
         let records: Vec<Record> = (0..256)
-            .map(|at| author.sign_body(BYZANTINE, "supply-chain.product-defined.1", &product(at)))
+            .map(|at| author.sign_body(BYZANTINE_FIRM, "supply-chain.product-defined.1", &product(at)))
             .collect();
         stored += byzantine
             .send(&ExchangeRequest::from_records(&records))
@@ -279,7 +281,7 @@ fn irrelevant_records_do_not_fill_outbox() {
             .have
             .len();
     }
-    println!("{stored} of {} are kept", MESSAGES * 256);
+    println!("{stored} of {} are kept", MESSAGE_COUNT * 256);
     assert!(stored <= 4_096, "{stored} irrelevant records are stored");
     desktop.assert_still_syncs();
     assert!(desktop.node().outbox().unwrap().len() <= stored + 5);

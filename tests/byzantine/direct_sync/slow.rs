@@ -1,7 +1,7 @@
 //! Tests that peers which respond slowly, but within their limits, delay no other peer.
 
 use super::bad_responses::{MockPeer, Responder, sync_offer_to_honest_peer};
-use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST};
+use super::{BYZANTINE_FIRM, Desktop, ExchangeRequest, HONEST_FIRM};
 use crate::testnet::wait;
 use node::ContactStatus;
 use node::transport::{Limits, Path, Reply};
@@ -78,7 +78,7 @@ fn slow_peers_delay_no_other_peer() {
     desktop.set_limits(long_timeout_limits());
     let gate = Arc::<Gate>::default();
     let slow: Vec<MockPeer> = (0..4)
-        .map(|_| MockPeer::start(&desktop, BYZANTINE, gate.responder("slow")))
+        .map(|_| MockPeer::start(&desktop, BYZANTINE_FIRM, gate.responder("slow")))
         .collect();
     wait(
         || gate.arrivals().len() == slow.len(),
@@ -110,12 +110,12 @@ fn waiting_peer_goes_before_recently_served_peer() {
         ..long_timeout_limits()
     });
     let gate = Arc::<Gate>::default();
-    let first = MockPeer::start(&desktop, BYZANTINE, gate.responder("first"));
+    let first = MockPeer::start(&desktop, BYZANTINE_FIRM, gate.responder("first"));
     wait(
         || gate.arrivals() == ["first"],
         || format!("{:?} came", gate.arrivals()),
     );
-    let second = MockPeer::start(&desktop, HONEST, gate.responder("second"));
+    let second = MockPeer::start(&desktop, HONEST_FIRM, gate.responder("second"));
     // Both have new data pending, while the exchange with the first is still running.
     desktop.running().network.notify_outbox();
     gate.open_for(1);

@@ -3,12 +3,12 @@
 use serde_json::{Value, json};
 
 use super::fixtures::EvidenceFixtures;
-use super::{Forgery, array_of, index_of, is_kind, writes};
+use super::{Forgery, array_of, index_of, is_kind, writes_subject};
 
-const RECALL: &str = "supply-chain.recalled.1";
+const RECALL_KIND: &str = "supply-chain.recalled.1";
 
 fn is_recall_of(entry: &Value, subject: &str) -> bool {
-    is_kind(entry, RECALL) && writes(entry, subject)
+    is_kind(entry, RECALL_KIND) && writes_subject(entry, subject)
 }
 
 /// Changes the first character of a string; hexadecimal stays hexadecimal.
@@ -53,7 +53,7 @@ pub fn recall_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
         dropped("the piece as it stood before its recall", piece)
             .set(&format!("/subjects/{at}"), fixtures.older["subjects"][before].clone()),
         Forgery::new("every recall left out", "completeness", &fixtures.good)
-            .without_records(|entry| is_kind(entry, RECALL)),
+            .without_records(|entry| is_kind(entry, RECALL_KIND)),
     ]
 }
 

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::demo::Demo;
 
 /// The reasons of the three recalls.
-const REASONS: [&str; 3] = ["Seam opens", "Dye batch", "Yarn count"];
+const RECALL_REASONS: [&str; 3] = ["Seam opens", "Dye batch", "Yarn count"];
 
 /// The genuine evidence files, as JSON.
 pub struct EvidenceFixtures {
@@ -42,13 +42,13 @@ impl EvidenceFixtures {
         let shipment = linked_subject(&older, &item, "shipment:").replace("JL-0117", "JL-0118");
         let recalled = [item, lot, cloth];
         act_as_maker(&app, &recalled[0]);
-        for (about, reason) in recalled.iter().zip(REASONS) {
-            recall(&app, about, reason);
+        for (about, reason) in recalled.iter().zip(RECALL_REASONS) {
+            submit_recall(&app, about, reason);
         }
         let lookalike = Demo::run("alike");
         Self {
-            good: export(&app, &recalled[0]),
-            other: export(&app, &shipment),
+            good: export_evidence(&app, &recalled[0]),
+            other: export_evidence(&app, &shipment),
             older,
             lookalike: serde_json::from_slice(&lookalike.evidence).unwrap(),
             demo,
@@ -81,7 +81,7 @@ fn act_as_maker(app: &App, item: &str) {
     call_app(app, json!({"call": "step-into", "party": party}));
 }
 
-fn recall(app: &App, about: &str, reason: &str) {
+fn submit_recall(app: &App, about: &str, reason: &str) {
     let text = json!({"en": reason});
     let body = json!({"about": [about], "hazard": "quality", "reason": text, "instruction": text});
     let payload = json!({"kind": "supply-chain.recalled.1", "body": body});
@@ -91,7 +91,7 @@ fn recall(app: &App, about: &str, reason: &str) {
     assert_eq!(signed["records"][0][1], "confirmed");
 }
 
-fn export(app: &App, subject: &str) -> Value {
+fn export_evidence(app: &App, subject: &str) -> Value {
     let file = call_app(
         app,
         json!({"call": "export", "subject": subject, "record": null, "as": "evidence"}),

@@ -79,7 +79,7 @@ fn index_of(file: &Value, array: &str, predicate: impl Fn(&Value) -> bool) -> us
     array_of(file, array).iter().position(predicate).unwrap()
 }
 
-fn writes(item: &Value, subject: &str) -> bool {
+fn writes_subject(item: &Value, subject: &str) -> bool {
     item["record"]["subjects"].as_array().unwrap().contains(&json!(subject))
 }
 

@@ -1,7 +1,7 @@
 //! Tests the upgrade of ledgers of the first release to rule set 2.
 
 use super::{extract_fixtures, open_workspace, run, run_json};
-use crate::processes::{VALIDATORS, ValidatorProcess, admit, height, validator_dir, wait_until};
+use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
 use crate::support::{ScratchDir, query_rows};
 use ledger::{Hash, Header};
 use node::sans_io::{BftEvent, Candidate, Driver, DriverConfig, Timeouts};
@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use systems::RuleSet;
 
-fn headers(folder: &Path) -> Vec<Header> {
+fn read_headers(folder: &Path) -> Vec<Header> {
     let rows = query_rows(
         &folder.join("ledger.db"),
         "SELECT CAST(header AS BLOB) FROM blocks ORDER BY height",
@@ -27,7 +27,7 @@ fn headers(folder: &Path) -> Vec<Header> {
 /// The rule sets that a ledger has used, in order.
 fn rule_set_history(folder: &Path) -> Vec<RuleSet> {
     let named = |header: &Header| RuleSet::from_hash(&header.rules).unwrap();
-    let mut sets: Vec<RuleSet> = headers(folder).iter().map(named).collect();
+    let mut sets: Vec<RuleSet> = read_headers(folder).iter().map(named).collect();
     sets.dedup();
     sets
 }
@@ -37,7 +37,7 @@ fn format_version(folder: &Path) -> Value {
 }
 
 /// Corrupts the states so that `repair` must revalidate every block. Returns the resulting root.
-fn rebuild(scratch: &ScratchDir, folder: &str) -> serde_json::Value {
+fn force_rebuild(scratch: &ScratchDir, folder: &str) -> serde_json::Value {
     let ledger = rusqlite::Connection::open(scratch.join(folder).join("ledger.db")).unwrap();
     assert!(ledger.execute("UPDATE subjects SET turn = turn + 1", []).unwrap() > 0);
     drop(ledger);
@@ -49,16 +49,16 @@ fn rebuild(scratch: &ScratchDir, folder: &str) -> serde_json::Value {
 #[test]
 fn solo_ledger_is_backed_up_once_and_upgraded() {
     let scratch = extract_fixtures("released-firm");
-    let (firm, before) = (scratch.join("firm"), headers(&scratch.join("firm")));
+    let (firm, before) = (scratch.join("firm"), read_headers(&scratch.join("firm")));
     for _start in 0..2 {
         drop(open_workspace(&scratch, "firm"));
     }
-    assert_eq!(headers(&firm), before);
+    assert_eq!(read_headers(&firm), before);
     let backups = std::fs::read_dir(firm.join("backups")).unwrap();
     let backups: Vec<_> = backups.map(|entry| entry.unwrap().path()).collect();
     assert_eq!(backups.len(), 1, "{backups:?}");
     assert_eq!(
-        (headers(&backups[0]), format_version(&backups[0])),
+        (read_headers(&backups[0]), format_version(&backups[0])),
         (before, Value::Integer(6))
     );
 
@@ -67,7 +67,7 @@ fn solo_ledger_is_backed_up_once_and_upgraded() {
     // The first release refuses this format, and so cannot append blocks under set 1.
     assert_eq!(format_version(&firm), Value::Integer(7));
     let root = run_json(&scratch, "fsck --json --data firm")["root"].clone();
-    assert_eq!(rebuild(&scratch, "firm"), root);
+    assert_eq!(force_rebuild(&scratch, "firm"), root);
     assert_eq!(format_version(&firm), Value::Integer(7));
 }
 
@@ -76,7 +76,10 @@ fn restored_backup_continues_under_set_2() {
     let scratch = extract_fixtures("released-backup");
     let restored = run(&scratch, "restore backup --data restored");
     assert!(restored.status.success(), "{restored:?}");
-    assert_eq!(headers(&scratch.join("restored")), headers(&scratch.join("firm")));
+    assert_eq!(
+        read_headers(&scratch.join("restored")),
+        read_headers(&scratch.join("firm"))
+    );
     let app = open_workspace(&scratch, "restored");
     app.call(serde_json::json!({ "call": "confirm-votes-lost" })).unwrap();
     drop(app);
@@ -118,7 +121,7 @@ fn replaying_released_blocks_yields_identical_headers() {
             from: ledger::SecretKey::from_seed(&[1; 32]).public(),
             header: Box::new(block.header),
             certificate: block.certificate.unwrap(),
-            candidates: records.map(|record| Arc::new(Candidate::read(record))).collect(),
+            candidates: records.map(|record| Arc::new(Candidate::parse(record))).collect(),
             signatures_valid: true,
         };
         let actions = new.handle(new.now(Duration::ZERO), event);
@@ -176,14 +179,14 @@ fn alliance_upgrades_one_validator_at_a_time() {
         let _absent = std::fs::remove_file(Path::new(&dir_of(1)).join(name));
     }
     running[1] = Some(ValidatorProcess::start(&dir_of(1)));
-    let reached = height(&dir_of(3));
-    let level = || (0..VALIDATORS).all(|at| height(&dir_of(at)) >= reached);
+    let reached = query_height(&dir_of(3));
+    let level = || (0..VALIDATORS).all(|at| query_height(&dir_of(at)) >= reached);
     wait_until(level, || {
         format!("a validator without a ledger does not reach {reached}")
     });
     drop(running);
     let ids = |at: usize| -> Vec<Hash> {
-        let all = headers(Path::new(&dir_of(at)));
+        let all = read_headers(Path::new(&dir_of(at)));
         all.iter()
             .filter(|header| header.height <= reached)
             .map(Header::id)
@@ -191,5 +194,5 @@ fn alliance_upgrades_one_validator_at_a_time() {
     };
     assert!((1..VALIDATORS).all(|at| ids(at) == ids(0)), "more than one chain");
     let root = run_json(&scratch, "fsck --json --data lane/validator-1")["root"].clone();
-    assert_eq!(rebuild(&scratch, "lane/validator-1"), root);
+    assert_eq!(force_rebuild(&scratch, "lane/validator-1"), root);
 }

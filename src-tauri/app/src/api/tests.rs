@@ -10,7 +10,7 @@ use systems::parties::view::PartyView;
 use systems::shared::money::{Money, Prices};
 use ts_rs::{Config, TS, TypeVisitor};
 
-const HEADER: &str = "// Written by `cargo test -p app bindings` from the Rust types; do not edit.\n";
+const GENERATED_HEADER: &str = "// Written by `cargo test -p app bindings` from the Rust types; do not edit.\n";
 
 /// Hand-written types for the report of `sealroad verify --json`, since `ledger` has no TypeScript bindings.
 const MANUAL_TYPES: [&str; 2] = [
@@ -105,7 +105,7 @@ fn render_bindings() -> String {
     lines.sort();
     // The JSON type is declared twice: for a value and for a map of values.
     lines.dedup();
-    format!("{HEADER}\n{}\n", lines.join("\n\n"))
+    format!("{GENERATED_HEADER}\n{}\n", lines.join("\n\n"))
 }
 
 #[test]

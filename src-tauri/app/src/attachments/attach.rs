@@ -9,7 +9,7 @@ use crate::core::workspace::Workspace;
 use crate::core::{contacts, drafts};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
-use crate::records::compose::{PrivateValues, SaltedFields, commit_private_fields, openings};
+use crate::records::compose::{PrivateValues, SaltedFields, commit_private_fields, record_openings};
 use ledger::sealing::SealError;
 use ledger::{Hash, Party, Record, RecordDraft};
 use node::transport::MAX_DOCUMENT_BYTES;
@@ -145,7 +145,7 @@ fn delete_review_copies(local_store: &LocalStore, attachments: &AttachmentIndex,
 /// Deletes, at startup, the files that only open reviews and unsaved forms needed.
 pub(crate) fn delete_orphans(local_store: &LocalStore, attachments: &AttachmentIndex) -> Result<()> {
     delete_review_copies(local_store, attachments, None)?;
-    let drafts = drafts::all(local_store)?;
+    let drafts = drafts::load_all(local_store)?;
     let referenced: BTreeSet<String> = drafts.iter().flat_map(|draft| attachment_ids(&draft.form)).collect();
     for (id, _, _) in local_store.list(ATTACHMENTS_NAMESPACE)? {
         if !referenced.contains(&id) {
@@ -190,7 +190,7 @@ fn as_party(who: &PartyRef) -> Option<Party> {
 }
 
 /// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards.
-fn readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>)> {
+fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>)> {
     let other = counterparty(workspace, us, payload)?.ok_or(ErrorCode::DocumentsOneSided)?;
     let cards = contacts::contact_cards(workspace)?;
     let named = |code: ErrorCode| -> Result<UserError> {
@@ -230,7 +230,7 @@ pub(crate) fn prepare_for_review(
     if attached.len() > MAX_ATTACHMENTS {
         return Err(ErrorCode::DocumentsTooMany.with("expected", MAX_ATTACHMENTS));
     }
-    let (parties, keys) = readers(workspace, &draft.party, payload)?;
+    let (parties, keys) = attachment_readers(workspace, &draft.party, payload)?;
     let attachments = attachment_index(workspace)?;
     let mut documents = Vec::with_capacity(attached.len());
     for id in &attached {
@@ -299,7 +299,7 @@ impl ReviewAttachments {
         {
             return Err(ErrorCode::ReviewGone.into());
         }
-        attachments.attach(openings(record.id(), self.salted))?;
+        attachments.attach(record_openings(record.id(), self.salted))?;
         Ok(SubmittedAttachments {
             record: record.id(),
             attached: self.attached,
@@ -345,6 +345,6 @@ pub(crate) fn discard_draft(workspace: &Workspace, id: &str) -> Result<Done> {
         delete_for_draft(workspace, draft.get("form").unwrap_or(&Value::Null))?;
     }
     workspace.local_store.delete(drafts::NAMESPACE, id)?;
-    workspace.listeners.session_changed();
+    workspace.listeners.emit_session_changed();
     Ok(Done {})
 }

@@ -43,18 +43,18 @@ fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>> {
 }
 
 /// All documents, newest first.
-pub(crate) fn page(workspace: &Workspace) -> Result<DocumentsPage> {
+pub(crate) fn documents_page(workspace: &Workspace) -> Result<DocumentsPage> {
     Ok(DocumentsPage {
-        documents: newest(workspace)?,
+        documents: newest_documents(workspace)?,
     })
 }
 
 /// The newest documents; empty on a solo ledger.
-pub(crate) fn newest(workspace: &Workspace) -> Result<Vec<DocumentLine>> {
+pub(crate) fn newest_documents(workspace: &Workspace) -> Result<Vec<DocumentLine>> {
     let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
-    lines(workspace, attachments, attachments.all().into_iter().take(MAX_LISTED))
+    document_lines(workspace, attachments, attachments.all().into_iter().take(MAX_LISTED))
 }
 
 /// The documents attached to a record, as far as they are disclosed to us.
@@ -62,10 +62,10 @@ pub(crate) fn for_record(workspace: &Workspace, record: &Hash) -> Result<Vec<Doc
     let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
-    lines(workspace, attachments, attachments.for_record(record).into_iter())
+    document_lines(workspace, attachments, attachments.for_record(record).into_iter())
 }
 
-fn lines(
+fn document_lines(
     workspace: &Workspace,
     attachments: &AttachmentIndex,
     all: impl Iterator<Item = Attachment>,
@@ -75,11 +75,11 @@ fn lines(
         return Ok(Vec::new());
     }
     let (us, cards) = (workspace.party(), contacts::contact_cards(workspace)?);
-    all.map(|attachment| line(workspace, attachments, (&us, &cards), &attachment))
+    all.map(|attachment| document_line(workspace, attachments, (&us, &cards), &attachment))
         .collect()
 }
 
-fn line(
+fn document_line(
     workspace: &Workspace,
     attachments: &AttachmentIndex,
     (us, cards): (&Party, &[ContactCard]),
@@ -172,7 +172,7 @@ fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Ze
 
 /// The output path: an unused name in the given folder or in the downloads, or the given file path itself.
 fn output_path(workspace: &Workspace, to: Option<&str>, name: &str) -> Result<PathBuf> {
-    let place = files::destination(workspace, to)?;
+    let place = files::resolve_destination(workspace, to)?;
     if !place.is_dir() {
         return Ok(place);
     }

@@ -14,7 +14,7 @@ pub(crate) const MAX_ROWS: u32 = 200;
 /// Maximum open subjects examined for pending answers.
 pub(crate) const MAX_OPEN_SUBJECTS: u32 = 400;
 
-pub(crate) fn entry(code: &str, row: Option<Row>, time: Option<String>, values: &[(&str, String)]) -> HomeEntry {
+pub(crate) fn home_entry(code: &str, row: Option<Row>, time: Option<String>, values: &[(&str, String)]) -> HomeEntry {
     HomeEntry {
         code: code.to_owned(),
         subject: row.as_ref().map(|row| row.subject.clone()),
@@ -31,7 +31,7 @@ pub(crate) fn entry(code: &str, row: Option<Row>, time: Option<String>, values: 
 
 /// Like [`entry`], with the name of a party.
 pub(crate) fn entry_with_party(code: &str, row: &Row, time: Option<String>, party: LocalText) -> HomeEntry {
-    let mut line = entry(code, Some(row.clone()), time, &[]);
+    let mut line = home_entry(code, Some(row.clone()), time, &[]);
     line.names.insert("party".to_owned(), party);
     line
 }
@@ -41,7 +41,7 @@ pub(crate) fn open_rows(workspace: &Workspace, types: &[&str], limit: u32, home:
     let page = open(workspace, types, limit)?;
     if page.total > limit {
         let count = (page.total - limit).to_string();
-        home.watch.push(entry("further", None, None, &[("count", count)]));
+        home.watch.push(home_entry("further", None, None, &[("count", count)]));
     }
     Ok(page.rows)
 }

@@ -25,7 +25,7 @@ use crate::records::compose::PrivateValues;
 use effects::{effect_message, party_effect};
 use ledger::{Party, Record};
 use pdf_data::PdfData;
-use system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, Signing, Viewer};
+use system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
 use systems::Payload;
 
 /// All systems, in the order in which their actions and effects are shown.
@@ -55,18 +55,18 @@ pub(crate) fn complete_view(workspace: &Workspace, view: &mut View) -> Result<()
 }
 
 /// The actions available on a subject.
-pub(crate) fn actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+pub(crate) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
     SYSTEMS.iter().flat_map(|system| system.actions(view, viewer)).collect()
 }
 
 /// The answers awaited on a subject.
 pub(crate) fn pending_actions(view: &View) -> Vec<PendingAction> {
-    SYSTEMS.iter().flat_map(|system| system.pending(view)).collect()
+    SYSTEMS.iter().flat_map(|system| system.pending_actions(view)).collect()
 }
 
 /// Our party's other home page entries for a subject.
 pub(crate) fn home_notes(view: &View, us: &Party) -> Vec<HomeNote> {
-    SYSTEMS.iter().flat_map(|system| system.notes(view, us)).collect()
+    SYSTEMS.iter().flat_map(|system| system.home_notes(view, us)).collect()
 }
 
 /// Private fields that are derived rather than entered by the user.
@@ -93,7 +93,7 @@ pub(crate) fn check(workspace: &Workspace, record: &Record, earlier: &[Record]) 
             return Ok(Some(problem));
         }
         if let Some(theirs) = system.agreed_amount(workspace, &payload)? {
-            return unread_amount::error(workspace, &theirs);
+            return unread_amount::unread_amount_error(workspace, &theirs);
         }
     }
     Ok(None)
@@ -108,10 +108,10 @@ pub(crate) fn sign_preview(
 ) -> Result<Vec<SigningEffect>> {
     let hint = SYSTEMS.iter().find_map(|system| system.correction_hint(payload));
     let mut effects = vec![effect_message(hint.unwrap_or("consequence.final"), [])];
-    for who in names::on_behalf(us, payload) {
+    for who in names::represented_parties(us, payload) {
         effects.push(party_effect(workspace, "consequence.single-sourced", &who)?);
     }
-    let signing = Signing {
+    let signing = SigningContext {
         workspace,
         us,
         payload,
@@ -124,7 +124,7 @@ pub(crate) fn sign_preview(
 }
 
 /// The content of this kind of PDF for this view.
-pub(crate) fn pdf(workspace: &Workspace, kind: PdfKind, view: &View) -> Result<PdfData> {
+pub(crate) fn build_pdf_data(workspace: &Workspace, kind: PdfKind, view: &View) -> Result<PdfData> {
     let built = SYSTEMS.iter().find_map(|system| system.pdf(workspace, kind, view));
     built.unwrap_or_else(|| Err(ErrorCode::PaperOfAnother.at("subject")))
 }

@@ -49,5 +49,5 @@ pub(crate) fn letterhead_at(workspace: &Workspace, who: &PartyRef, issued: Optio
 
 /// The owner-assigned number of a subject.
 pub(crate) fn subject_number(subject: &str) -> Result<String> {
-    Ok(systems::view::Row::bare(&parse_subject(subject)?).number)
+    Ok(systems::view::Row::from_subject(&parse_subject(subject)?).number)
 }

@@ -28,12 +28,12 @@ pub(super) trait BusinessSystem {
     }
 
     /// The answers awaited on a subject.
-    fn pending(&self, view: &View) -> Vec<PendingAction> {
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
         Vec::new()
     }
 
     /// Our party's other home page entries for an open subject.
-    fn notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
+    fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
         Vec::new()
     }
 
@@ -63,7 +63,7 @@ pub(super) trait BusinessSystem {
     }
 
     /// The effects of signing: costs, proceeds and deadlines.
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         Ok(Vec::new())
     }
 
@@ -83,14 +83,14 @@ pub(crate) struct Viewer<'a> {
 
 impl Viewer<'_> {
     /// The rule that blocks an action reserved to the owner, if any.
-    pub(crate) fn owner_only(&self) -> Option<&'static str> {
+    pub(crate) fn non_owner_refusal(&self) -> Option<&'static str> {
         (!self.is_owner).then_some("shared.not-yours")
     }
 }
 
 /// A payload that is about to be signed.
 #[derive(Clone, Copy)]
-pub(super) struct Signing<'a> {
+pub(super) struct SigningContext<'a> {
     pub(super) workspace: &'a Workspace,
     /// Its author.
     pub(super) us: &'a Party,

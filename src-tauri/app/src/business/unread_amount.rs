@@ -18,7 +18,7 @@ pub(super) fn prices_record(workspace: &Workspace, order: &Subject) -> Result<Op
 }
 
 /// Returns an error if we cannot read the amount in `theirs` yet.
-pub(super) fn error(workspace: &Workspace, theirs: &Record) -> Result<Option<UserError>> {
+pub(super) fn unread_amount_error(workspace: &Workspace, theirs: &Record) -> Result<Option<UserError>> {
     let commits = |name: &str| theirs.commits().iter().any(|one| one.name == name);
     let code = if commits("prices") && read_private_field::<Prices>(workspace, &theirs.id(), "prices")?.is_none() {
         ErrorCode::PriceNotReceived

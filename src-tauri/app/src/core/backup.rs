@@ -1,17 +1,17 @@
 //! Writes backups of the open ledger.
 
-use super::logging::logged;
+use super::logging::run_logged;
 use super::workspace::Workspace;
 use crate::api::GeneratedFile;
 use crate::error::{Result, UserError};
 use std::fs::Metadata;
 use std::path::Path;
 
-pub(crate) const BACKUPS: &str = "backups";
+pub(crate) const BACKUP_FOLDER: &str = "backups";
 
 /// Writes a backup into `backups` of a data folder. The node verifies it by reading it back.
 pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile> {
-    let folder = data.join(BACKUPS);
+    let folder = data.join(BACKUP_FOLDER);
     std::fs::create_dir_all(&folder).map_err(|error| UserError::file(&folder, &error))?;
     let stamp: String = workspace
         .clock
@@ -22,7 +22,7 @@ pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile>
         .collect();
     let kind = if workspace.is_sample() { "sample" } else { "ledger" };
     let path = folder.join(format!("{kind}-{stamp}.sealroad-backup"));
-    logged("backup", || Ok(workspace.node.backup(&path)?))?;
+    run_logged("backup", || Ok(workspace.node.backup(&path)?))?;
     let data = std::fs::metadata(&path).map_err(|error| UserError::file(&path, &error))?;
     let size = if data.is_dir() {
         list_folder(&path)?.iter().map(|(_, data)| data.len()).sum()

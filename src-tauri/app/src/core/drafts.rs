@@ -21,12 +21,12 @@ pub(crate) fn save(workspace: &Workspace, id: Option<String>, kind: String, form
         changed: workspace.clock.now().to_string(),
     };
     workspace.local_store.put(NAMESPACE, &draft.id, &json!(draft))?;
-    workspace.listeners.session_changed();
+    workspace.listeners.emit_session_changed();
     Ok(draft)
 }
 
 /// All drafts, newest first.
-pub(crate) fn all(local_store: &LocalStore) -> Result<Vec<Draft>> {
+pub(crate) fn load_all(local_store: &LocalStore) -> Result<Vec<Draft>> {
     let drafts = local_store.list(NAMESPACE)?.into_iter();
     Ok(drafts
         .filter_map(|(_, value, _)| serde_json::from_value(value).ok())

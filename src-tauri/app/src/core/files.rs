@@ -107,7 +107,7 @@ pub(crate) fn write_new_file(path: &Path, bytes: &[u8]) -> Result<()> {
 }
 
 /// The file or folder that the user chose, which must be absolute, or else the download folder.
-pub(crate) fn destination(workspace: &Workspace, to: Option<&str>) -> Result<PathBuf> {
+pub(crate) fn resolve_destination(workspace: &Workspace, to: Option<&str>) -> Result<PathBuf> {
     let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
     let place = requested.unwrap_or_else(|| download_folder(workspace));
     if !place.is_absolute() {

@@ -9,7 +9,7 @@ use systems::parties::records::Holder;
 use systems::parties::state::{Mandate, PartyState};
 
 /// Name of our own root key in the key file.
-pub(crate) const ROOT: &str = "root";
+pub(crate) const ROOT_KEY_NAME: &str = "root";
 
 /// Keystore name of the validator key, which signs votes and never records.
 pub(crate) const VOTE_KEY: &str = "vote";

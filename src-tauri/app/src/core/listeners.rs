@@ -18,7 +18,7 @@ impl Listeners {
     }
 
     /// Announces a change of the identity, drafts, settings or connections.
-    pub(crate) fn session_changed(&self) {
+    pub(crate) fn emit_session_changed(&self) {
         self.emit(&json!({ "event": "session" }));
     }
 

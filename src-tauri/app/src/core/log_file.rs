@@ -12,7 +12,7 @@ use tracing_subscriber::prelude::*;
 pub use tracing::level_filters::LevelFilter;
 
 /// The subfolder of the data folder that holds the log files.
-pub const FOLDER: &str = "logs";
+pub const LOG_FOLDER: &str = "logs";
 /// The environment variable that sets the level where no flag does.
 const LEVEL_VARIABLE: &str = "SEALROAD_LOG";
 /// There is one file a day.
@@ -63,7 +63,7 @@ fn level_from_environment() -> Option<LevelFilter> {
 }
 
 fn open_file(data_folder: &Path) -> Option<RollingFileAppender> {
-    let folder = data_folder.join(FOLDER);
+    let folder = data_folder.join(LOG_FOLDER);
     // The appender prunes old files before it creates the folder, and complains if that is missing.
     std::fs::create_dir_all(&folder).ok()?;
     RollingFileAppender::builder()

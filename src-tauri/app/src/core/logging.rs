@@ -4,7 +4,7 @@ use crate::error::{Result, UserError};
 use std::time::Instant;
 
 /// Runs `work` and logs its start and outcome.
-pub(crate) fn logged<T>(operation: &'static str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+pub(crate) fn run_logged<T>(operation: &'static str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     tracing::info!(operation, "started");
     let started = Instant::now();
     let outcome = work();

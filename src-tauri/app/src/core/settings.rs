@@ -10,7 +10,7 @@ use serde_json::json;
 const STORE_NAMESPACE: &str = "settings";
 const SETTINGS_KEY: &str = "all";
 const LANGUAGES: [&str; 4] = ["system", "en", "zh", "de"];
-const SCHEMES: [&str; 3] = ["system", "light", "dark"];
+const COLOUR_SCHEMES: [&str; 3] = ["system", "light", "dark"];
 
 /// The stored settings, or the defaults.
 pub(crate) fn read(local_store: &LocalStore) -> Result<Settings> {
@@ -36,9 +36,9 @@ pub(crate) fn save(local_store: &LocalStore, listeners: &Listeners, settings: Se
         list.contains(&value).then_some(()).ok_or_else(error)
     };
     check_choice(&LANGUAGES, &settings.language, "language")?;
-    check_choice(&SCHEMES, &settings.scheme, "scheme")?;
+    check_choice(&COLOUR_SCHEMES, &settings.scheme, "scheme")?;
     local_store.put(STORE_NAMESPACE, SETTINGS_KEY, &json!(settings))?;
-    listeners.session_changed();
+    listeners.emit_session_changed();
     Ok(settings)
 }
 

@@ -35,7 +35,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     } = found;
     let mut view = build_view(&pending, &subject, &entry, &records)?.ok_or_else(unknown)?;
     business::complete_view(workspace, &mut view)?;
-    let mut timeline = timeline::entries(workspace, records.get(..confirmed).unwrap_or_default())?;
+    let mut timeline = timeline::build_entries(workspace, records.get(..confirmed).unwrap_or_default())?;
     timeline.extend(timeline::pending_entries(workspace, pending.outbox()?, &subject)?);
     let mentioned = [serde_json::to_value(&view), serde_json::to_value(&timeline)].map(Result::unwrap_or_default);
     let mut row = names::row(workspace, &subject)?;
@@ -46,12 +46,12 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         _ => None,
     };
     let recalled = workspace.node.with_outbox(|tables| {
-        names::refresh(workspace, tables, names.values_mut().chain([&mut row]))?;
+        names::refresh_rows(workspace, tables, names.values_mut().chain([&mut row]))?;
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
     let inherited_recalls = match product {
         Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,
-        None => recalls::inherited(workspace, &subject)?,
+        None => recalls::inherited_recalls(workspace, &subject)?,
     };
     let sources: Vec<&String> = inherited_recalls.iter().map(|(source, _)| source).collect();
     for (source, row) in names::mentioned_rows(workspace, &[serde_json::json!(sources)])? {
@@ -60,17 +60,17 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     Ok(Detail {
         row,
         names,
-        actions: actions(workspace, &subject, &view, &entry.state),
+        actions: allowed_actions(workspace, &subject, &view, &entry.state),
         owed: business::pending_actions(&view)
             .into_iter()
             .map(PendingAction::into_reply)
             .collect(),
         inherited_recalls,
         source: match &view {
-            View::Event(_) => import::source(workspace, records.first())?,
+            View::Event(_) => import::source_file(workspace, records.first())?,
             _ => None,
         },
-        amendment: crate::query::amendment::initial(&entry.state, &records),
+        amendment: crate::query::amendment::initial_amendment(&entry.state, &records),
         view,
         timeline,
     })
@@ -86,7 +86,7 @@ fn resolve_code(workspace: &Workspace, subject: Subject) -> Result<Subject> {
 }
 
 /// The actions that the state allows our party; the rules decide when the form is validated.
-fn actions(workspace: &Workspace, subject: &Subject, view: &View, state: &State) -> Vec<Action> {
+fn allowed_actions(workspace: &Workspace, subject: &Subject, view: &View, state: &State) -> Vec<Action> {
     let us = workspace.party();
     let viewer = Viewer {
         workspace,
@@ -94,8 +94,9 @@ fn actions(workspace: &Workspace, subject: &Subject, view: &View, state: &State)
         is_owner: subject.owner() == Some(us),
     };
     let too_early = (workspace.node.rule_status().current < RuleSet::Two).then_some("shared.rule-set");
-    let amend = crate::query::amendment::kind(state).map(|kind| (kind, viewer.owner_only().or(too_early)));
-    let list = business::actions(view, &viewer);
+    let amend =
+        crate::query::amendment::amendment_kind(state).map(|kind| (kind, viewer.non_owner_refusal().or(too_early)));
+    let list = business::available_actions(view, &viewer);
     let action = |(kind, refused): AvailableAction| Action {
         kind: kind.name().to_owned(),
         refused: refused.map(str::to_owned),

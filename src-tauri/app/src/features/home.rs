@@ -2,7 +2,7 @@
 
 use super::{direct_exchange, sample};
 use crate::api::{Home, HomeEntry};
-use crate::business::home_entries::{MAX_OPEN_SUBJECTS, entry, entry_with_party, open_rows};
+use crate::business::home_entries::{MAX_OPEN_SUBJECTS, entry_with_party, home_entry, open_rows};
 use crate::business::system::HomeColumn;
 use crate::business::{self, logistics, marketplace, parties, supply_chain};
 use crate::core::convert::parse_subject;
@@ -19,7 +19,7 @@ use systems::shared::goods::PartyRef;
 const MAX_DRAFTS: usize = 20;
 
 /// Builds the three columns of the home page.
-pub(crate) fn home(workspace: &Workspace) -> Result<Home> {
+pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
     let mut home = Home {
         now: Vec::new(),
         waiting: Vec::new(),
@@ -30,22 +30,23 @@ pub(crate) fn home(workspace: &Workspace) -> Result<Home> {
     logistics::home::add_entries(workspace, now, &mut home)?;
     add_answers(workspace, MAX_OPEN_SUBJECTS, &mut home)?;
     supply_chain::home::add_entries(workspace, now, &mut home)?;
-    home.watch.extend(marketplace::home::warnings(workspace, now)?);
+    home.watch.extend(marketplace::home::warning_entries(workspace, now)?);
     parties::home::add_expiring_keys(workspace, now, &mut home)?;
     parties::home::add_recovery_tasks(workspace, &mut home)?;
-    for draft in drafts::all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
-        let mut line = entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
+    for draft in drafts::load_all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
+        let mut line = home_entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
         line.draft = Some(draft.id);
         home.now.push(line);
     }
     for (code, count) in direct_exchange::action_counts(workspace)? {
-        home.now.push(entry(code, None, None, &[("count", count.to_string())]));
+        home.now
+            .push(home_entry(code, None, None, &[("count", count.to_string())]));
     }
     let unsent = workspace.node.outbox()?;
     if let Some(oldest) = unsent.first() {
         let time = Some(oldest.claimed().to_string());
         home.now
-            .push(entry("unsent", None, time, &[("count", unsent.len().to_string())]));
+            .push(home_entry("unsent", None, time, &[("count", unsent.len().to_string())]));
     }
     Ok(home)
 }

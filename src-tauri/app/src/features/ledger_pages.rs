@@ -39,7 +39,7 @@ pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time> {
 }
 
 /// Blocks, newest first.
-pub(crate) fn blocks(workspace: &Workspace, below: Option<u32>, limit: u32) -> Result<Blocks> {
+pub(crate) fn blocks_page(workspace: &Workspace, below: Option<u32>, limit: u32) -> Result<Blocks> {
     let stored = workspace.node.blocks(below.map(u64::from), check_limit(limit, 200)?)?;
     let row = |block: node::StoredBlock| -> Result<BlockRow> {
         let of = workspace.node.validators_of(block.header.height)?.validators().len();
@@ -61,7 +61,7 @@ pub(crate) fn blocks(workspace: &Workspace, below: Option<u32>, limit: u32) -> R
 }
 
 /// Records by witnessed time, newest first.
-pub(crate) fn records(workspace: &Workspace, query: RecordQuery) -> Result<Records> {
+pub(crate) fn records_page(workspace: &Workspace, query: RecordQuery) -> Result<Records> {
     let bound = |text: &Option<String>, field| text.as_deref().map(|text| parse_time(text, field)).transpose();
     let (from, to) = (bound(&query.from, "from")?, bound(&query.to, "to")?);
     let limit = check_limit(query.limit, 500)?;
@@ -71,7 +71,7 @@ pub(crate) fn records(workspace: &Workspace, query: RecordQuery) -> Result<Recor
             .records_between(from, to, query.height.map(u64::from), u64::from(query.offset), limit)?;
     let mut records = Vec::with_capacity(stored.len());
     for stored in stored {
-        records.push(timeline::entry(workspace, &decode(stored)?)?);
+        records.push(timeline::build_entry(workspace, &decode(stored)?)?);
     }
     Ok(Records {
         records,
@@ -80,12 +80,12 @@ pub(crate) fn records(workspace: &Workspace, query: RecordQuery) -> Result<Recor
 }
 
 /// A record with its proof.
-pub(crate) fn record(workspace: &Workspace, id: &str) -> Result<RecordDetail> {
+pub(crate) fn record_detail(workspace: &Workspace, id: &str) -> Result<RecordDetail> {
     let unknown = || ErrorCode::UnknownRecord.at("id").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
     // A record may be confirmed or rejected between the two look-ups, so a miss is retried once.
-    let found = match find(workspace, &hash)? {
-        None => find(workspace, &hash)?,
+    let found = match find_record(workspace, &hash)? {
+        None => find_record(workspace, &hash)?,
         found => found,
     };
     let (record, entry, proof) = match found.ok_or_else(unknown)? {
@@ -99,13 +99,13 @@ pub(crate) fn record(workspace: &Workspace, id: &str) -> Result<RecordDetail> {
             let record = decoded.stored.record.clone();
             // Built from its main subject's history, which shows who confirmed or corrected it.
             let related = match display_subject(&record) {
-                Some(subject) => timeline::entries(workspace, &timeline::history(workspace, subject)?)?,
+                Some(subject) => timeline::build_entries(workspace, &timeline::history(workspace, subject)?)?,
                 None => Vec::new(),
             };
             let entry = related.into_iter().find(|entry| entry.id == id);
             (
                 record,
-                entry.map_or_else(|| timeline::entry(workspace, &decoded), Ok)?,
+                entry.map_or_else(|| timeline::build_entry(workspace, &decoded), Ok)?,
                 proof,
             )
         }
@@ -134,7 +134,7 @@ enum LocatedRecord {
     Unconfirmed(Record),
 }
 
-fn find(workspace: &Workspace, id: &Hash) -> Result<Option<LocatedRecord>> {
+fn find_record(workspace: &Workspace, id: &Hash) -> Result<Option<LocatedRecord>> {
     Ok(match workspace.node.record(id)? {
         Some(stored) => Some(LocatedRecord::Confirmed(Box::new(stored))),
         None => find_unconfirmed(workspace, id)?.map(LocatedRecord::Unconfirmed),
@@ -157,7 +157,7 @@ fn find_unconfirmed(workspace: &Workspace, id: &Hash) -> Result<Option<Record>> 
     Ok(all.find(|record| record.id() == *id))
 }
 
-fn step(code: &str, passed: bool, values: &[(&str, String)], detail: String) -> ProofStep {
+fn proof_step(code: &str, passed: bool, values: &[(&str, String)], detail: String) -> ProofStep {
     let values: BTreeMap<_, _> = values
         .iter()
         .map(|(name, value)| ((*name).to_owned(), value.clone()))
@@ -178,7 +178,7 @@ fn signature_step(record: &Record) -> ProofStep {
         hex::encode(record.signed_bytes()),
         hex::encode(record.signature())
     );
-    step(
+    proof_step(
         "signature",
         record.verify_signature().is_ok(),
         &[("key", record.key().to_string())],
@@ -205,7 +205,7 @@ fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<Proof
             stored.time,
         )
     });
-    let mut mandate = step(
+    let mut mandate = proof_step(
         "mandate",
         mandated,
         &[("kind", record.kind().without_form().to_owned())],
@@ -214,7 +214,7 @@ fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<Proof
     let name = names::display_name(workspace, &PartyRef::Party(*record.party()))?;
     mandate.names.insert("party".to_owned(), name);
     steps.push(mandate);
-    let Some((inclusion, header, certificate)) = workspace.node.inclusion(&record.id())? else {
+    let Some((inclusion, header, certificate)) = workspace.node.inclusion_proof(&record.id())? else {
         return Ok(steps);
     };
     let path: Vec<String> = inclusion.path.iter().map(ToString::to_string).collect();
@@ -229,7 +229,7 @@ fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<Proof
         path.join("\n     "),
         header.records_root
     );
-    steps.push(step(
+    steps.push(proof_step(
         "inclusion",
         inclusion.verify(&record.leaf(), &header.records_root),
         &values,
@@ -252,7 +252,7 @@ fn quorum_step(workspace: &Workspace, header: &Header, certificate: &CommitCerti
     let text = String::from_utf8_lossy(&certificate.to_bytes()).into_owned();
     let detail = format!("block {}\n{text}", header.id());
     let passed = certificate.verify(header, &set).is_ok();
-    Ok(step("quorum", passed, &values, detail))
+    Ok(proof_step("quorum", passed, &values, detail))
 }
 
 /// Verifies that the subject's history is complete, by building and checking its evidence.
@@ -267,7 +267,7 @@ fn completeness_step(workspace: &Workspace, subject: &Subject) -> Result<ProofSt
         ("height", changed.to_string()),
     ];
     let detail = format!("{subject}\nindex key {}", subject.index_key());
-    Ok(step(
+    Ok(proof_step(
         "completeness",
         report.verdict() == Verdict::Accepted,
         &values,

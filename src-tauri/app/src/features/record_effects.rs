@@ -53,7 +53,7 @@ pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEf
         return Ok(RecordEffects::default());
     };
     let (nodes, truncated) = collect_responses(workspace, stored)?;
-    let transitions = replay(workspace, &nodes)?;
+    let transitions = replay_transitions(workspace, &nodes)?;
     let mut result = RecordEffects {
         cut: truncated,
         ..RecordEffects::default()
@@ -63,7 +63,7 @@ pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEf
         match node.responds_to {
             None => result.moved = effects,
             Some(responds_to) => result.followed.push(ResponseRecord {
-                record: timeline::entry(workspace, &node.record)?,
+                record: timeline::build_entry(workspace, &node.record)?,
                 answers: responds_to.to_string(),
                 moved: effects,
             }),
@@ -137,7 +137,7 @@ fn responses_to(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<De
 }
 
 /// Replays each subject of these records once and collects the transition at each record.
-fn replay(workspace: &Workspace, nodes: &[ResponseNode]) -> Result<Transitions> {
+fn replay_transitions(workspace: &Workspace, nodes: &[ResponseNode]) -> Result<Transitions> {
     let mut wanted: BTreeMap<Subject, BTreeSet<Hash>> = BTreeMap::new();
     for record in nodes.iter().map(|node| &node.record.stored.record) {
         for subject in record.subjects() {
@@ -153,14 +153,14 @@ fn replay(workspace: &Workspace, nodes: &[ResponseNode]) -> Result<Transitions> 
         };
         let count = position_in_history(workspace, &subject, last)? + 1;
         if count <= MAX_REPLAYED {
-            fold(workspace, &subject, count, &wanted, &mut transitions)?;
+            fold_records(workspace, &subject, count, &wanted, &mut transitions)?;
         }
     }
     Ok(transitions)
 }
 
 /// Folds the first `count` records of a subject.
-fn fold(
+fn fold_records(
     workspace: &Workspace,
     subject: &Subject,
     count: u64,
@@ -216,7 +216,7 @@ fn subject_effects(
             let was = before
                 .as_ref()
                 .map(|before| visible_fields(subject, before, stored, &then));
-            changes = differences(&was.unwrap_or_default(), visible_fields(subject, after, stored, &now));
+            changes = changed_fields(&was.unwrap_or_default(), visible_fields(subject, after, stored, &now));
             effect = match before {
                 None => SubjectEffectKind::Began,
                 Some(_) if !changes.is_empty() => SubjectEffectKind::Changed,
@@ -273,7 +273,7 @@ fn visible_fields(
 }
 
 /// The fields that differ between two rows.
-fn differences(before: &Map<String, Value>, after: Map<String, Value>) -> Vec<RowFieldChange> {
+fn changed_fields(before: &Map<String, Value>, after: Map<String, Value>) -> Vec<RowFieldChange> {
     let differing = after.into_iter().filter_map(|(what, after)| {
         let before = before.get(&what).cloned().unwrap_or_default();
         (before != after).then_some(RowFieldChange { what, before, after })

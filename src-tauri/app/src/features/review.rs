@@ -1,6 +1,6 @@
 //! The check, review and sign calls. They sign exactly the bytes that the review showed.
 
-use super::sign::{compose_all, problems};
+use super::sign::{compose_all, find_problems};
 use crate::api::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult};
 use crate::attachments::attach::{self, ReviewAttachments};
 use crate::business;
@@ -11,7 +11,7 @@ use crate::error::{ErrorCode, Result};
 use crate::query::names;
 use crate::records::compose::{self, PrivateValues, SaltedFields};
 use crate::records::private::{self, find_record, is_internal, values_of};
-use crate::records::submit::{sign_all, signed_from_receipts, with_timeout};
+use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
 use ledger::{Party, Record, RecordDraft, SecretKey};
 use node::PrivateValue;
 use parking_lot::Mutex;
@@ -22,7 +22,7 @@ use systems::Payload;
 const MAX_OPEN_REVIEWS: usize = 16;
 
 /// Open reviews by id, oldest first.
-type Reviews = Mutex<Vec<(String, PreparedReview)>>;
+type OpenReviews = Mutex<Vec<(String, PreparedReview)>>;
 
 /// Reviewed drafts and the identity that will sign them.
 struct PreparedReview {
@@ -66,7 +66,7 @@ pub(crate) fn check(workspace: &Workspace, payload: Payload, private: PrivateVal
         _ => None,
     };
     Ok(CheckResult {
-        problems: problems(workspace, &records)?,
+        problems: find_problems(workspace, &records)?,
         private,
     })
 }
@@ -108,7 +108,7 @@ fn prepare(
     };
     // Ed25519 is deterministic, so these validation signatures are discarded and `sign` recreates the same ones.
     let records = prepared.sign(workspace)?;
-    let problems = problems(workspace, &records)?;
+    let problems = find_problems(workspace, &records)?;
     let ids: Vec<u8> = records
         .iter()
         .flat_map(|record| record.id().as_bytes().to_vec())
@@ -118,7 +118,7 @@ fn prepare(
         shown.push(review_record(workspace, record, prepared.attachments.as_ref(), salted)?);
     }
     let review = hex::encode(node::random::<8>()?);
-    let reviews = workspace.extension::<Reviews>();
+    let reviews = workspace.extension::<OpenReviews>();
     let mut reviews = reviews.lock();
     if reviews.len() >= MAX_OPEN_REVIEWS {
         reviews.remove(0);
@@ -171,13 +171,13 @@ fn review_record(
 /// Signs what was reviewed and submits it as one ordered batch.
 pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult> {
     let prepared = {
-        let reviews = workspace.extension::<Reviews>();
+        let reviews = workspace.extension::<OpenReviews>();
         let mut reviews = reviews.lock();
         let index = reviews.iter().position(|(id, _)| id == review);
         reviews.remove(index.ok_or(ErrorCode::ReviewGone)?).1
     };
     let records = prepared.sign(workspace)?;
-    let problems = problems(workspace, &records)?;
+    let problems = find_problems(workspace, &records)?;
     if let Some(first) = problems.into_iter().next() {
         return Err(first);
     }
@@ -187,7 +187,7 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
     };
     private::store_openings(workspace, &records, prepared.salted)?;
     // After an error other than a rule violation the records may still be pending, so their private fields stay stored.
-    let submitted = with_timeout(workspace, records)?;
+    let submitted = submit_with_timeout(workspace, records)?;
     private::discard_refused(workspace, &submitted)?;
     let signed = match (signed_from_receipts(submitted), attachments) {
         (Ok(signed), None) => signed,
@@ -205,7 +205,7 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
 
 /// A record's private fields and their readers, for its review.
 fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) -> Result<Option<ReviewPrivateFields>> {
-    let openings = compose::openings(record.id(), salted.clone());
+    let openings = compose::record_openings(record.id(), salted.clone());
     if openings.is_empty() {
         return Ok(None);
     }

@@ -85,7 +85,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     let query = parse_query(normalize_query(text));
     let text = gs1::without_symbology(normalize_query(text));
     let mut resolved = query.resolve(workspace)?;
-    let mut exact = resolved.exact().map(ToString::to_string);
+    let mut exact = resolved.exact_subject().map(ToString::to_string);
     let mut rows = Vec::new();
     if let Some(subject) = resolved.known.first() {
         rows.push(names::row(workspace, subject)?);
@@ -105,7 +105,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
         }
     }
     let mut found = workspace.node.with_outbox(|tables| {
-        names::refresh(workspace, tables, &mut rows)?;
+        names::refresh_rows(workspace, tables, &mut rows)?;
         let mut found = tables.search(&query.text, limit)?;
         if query.text != text {
             // A firm's own number may look like a code.
@@ -131,7 +131,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
         rows,
         read_as: query.read_as.to_owned(),
         exact,
-        recalls: Some(codes::recalls(workspace, &resolved.known)?).filter(|recalls| !recalls.is_empty()),
+        recalls: Some(codes::collect_recalls(workspace, &resolved.known)?).filter(|recalls| !recalls.is_empty()),
         unknown: resolved.unknown,
         sscc: query.label.as_ref().and_then(Label::sscc).map(str::to_owned),
     })

@@ -39,7 +39,7 @@ pub(crate) fn compose_all(
 
 /// Validates records in order, each against the state left by the earlier ones. Includes the checks that
 /// the business systems add to the rules.
-pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>> {
+pub(crate) fn find_problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>> {
     let checked = workspace.node.check(records)?;
     let many = checked.len() > 1;
     let mut problems = Vec::new();
@@ -64,7 +64,7 @@ pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Resu
 }
 
 /// Signs and submits without a review, for ledger creation and scripted stories.
-pub(crate) fn without_review(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult> {
+pub(crate) fn sign_without_review(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult> {
     let signed = signed_from_receipts(workspace.node.submit(sign_payloads(workspace, &payloads)?)?)?;
     workspace.node.wait_for_views();
     Ok(signed)

@@ -18,7 +18,7 @@ pub(crate) struct TrustStore<'a> {
 }
 
 /// The anchors Verify trusts: those pinned and, when a ledger is open, its own.
-pub(crate) fn anchors(store: &TrustStore<'_>) -> Result<Vec<(Anchor, bool)>> {
+pub(crate) fn trusted_anchors(store: &TrustStore<'_>) -> Result<Vec<(Anchor, bool)>> {
     let mut anchors = Vec::from_iter(store.own.clone().map(|anchor| (anchor, true)));
     for (_, value, _) in store.local_store.list(PINNED_NAMESPACE)? {
         if let Some(anchor) = value.as_str().and_then(|text| Anchor::parse(text.as_bytes()).ok()) {
@@ -31,7 +31,7 @@ pub(crate) fn anchors(store: &TrustStore<'_>) -> Result<Vec<(Anchor, bool)>> {
 /// The list of trusted networks.
 pub(crate) fn list(store: &TrustStore<'_>) -> Result<Vec<PinnedNetwork>> {
     let mut list: Vec<PinnedNetwork> = Vec::new();
-    for (anchor, own) in anchors(store)? {
+    for (anchor, own) in trusted_anchors(store)? {
         let network = anchor.network().to_string();
         if list.iter().all(|pinned| pinned.network != network) {
             list.push(PinnedNetwork {

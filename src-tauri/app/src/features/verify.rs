@@ -32,11 +32,11 @@ pub(crate) fn verify(
         Some(anchor) => Trust::Expect(parse_anchor(&decode_base64(anchor, "anchor")?)?),
         None => pinned_trust(store)?,
     };
-    verdict(&bytes, &trust, not_before.map(u64::from))
+    build_verdict(&bytes, &trust, not_before.map(u64::from))
 }
 
 fn pinned_trust(store: &TrustStore<'_>) -> Result<Trust> {
-    let anchors: Vec<Anchor> = trusted_networks::anchors(store)?
+    let anchors: Vec<Anchor> = trusted_networks::trusted_anchors(store)?
         .into_iter()
         .map(|(anchor, _)| anchor)
         .collect();
@@ -55,7 +55,7 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
         resolved.known.extend(find_by_number(workspace, code)?);
     }
     // The ledger also knows recalls of the subject's origins, and recall records that the file omits.
-    let mut recalls = codes::recalls(workspace, &resolved.known)?;
+    let mut recalls = codes::collect_recalls(workspace, &resolved.known)?;
     if let Some(goods) = &resolved.unknown {
         let code = if goods.r#type == "lot" {
             ErrorCode::UnknownLot
@@ -67,8 +67,8 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
     }
     let evidence = workspace
         .node
-        .evidence(resolved.exact().ok_or_else(unknown)?, Vec::new())?;
-    let mut verdict = verdict(&evidence, &Trust::Expect(workspace.node.anchor()), None)?;
+        .evidence(resolved.exact_subject().ok_or_else(unknown)?, Vec::new())?;
+    let mut verdict = build_verdict(&evidence, &Trust::Expect(workspace.node.anchor()), None)?;
     verdict
         .recalls
         .retain(|shown| recalls.iter().all(|known| known.record != shown.record));
@@ -89,7 +89,7 @@ fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> 
 }
 
 /// Verifies the bytes and returns the report, with the file's contents unless it was refused.
-pub(crate) fn verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Result<Verdict> {
+pub(crate) fn build_verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Result<Verdict> {
     let report = ledger::verify(bytes, trust, not_before);
     let mut verdict = Verdict {
         report: report_json(&report)?,
@@ -116,11 +116,11 @@ fn refused_record(report: &Report, bytes: &[u8]) -> Option<(String, String)> {
 }
 
 /// Returns the goods, route, shipper and consignee, if the file is about a shipment.
-fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<Journey> {
+fn shipment_journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<Journey> {
     let State::Shipment(state) = subject_state(evidence, &evidence.about)? else {
         return None;
     };
-    let own = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(&evidence.about));
+    let own = parse_payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(&evidence.about));
     let ends = own.filter_map(|(_, payload)| {
         let legs = &systems::logistics::plan::plan_of(&payload)?.legs;
         Some((legs.first()?.from.clone(), legs.last()?.to.clone()))
@@ -133,7 +133,7 @@ fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<J
         .map(|link| {
             (
                 name_of(evidence, link).unwrap_or_default(),
-                systems::view::Row::bare(link).number,
+                systems::view::Row::from_subject(link).number,
             )
         })
         .collect();
@@ -146,7 +146,7 @@ fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<J
 }
 
 /// Builds the view of the contract that a file is about, as of its newest block.
-pub fn contract(evidence: &Evidence) -> Option<ContractView> {
+pub fn contract_view(evidence: &Evidence) -> Option<ContractView> {
     let about = &evidence.about;
     let lookup = |subject: &Subject| subject_state(evidence, subject).map(Arc::new);
     let shown = evidence.subjects.iter().find(|shown| shown.subject == *about)?;
@@ -157,7 +157,7 @@ pub fn contract(evidence: &Evidence) -> Option<ContractView> {
         turn: value.turn,
         changed: value.changed,
     };
-    let decoded = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(about));
+    let decoded = parse_payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(about));
     let decoded: Vec<(&ShownRecord, Payload)> = decoded.collect();
     let committed = decoded.iter().map(|(shown, payload)| {
         Some(CommittedRecord {
@@ -168,7 +168,7 @@ pub fn contract(evidence: &Evidence) -> Option<ContractView> {
         })
     });
     let committed: Vec<CommittedRecord<'_>> = committed.collect::<Option<_>>()?;
-    systems::view::contract(about, &entry, &committed, evidence.head.time, &lookup)
+    systems::view::contract_view(about, &entry, &committed, evidence.head.time, &lookup)
 }
 
 /// Parses the evidence only if it passed every check; otherwise none of it can be trusted.
@@ -192,8 +192,8 @@ fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<()> {
         .about
         .owner()
         .and_then(|owner| names.get(&owner.to_string()).cloned());
-    verdict.journey = journey(evidence, &names);
-    let decoded: Vec<_> = payloads(evidence).collect();
+    verdict.journey = shipment_journey(evidence, &names);
+    let decoded: Vec<_> = parse_payloads(evidence).collect();
     let backlinks = Backlinks::from_records(decoded.iter().map(|(shown, payload)| (&shown.record, payload)));
     for (shown, payload) in decoded {
         if shown.record.subjects().contains(&evidence.about) || is_journey_record(evidence, shown) {
@@ -202,7 +202,7 @@ fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<()> {
             verdict.timeline.push(entry);
         }
     }
-    verdict.recalls = recalls(evidence).into_iter().map(|(recall, _)| recall).collect();
+    verdict.recalls = open_recalls(evidence).into_iter().map(|(recall, _)| recall).collect();
     Ok(())
 }
 
@@ -223,7 +223,7 @@ fn timeline_entry(
         .get(&shown.record.party().to_string())
         .cloned()
         .unwrap_or_default();
-    let on_behalf = names::on_behalf(shown.record.party(), &payload);
+    let on_behalf = names::represented_parties(shown.record.party(), &payload);
     let mut entry = timeline::base_entry(&shown.record, payload, name);
     for who in on_behalf {
         entry.on_behalf = Some(names::id_of(&who));
@@ -250,7 +250,7 @@ fn witnessed_time(evidence: &Evidence, shown: &ShownRecord) -> Option<Time> {
     Some(header.time)
 }
 
-fn payloads(evidence: &Evidence) -> impl Iterator<Item = (&ShownRecord, Payload)> {
+fn parse_payloads(evidence: &Evidence) -> impl Iterator<Item = (&ShownRecord, Payload)> {
     evidence.records.iter().filter_map(|shown| {
         Payload::parse(shown.record.kind(), shown.record.body_json())
             .ok()
@@ -260,7 +260,7 @@ fn payloads(evidence: &Evidence) -> impl Iterator<Item = (&ShownRecord, Payload)
 
 fn party_names(evidence: &Evidence) -> BTreeMap<String, LocalText> {
     let mut names = BTreeMap::new();
-    for (shown, payload) in payloads(evidence) {
+    for (shown, payload) in parse_payloads(evidence) {
         let profile = match payload {
             Payload::Registered(registered) => registered.profile,
             Payload::Updated(updated) => updated.profile,
@@ -297,7 +297,7 @@ fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
 
 /// Returns the open recalls on any goods in the file (the subject and its origins), each with the affected goods.
 /// States and bodies are read as untyped JSON, so that neither an unknown form nor an omitted record hides a recall.
-pub fn recalls(evidence: &Evidence) -> Vec<(RecallView, Vec<&str>)> {
+pub fn open_recalls(evidence: &Evidence) -> Vec<(RecallView, Vec<&str>)> {
     let mut found: BTreeMap<&str, (RecallView, Vec<&str>)> = BTreeMap::new();
     for shown in &evidence.subjects {
         let Some((_, state)) = &shown.present else { continue };

@@ -3,7 +3,7 @@
 use super::startup;
 use crate::business::alliance::connect::NodeOptions;
 use crate::core::listeners::{Listener, Listeners};
-use crate::core::logging::logged;
+use crate::core::logging::run_logged;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::trusted_networks::TrustStore;
@@ -64,7 +64,7 @@ impl App {
     /// # Errors
     /// As for [`App::open`], except for a damaged ledger.
     pub fn open_repairable(options: Options) -> Result<Self> {
-        Self::open_or(options, NodeOptions::default(), |error| {
+        Self::open_with_fallback(options, NodeOptions::default(), |error| {
             if error.code == ErrorCode::NodeDamaged {
                 Ok(Stage::Damaged(error))
             } else {
@@ -75,10 +75,10 @@ impl App {
 
     /// Like [`App::open`], with node options for an alliance ledger.
     pub fn open_with(options: Options, node_options: NodeOptions) -> Result<Self> {
-        Self::open_or(options, node_options, Err)
+        Self::open_with_fallback(options, node_options, Err)
     }
 
-    fn open_or(
+    fn open_with_fallback(
         options: Options,
         node_options: NodeOptions,
         on_error: impl FnOnce(UserError) -> Result<Stage>,
@@ -90,7 +90,7 @@ impl App {
         let folder = DataFolder::open(&path)?;
         let local_store = Arc::new(LocalStore::open(&folder)?);
         let listeners = Listeners::default();
-        let stage = logged("open data folder", || {
+        let stage = run_logged("open data folder", || {
             startup::initial_stage(&folder, &local_store, &listeners, node_options)
         })
         .or_else(on_error)?;

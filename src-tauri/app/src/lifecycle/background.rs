@@ -3,7 +3,7 @@
 
 use super::offline_evidence;
 use crate::business::alliance::connect::NodeOptions;
-use crate::business::alliance::local_state::{NAMESPACE, PROFILE};
+use crate::business::alliance::local_state::{NAMESPACE, PROFILE_KEY};
 use crate::business::alliance::{validator_watch, validators};
 use crate::core::background::BackgroundTask;
 use crate::core::logging::warn_on_error;
@@ -20,7 +20,7 @@ use systems::alliance::records::DoubleVoted;
 use systems::parties::records::{Profile, Registered};
 
 /// Interval between ticks.
-const TICK: Duration = Duration::from_millis(250);
+const TICK_INTERVAL: Duration = Duration::from_millis(250);
 /// Ticks (two seconds) that each validator waits per predecessor in the set, so that only one of them reports a double
 /// vote.
 const REPORT_STAGGER_TICKS: usize = 8;
@@ -38,11 +38,11 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
     let (mut registered, mut refresh_failed) = (false, false);
     let mut offences: Vec<(DoubleVote, usize)> = Vec::new();
     let (mut ticks, mut last_exchange, mut evidence_height, mut reachable) = (0_usize, 0, None, None);
-    while shutdown.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout) {
+    while shutdown.recv_timeout(TICK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
         let Some(workspace) = workspace.upgrade() else { return };
         if !registered {
             // A failure is retried on a later tick.
-            registered = register(&workspace).unwrap_or(false);
+            registered = register_if_admitted(&workspace).unwrap_or(false);
         }
         let indexed_height = workspace.node.views_progress().0;
         if ticks.is_multiple_of(EVIDENCE_REFRESH_TICKS) && evidence_height != Some(indexed_height) {
@@ -51,7 +51,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
         }
         if ticks.is_multiple_of(REPORT_STAGGER_TICKS) {
             // A failure is retried on a later tick.
-            let refreshed = validator_watch::refresh(&workspace, node_options);
+            let refreshed = validator_watch::refresh_validators(&workspace, node_options);
             // A lasting failure is logged once.
             if !std::mem::replace(&mut refresh_failed, refreshed.is_err()) {
                 warn_on_error("follow validator changes", refreshed);
@@ -59,14 +59,14 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             // Without a quorum no new block arrives to trigger a UI update.
             let now = validators::reachable_validators(&workspace).ok();
             if std::mem::replace(&mut reachable, now) != now {
-                workspace.listeners.session_changed();
+                workspace.listeners.emit_session_changed();
             }
         }
         ticks = ticks.wrapping_add(1);
         if let Some(network) = workspace.network() {
             if network.exchange_version() != last_exchange {
                 last_exchange = network.exchange_version();
-                workspace.listeners.session_changed();
+                workspace.listeners.emit_session_changed();
             }
             let delay = report_delay_ticks(&workspace).unwrap_or_default();
             offences.extend(network.take_offences().into_iter().map(|proof| (proof, delay)));
@@ -93,14 +93,14 @@ fn report_delay_ticks(workspace: &Workspace) -> Result<usize> {
 
 /// Registers the firm with the profile given when it joined, as soon as it is admitted. Returns true once it is
 /// registered.
-fn register(workspace: &Workspace) -> Result<bool> {
-    let Some(profile) = workspace.local_store.get(NAMESPACE, PROFILE)? else {
+fn register_if_admitted(workspace: &Workspace) -> Result<bool> {
+    let Some(profile) = workspace.local_store.get(NAMESPACE, PROFILE_KEY)? else {
         return Ok(true);
     };
     let party = workspace.party();
     if workspace.node.entry(&Subject::party(&party))?.is_some() {
-        workspace.local_store.delete(NAMESPACE, PROFILE)?;
-        workspace.listeners.session_changed();
+        workspace.local_store.delete(NAMESPACE, PROFILE_KEY)?;
+        workspace.listeners.emit_session_changed();
         return Ok(true);
     }
     // Blocks that are still being synced may contain our registration.
@@ -135,9 +135,9 @@ fn submit_once(workspace: &Workspace, payload: Payload) -> Result<()> {
         return Ok(());
     }
     let records = sign::sign_payloads(workspace, &[payload])?;
-    match sign::problems(workspace, &records)?.into_iter().next() {
+    match sign::find_problems(workspace, &records)?.into_iter().next() {
         Some(problem) => Err(problem),
-        None => submit::with_timeout(workspace, records).map(drop),
+        None => submit::submit_with_timeout(workspace, records).map(drop),
     }
 }
 
@@ -145,14 +145,14 @@ fn submit_once(workspace: &Workspace, payload: Payload) -> Result<()> {
 mod tests {
     use super::*;
     use crate::business::alliance::setup;
-    use crate::testing::{POLL_INTERVAL, TestFolder, call_ok, profile};
+    use crate::testing::{POLL_INTERVAL, TestFolder, call_ok, test_profile};
     use crate::{App, Options};
     use ledger::{Hash, SecretKey, SignedVote, VoteKind};
     use node::{DataFolder, KeyLock, Keystore};
     use serde_json::json;
     use std::time::Instant;
 
-    fn vote(key: &SecretKey, network: &Hash, block: u8) -> SignedVote {
+    fn signed_vote(key: &SecretKey, network: &Hash, block: u8) -> SignedVote {
         let mut vote = SignedVote {
             block: Some(Hash([block; 32])),
             height: 1,
@@ -173,7 +173,7 @@ mod tests {
         let descriptor = setup::create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
         let invitation = setup::create_network("Alone", vec![descriptor]).unwrap();
         let local_store = node::LocalStore::open(&data_folder).unwrap();
-        let profile = serde_json::from_value(profile()).unwrap();
+        let profile = serde_json::from_value(test_profile()).unwrap();
         setup::join(
             &data_folder,
             &local_store,
@@ -185,7 +185,7 @@ mod tests {
         let keys = Keystore::open(&data_folder, &lock).unwrap();
         let network = invitation.genesis.network();
         let key = keys.get(crate::core::keys::VOTE_KEY).unwrap();
-        let proof = DoubleVote::of_votes(vote(key, &network, 1), vote(key, &network, 2));
+        let proof = DoubleVote::of_votes(signed_vote(key, &network, 1), signed_vote(key, &network, 2));
         drop((data_folder, local_store, keys));
         let node_options = crate::business::alliance::connect::NodeOptions {
             port: Some(0),

@@ -2,7 +2,7 @@
 
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::query::rows::newest;
+use crate::query::rows::newest_rows;
 use ledger::Subject;
 
 /// Limit on open contracts, orders and shipments, newest first, including their subscribers.
@@ -20,13 +20,13 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
     }
     let limit = usize::try_from(MAX_OPEN_SUBJECTS).unwrap_or(usize::MAX);
     let mut subjects = Vec::new();
-    for row in newest(workspace, &["contract", "order", "shipment"], "all", MAX_OPEN_SUBJECTS)? {
+    for row in newest_rows(workspace, &["contract", "order", "shipment"], "all", MAX_OPEN_SUBJECTS)? {
         if row.status != "delivered" && subjects.len() < limit {
             add_with_subscribers(workspace, row.subject.parse().ok(), &mut subjects)?;
         }
     }
     subjects.truncate(limit);
-    let lots = newest(workspace, &["lot"], "all", MAX_LOTS)?.into_iter();
+    let lots = newest_rows(workspace, &["lot"], "all", MAX_LOTS)?.into_iter();
     let in_stock = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|in_stock| in_stock.value > 0));
     subjects.extend(in_stock.filter_map(|lot| lot.subject.parse().ok()));
     for product in workspace.node.relevant_subjects("product", MAX_PRODUCTS)? {

@@ -6,8 +6,8 @@ use crate::api::Review;
 use crate::business::alliance::{local_state, setup, validators};
 use crate::business::parties::mandates::{fingerprint, unused_root_key};
 use crate::business::parties::{kit, phrase};
-use crate::core::keys::{self, NODE_KEY, ROOT, VOTE_KEY};
-use crate::core::logging::logged;
+use crate::core::keys::{self, NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
+use crate::core::logging::run_logged;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::review;
@@ -53,7 +53,7 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review> {
     let state = keys::party_state(&workspace, &party)?.ok_or(unseen)?;
     require_current_kit(&state, &key)?;
     let workspace = if workspace.is_locked() {
-        logged("replace keystore", || {
+        run_logged("replace keystore", || {
             reopen_with_new_keystore(app, &workspace, &entered, &key, recovery.passphrase)
         })?
     } else {
@@ -95,7 +95,7 @@ fn reopen_with_new_keystore(
     key: &SecretKey,
     passphrase: Option<String>,
 ) -> Result<Arc<Workspace>> {
-    let lock = session::key_lock(passphrase)?;
+    let lock = session::choose_key_lock(passphrase)?;
     let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
     let party = locked.party();
     let current = validators::current_validators(&locked.node)?;
@@ -117,7 +117,7 @@ fn reopen_with_new_keystore(
     for one in &escrowed {
         keys.import_key(one.name, &one.sealed, &one.secret)?;
     }
-    keys.get_or_create(ROOT)?;
+    keys.get_or_create(ROOT_KEY_NAME)?;
     if locked.is_alliance() {
         keys.get_or_create(NODE_KEY)?;
         let descriptor = local_state::read_validator_file(&locked.path)?.filter(|_| keys.has(VOTE_KEY));

@@ -5,7 +5,7 @@ use super::storage::fault_reply;
 use crate::api::RepairResult;
 use crate::business::alliance::local_state;
 use crate::core::convert::saturating_u32;
-use crate::core::logging::logged;
+use crate::core::logging::run_logged;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::import;
 use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
@@ -40,11 +40,11 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
         }
         // Not every OS can replace files that are still open.
         drop(std::mem::replace(&mut *stage, Stage::FirstRun));
-        let result = logged(operation, work);
+        let result = run_logged(operation, work);
         *stage = app.stage_on_disk().unwrap_or_else(Stage::Damaged);
         result
     };
-    app.listeners.session_changed();
+    app.listeners.emit_session_changed();
     result
 }
 
@@ -87,8 +87,8 @@ pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<()> {
     let invitation = Invitation::parse(invitation)?;
     {
         let workspace = app.workspace()?;
-        if workspace.node.halted() != Some(Halt::Fork) {
-            workspace.node.trust_checkpoint(invitation.trusted()?)?;
+        if workspace.node.halt_reason() != Some(Halt::Fork) {
+            workspace.node.trust_checkpoint(invitation.trusted_state()?)?;
             return Ok(invitation.save(&workspace.path)?);
         }
         if invitation.genesis.network() != workspace.node.network() {

@@ -1,13 +1,13 @@
 //! Manages the session: first run, restoring, unlocking, the sample company, and the state shown in the status bar.
 
 use super::app::{App, Stage};
-use super::startup::{self, NewLedger, SAMPLE};
+use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use crate::api::{PinnedNetwork, Session};
 use crate::business::alliance::setup::{self, JoinAs};
 use crate::business::alliance::validators;
 use crate::business::parties::mandates;
 use crate::core::convert::{any_language, decode_base64, saturating_u32};
-use crate::core::keys::ROOT;
+use crate::core::keys::ROOT_KEY_NAME;
 use crate::core::workspace::{Identity, LedgerFolder, Workspace};
 use crate::core::{drafts, settings};
 use crate::error::{ErrorCode, Result, UserError};
@@ -28,7 +28,7 @@ const MIN_PASSPHRASE_CHARS: usize = 8;
 
 /// Chooses how new keys are sealed: with the passphrase, which must be long enough, or without one by the system
 /// keychain.
-pub(crate) fn key_lock(passphrase: Option<String>) -> Result<KeyLock> {
+pub(crate) fn choose_key_lock(passphrase: Option<String>) -> Result<KeyLock> {
     match passphrase {
         Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(ErrorCode::PassphraseShort
             .at("passphrase")
@@ -54,7 +54,7 @@ fn join_by_invitation(
         local_store,
         &app.listeners,
         lock,
-        &[ROOT],
+        &[ROOT_KEY_NAME],
         app.node_options,
     )?);
     Ok(())
@@ -62,7 +62,7 @@ fn join_by_invitation(
 
 /// Joins an existing firm on a network with a new key that has no mandate yet.
 pub(crate) fn join_firm(app: &App, invitation: &str, party: &str, passphrase: Option<String>) -> Result<Session> {
-    let lock = key_lock(passphrase)?;
+    let lock = choose_key_lock(passphrase)?;
     let known = party.trim().parse();
     let party = known.map_err(|_| ErrorCode::KeysNotAFirm.at("party").with("value", party))?;
     {
@@ -94,7 +94,7 @@ pub(crate) fn set_up(
     passphrase: Option<String>,
     invitation: Option<&str>,
 ) -> Result<Session> {
-    let lock = key_lock(passphrase)?;
+    let lock = choose_key_lock(passphrase)?;
     let name = any_language(&profile.name).to_owned();
     {
         let mut stage = lock_first_run(app)?;
@@ -107,7 +107,7 @@ pub(crate) fn set_up(
         let founding = NewLedger {
             name: &name,
             lock,
-            roots: &[ROOT],
+            roots: &[ROOT_KEY_NAME],
         };
         let workspace = startup::create(
             LedgerFolder::Own(&app.folder),
@@ -115,7 +115,7 @@ pub(crate) fn set_up(
             &app.listeners,
             founding,
         )?;
-        sign::without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
+        sign::sign_without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
         *stage = Stage::Ready(workspace);
     }
     notify_session_changed(app)
@@ -141,10 +141,23 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
 /// Opens our closed ledger with its keys. If that fails, it is opened read-only and the error is returned.
 pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>> {
     let (folder, local_store) = (LedgerFolder::Own(&app.folder), || Arc::clone(&app.local_store));
-    let opened = startup::open(folder, local_store(), &app.listeners, lock, &[ROOT], app.node_options);
+    let opened = startup::open(
+        folder,
+        local_store(),
+        &app.listeners,
+        lock,
+        &[ROOT_KEY_NAME],
+        app.node_options,
+    );
     *stage = Stage::Ready(match &opened {
         Ok(workspace) => Arc::clone(workspace),
-        Err(_) => startup::open_read_only(&app.folder, local_store(), &app.listeners, ROOT, app.node_options)?,
+        Err(_) => startup::open_read_only(
+            &app.folder,
+            local_store(),
+            &app.listeners,
+            ROOT_KEY_NAME,
+            app.node_options,
+        )?,
     });
     opened
 }
@@ -169,7 +182,7 @@ pub(crate) fn reopen(
         local_store,
         &app.listeners,
         keys.with_all_keys(),
-        &[ROOT],
+        &[ROOT_KEY_NAME],
         app.node_options,
     ) {
         Ok(workspace) => {
@@ -193,7 +206,7 @@ pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session> {
 pub(crate) fn load_sample(app: &App) -> Result<Session> {
     {
         let mut stage = lock_first_run(app)?;
-        let path = app.folder.path().join(SAMPLE);
+        let path = app.folder.path().join(SAMPLE_FOLDER);
         // Anything already there is left from an interrupted load.
         remove_folder(&path)?;
         match startup::create_sample(DataFolder::open(&path)?, &app.listeners) {
@@ -262,15 +275,15 @@ fn sample_identities(workspace: &Workspace) -> Vec<Identity> {
 }
 
 fn notify_session_changed(app: &App) -> Result<Session> {
-    app.listeners.session_changed();
-    session(app)
+    app.listeners.emit_session_changed();
+    current_session(app)
 }
 
 /// The session state shown in the status bar.
-pub(crate) fn session(app: &App) -> Result<Session> {
+pub(crate) fn current_session(app: &App) -> Result<Session> {
     let settings = settings::read(&app.local_store)?;
     let mut session = Session {
-        key_store: key_store(&app.folder).to_owned(),
+        key_store: key_store_kind(&app.folder).to_owned(),
         language: settings.language,
         ..Session::default()
     };
@@ -321,7 +334,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
     // A missing vote key is already reported by `locked`.
-    let halted = workspace.node.halted().filter(|_| !session.locked);
+    let halted = workspace.node.halt_reason().filter(|_| !session.locked);
     session.halted = halted.map(|halt| halt.code().to_owned());
     Ok(())
 }
@@ -330,7 +343,7 @@ fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>>
     views::party_view(workspace, &Subject::party(party))
 }
 
-fn key_store(folder: &DataFolder) -> &'static str {
+fn key_store_kind(folder: &DataFolder) -> &'static str {
     match Keystore::state(folder) {
         KeyState::None => "none",
         KeyState::Locked => "file",

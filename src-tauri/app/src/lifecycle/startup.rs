@@ -6,7 +6,7 @@ use crate::attachments::attach;
 use crate::business;
 use crate::business::alliance::connect::{self, NodeOptions};
 use crate::business::alliance::{local_state, upgrade};
-use crate::core::keys::{ROOT, VOTE_KEY};
+use crate::core::keys::{ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::listeners::Listeners;
 use crate::core::workspace::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
 use crate::error::{ErrorCode, Result, UserError};
@@ -20,7 +20,7 @@ use node::{
 use std::sync::Arc;
 
 /// The sample's folder inside the data folder.
-pub(crate) const SAMPLE: &str = "sample";
+pub(crate) const SAMPLE_FOLDER: &str = "sample";
 
 /// Determines the application's stage right after its data folder is opened.
 pub(crate) fn initial_stage(
@@ -32,7 +32,7 @@ pub(crate) fn initial_stage(
     connect::recreate_lost_ledger(folder, local_store, None)?;
     if folder.has_ledger() {
         let read_only = || {
-            let workspace = open_read_only(folder, Arc::clone(local_store), listeners, ROOT, node_options)?;
+            let workspace = open_read_only(folder, Arc::clone(local_store), listeners, ROOT_KEY_NAME, node_options)?;
             Ok(Stage::Ready(workspace))
         };
         return match Keystore::state(folder) {
@@ -43,7 +43,7 @@ pub(crate) fn initial_stage(
                     Arc::clone(local_store),
                     listeners,
                     KeyLock::Keychain,
-                    &[ROOT],
+                    &[ROOT_KEY_NAME],
                     node_options,
                 ) {
                     // The keys were in another machine's keychain. Open read-only; the recovery kit restores signing.
@@ -54,7 +54,7 @@ pub(crate) fn initial_stage(
             KeyState::Locked | KeyState::None => read_only(),
         };
     }
-    let path = folder.path().join(SAMPLE);
+    let path = folder.path().join(SAMPLE_FOLDER);
     if !path.exists() {
         return Ok(Stage::FirstRun);
     }
@@ -130,7 +130,7 @@ pub(crate) fn create(
         keys: Some(keys),
         alliance: None,
     };
-    Ok(assemble(opened, identity, folder, local_store, listeners))
+    Ok(assemble_workspace(opened, identity, folder, local_store, listeners))
 }
 
 /// Opens the ledger in `folder`, signing with the first of `roots` that is in the keystore. For an alliance it also
@@ -201,7 +201,7 @@ pub(crate) fn open_with(
         keys: Some(keys),
         alliance,
     };
-    let workspace = assemble(opened, identity, folder, local_store, listeners);
+    let workspace = assemble_workspace(opened, identity, folder, local_store, listeners);
     upgrade::on_start(&workspace);
     if workspace.is_alliance() {
         direct_exchange::open(&workspace)?;
@@ -239,7 +239,7 @@ pub(crate) fn open_read_only(
         keys: None,
         alliance,
     };
-    Ok(assemble(
+    Ok(assemble_workspace(
         opened,
         identity,
         LedgerFolder::Own(folder),
@@ -248,7 +248,7 @@ pub(crate) fn open_read_only(
     ))
 }
 
-fn assemble(
+fn assemble_workspace(
     opened: OpenedLedger,
     identity: Identity,
     folder: LedgerFolder,
@@ -269,8 +269,8 @@ fn assemble(
 
 /// Creates the sample ledger in an empty folder and replays the story up to yesterday.
 pub(crate) fn create_sample(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Workspace>> {
-    let story = sample::story()?;
-    let today = sample::midnight(SystemClock.now());
+    let story = sample::sample_story()?;
+    let today = sample::start_of_day(SystemClock.now());
     let local_store = Arc::new(LocalStore::open(&folder)?);
     let founding = NewLedger {
         name: &story.network,

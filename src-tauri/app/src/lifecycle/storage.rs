@@ -3,7 +3,7 @@
 use super::app::{App, Stage};
 use super::startup;
 use crate::api::{About, Fault, Fsck};
-use crate::core::backup::{BACKUPS, list_folder};
+use crate::core::backup::{BACKUP_FOLDER, list_folder};
 use crate::core::convert::saturating_u32;
 use crate::error::Result;
 use crate::features::sample;
@@ -32,7 +32,7 @@ pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck> {
 /// Finds the ledger's folder: the data folder itself, else the sample's. A folder with only leftover files of a ledger
 /// also counts.
 pub fn find_ledger_folder(data: &Path) -> Option<PathBuf> {
-    let folders = [data.to_path_buf(), data.join(startup::SAMPLE)];
+    let folders = [data.to_path_buf(), data.join(startup::SAMPLE_FOLDER)];
     let holding = |names: &[&str]| {
         let found = folders
             .iter()
@@ -53,7 +53,7 @@ fn fsck_report(checked: node::FsckReport, key_faults: Vec<node::FsckFault>) -> F
 }
 
 /// Version, folder and sizes.
-pub(crate) fn about(app: &App) -> Result<About> {
+pub(crate) fn support_info(app: &App) -> Result<About> {
     let mut folder = app.folder.path().to_path_buf();
     if let Stage::Ready(workspace) = &*app.stage.read() {
         folder = workspace.sample_path().map_or(folder, Path::to_path_buf);
@@ -64,7 +64,7 @@ pub(crate) fn about(app: &App) -> Result<About> {
         #[expect(clippy::cast_precision_loss, reason = "cut to what a JSON number holds exactly")]
         sizes.insert(name, data.len().min(MAX_SAFE_INTEGER) as f64);
     }
-    let backups = app.folder.path().join(BACKUPS);
+    let backups = app.folder.path().join(BACKUP_FOLDER);
     let last_backup = if backups.exists() {
         list_folder(&backups)?
             .into_iter()

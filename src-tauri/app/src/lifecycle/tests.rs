@@ -1,6 +1,8 @@
 //! Tests repair from the UI, which closes the ledger, repairs it and reopens it.
 
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, invitation, product, profile};
+use crate::testing::{
+    TestFolder, app_with_firm, call_error_code, call_ok, offline_invitation, product_payload, test_profile,
+};
 use crate::{App, Options};
 use rusqlite::Connection;
 use serde_json::{Value, json};
@@ -17,7 +19,7 @@ fn open_for_repair(folder: &TestFolder) -> App {
 fn open_ledger_is_repaired_with_progress_events() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let review = call_ok(&app, json!({ "call": "review", "payloads": [product("P-1")] }));
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("P-1")] }));
     call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
@@ -45,11 +47,11 @@ fn open_ledger_is_repaired_with_progress_events() {
 #[test]
 fn unopenable_ledger_is_repaired_only_in_an_alliance() {
     let (validator, folder, alone) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
-    let invitation = invitation(&validator);
+    let invitation = offline_invitation(&validator);
     let joined = folder.open();
     call_ok(
         &joined,
-        json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse", "invitation": invitation }),
+        json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse", "invitation": invitation }),
     );
     drop((joined, app_with_firm(&alone)));
     for folder in [&folder, &alone] {

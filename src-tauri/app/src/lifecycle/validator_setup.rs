@@ -5,7 +5,7 @@ use super::app::{App, Stage};
 use super::session;
 use crate::api::GeneratedFile;
 use crate::business::alliance::connect::listen_address;
-use crate::business::alliance::local_state::{NAMESPACE, PARTY, parse_address, save_validator};
+use crate::business::alliance::local_state::{NAMESPACE, PARTY_KEY, parse_address, save_validator};
 use crate::business::alliance::setup;
 use crate::business::alliance::validators::current_validators;
 use crate::business::parties::kit;
@@ -41,7 +41,7 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
         }
         ensure_not_halted(&workspace)?;
         let party = workspace.party();
-        app.local_store.put(NAMESPACE, PARTY, &json!(party.to_string()))?;
+        app.local_store.put(NAMESPACE, PARTY_KEY, &json!(party.to_string()))?;
         let descriptor = create_descriptor(&workspace, workspace.node.genesis().name(), at)?;
         ensure_port_free(listen_address(&descriptor, app.node_options.port)?)?;
         enable_membership_check(app, &workspace, &descriptor)?;
@@ -51,7 +51,7 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
             Ok(Invitation::new(workspace.node.genesis().clone(), vec![descriptor]).save(&workspace.path)?)
         })?;
     }
-    app.listeners.session_changed();
+    app.listeners.emit_session_changed();
     Ok(())
 }
 
@@ -75,7 +75,7 @@ pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<G
         session::reopen(app, &mut stage, workspace, |_| Ok(()))?;
         json
     };
-    app.listeners.session_changed();
+    app.listeners.emit_session_changed();
     Ok(GeneratedFile {
         name: node::VALIDATOR_FILE.to_owned(),
         content: encode_base64(json.as_bytes()),
@@ -98,7 +98,7 @@ fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspa
 }
 
 fn ensure_not_halted(workspace: &Workspace) -> Result<()> {
-    match workspace.node.halted() {
+    match workspace.node.halt_reason() {
         Some(halt) => Err(NodeError::Halted(halt).into()),
         None => Ok(()),
     }
@@ -166,5 +166,5 @@ fn enable_membership_check(app: &App, workspace: &Workspace, descriptor: &Valida
         changes: vec![change],
         reason: i18n::translate(settings::language(&app.local_store)?, "network.opened", &[]),
     };
-    sign::without_review(workspace, vec![Payload::ValidatorsProposed(proposed)]).map(drop)
+    sign::sign_without_review(workspace, vec![Payload::ValidatorsProposed(proposed)]).map(drop)
 }

@@ -29,7 +29,7 @@ pub struct Contract {
 }
 
 impl Contract {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let mut sheet = source.new_sheet(
             f,
             "contract",
@@ -37,38 +37,38 @@ impl Contract {
             &[&self.deal.seller.name, &self.deal.buyer.name],
         );
         if self.concluded.is_none() {
-            sheet.text(Cell::new(Style::Heading, f.message("not-concluded")));
+            sheet.add_text(Cell::new(Style::Heading, f.message("not-concluded")));
         }
-        sheet.sides(self.deal.sides(f));
+        sheet.add_parties(self.deal.party_cells(f));
         let concluded = self.concluded.map(|at| f.date_time(at)).unwrap_or_default();
         let mut facts = vec![
-            f.labelled("offered", f.date_time(self.offered)),
-            f.labelled("concluded", concluded),
-            f.labelled("order", &self.deal.number),
+            f.labelled_cell("offered", f.date_time(self.offered)),
+            f.labelled_cell("concluded", concluded),
+            f.labelled_cell("order", &self.deal.number),
         ];
-        facts.extend(self.deal.terms(f));
-        sheet.facts(facts);
-        sheet.heading(f.message("goods"));
-        sheet.table(self.deal.table(f, Vec::new()));
-        sheet.text(self.deal.missing_prices_notice(f));
-        sheet.heading(f.message("clauses"));
-        sheet.table(clauses(f, &self.clauses));
-        sheet.heading(f.message("disputes"));
-        sheet.facts(vec![
-            f.labelled("law", f.country(&self.law)),
-            f.labelled("forum", &self.forum),
-            f.labelled("dispute-days", f.count(self.dispute_days)),
+        facts.extend(self.deal.term_cells(f));
+        sheet.add_facts(facts);
+        sheet.add_heading(f.message("goods"));
+        sheet.add_table(self.deal.goods_table(f, Vec::new()));
+        sheet.add_text(self.deal.missing_prices_notice(f));
+        sheet.add_heading(f.message("clauses"));
+        sheet.add_table(clauses_table(f, &self.clauses));
+        sheet.add_heading(f.message("disputes"));
+        sheet.add_facts(vec![
+            f.labelled_cell("law", f.country(&self.law)),
+            f.labelled_cell("forum", &self.forum),
+            f.labelled_cell("dispute-days", f.count(self.dispute_days)),
         ]);
-        sheet.text(f.labelled("note", self.deal.note.as_deref().unwrap_or_default()));
+        sheet.add_text(f.labelled_cell("note", self.deal.note.as_deref().unwrap_or_default()));
         if self.concluded.is_some() {
-            sheet.text(f.message("contract-signed"));
+            sheet.add_text(f.message("contract-signed"));
         }
         sheet
     }
 }
 
-fn clauses(f: &LocaleFormat, clauses: &[LocalText]) -> Section {
-    let row = |(place, clause): (usize, &LocalText)| vec![(place + 1).to_string().into(), f.local(clause).into()];
+fn clauses_table(f: &LocaleFormat, clauses: &[LocalText]) -> Section {
+    let row = |(place, clause): (usize, &LocalText)| vec![(place + 1).to_string().into(), f.localize(clause).into()];
     let columns = vec![f.left_column(0.35, "no"), f.left_column(8.0, "clause")];
     Section::table(columns, clauses.iter().enumerate().map(row).collect())
 }

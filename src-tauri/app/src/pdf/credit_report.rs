@@ -64,23 +64,26 @@ pub struct Reason {
 }
 
 impl CreditReport {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let mut sheet = source.new_sheet(f, "credit-report", "", &[&source.by]);
         let asked = self.inquirer.as_ref().map(|(by, purpose)| {
-            let purpose = f.choice("purpose", purpose);
-            Cell::from(f.local(by)).and(Style::Muted, purpose)
+            let purpose = f.enum_name("purpose", purpose);
+            Cell::from(f.localize(by)).with_line(Style::Muted, purpose)
         });
-        sheet.sides([
-            f.labelled("about", self.about.cell(f)),
-            f.labelled("asked-by", asked.unwrap_or_default()),
+        sheet.add_parties([
+            f.labelled_cell("about", self.about.to_cell(f)),
+            f.labelled_cell("asked-by", asked.unwrap_or_default()),
         ]);
-        sheet.facts(vec![
-            f.labelled("trades-since", self.since.map(|since| f.day(since)).unwrap_or_default()),
-            f.labelled("as-of", f.date_time(self.as_of)),
+        sheet.add_facts(vec![
+            f.labelled_cell(
+                "trades-since",
+                self.since.map(|since| f.local_date(since)).unwrap_or_default(),
+            ),
+            f.labelled_cell("as-of", f.date_time(self.as_of)),
         ]);
         for score in &self.scores {
             let points = f.count(score.points);
-            sheet.heading(f.translate(
+            sheet.add_heading(f.translate(
                 match score.role {
                     ScoredRole::Merchant => "score-merchant",
                     ScoredRole::Buyer => "score-buyer",
@@ -88,13 +91,13 @@ impl CreditReport {
                 &[("points", &points)],
             ));
             let faults = f.count(score.faults);
-            sheet.text(f.translate("score-model", &[("model", &score.model), ("faults", &faults)]));
-            sheet.facts(score.facts(f));
-            sheet.table(score.table(f, source));
+            sheet.add_text(f.translate("score-model", &[("model", &score.model), ("faults", &faults)]));
+            sheet.add_facts(score.fact_cells(f));
+            sheet.add_table(score.reasons_table(f, source));
         }
-        sheet.heading(f.message("score-meaning"));
+        sheet.add_heading(f.message("score-meaning"));
         for line in ["score-reckoned", "score-elsewhere", "score-decision"] {
-            sheet.text(f.message(line));
+            sheet.add_text(f.message(line));
         }
         sheet
     }
@@ -102,7 +105,7 @@ impl CreditReport {
 
 impl Score {
     /// A firm that has never traded has no statistics.
-    fn facts(&self, f: &LocaleFormat) -> Vec<Cell> {
+    fn fact_cells(&self, f: &LocaleFormat) -> Vec<Cell> {
         let facts = &self.facts;
         if facts.orders == 0 {
             return Vec::new();
@@ -113,18 +116,18 @@ impl Score {
         };
         let in_time = facts.in_time.map(|share| f.percent(share)).unwrap_or_default();
         vec![
-            f.labelled("facts.orders", f.count(facts.orders)),
-            f.labelled(settled, f.count(facts.settled)),
-            f.labelled("facts.open", f.count(facts.open)),
-            f.labelled("facts.in-time", in_time),
-            f.labelled("facts.partners", f.count(facts.partners)),
+            f.labelled_cell("facts.orders", f.count(facts.orders)),
+            f.labelled_cell(settled, f.count(facts.settled)),
+            f.labelled_cell("facts.open", f.count(facts.open)),
+            f.labelled_cell("facts.in-time", in_time),
+            f.labelled_cell("facts.partners", f.count(facts.partners)),
         ]
     }
 
-    fn table(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
+    fn reasons_table(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
         let row = |reason: &Reason| {
             vec![
-                f.local(&reason.text).into(),
+                f.localize(&reason.text).into(),
                 Cell::new(Style::Muted, source.record_numbers(&reason.records)),
                 f.count(reason.points).into(),
             ]
@@ -137,6 +140,6 @@ impl Score {
             f.left_column(2.2, "records"),
             f.right_column(0.8, "points"),
         ];
-        Section::table(columns, rows).with_sums(1)
+        Section::table(columns, rows).with_total_rows(1)
     }
 }

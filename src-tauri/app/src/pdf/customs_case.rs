@@ -3,7 +3,7 @@
 
 use super::deal::Letterhead;
 use super::format::LocaleFormat;
-use super::page::{Cell, Section, Sheet, Style, left, right};
+use super::page::{Cell, Section, Sheet, Style, left_column, right_column};
 use super::{DocumentSource, SourceRecord};
 use ledger::{Hash, Subject, Time};
 use systems::customs::records::FilingLine;
@@ -52,60 +52,60 @@ pub struct Origin {
 }
 
 impl CustomsCase {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let (filing, declaration) = (&self.filing, &self.filing.declaration);
         let mut sheet = source.new_sheet(f, "customs-case", &filing.number, &[&source.by]);
-        let authority = self.authority.as_ref().map(|authority| authority.cell(f));
-        let status = Cell::new(Style::Strong, f.choice("filing", filing.status));
+        let authority = self.authority.as_ref().map(|authority| authority.to_cell(f));
+        let status = Cell::new(Style::Strong, f.enum_name("filing", filing.status));
         let clock = filing.clock.as_ref();
         let gross = format!("{} kg", f.kilograms(declaration.gross_grams));
-        sheet.sides([
-            f.labelled("declarant", self.declarant.cell(f)),
-            f.labelled("authority", authority.unwrap_or_default()),
+        sheet.add_parties([
+            f.labelled_cell("declarant", self.declarant.to_cell(f)),
+            f.labelled_cell("authority", authority.unwrap_or_default()),
         ]);
         if let Some(persons) = &self.persons {
-            sheet.sides([
-                f.labelled("exporter", person_cell(persons.exporter.as_ref())),
-                f.labelled("consignee", person_cell(persons.consignee.as_ref())),
+            sheet.add_parties([
+                f.labelled_cell("exporter", person_cell(persons.exporter.as_ref())),
+                f.labelled_cell("consignee", person_cell(persons.consignee.as_ref())),
             ]);
         }
-        sheet.facts(vec![
-            f.labelled(
+        sheet.add_facts(vec![
+            f.labelled_cell(
                 "standing",
-                status.and(Style::Plain, filing.withdrawn.as_deref().unwrap_or_default()),
+                status.with_line(Style::Plain, filing.withdrawn.as_deref().unwrap_or_default()),
             ),
-            f.labelled("regime", f.choice("regime", declaration.regime)),
-            f.labelled("shipment", &self.shipment),
-            f.labelled("document", &declaration.transport_document),
-            f.labelled("packages", f.count(declaration.packages)),
-            f.labelled("gross", gross),
-            f.labelled(
+            f.labelled_cell("regime", f.enum_name("regime", declaration.regime)),
+            f.labelled_cell("shipment", &self.shipment),
+            f.labelled_cell("document", &declaration.transport_document),
+            f.labelled_cell("packages", f.count(declaration.packages)),
+            f.labelled_cell("gross", gross),
+            f.labelled_cell(
                 "waited",
                 clock.map(|clock| f.duration(clock.waited)).unwrap_or_default(),
             ),
-            f.labelled("held", clock.map(|clock| f.duration(clock.held)).unwrap_or_default()),
-            f.labelled("rules", &declaration.rules),
+            f.labelled_cell("held", clock.map(|clock| f.duration(clock.held)).unwrap_or_default()),
+            f.labelled_cell("rules", &declaration.rules),
         ]);
-        sheet.heading(f.message("declared-goods"));
-        sheet.table(self.lines(f));
+        sheet.add_heading(f.message("declared-goods"));
+        sheet.add_table(self.goods_table(f));
         if !self.findings.is_empty() {
-            sheet.heading(f.message("findings"));
-            let finding = |text: &LocalText| vec![f.local(text).into()];
-            sheet.table(Section::table(
-                vec![(left(1.0), String::new())],
+            sheet.add_heading(f.message("findings"));
+            let finding = |text: &LocalText| vec![f.localize(text).into()];
+            sheet.add_table(Section::table(
+                vec![(left_column(1.0), String::new())],
                 self.findings.iter().map(finding).collect(),
             ));
         }
         if !self.origins.is_empty() {
-            sheet.heading(f.message("origins"));
-            sheet.table(self.origins(f, source));
+            sheet.add_heading(f.message("origins"));
+            sheet.add_table(self.origins_table(f, source));
         }
-        sheet.heading(f.message("course"));
-        sheet.table(self.history_table(f, source));
+        sheet.add_heading(f.message("course"));
+        sheet.add_table(self.history_table(f, source));
         sheet
     }
 
-    fn lines(&self, f: &LocaleFormat) -> Section {
+    fn goods_table(&self, f: &LocaleFormat) -> Section {
         let values = self.values.as_ref();
         let money = values.map(|values| values.currency.as_str()).unwrap_or_default();
         let row = |(place, line): (usize, &FilingLine)| {
@@ -120,12 +120,12 @@ impl CustomsCase {
                 .into_iter()
                 .filter_map(|(code, id)| Some(format!("{code}\u{a0}{}", id.as_deref()?)));
             let codes: Vec<String> = line.procedures.iter().cloned().chain(ids).collect();
-            let certificates = certificates(f, line.certificates.iter());
+            let certificates = certificate_numbers(f, line.certificates.iter());
             vec![
                 (place + 1).to_string().into(),
                 Cell::from(line.description.as_str())
-                    .and(Style::Muted, codes.join(", "))
-                    .and(Style::Muted, certificates),
+                    .with_line(Style::Muted, codes.join(", "))
+                    .with_line(Style::Muted, certificates),
                 line.tariff.as_str().into(),
                 f.country(&line.origin).into(),
                 f.quantity(&line.quantity),
@@ -142,17 +142,17 @@ impl CustomsCase {
             f.right_column(1.1, "quantity"),
             f.right_column(0.85, "net"),
             f.right_column(0.85, "gross-kg"),
-            (right(1.2), format!("{} ({money})", f.column("value"))),
+            (right_column(1.2), format!("{} ({money})", f.column_heading("value"))),
         ];
         let mut rows: Vec<Vec<Cell>> = self.filing.declaration.lines.iter().enumerate().map(row).collect();
-        let sums = self.sums(f);
+        let sums = self.total_rows(f);
         let count = sums.len();
         rows.extend(sums);
-        Section::table(columns, rows).with_sums(count)
+        Section::table(columns, rows).with_total_rows(count)
     }
 
     /// The total rows; freight is part of the customs value.
-    fn sums(&self, f: &LocaleFormat) -> Vec<Vec<Cell>> {
+    fn total_rows(&self, f: &LocaleFormat) -> Vec<Vec<Cell>> {
         let lines = &self.filing.declaration.lines;
         let row = |name: Cell, value: Cell| {
             let mut row = vec![Cell::default(); 8];
@@ -164,7 +164,7 @@ impl CustomsCase {
         if let Some(values) = &self.values {
             let amount = |amount: i64| f.amount(amount, &values.currency);
             if values.freight != 0 {
-                rows.push(row(f.label("goods-value").into(), amount(values.goods()).into()));
+                rows.push(row(f.label("goods-value").into(), amount(values.goods_total()).into()));
                 rows.push(row(f.label("freight").into(), amount(values.freight).into()));
             }
             total[7] = strong(amount(values.total()));
@@ -175,14 +175,14 @@ impl CustomsCase {
         rows
     }
 
-    fn origins(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
+    fn origins_table(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
         let row = |origin: &Origin| {
             let lot = f.translate("lot-number", &[("number", &origin.lot)]);
             vec![
-                Cell::from(f.local(&origin.name)).and(Style::Muted, lot),
-                f.local(&origin.maker).into(),
+                Cell::from(f.localize(&origin.name)).with_line(Style::Muted, lot),
+                f.localize(&origin.maker).into(),
                 f.place(&origin.place).into(),
-                f.day(origin.at).into(),
+                f.local_date(origin.at).into(),
                 Cell::new(Style::Muted, source.record_numbers(&[origin.record])),
             ]
         };
@@ -206,16 +206,19 @@ impl CustomsCase {
             let record = source_record.record.to_string();
             let decision = self.filing.decisions.iter().find(|decision| decision.record == record);
             let (what, why) = match decision {
-                Some(decision) => (f.choice("decision", decision.decision), decision_details(f, decision)),
+                Some(decision) => (
+                    f.enum_name("decision", decision.decision),
+                    decision_details(f, decision),
+                ),
                 None => (
-                    f.choice("course", self.step_key(kind)),
+                    f.enum_name("course", self.step_key(kind)),
                     self.step_details(f, kind, &record),
                 ),
             };
             vec![
                 f.date_time(source_record.at).into(),
-                f.local(&source_record.by).into(),
-                Cell::new(Style::Strong, what).over(why),
+                f.localize(&source_record.by).into(),
+                Cell::new(Style::Strong, what).with_lines_of(why),
                 Cell::new(Style::Muted, source.record_numbers(&[source_record.record])),
             ]
         };
@@ -249,7 +252,7 @@ impl CustomsCase {
         if let Some(answer) = supplied.next() {
             let supplied_certificates: Vec<Subject> =
                 answer.certificates.iter().filter_map(|id| id.parse().ok()).collect();
-            return certificates(f, supplied_certificates.iter()).into();
+            return certificate_numbers(f, supplied_certificates.iter()).into();
         }
         let amended = filing.versions.iter().find(|version| version.record == record);
         let requested = filing
@@ -261,7 +264,7 @@ impl CustomsCase {
                     .until
                     .parse()
                     .map(|until| f.translate("until", &[("time", &f.date_time(until))]));
-                Cell::from(f.local(&request.what)).and(Style::Muted, until.unwrap_or_default())
+                Cell::from(f.localize(&request.what)).with_line(Style::Muted, until.unwrap_or_default())
             });
         let appeals = filing.decisions.iter().filter_map(|decision| decision.appeal.as_ref());
         let mut appealed = appeals.filter(|appeal| appeal.record == record);
@@ -271,14 +274,16 @@ impl CustomsCase {
             .or(withdrawn)
             .map(Cell::from)
             .or(requested)
-            .or_else(|| Some(f.local(&appealed.next()?.grounds).into()))
+            .or_else(|| Some(f.localize(&appealed.next()?.grounds).into()))
             .unwrap_or_default()
     }
 }
 
 /// Certificates by their numbers.
-fn certificates<'s>(f: &LocaleFormat, certificates: impl Iterator<Item = &'s Subject>) -> String {
-    let numbers: Vec<String> = certificates.map(|certificate| Row::bare(certificate).number).collect();
+fn certificate_numbers<'s>(f: &LocaleFormat, certificates: impl Iterator<Item = &'s Subject>) -> String {
+    let numbers: Vec<String> = certificates
+        .map(|certificate| Row::from_subject(certificate).number)
+        .collect();
     match numbers.is_empty() {
         true => String::new(),
         false => f.translate("certificates", &[("numbers", &numbers.join(", "))]),
@@ -291,9 +296,9 @@ fn person_cell(who: Option<&NamedParty>) -> Cell {
         return Cell::default();
     };
     Cell::new(Style::Strong, who.name.as_deref().unwrap_or_default())
-        .and(Style::Plain, who.address.as_deref().unwrap_or_default())
-        .and(Style::Muted, who.number.as_deref().unwrap_or_default())
-        .and(Style::Muted, who.phone.as_deref().unwrap_or_default())
+        .with_line(Style::Plain, who.address.as_deref().unwrap_or_default())
+        .with_line(Style::Muted, who.number.as_deref().unwrap_or_default())
+        .with_line(Style::Muted, who.phone.as_deref().unwrap_or_default())
 }
 
 /// A decision's reason, legal basis and appeal outcome.
@@ -309,10 +314,10 @@ fn decision_details(f: &LocaleFormat, decision: &FilingDecisionView) -> Cell {
         .and_then(|appeal| Some((appeal.upheld?, appeal.reason.as_ref()?)));
     let appeal = appeal.map(|(upheld, reason)| {
         let outcome = if upheld { "appeal-upheld" } else { "appeal-rejected" };
-        f.translate(outcome, &[("reason", f.local(reason))])
+        f.translate(outcome, &[("reason", f.localize(reason))])
     });
-    Cell::from(f.local(&decision.reason))
-        .and(Style::Muted, decision.basis.as_str())
-        .and(Style::Muted, cause)
-        .and(Style::Plain, appeal.unwrap_or_default())
+    Cell::from(f.localize(&decision.reason))
+        .with_line(Style::Muted, decision.basis.as_str())
+        .with_line(Style::Muted, cause)
+        .with_line(Style::Plain, appeal.unwrap_or_default())
 }

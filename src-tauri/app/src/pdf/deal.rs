@@ -1,7 +1,7 @@
 //! The parts that quotation, order, invoice and contract PDFs share: parties, goods, prices and terms.
 
 use super::format::LocaleFormat;
-use super::page::{Cell, Section, Sheet, Style, right};
+use super::page::{Cell, Section, Sheet, Style, right_column};
 use systems::marketplace::records::{Delivery, Periods};
 use systems::parties::records::Identifier;
 use systems::shared::goods::{LocalText, Mode, Place, Quantity};
@@ -79,18 +79,20 @@ pub struct Transport {
 
 impl Letterhead {
     /// Includes the names in other languages, since registers know a firm by one of them.
-    pub(super) fn cell(&self, f: &LocaleFormat) -> Cell {
-        let own = f.local(&self.name);
+    pub(super) fn to_cell(&self, f: &LocaleFormat) -> Cell {
+        let own = f.localize(&self.name);
         let others = self.name.texts().filter(|name| *name != own);
-        let others = others.fold(Cell::new(Style::Strong, own), |cell, name| cell.and(Style::Plain, name));
+        let others = others.fold(Cell::new(Style::Strong, own), |cell, name| {
+            cell.with_line(Style::Plain, name)
+        });
         let address = self.address.as_deref().unwrap_or_default();
         let cell = others
-            .and(Style::Plain, address)
-            .and(Style::Plain, f.country(&self.country));
+            .with_line(Style::Plain, address)
+            .with_line(Style::Plain, f.country(&self.country));
         let identifiers = self.identifiers.iter();
         identifiers.fold(cell, |cell, identifier| {
-            let register = f.choice("register", identifier.scheme);
-            cell.and(Style::Muted, format!("{register} {}", identifier.value))
+            let register = f.enum_name("register", identifier.scheme);
+            cell.with_line(Style::Muted, format!("{register} {}", identifier.value))
         })
     }
 }
@@ -98,29 +100,29 @@ impl Letterhead {
 impl Deal {
     /// Appends the table of goods with `rest` below its total, the notice of missing prices and the note.
     pub(super) fn append_goods(&self, sheet: &mut Sheet, f: &LocaleFormat, rest: Vec<(Cell, i64)>) {
-        sheet.table(self.table(f, rest));
-        sheet.text(self.missing_prices_notice(f));
-        sheet.text(f.labelled("note", self.note.as_deref().unwrap_or_default()));
+        sheet.add_table(self.goods_table(f, rest));
+        sheet.add_text(self.missing_prices_notice(f));
+        sheet.add_text(f.labelled_cell("note", self.note.as_deref().unwrap_or_default()));
     }
 
     /// Seller and buyer.
-    pub(super) fn sides(&self, f: &LocaleFormat) -> [Cell; 2] {
+    pub(super) fn party_cells(&self, f: &LocaleFormat) -> [Cell; 2] {
         [
-            f.labelled("seller", self.seller.cell(f)),
-            f.labelled("buyer", self.buyer.cell(f)),
+            f.labelled_cell("seller", self.seller.to_cell(f)),
+            f.labelled_cell("buyer", self.buyer.to_cell(f)),
         ]
     }
 
     /// The delivery terms, deadline, and payment and withdrawal periods.
-    pub(super) fn terms(&self, f: &LocaleFormat) -> [Cell; 4] {
+    pub(super) fn term_cells(&self, f: &LocaleFormat) -> [Cell; 4] {
         let days = |days: Option<u8>| days.map(|days| f.count(days)).unwrap_or_default();
         let payment = self.periods.map(|periods| periods.payment);
         let withdrawal = self.periods.map(|periods| periods.withdrawal);
         [
-            f.labelled("terms", f.terms(&self.delivery)),
-            f.labelled("deliver-by", f.date_time(self.delivery.by)),
-            f.labelled("payment-days", days(payment)),
-            f.labelled("withdrawal-days", days(withdrawal.filter(|days| *days > 0))),
+            f.labelled_cell("terms", f.delivery_terms(&self.delivery)),
+            f.labelled_cell("deliver-by", f.date_time(self.delivery.by)),
+            f.labelled_cell("payment-days", days(payment)),
+            f.labelled_cell("withdrawal-days", days(withdrawal.filter(|days| *days > 0))),
         ]
     }
 
@@ -133,7 +135,7 @@ impl Deal {
     }
 
     /// The table of goods and prices, followed by the labelled amounts in `rest`.
-    pub(super) fn table(&self, f: &LocaleFormat, rest: Vec<(Cell, i64)>) -> Section {
+    pub(super) fn goods_table(&self, f: &LocaleFormat, rest: Vec<(Cell, i64)>) -> Section {
         let money = self
             .prices
             .as_ref()
@@ -144,7 +146,7 @@ impl Deal {
             let number = f.translate("item-number", &[("number", &goods.number)]);
             vec![
                 (place + 1).to_string().into(),
-                f.named(Style::Plain, &goods.name).and(Style::Muted, number),
+                f.name_cell(Style::Plain, &goods.name).with_line(Style::Muted, number),
                 goods.hs.as_deref().unwrap_or_default().into(),
                 goods
                     .origin
@@ -159,19 +161,19 @@ impl Deal {
                     .unwrap_or_default()
                     .into(),
                 price
-                    .map(|price| f.price(*price, &goods.quantity, money))
+                    .map(|price| f.unit_price(*price, &goods.quantity, money))
                     .unwrap_or_default()
                     .into(),
                 price.map(|price| f.amount(*price, money)).unwrap_or_default().into(),
             ]
         };
         let mut rows: Vec<Vec<Cell>> = self.goods.iter().enumerate().map(row).collect();
-        let sums = self.sums(f, rest);
+        let sums = self.total_rows(f, rest);
         let count = sums.len();
         rows.extend(sums);
         let in_money = |code: &str| match money {
             "" => String::new(),
-            _ => format!("{} {money}", f.column(code)),
+            _ => format!("{} {money}", f.column_heading(code)),
         };
         let columns = vec![
             f.left_column(0.4, "no"),
@@ -180,13 +182,13 @@ impl Deal {
             f.left_column(0.9, "origin"),
             f.right_column(0.95, "quantity"),
             f.right_column(0.8, "net"),
-            (right(1.1), in_money("price")),
-            (right(1.15), in_money("amount")),
+            (right_column(1.1), in_money("price")),
+            (right_column(1.15), in_money("amount")),
         ];
-        Section::table(columns, rows).with_sums(count)
+        Section::table(columns, rows).with_total_rows(count)
     }
 
-    fn sums(&self, f: &LocaleFormat, rest: Vec<(Cell, i64)>) -> Vec<Vec<Cell>> {
+    fn total_rows(&self, f: &LocaleFormat, rest: Vec<(Cell, i64)>) -> Vec<Vec<Cell>> {
         let Some(prices) = &self.prices else {
             return Vec::new();
         };
@@ -200,7 +202,7 @@ impl Deal {
         };
         let mut rows = Vec::new();
         if prices.freight != 0 {
-            rows.push(row((f.label("goods-value").into(), prices.goods())));
+            rows.push(row((f.label("goods-value").into(), prices.goods_total())));
             rows.push(row((f.label("freight").into(), prices.freight)));
         }
         let name = format!("{} {}", f.label("total"), prices.currency);
@@ -215,27 +217,30 @@ impl Deal {
 
 impl Transport {
     /// The shipment, transport document, container and seal numbers.
-    pub(super) fn facts(&self, f: &LocaleFormat) -> [Cell; 3] {
+    pub(super) fn fact_cells(&self, f: &LocaleFormat) -> [Cell; 3] {
         let seals = self.seals.join(", ");
         let sealed = match (&self.container, seals.is_empty()) {
-            (None, _) => f.labelled("seals", seals),
-            (Some(container), true) => f.labelled("container", container),
+            (None, _) => f.labelled_cell("seals", seals),
+            (Some(container), true) => f.labelled_cell("container", container),
             (Some(container), false) => {
                 let seals = format!("{}: {seals}", f.label("seals"));
-                f.labelled("container", Cell::from(container.as_str()).and(Style::Muted, seals))
+                f.labelled_cell(
+                    "container",
+                    Cell::from(container.as_str()).with_line(Style::Muted, seals),
+                )
             }
         };
         [
-            f.labelled("shipment", &self.number),
-            f.labelled("document", self.document.as_deref().unwrap_or_default()),
+            f.labelled_cell("shipment", &self.number),
+            f.labelled_cell("document", self.document.as_deref().unwrap_or_default()),
             sealed,
         ]
     }
 
     /// The route and mode, in a cell of their own because place names are long.
-    pub(super) fn route(&self, f: &LocaleFormat) -> Cell {
+    pub(super) fn route_cell(&self, f: &LocaleFormat) -> Cell {
         let way = format!("{} → {}", f.place(&self.from), f.place(&self.to));
-        let mode = self.mode.map(|mode| f.choice("mode", mode)).unwrap_or_default();
-        f.labelled("way", Cell::from(way).and(Style::Muted, mode))
+        let mode = self.mode.map(|mode| f.enum_name("mode", mode)).unwrap_or_default();
+        f.labelled_cell("way", Cell::from(way).with_line(Style::Muted, mode))
     }
 }

@@ -49,13 +49,13 @@ impl LoadedFont {
     }
 
     /// A character's advance width, in ems.
-    fn advance(&self, character: char) -> Option<f32> {
+    fn advance_width(&self, character: char) -> Option<f32> {
         let glyph = self.shaper.glyph_index(character)?;
         let units = self.shaper.glyph_hor_advance(glyph).unwrap_or_default();
-        Some(f32::from(units) / self.em())
+        Some(f32::from(units) / self.units_per_em())
     }
 
-    fn em(&self) -> f32 {
+    fn units_per_em(&self) -> f32 {
         self.shaper.units_per_em() as f32
     }
 
@@ -65,7 +65,7 @@ impl LoadedFont {
         buffer.set_direction(Direction::LeftToRight);
         buffer.set_script(self.script);
         let shaped = rustybuzz::shape_with_plan(&self.shaper, &self.plan, buffer);
-        let (infos, em) = (shaped.glyph_infos(), self.em());
+        let (infos, em) = (shaped.glyph_infos(), self.units_per_em());
         let places = shaped.glyph_positions().iter().enumerate();
         let glyph = |(at, place): (usize, &rustybuzz::GlyphPosition)| {
             let own = infos[at].cluster;
@@ -88,7 +88,7 @@ impl FontSet {
     }
 
     fn font_for(&self, character: char) -> Option<&LoadedFont> {
-        self.0.iter().find(|font| font.advance(character).is_some())
+        self.0.iter().find(|font| font.advance_width(character).is_some())
     }
 
     /// Removes invisible characters and replaces unsupported ones with a box. PDF/A rejects a whole document for one
@@ -107,7 +107,7 @@ impl FontSet {
     }
 
     /// Splits a text into runs of one font each; a space joins the preceding run.
-    fn runs<'t>(&self, text: &'t str) -> Vec<(&LoadedFont, &'t str)> {
+    fn split_runs<'t>(&self, text: &'t str) -> Vec<(&LoadedFont, &'t str)> {
         let mut runs: Vec<(&LoadedFont, &'t str)> = Vec::new();
         let mut start = 0;
         for (at, character) in text.char_indices() {
@@ -126,14 +126,14 @@ impl FontSet {
 
     /// The width of a shaped line.
     pub(super) fn width(&self, text: &str, size: f32) -> f32 {
-        let runs = self.runs(text).into_iter();
+        let runs = self.split_runs(text).into_iter();
         let glyphs = runs.flat_map(|(font, run)| font.shape(run));
         glyphs.map(|glyph| glyph.x_advance * size).sum()
     }
 
     /// Draws a line at the given position.
     pub(super) fn draw(&self, surface: &mut Surface<'_>, [mut x, y]: [f32; 2], size: f32, text: &str) {
-        for (font, run) in self.runs(text) {
+        for (font, run) in self.split_runs(text) {
             let glyphs = font.shape(run);
             surface.draw_glyphs(Point::from_xy(x, y), &glyphs, font.font.clone(), run, size, false);
             x += glyphs.iter().map(|glyph| glyph.x_advance * size).sum::<f32>();
@@ -145,7 +145,7 @@ impl FontSet {
         // Shaping adds at most a negligible amount to the sum of the advances.
         let advance = |character: char| {
             self.font_for(character)
-                .and_then(|font| font.advance(character))
+                .and_then(|font| font.advance_width(character))
                 .unwrap_or_default()
                 * size
         };

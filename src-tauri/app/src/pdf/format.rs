@@ -1,9 +1,9 @@
 //! Formats labels, numbers, dates and places for PDFs by each language's trade conventions.
 
-use super::page::{Cell, Column, Style, left, right};
+use super::page::{Cell, Column, Style, left_column, right_column};
 use crate::core::convert::in_language;
 use crate::i18n::{Language, translate};
-use crate::reference::gazetteer::days::whole_day;
+use crate::reference::gazetteer::days::day_ending_at;
 use ledger::Time;
 use serde::Serialize;
 use systems::marketplace::records::Delivery;
@@ -38,21 +38,21 @@ impl LocaleFormat {
     }
 
     /// The translated name of an enum value.
-    pub(super) fn choice(&self, of: &str, which: impl Serialize) -> String {
+    pub(super) fn enum_name(&self, of: &str, which: impl Serialize) -> String {
         let which = serde_json::to_value(which).unwrap_or_default();
         self.message(&format!("{of}.{}", which.as_str().unwrap_or_default()))
     }
 
     /// The kind of a package by its code (UN/ECE Recommendation 21).
-    pub(super) fn package(&self, kind: &str) -> String {
+    pub(super) fn package_kind(&self, kind: &str) -> String {
         match kind {
-            "BG" | "BX" | "CR" | "CT" | "PX" | "RO" => self.choice("package", kind),
+            "BG" | "BX" | "CR" | "CT" | "PX" | "RO" => self.enum_name("package", kind),
             _ => kind.to_owned(),
         }
     }
 
     /// The English message if it is needed in addition; otherwise empty.
-    pub(super) fn english(&self, code: &str) -> String {
+    pub(super) fn english_if_needed(&self, code: &str) -> String {
         match self.for_customs && self.language != Language::En {
             true => translate(Language::En, &format!("paper.{code}"), &[]),
             false => String::new(),
@@ -65,51 +65,51 @@ impl LocaleFormat {
     }
 
     /// A column heading.
-    pub(super) fn column(&self, code: &str) -> String {
+    pub(super) fn column_heading(&self, code: &str) -> String {
         self.bilingual(code, "\n")
     }
 
     /// A left-aligned table column with its share of the width and its heading.
     pub(super) fn left_column(&self, share: f32, code: &str) -> (Column, String) {
-        (left(share), self.column(code))
+        (left_column(share), self.column_heading(code))
     }
 
     /// A right-aligned table column with its share of the width and its heading.
     pub(super) fn right_column(&self, share: f32, code: &str) -> (Column, String) {
-        (right(share), self.column(code))
+        (right_column(share), self.column_heading(code))
     }
 
     fn bilingual(&self, code: &str, separator: &str) -> String {
-        match (self.message(code), self.english(code)) {
+        match (self.message(code), self.english_if_needed(code)) {
             (own, english) if english.is_empty() || english == own => own,
             (own, english) => format!("{own}{separator}{english}"),
         }
     }
 
     /// A value below its label; empty if there is no value.
-    pub(super) fn labelled(&self, code: &str, value: impl Into<Cell>) -> Cell {
+    pub(super) fn labelled_cell(&self, code: &str, value: impl Into<Cell>) -> Cell {
         let value = value.into();
         match value.is_empty() {
             true => value,
-            false => Cell::new(Style::Muted, self.label(code)).over(value),
+            false => Cell::new(Style::Muted, self.label(code)).with_lines_of(value),
         }
     }
 
     /// A text in the document's language, or else in any.
-    pub(super) fn local<'t>(&self, text: &'t LocalText) -> &'t str {
+    pub(super) fn localize<'t>(&self, text: &'t LocalText) -> &'t str {
         in_language(text, self.language)
     }
 
     /// A name; for customs also in English.
-    pub(super) fn named(&self, style: Style, name: &LocalText) -> Cell {
-        let own = self.local(name);
+    pub(super) fn name_cell(&self, style: Style, name: &LocalText) -> Cell {
+        let own = self.localize(name);
         let english = name.en.as_deref().filter(|english| self.for_customs && *english != own);
-        Cell::new(style, own).and(Style::Muted, english.unwrap_or_default())
+        Cell::new(style, own).with_line(Style::Muted, english.unwrap_or_default())
     }
 
     /// Groups digits in threes. German uses a dot only in amounts of money, to prevent tampering, and a space in other
     /// numbers (DIN 5008:2020), where a dot would be read as a decimal point abroad.
-    fn grouped(&self, digits: &str, is_money: bool) -> String {
+    fn group_digits(&self, digits: &str, is_money: bool) -> String {
         let separator = match self.language {
             Language::De if is_money => '.',
             Language::De => '\u{a0}',
@@ -130,7 +130,7 @@ impl LocaleFormat {
         let digits = format!("{:0>width$}", value.unsigned_abs(), width = scale + 1);
         let (whole, part) = digits.split_at(digits.len() - scale);
         let sign = if value < 0 { "−" } else { "" };
-        let whole = self.grouped(whole, is_money);
+        let whole = self.group_digits(whole, is_money);
         let point = if self.language == Language::De { ',' } else { '.' };
         match scale {
             0 => format!("{sign}{whole}"),
@@ -159,7 +159,7 @@ impl LocaleFormat {
 
     /// The unit price, with the fewest decimals for which quantity times price gives the amount again; customs check
     /// this.
-    pub(super) fn price(&self, amount: i64, quantity: &Quantity, currency: &str) -> String {
+    pub(super) fn unit_price(&self, amount: i64, quantity: &Quantity, currency: &str) -> String {
         let (amount, value) = (i128::from(amount), i128::from(quantity.value).max(1));
         let rounded = |whole: i128, part: i128| (2 * whole + part).div_euclid(2 * part);
         let price = |more: u32| {
@@ -176,8 +176,8 @@ impl LocaleFormat {
         let unit = format!("unit.{:?}", quantity.unit);
         let number = self.decimal(quantity.value.into(), quantity.scale.into(), false);
         let own = self.message(&unit);
-        let english = Some(self.english(&unit)).filter(|english| *english != own);
-        Cell::from(format!("{number} {own}")).and(Style::Muted, english.unwrap_or_default())
+        let english = Some(self.english_if_needed(&unit)).filter(|english| *english != own);
+        Cell::from(format!("{number} {own}")).with_line(Style::Muted, english.unwrap_or_default())
     }
 
     /// A mass in kilograms without the unit, which the head of its column names.
@@ -206,16 +206,16 @@ impl LocaleFormat {
     }
 
     /// The local date in long form.
-    pub(super) fn day(&self, time: Time) -> String {
+    pub(super) fn local_date(&self, time: Time) -> String {
         let local = || self.wall_clock(time).get(..10).unwrap_or_default().to_owned();
-        let iso = whole_day(time).map_or_else(local, |day| day.to_string());
+        let iso = day_ending_at(time).map_or_else(local, |day| day.to_string());
         match self.for_customs {
-            true => format!("{} ({iso})", self.date(&iso)),
-            false => self.date(&iso),
+            true => format!("{} ({iso})", self.long_date(&iso)),
+            false => self.long_date(&iso),
         }
     }
 
-    fn date(&self, iso: &str) -> String {
+    fn long_date(&self, iso: &str) -> String {
         let mut parts = iso.split('-').map(|part| part.trim_start_matches('0'));
         let mut next = || parts.next().unwrap_or_default();
         let (year, month, day) = (next(), next(), next());
@@ -227,8 +227,8 @@ impl LocaleFormat {
 
     /// A date and time with its UTC offset, so that parties in different zones read the same instant.
     pub(super) fn date_time(&self, time: Time) -> String {
-        if let Some(day) = whole_day(time) {
-            return self.date(&day.to_string());
+        if let Some(day) = day_ending_at(time) {
+            return self.long_date(&day.to_string());
         }
         let text = self.wall_clock(time);
         let minutes = (self.utc_offset)(time) / 60;
@@ -238,7 +238,10 @@ impl LocaleFormat {
             minutes => format!("UTC{sign}{:02}:{:02}", minutes / 60, minutes % 60),
         };
         let (day, clock) = (text.get(..10).unwrap_or_default(), text.get(11..16).unwrap_or_default());
-        self.translate("moment", &[("day", &self.date(day)), ("clock", clock), ("zone", &zone)])
+        self.translate(
+            "moment",
+            &[("day", &self.long_date(day)), ("clock", clock), ("zone", &zone)],
+        )
     }
 
     /// A duration.
@@ -260,8 +263,8 @@ impl LocaleFormat {
 
     /// A country with its code, which forms ask for.
     pub(super) fn country(&self, code: &str) -> String {
-        let name = places::country(code);
-        name.map_or_else(|| code.to_owned(), |name| format!("{} ({code})", self.local(&name)))
+        let name = places::country_name(code);
+        name.map_or_else(|| code.to_owned(), |name| format!("{} ({code})", self.localize(&name)))
     }
 
     /// A place in the reader's language if its code is known, together with the name in the record.
@@ -292,8 +295,8 @@ impl LocaleFormat {
     }
 
     /// Terms of delivery: `DAP Duisburg (DEDUI)`.
-    pub(super) fn terms(&self, delivery: &Delivery) -> Cell {
+    pub(super) fn delivery_terms(&self, delivery: &Delivery) -> Cell {
         let terms = format!("{:?} {}", delivery.incoterm, self.place(&delivery.place));
-        Cell::from(terms).and(Style::Muted, "Incoterms 2020")
+        Cell::from(terms).with_line(Style::Muted, "Incoterms 2020")
     }
 }

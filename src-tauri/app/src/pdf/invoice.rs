@@ -41,49 +41,49 @@ pub struct Invoice {
 }
 
 impl Invoice {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let mut sheet = source.new_sheet(f, "invoice", &self.number, &[&self.deal.seller.name]);
         let amount = self.amount.as_ref().map(|money| f.money(money.amount, &money.currency));
         let amount = Cell::new(Style::Strong, amount.unwrap_or_default());
-        sheet.sides(self.deal.sides(f));
+        sheet.add_parties(self.deal.party_cells(f));
         let letterhead = |letterhead: &Option<Letterhead>| {
             letterhead
                 .as_ref()
-                .map(|letterhead| letterhead.cell(f))
+                .map(|letterhead| letterhead.to_cell(f))
                 .unwrap_or_default()
         };
-        sheet.sides([
-            f.labelled("payee", letterhead(&self.payee)),
-            f.labelled("consignee", letterhead(&self.consignee)),
+        sheet.add_parties([
+            f.labelled_cell("payee", letterhead(&self.payee)),
+            f.labelled_cell("consignee", letterhead(&self.consignee)),
         ]);
         let mut facts = vec![
-            f.labelled("invoiced", f.day(self.at)),
-            f.labelled("due", f.date_time(self.due)),
-            f.labelled("to-pay", amount),
-            f.labelled("order", &self.deal.number),
-            f.labelled("contract", self.contract.as_deref().unwrap_or_default()),
+            f.labelled_cell("invoiced", f.local_date(self.at)),
+            f.labelled_cell("due", f.date_time(self.due)),
+            f.labelled_cell("to-pay", amount),
+            f.labelled_cell("order", &self.deal.number),
+            f.labelled_cell("contract", self.contract.as_deref().unwrap_or_default()),
         ];
-        facts.extend(self.transport.iter().flat_map(|transport| transport.facts(f)));
+        facts.extend(self.transport.iter().flat_map(|transport| transport.fact_cells(f)));
         let gross = self.gross_grams;
         let gross = gross.map(|grams| format!("{}: {} kg", f.label("gross"), f.kilograms(grams)));
         let packages = self.packages.map(|count| f.count(count)).unwrap_or_default();
-        let packages = Cell::from(packages).and(Style::Muted, gross.unwrap_or_default());
-        facts.push(f.labelled("packages", packages));
-        sheet.facts(facts);
-        let route = self.transport.as_ref().map(|transport| transport.route(f));
-        let terms = f.labelled("terms", f.terms(&self.deal.delivery));
-        sheet.sides([terms, route.unwrap_or_default()]);
+        let packages = Cell::from(packages).with_line(Style::Muted, gross.unwrap_or_default());
+        facts.push(f.labelled_cell("packages", packages));
+        sheet.add_facts(facts);
+        let route = self.transport.as_ref().map(|transport| transport.route_cell(f));
+        let terms = f.labelled_cell("terms", f.delivery_terms(&self.deal.delivery));
+        sheet.add_parties([terms, route.unwrap_or_default()]);
         self.deal.append_goods(&mut sheet, f, self.adjustment_rows(f));
-        sheet.text(f.labelled(
+        sheet.add_text(f.labelled_cell(
             "statement-of-origin",
             self.statement_of_origin.as_deref().unwrap_or_default(),
         ));
-        sheet.text(f.message(match self.payee {
+        sheet.add_text(f.message(match self.payee {
             Some(_) => "account-of-payee",
             None => "account",
         }));
         if source.is_generated_by(&[&self.deal.seller.name]) {
-            sheet.signature(["place-and-day", "signature"].map(|name| f.label(name)));
+            sheet.add_signature_fields(["place-and-day", "signature"].map(|name| f.label(name)));
         }
         sheet
     }
@@ -99,7 +99,7 @@ impl Invoice {
         }
         let deductions = self.deductions.iter();
         let mut rows: Vec<(Cell, i64)> = deductions
-            .map(|(name, amount)| (f.named(Style::Plain, name), -amount))
+            .map(|(name, amount)| (f.name_cell(Style::Plain, name), -amount))
             .collect();
         if rows.is_empty() {
             let name = if rest < 0 { "not-charged" } else { "added" };

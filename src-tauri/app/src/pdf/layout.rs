@@ -6,18 +6,18 @@ use super::page::{Cell, Column, Section, SectionKind, Sheet, Style};
 /// The page size.
 pub(super) const PAGE_SIZE: [f32; 2] = [595.28, 841.89];
 /// A left margin wide enough for filing holes.
-const LEFT: f32 = 57.0;
-const RIGHT: f32 = PAGE_SIZE[0] - 43.0;
-const TOP: f32 = 43.0;
+const BODY_LEFT: f32 = 57.0;
+const BODY_RIGHT: f32 = PAGE_SIZE[0] - 43.0;
+const BODY_TOP: f32 = 43.0;
 /// The bottom of the body, and the top of the footer.
-const BOTTOM: f32 = PAGE_SIZE[1] - 74.0;
+const BODY_BOTTOM: f32 = PAGE_SIZE[1] - 74.0;
 const FOOTER_TOP: f32 = PAGE_SIZE[1] - 62.0;
 /// The QR code at the top right of the first page: left edge, top edge, side length.
-pub(super) const QR_BOX: [f32; 3] = [RIGHT - 66.0, TOP, 66.0];
+pub(super) const QR_BOX: [f32; 3] = [BODY_RIGHT - 66.0, BODY_TOP, 66.0];
 /// Between columns.
 const COLUMN_GAP: f32 = 9.0;
 /// Vertical padding of table rows.
-const PADDING: f32 = 3.5;
+const ROW_PADDING: f32 = 3.5;
 /// Minimum free height for starting content that is longer than a page.
 const MIN_START_HEIGHT: f32 = 54.0;
 
@@ -37,7 +37,7 @@ pub(super) struct TextLine {
 
 /// A line from margin to margin.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Rule {
+pub(super) struct HorizontalRule {
     pub(super) from: [f32; 2],
     pub(super) length: f32,
     /// Whether it is the darker rule above totals.
@@ -48,7 +48,7 @@ pub(super) struct Rule {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Page {
     pub(super) lines: Vec<TextLine>,
-    pub(super) rules: Vec<Rule>,
+    pub(super) rules: Vec<HorizontalRule>,
 }
 
 /// A column's position on the page.
@@ -78,7 +78,7 @@ pub(super) fn paginate(sheet: &Sheet, footer: &[String; 2], fonts: &FontSet) -> 
         fonts,
         done: Vec::new(),
         page: Page::default(),
-        y: TOP,
+        y: BODY_TOP,
         head: None,
     };
     for (number, section) in sheet.sections.iter().enumerate() {
@@ -94,10 +94,10 @@ pub(super) fn paginate(sheet: &Sheet, footer: &[String; 2], fonts: &FontSet) -> 
             let text = text.replace("{pages}", &count);
             Cell::new(Style::Muted, text.replace("{page}", &(number + 1).to_string()))
         };
-        let boxes = column_boxes(&[super::page::left(0.7), super::page::right(0.3)]);
+        let boxes = column_boxes(&[super::page::left_column(0.7), super::page::right_column(0.3)]);
         let row = paginator.wrap(&boxes, &footer.each_ref().map(filled), false);
         std::mem::swap(&mut paginator.page, &mut paginator.done[number]);
-        paginator.y = FOOTER_TOP - PADDING;
+        paginator.y = FOOTER_TOP - ROW_PADDING;
         paginator.draw_rule(false);
         paginator.y = FOOTER_TOP;
         paginator.draw_lines(None, &boxes, &mut cell_slices(&row), PAGE_SIZE[1]);
@@ -109,11 +109,11 @@ pub(super) fn paginate(sheet: &Sheet, footer: &[String; 2], fonts: &FontSet) -> 
 fn column_boxes(columns: &[Column]) -> Vec<ColumnBox> {
     let gaps = COLUMN_GAP * columns.len().saturating_sub(1) as f32;
     let whole: f32 = columns.iter().map(|column| column.share).sum();
-    let mut from = LEFT;
+    let mut from = BODY_LEFT;
     let column_box = |column: &Column| {
         let column_box = ColumnBox {
             from,
-            width: (RIGHT - LEFT - gaps) * column.share / whole,
+            width: (BODY_RIGHT - BODY_LEFT - gaps) * column.share / whole,
             right: column.right,
         };
         from += column_box.width + COLUMN_GAP;
@@ -123,12 +123,12 @@ fn column_boxes(columns: &[Column]) -> Vec<ColumnBox> {
 }
 
 /// The space above a section, and the padding of each of its rows.
-const fn spacing(kind: SectionKind) -> [f32; 2] {
+const fn section_spacing(kind: SectionKind) -> [f32; 2] {
     match kind {
         SectionKind::Title => [6.0, 0.0],
         SectionKind::Heading => [12.0, 2.0],
         SectionKind::Text => [0.0, 3.0],
-        SectionKind::Table => [8.0, PADDING],
+        SectionKind::Table => [8.0, ROW_PADDING],
     }
 }
 
@@ -145,7 +145,7 @@ fn cell_slices(row: &WrappedRow) -> Vec<&[(Style, String)]> {
 
 impl Paginator<'_> {
     fn draw_section(&mut self, number: usize, section: &Section, next: Option<&Section>) {
-        let [before, padding] = spacing(section.kind);
+        let [before, padding] = section_spacing(section.kind);
         let (is_table, boxes) = (section.kind == SectionKind::Table, column_boxes(&section.columns));
         let rows: Vec<WrappedRow> = section
             .rows
@@ -153,7 +153,7 @@ impl Paginator<'_> {
             .map(|row| self.wrap(&boxes, row, is_table))
             .collect();
         let head = self.wrap(&boxes, &section.head, true);
-        if self.y > TOP {
+        if self.y > BODY_TOP {
             self.y += before;
         }
         for (at, row) in rows.iter().enumerate() {
@@ -179,7 +179,7 @@ impl Paginator<'_> {
 
     /// The height that must share a page with a section's heading: its header and first row.
     fn first_rows_height(&self, section: &Section) -> f32 {
-        let ([before, padding], boxes) = (spacing(section.kind), column_boxes(&section.columns));
+        let ([before, padding], boxes) = (section_spacing(section.kind), column_boxes(&section.columns));
         let rows = [
             Some(&section.head).filter(|head| !head.is_empty()),
             section.rows.first(),
@@ -207,22 +207,25 @@ impl Paginator<'_> {
 
     /// Breaks the page if this height does not fit. Content too tall for an empty page starts where it can.
     fn ensure_space(&mut self, needed: f32) {
-        let head = self.head.as_ref().map_or(0.0, |(_, head)| row_height(head, PADDING));
-        let needed = if TOP + head + needed > BOTTOM {
+        let head = self
+            .head
+            .as_ref()
+            .map_or(0.0, |(_, head)| row_height(head, ROW_PADDING));
+        let needed = if BODY_TOP + head + needed > BODY_BOTTOM {
             MIN_START_HEIGHT
         } else {
             needed
         };
-        if self.y + needed > BOTTOM {
+        if self.y + needed > BODY_BOTTOM {
             self.break_page();
         }
     }
 
     fn break_page(&mut self) {
         self.done.push(std::mem::take(&mut self.page));
-        self.y = TOP;
+        self.y = BODY_TOP;
         if let Some((boxes, head)) = self.head.take() {
-            self.draw_row(None, &boxes, &head, PADDING);
+            self.draw_row(None, &boxes, &head, ROW_PADDING);
             self.head = Some((boxes, head));
         }
     }
@@ -232,7 +235,7 @@ impl Paginator<'_> {
         let mut rest = cell_slices(row);
         loop {
             self.y += padding;
-            self.draw_lines(position, boxes, &mut rest, BOTTOM);
+            self.draw_lines(position, boxes, &mut rest, BODY_BOTTOM);
             self.y += padding;
             if rest.iter().all(|lines| lines.is_empty()) {
                 return;
@@ -276,7 +279,7 @@ impl Paginator<'_> {
     }
 
     fn draw_rule(&mut self, dark: bool) {
-        let (from, length) = ([LEFT, self.y], RIGHT - LEFT);
-        self.page.rules.push(Rule { from, length, dark });
+        let (from, length) = ([BODY_LEFT, self.y], BODY_RIGHT - BODY_LEFT);
+        self.page.rules.push(HorizontalRule { from, length, dark });
     }
 }

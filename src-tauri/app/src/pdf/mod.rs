@@ -128,14 +128,14 @@ pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]
     if evidence.is_some_and(|evidence| evidence.len() > MAX_EVIDENCE_BYTES) {
         return Err(ErrorCode::PaperEvidenceTooLarge.into());
     }
-    let f = document.formats(language);
-    let sheet = document.sheet(&f, evidence.is_some());
+    let f = document.locale_format(language);
+    let sheet = document.build_sheet(&f, evidence.is_some());
     let time = f.date_time(document.source.time);
     let footer = [
         f.translate("foot", &[("time", &time)]),
         format!("{}\n{}", sheet.title, f.message("page")),
     ];
-    let (code, alt_text) = (document.source.code(), f.message("code"));
+    let (code, alt_text) = (document.source.qr_text(), f.message("code"));
     let frame = writer::PdfMetadata {
         language: if language == Language::Zh {
             "zh-Hans"
@@ -150,23 +150,23 @@ pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]
 }
 
 impl PdfDocument {
-    fn sheet(&self, f: &LocaleFormat, has_evidence: bool) -> Sheet {
+    fn build_sheet(&self, f: &LocaleFormat, has_evidence: bool) -> Sheet {
         let source = &self.source;
         let mut sheet = match &self.content {
-            PdfContent::Quotation(document) => document.sheet(f, source),
-            PdfContent::OrderConfirmation(document) => document.sheet(f, source),
-            PdfContent::Invoice(document) => document.sheet(f, source),
-            PdfContent::PackingList(document) => document.sheet(f, source),
-            PdfContent::Contract(document) => document.sheet(f, source),
-            PdfContent::Penalties(document) => document.sheet(f, source),
-            PdfContent::CreditReport(document) => document.sheet(f, source),
-            PdfContent::CustomsCase(document) => document.sheet(f, source),
+            PdfContent::Quotation(document) => document.build_sheet(f, source),
+            PdfContent::OrderConfirmation(document) => document.build_sheet(f, source),
+            PdfContent::Invoice(document) => document.build_sheet(f, source),
+            PdfContent::PackingList(document) => document.build_sheet(f, source),
+            PdfContent::Contract(document) => document.build_sheet(f, source),
+            PdfContent::Penalties(document) => document.build_sheet(f, source),
+            PdfContent::CreditReport(document) => document.build_sheet(f, source),
+            PdfContent::CustomsCase(document) => document.build_sheet(f, source),
         };
         source.append_evidence_section(&mut sheet, f, has_evidence);
         sheet
     }
 
-    fn formats(&self, language: Language) -> LocaleFormat {
+    fn locale_format(&self, language: Language) -> LocaleFormat {
         LocaleFormat {
             language,
             for_customs: matches!(self.content, PdfContent::Invoice(_) | PdfContent::PackingList(_)),
@@ -179,7 +179,7 @@ impl DocumentSource {
     /// The text of the QR code on the first page: [`CODE_PREFIX`], a RecordId or subject that the app's search finds,
     /// and a prefix of the network's id.
     #[must_use]
-    pub fn code(&self) -> String {
+    pub fn qr_text(&self) -> String {
         let network = self.network_id.to_string();
         let about = self
             .record
@@ -192,14 +192,14 @@ impl DocumentSource {
     fn new_sheet(&self, f: &LocaleFormat, kind: &str, number: &str, issuers: &[&LocalText]) -> Sheet {
         let title = format!("{} {number}", f.message(kind));
         let head = match issuers {
-            [one] => f.local(one),
+            [one] => f.localize(one),
             _ => "",
         };
         let copy = match self.is_generated_by(issuers) {
             true => String::new(),
-            false => f.translate("copy", &[("by", f.local(&self.by))]),
+            false => f.translate("copy", &[("by", f.localize(&self.by))]),
         };
-        let subtitle = Cell::new(Style::Muted, f.english(kind)).and(Style::Muted, copy);
+        let subtitle = Cell::new(Style::Muted, f.english_if_needed(kind)).with_line(Style::Muted, copy);
         Sheet::new(head, title.trim_end().to_owned(), subtitle)
     }
 
@@ -226,21 +226,24 @@ impl DocumentSource {
 
     /// Appends the closing section: the source records and how to verify them.
     fn append_evidence_section(&self, sheet: &mut Sheet, f: &LocaleFormat, has_evidence: bool) {
-        sheet.heading(f.message("evidence"));
-        sheet.text(f.message(if has_evidence { "check-enclosed" } else { "check" }));
+        sheet.add_heading(f.message("evidence"));
+        sheet.add_text(f.message(if has_evidence { "check-enclosed" } else { "check" }));
         let network = self.network_id.to_string();
         let record = self.record.map(|record| record.to_string()).unwrap_or_default();
         let block = f.translate(
             "block",
             &[("height", &f.count(self.height)), ("time", &f.date_time(self.time))],
         );
-        sheet.sides([
-            f.labelled("subject", Cell::new(Style::Muted, self.subject.to_string())),
-            f.labelled("record", Cell::new(Style::Muted, record)),
+        sheet.add_parties([
+            f.labelled_cell("subject", Cell::new(Style::Muted, self.subject.to_string())),
+            f.labelled_cell("record", Cell::new(Style::Muted, record)),
         ]);
-        sheet.sides([
-            f.labelled("network", Cell::from(self.network.as_str()).and(Style::Muted, network)),
-            f.labelled("as-of", block),
+        sheet.add_parties([
+            f.labelled_cell(
+                "network",
+                Cell::from(self.network.as_str()).with_line(Style::Muted, network),
+            ),
+            f.labelled_cell("as-of", block),
         ]);
         let row = |(index, source_record): (usize, &SourceRecord)| {
             let what = crate::i18n::translate(f.language, &format!("kinds.{}", source_record.kind), &[]);
@@ -253,7 +256,7 @@ impl DocumentSource {
             vec![
                 (index + 1).to_string().into(),
                 f.date_time(source_record.at).into(),
-                Cell::from(f.local(&source_record.by)).and(Style::Muted, what + &about),
+                Cell::from(f.localize(&source_record.by)).with_line(Style::Muted, what + &about),
                 Cell::new(Style::Muted, source_record.record.to_string()),
             ]
         };
@@ -263,7 +266,7 @@ impl DocumentSource {
             f.left_column(2.8, "said"),
             f.left_column(2.4, "record"),
         ];
-        sheet.table(Section::table(
+        sheet.add_table(Section::table(
             columns,
             self.records.iter().enumerate().map(row).collect(),
         ));

@@ -18,18 +18,18 @@ pub struct OrderConfirmation {
 }
 
 impl OrderConfirmation {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let mut sheet = source.new_sheet(f, "order-confirmation", &self.deal.number, &[&self.deal.seller.name]);
-        sheet.sides(self.deal.sides(f));
+        sheet.add_parties(self.deal.party_cells(f));
         let accepted = self.accepted.map(|at| f.date_time(at)).unwrap_or_default();
         let mut facts = vec![
-            f.labelled("ordered", f.date_time(self.ordered)),
-            f.labelled("accepted", accepted),
+            f.labelled_cell("ordered", f.date_time(self.ordered)),
+            f.labelled_cell("accepted", accepted),
         ];
-        facts.extend(self.deal.terms(f));
-        sheet.facts(facts);
+        facts.extend(self.deal.term_cells(f));
+        sheet.add_facts(facts);
         self.deal.append_goods(&mut sheet, f, Vec::new());
-        sheet.text(f.message(match self.accepted {
+        sheet.add_text(f.message(match self.accepted {
             Some(_) => "signed-by-both",
             None => "signed-by-one",
         }));

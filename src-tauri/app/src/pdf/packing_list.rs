@@ -59,20 +59,20 @@ pub struct PackedGoods {
 }
 
 impl PackingList {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let mut sheet = source.new_sheet(f, "packing-list", &self.transport.number, &[&self.consignor.name]);
-        sheet.sides([
-            f.labelled("consignor", self.consignor.cell(f)),
-            f.labelled("consignee", self.consignee.cell(f)),
+        sheet.add_parties([
+            f.labelled_cell("consignor", self.consignor.to_cell(f)),
+            f.labelled_cell("consignee", self.consignee.to_cell(f)),
         ]);
         let mut facts = vec![
-            f.labelled("packed", f.day(self.at)),
-            f.labelled("order", self.orders.join(", ")),
-            f.labelled("invoice", self.invoices.join(", ")),
+            f.labelled_cell("packed", f.local_date(self.at)),
+            f.labelled_cell("order", self.orders.join(", ")),
+            f.labelled_cell("invoice", self.invoices.join(", ")),
         ];
-        facts.extend(self.transport.facts(f));
-        sheet.facts(facts);
-        sheet.sides([self.transport.route(f), Cell::default()]);
+        facts.extend(self.transport.fact_cells(f));
+        sheet.add_facts(facts);
+        sheet.add_parties([self.transport.route_cell(f), Cell::default()]);
         let columns = vec![
             f.left_column(0.45, "no"),
             // Wide enough for the 18 digits of an SSCC (GS1).
@@ -85,17 +85,19 @@ impl PackingList {
             f.right_column(0.95, "gross-kg"),
         ];
         let packages = self.packages.iter().enumerate();
-        let mut rows: Vec<Vec<Cell>> = packages.flat_map(|(place, package)| package.rows(f, place)).collect();
-        rows.push(self.sum(f));
-        sheet.table(Section::table(columns, rows).with_sums(1));
+        let mut rows: Vec<Vec<Cell>> = packages
+            .flat_map(|(place, package)| package.table_rows(f, place))
+            .collect();
+        rows.push(self.total_row(f));
+        sheet.add_table(Section::table(columns, rows).with_total_rows(1));
         if source.is_generated_by(&[&self.consignor.name]) {
-            sheet.signature(["place-and-day", "signature"].map(|name| f.label(name)));
+            sheet.add_signature_fields(["place-and-day", "signature"].map(|name| f.label(name)));
         }
         sheet
     }
 
     /// The total row; a mass is totalled only if all its parts are known.
-    fn sum(&self, f: &LocaleFormat) -> Vec<Cell> {
+    fn total_row(&self, f: &LocaleFormat) -> Vec<Cell> {
         let contents = self.packages.iter().flat_map(|package| &package.contents);
         let net: Option<i64> = contents.map(|content| content.net_grams).sum();
         let gross: Option<i64> = self.packages.iter().map(|package| package.gross_grams).sum();
@@ -104,14 +106,14 @@ impl PackingList {
         let mut row = vec![Cell::default(); 8];
         row[1] = Cell::new(Style::Strong, f.label("total"));
         let packages = format!("{}: {}", f.message("packages"), self.packages.len());
-        row[3] = Cell::new(Style::Strong, packages).and(Style::Muted, f.english("packages"));
+        row[3] = Cell::new(Style::Strong, packages).with_line(Style::Muted, f.english_if_needed("packages"));
         [row[6], row[7]] = [mass(net), mass(gross)];
         row
     }
 }
 
 impl Package {
-    fn rows(&self, f: &LocaleFormat, place: usize) -> Vec<Vec<Cell>> {
+    fn table_rows(&self, f: &LocaleFormat, place: usize) -> Vec<Vec<Cell>> {
         let row = |(line, content): (usize, &PackedGoods)| {
             let first = |text: String| if line == 0 { Cell::from(text) } else { Cell::default() };
             // Repeated on every line, since the lines may span pages.
@@ -124,10 +126,10 @@ impl Package {
             vec![
                 first((place + 1).to_string()),
                 mark,
-                first(f.package(&self.kind)),
-                f.named(Style::Plain, &content.name)
-                    .and(Style::Muted, number.unwrap_or_default())
-                    .and(Style::Muted, marked),
+                first(f.package_kind(&self.kind)),
+                f.name_cell(Style::Plain, &content.name)
+                    .with_line(Style::Muted, number.unwrap_or_default())
+                    .with_line(Style::Muted, marked),
                 content.hs.as_deref().unwrap_or_default().into(),
                 f.quantity(&content.quantity),
                 content

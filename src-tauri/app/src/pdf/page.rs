@@ -49,11 +49,11 @@ pub(super) struct Cell(pub(super) Vec<(Style, String)>);
 
 impl Cell {
     pub(super) fn new(style: Style, text: impl Into<String>) -> Self {
-        Self::default().and(style, text)
+        Self::default().with_line(style, text)
     }
 
     /// Appends a line.
-    pub(super) fn and(mut self, style: Style, text: impl Into<String>) -> Self {
+    pub(super) fn with_line(mut self, style: Style, text: impl Into<String>) -> Self {
         let text = text.into();
         if !text.is_empty() {
             self.0.push((style, text));
@@ -62,7 +62,7 @@ impl Cell {
     }
 
     /// Appends the lines of another cell.
-    pub(super) fn over(mut self, other: impl Into<Self>) -> Self {
+    pub(super) fn with_lines_of(mut self, other: impl Into<Self>) -> Self {
         self.0.extend(other.into().0);
         self
     }
@@ -96,15 +96,15 @@ pub(super) struct Column {
     pub(super) right: bool,
 }
 
-const FULL_WIDTH: Column = left(1.0);
+const FULL_WIDTH: Column = left_column(1.0);
 
 /// A column of texts.
-pub(super) const fn left(share: f32) -> Column {
+pub(super) const fn left_column(share: f32) -> Column {
     Column { share, right: false }
 }
 
 /// A column of numbers.
-pub(super) const fn right(share: f32) -> Column {
+pub(super) const fn right_column(share: f32) -> Column {
     Column { share, right: true }
 }
 
@@ -160,7 +160,7 @@ impl Section {
     }
 
     /// Marks this many trailing rows as totals.
-    pub(super) fn with_sums(self, sums: usize) -> Self {
+    pub(super) fn with_total_rows(self, sums: usize) -> Self {
         Self { sums, ..self }
     }
 }
@@ -180,7 +180,7 @@ impl Sheet {
     pub(super) fn new(by: &str, title: String, subtitle: impl Into<Cell>) -> Self {
         let header_section = |kind, cell: Cell| {
             let rows = if cell.is_empty() { Vec::new() } else { vec![vec![cell]] };
-            Section::plain(kind, vec![left(0.84), left(0.16)], rows)
+            Section::plain(kind, vec![left_column(0.84), left_column(0.16)], rows)
         };
         let parts = vec![
             header_section(SectionKind::Text, Cell::new(Style::Strong, by)),
@@ -194,14 +194,14 @@ impl Sheet {
         }
     }
 
-    pub(super) fn heading(&mut self, text: impl Into<String>) {
+    pub(super) fn add_heading(&mut self, text: impl Into<String>) {
         let cell = Cell::new(Style::Heading, text);
         self.sections
             .push(Section::plain(SectionKind::Heading, vec![FULL_WIDTH], vec![vec![cell]]));
     }
 
     /// Adds paragraphs unless they are empty.
-    pub(super) fn text(&mut self, cell: impl Into<Cell>) {
+    pub(super) fn add_text(&mut self, cell: impl Into<Cell>) {
         let cell = cell.into();
         if !cell.is_empty() {
             self.sections
@@ -210,16 +210,16 @@ impl Sheet {
     }
 
     /// Adds the two parties side by side.
-    pub(super) fn sides(&mut self, sides: [Cell; 2]) {
-        self.grid(2, sides.into_iter());
+    pub(super) fn add_parties(&mut self, sides: [Cell; 2]) {
+        self.add_grid(2, sides.into_iter());
     }
 
     /// Adds labelled values in three columns, skipping empty ones.
-    pub(super) fn facts(&mut self, facts: Vec<Cell>) {
-        self.grid(3, facts.into_iter());
+    pub(super) fn add_facts(&mut self, facts: Vec<Cell>) {
+        self.add_grid(3, facts.into_iter());
     }
 
-    fn grid(&mut self, count: usize, cells: impl Iterator<Item = Cell>) {
+    fn add_grid(&mut self, count: usize, cells: impl Iterator<Item = Cell>) {
         let cells: Vec<Cell> = cells.filter(|cell| !cell.is_empty()).collect();
         let rows = cells.chunks(count).map(<[Cell]>::to_vec).collect();
         self.sections
@@ -227,15 +227,15 @@ impl Sheet {
     }
 
     /// Adds a table unless it has no rows.
-    pub(super) fn table(&mut self, table: Section) {
+    pub(super) fn add_table(&mut self, table: Section) {
         if !table.rows.is_empty() {
             self.sections.push(table);
         }
     }
 
     /// Adds space for a signature and stamp under these labels.
-    pub(super) fn signature(&mut self, names: [String; 2]) {
-        let field = |name: String| Cell::new(Style::Muted, name).and(Style::Plain, "\n\n\n");
+    pub(super) fn add_signature_fields(&mut self, names: [String; 2]) {
+        let field = |name: String| Cell::new(Style::Muted, name).with_line(Style::Plain, "\n\n\n");
         self.sections.push(Section::plain(
             SectionKind::Table,
             vec![FULL_WIDTH; 2],

@@ -69,35 +69,37 @@ pub enum ClaimStatus {
 }
 
 impl Penalties {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let mut sheet = source.new_sheet(f, "penalties", &self.contract, &[&source.by]);
         let value = self.value.as_ref().map(|value| f.money(value.amount, &value.currency));
-        sheet.sides([
-            f.labelled("seller", self.seller.cell(f)),
-            f.labelled("buyer", self.buyer.cell(f)),
+        sheet.add_parties([
+            f.labelled_cell("seller", self.seller.to_cell(f)),
+            f.labelled_cell("buyer", self.buyer.to_cell(f)),
         ]);
-        sheet.facts(vec![
-            f.labelled("order", &self.order),
-            f.labelled("contract-value", value.unwrap_or_default()),
-            f.labelled("as-of", f.date_time(source.time)),
+        sheet.add_facts(vec![
+            f.labelled_cell("order", &self.order),
+            f.labelled_cell("contract-value", value.unwrap_or_default()),
+            f.labelled_cell("as-of", f.date_time(source.time)),
         ]);
-        sheet.table(self.table(f));
+        sheet.add_table(self.claims_table(f));
         for claim in &self.claims {
-            sheet.heading(f.translate("clause-number", &[("number", &claim.clause.to_string())]));
-            sheet.text(f.local(&claim.text));
+            sheet.add_heading(f.translate("clause-number", &[("number", &claim.clause.to_string())]));
+            sheet.add_text(f.localize(&claim.text));
             let steps = claim.steps.iter();
-            let steps = steps.fold(Cell::default(), |cell, step| cell.and(Style::Plain, f.local(step)));
+            let steps = steps.fold(Cell::default(), |cell, step| {
+                cell.with_line(Style::Plain, f.localize(step))
+            });
             let before = (claim.claimed_before > Bps(0))
                 .then(|| f.translate("claimed-before", &[("share", &f.percent(claim.claimed_before))]));
-            sheet.text(steps.and(Style::Plain, before.unwrap_or_default()));
-            sheet.text(f.labelled("records", source.record_numbers(&claim.records)));
+            sheet.add_text(steps.with_line(Style::Plain, before.unwrap_or_default()));
+            sheet.add_text(f.labelled_cell("records", source.record_numbers(&claim.records)));
         }
         sheet
     }
 
     /// The amount of these shares of the contract's value, or their percentage if the value is unknown. Each claim is
     /// rounded separately, as it is paid.
-    fn amount(&self, f: &LocaleFormat, shares: &[Bps]) -> String {
+    fn format_shares(&self, f: &LocaleFormat, shares: &[Bps]) -> String {
         match &self.value {
             Some(value) => f.money(shares.iter().map(|share| share.of(value.amount)).sum(), &value.currency),
             None => f.percent(Bps(shares.iter().map(|share| share.0).sum())),
@@ -105,7 +107,7 @@ impl Penalties {
     }
 
     /// All claims, and what each side owes now.
-    fn table(&self, f: &LocaleFormat) -> Section {
+    fn claims_table(&self, f: &LocaleFormat) -> Section {
         let row = |claim: &Claim| {
             let until = claim
                 .until
@@ -113,21 +115,21 @@ impl Penalties {
             vec![
                 f.translate("clause-number", &[("number", &claim.clause.to_string())])
                     .into(),
-                f.choice("side", claim.debtor).into(),
-                Cell::from(f.choice("claim", claim.status)).and(Style::Muted, until.unwrap_or_default()),
+                f.enum_name("side", claim.debtor).into(),
+                Cell::from(f.enum_name("claim", claim.status)).with_line(Style::Muted, until.unwrap_or_default()),
                 f.percent(claim.share).into(),
                 // Without a value this would repeat the percentage.
                 match self.value {
-                    Some(_) => self.amount(f, &[claim.share]).into(),
+                    Some(_) => self.format_shares(f, &[claim.share]).into(),
                     None => Cell::default(),
                 },
-                self.amount(f, &[claim.outstanding]).into(),
+                self.format_shares(f, &[claim.outstanding]).into(),
             ]
         };
         let mut rows: Vec<Vec<Cell>> = self.claims.iter().map(row).collect();
         let sums: Vec<Vec<Cell>> = [Side::Seller, Side::Buyer]
             .into_iter()
-            .filter_map(|side| self.due(f, side))
+            .filter_map(|side| self.amount_due_row(f, side))
             .collect();
         let count = sums.len();
         rows.extend(sums);
@@ -139,11 +141,11 @@ impl Penalties {
             f.right_column(1.5, "amount"),
             f.right_column(1.5, "left"),
         ];
-        Section::table(columns, rows).with_sums(count)
+        Section::table(columns, rows).with_total_rows(count)
     }
 
     /// The row for what a side owes now, if anything, excluding disputed and still disputable claims.
-    fn due(&self, f: &LocaleFormat, side: Side) -> Option<Vec<Cell>> {
+    fn amount_due_row(&self, f: &LocaleFormat, side: Side) -> Option<Vec<Cell>> {
         let is_due = |claim: &&Claim| claim.debtor == side && claim.status == ClaimStatus::Due;
         let due: Vec<Bps> = self
             .claims
@@ -153,8 +155,8 @@ impl Penalties {
             .collect();
         let mut row = vec![Cell::default(); 6];
         row[0] = Cell::new(Style::Strong, f.message("due-now"));
-        row[1] = Cell::new(Style::Strong, f.choice("side", side));
-        row[5] = Cell::new(Style::Strong, self.amount(f, &due));
+        row[1] = Cell::new(Style::Strong, f.enum_name("side", side));
+        row[5] = Cell::new(Style::Strong, self.format_shares(f, &due));
         (!due.is_empty()).then_some(row)
     }
 }

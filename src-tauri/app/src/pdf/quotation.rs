@@ -18,17 +18,17 @@ pub struct Quotation {
 }
 
 impl Quotation {
-    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+    pub(super) fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let mut sheet = source.new_sheet(f, "quotation", &self.deal.number, &[&self.deal.seller.name]);
-        sheet.sides(self.deal.sides(f));
+        sheet.add_parties(self.deal.party_cells(f));
         let mut facts = vec![
-            f.labelled("quoted", f.day(self.at)),
-            f.labelled("valid-until", f.date_time(self.until)),
+            f.labelled_cell("quoted", f.local_date(self.at)),
+            f.labelled_cell("valid-until", f.date_time(self.until)),
         ];
-        facts.extend(self.deal.terms(f));
-        sheet.facts(facts);
+        facts.extend(self.deal.term_cells(f));
+        sheet.add_facts(facts);
         self.deal.append_goods(&mut sheet, f, Vec::new());
-        sheet.text(f.message("quotation-holds"));
+        sheet.add_text(f.message("quotation-holds"));
         sheet
     }
 }

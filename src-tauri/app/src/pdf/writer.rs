@@ -52,7 +52,7 @@ pub(super) fn write(sheet: &Sheet, pages: &[Page], meta: &PdfMetadata<'_>, fonts
         configuration,
         ..SerializeSettings::default()
     });
-    let time = date(meta.time);
+    let time = pdf_date(meta.time);
     let metadata = Metadata::new()
         .title(sheet.title.clone())
         .language(meta.language.to_owned())
@@ -82,20 +82,20 @@ pub(super) fn write(sheet: &Sheet, pages: &[Page], meta: &PdfMetadata<'_>, fonts
         let mut surface = pdf_page.surface();
         if number == 0 {
             picture = Some(surface.start_tagged(ContentTag::Other));
-            surface.set_fill(Some(grey(0)));
+            surface.set_fill(Some(grey_fill(0)));
             surface.draw_path(&code);
             surface.end_tagged();
         }
-        draw(&mut surface, page, fonts, &mut tagged)?;
+        draw_page(&mut surface, page, fonts, &mut tagged)?;
         surface.finish();
         pdf_page.finish();
     }
     document.set_tag_tree(tag_tree(sheet, &tagged, picture, meta.code[1]));
-    document.set_outline(outline(sheet, pages));
+    document.set_outline(build_outline(sheet, pages));
     document.finish().map_err(internal_error)
 }
 
-fn date(time: Time) -> DateTime {
+fn pdf_date(time: Time) -> DateTime {
     // `YYYY-MM-DDThh:mm:ss.mmmZ`
     let text = time.to_string();
     let two = |from: usize| text.get(from..from + 2).and_then(|two| two.parse().ok()).unwrap_or(0);
@@ -105,11 +105,11 @@ fn date(time: Time) -> DateTime {
     clock.utc_offset_hour(0).utc_offset_minute(0)
 }
 
-fn area([x, y]: [f32; 2], [width, height]: [f32; 2]) -> Result<Rect> {
+fn rectangle([x, y]: [f32; 2], [width, height]: [f32; 2]) -> Result<Rect> {
     Rect::from_xywh(x, y, width, height).ok_or_else(|| internal_error("a line on the page"))
 }
 
-fn grey(light: u8) -> Fill {
+fn grey_fill(light: u8) -> Fill {
     Fill {
         paint: luma::Color::new(light).into(),
         ..Fill::default()
@@ -125,12 +125,12 @@ fn qr_path(text: &str) -> Result<Path> {
     let colors = code.to_colors();
     for (at, _) in colors.iter().enumerate().filter(|(_, color)| **color == Color::Dark) {
         let [x, y] = [at % code.width(), at / code.width()].map(|place| place as f32 * module);
-        path.push_rect(area([left + x, top + y], [module, module])?);
+        path.push_rect(rectangle([left + x, top + y], [module, module])?);
     }
     path.finish().ok_or_else(|| internal_error("code"))
 }
 
-fn draw(
+fn draw_page(
     surface: &mut Surface<'_>,
     page: &Page,
     fonts: &FontSet,
@@ -140,8 +140,8 @@ fn draw(
     for rule in &page.rules {
         let mut path = PathBuilder::new();
         let (light, thick) = if rule.dark { (60, 0.8) } else { (205, 0.5) };
-        path.push_rect(area(rule.from, [rule.length, thick])?);
-        surface.set_fill(Some(grey(light)));
+        path.push_rect(rectangle(rule.from, [rule.length, thick])?);
+        surface.set_fill(Some(grey_fill(light)));
         surface.draw_path(&path.finish().ok_or_else(|| internal_error("a line on the page"))?);
     }
     surface.end_tagged();
@@ -153,7 +153,7 @@ fn draw(
         if let Some(place) = line.position {
             tagged.entry(place).or_default().push(id);
         }
-        let fill = grey(if line.style == Style::Muted { 92 } else { 24 });
+        let fill = grey_fill(if line.style == Style::Muted { 92 } else { 24 });
         surface.set_stroke(line.style.is_bold().then(|| Stroke {
             paint: fill.paint.clone(),
             width: line.style.size() * 0.03,
@@ -214,7 +214,7 @@ fn heading_text(section: &Section) -> String {
 }
 
 /// The bookmarks for the title and headings.
-fn outline(sheet: &Sheet, pages: &[Page]) -> Outline {
+fn build_outline(sheet: &Sheet, pages: &[Page]) -> Outline {
     let mut outline = Outline::new();
     for (number, section) in sheet.sections.iter().enumerate() {
         let is_of = |line: &&TextLine| line.position.is_some_and(|place| place[0] == number);

@@ -12,7 +12,7 @@ use systems::shared::amendment::Amendment;
 use systems::{KindId, Payload, State};
 
 /// The kind of record that amends a subject, if one does.
-pub(crate) const fn kind(state: &State) -> Option<KindId> {
+pub(crate) const fn amendment_kind(state: &State) -> Option<KindId> {
     match state {
         State::Product(_) => Some(KindId::ProductAmended),
         State::Partner(_) => Some(KindId::PartnerAmended),
@@ -22,7 +22,7 @@ pub(crate) const fn kind(state: &State) -> Option<KindId> {
 }
 
 /// The next amendment of a subject with these records, changing nothing yet; none if it cannot be amended.
-pub(crate) fn initial(state: &State, records: &[DecodedRecord]) -> Option<Payload> {
+pub(crate) fn initial_amendment(state: &State, records: &[DecodedRecord]) -> Option<Payload> {
     let version = state.version();
     let mut newest_first = records.iter().rev().map(|record| &record.payload);
     match state {

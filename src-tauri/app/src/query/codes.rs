@@ -27,7 +27,7 @@ pub(crate) struct ResolvedCode {
 
 impl ResolvedCode {
     /// The subject that the code identifies. A product is never substituted for an unknown lot or item.
-    pub(crate) fn exact(&self) -> Option<&Subject> {
+    pub(crate) fn exact_subject(&self) -> Option<&Subject> {
         self.known.first().filter(|_| self.unknown.is_none())
     }
 }
@@ -60,7 +60,7 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
         .map(|((kind, number), product)| UnknownGoods {
             r#type: kind.to_owned(),
             number: number.to_owned(),
-            product: Row::bare(product).number,
+            product: Row::from_subject(product).number,
         });
     let product = products.into_iter().next();
     resolved.known.extend([piece, lot, product].into_iter().flatten());
@@ -111,11 +111,11 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
 }
 
 /// The deduplicated recalls of these subjects and their ancestors, a subject's own before inherited ones.
-pub(crate) fn recalls(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RecallView>> {
+pub(crate) fn collect_recalls(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RecallView>> {
     let mut recalls = Vec::new();
     for subject in subjects {
-        recalls.extend(recalls::direct(workspace, subject)?);
-        let inherited = recalls::inherited(workspace, subject)?.into_iter();
+        recalls.extend(recalls::direct_recalls(workspace, subject)?);
+        let inherited = recalls::inherited_recalls(workspace, subject)?.into_iter();
         recalls.extend(inherited.map(|(_, recall)| recall));
     }
     let mut seen = BTreeSet::new();

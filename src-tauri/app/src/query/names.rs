@@ -16,7 +16,7 @@ pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
     if let Some(row) = workspace.node.row(subject)? {
         return Ok(row.for_reader(&workspace.party()));
     }
-    let mut row = Row::bare(subject);
+    let mut row = Row::from_subject(subject);
     if let SubjectParts::Code { .. } = subject.parts() {
         row.r#type = "code".to_owned();
     }
@@ -28,7 +28,7 @@ pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
 }
 
 /// Replaces each row with its version in `tables`.
-pub(crate) fn refresh<'a>(
+pub(crate) fn refresh_rows<'a>(
     workspace: &Workspace,
     tables: &Tables<'_>,
     rows: impl IntoIterator<Item = &'a mut Row>,
@@ -75,7 +75,7 @@ pub(crate) fn subject_of(who: &PartyRef) -> Subject {
 }
 
 /// The parties and partners on whose behalf `author` enters `payload`.
-pub(crate) fn on_behalf(author: &Party, payload: &Payload) -> Vec<PartyRef> {
+pub(crate) fn represented_parties(author: &Party, payload: &Payload) -> Vec<PartyRef> {
     let others: Vec<PartyRef> = match payload {
         Payload::LotMade(made) => made.maker.iter().cloned().collect(),
         Payload::Inspected(inspected) => inspected.inspector.iter().cloned().collect(),

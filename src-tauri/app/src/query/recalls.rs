@@ -10,7 +10,7 @@ use systems::State;
 use systems::supply_chain::view::RecallView;
 
 /// The recalls that name a product, lot or item itself.
-pub(crate) fn direct(workspace: &Workspace, subject: &Subject) -> Result<Vec<RecallView>> {
+pub(crate) fn direct_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<RecallView>> {
     let recalled = workspace.node.entry(subject)?.is_some_and(|entry| match &*entry.state {
         State::Product(state) => !state.standing.recalls.is_empty(),
         State::Lot(state) => !state.standing.recalls.is_empty(),
@@ -19,7 +19,11 @@ pub(crate) fn direct(workspace: &Workspace, subject: &Subject) -> Result<Vec<Rec
     });
     // A view reads the whole history, so it is made only where there is a recall to show.
     Ok(
-        match recalled.then(|| views::view(workspace, subject)).transpose()?.flatten() {
+        match recalled
+            .then(|| views::load_view(workspace, subject))
+            .transpose()?
+            .flatten()
+        {
             Some(View::Product(view)) => view.recalls,
             Some(View::Lot(view)) => view.recalls,
             Some(View::Item(view)) => view.recalls,
@@ -32,7 +36,7 @@ fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(Str
     let mut found = Vec::new();
     for subject in subjects {
         found.extend(
-            direct(workspace, subject)?
+            direct_recalls(workspace, subject)?
                 .into_iter()
                 .map(|recall| (subject.to_string(), recall)),
         );
@@ -41,7 +45,7 @@ fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(Str
 }
 
 /// The recalls of a subject's origins at any depth, each with the recalled subject.
-pub(crate) fn inherited(workspace: &Workspace, subject: &Subject) -> Result<Vec<(String, RecallView)>> {
+pub(crate) fn inherited_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<(String, RecallView)>> {
     with_subjects(workspace, &trace::nearest_origins(workspace, subject, usize::MAX)?)
 }
 

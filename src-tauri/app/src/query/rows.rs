@@ -7,7 +7,7 @@ use node::{RowPage, RowQuery};
 use systems::view::Row;
 
 /// The most recently changed rows of these types.
-pub(crate) fn newest(workspace: &Workspace, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>> {
+pub(crate) fn newest_rows(workspace: &Workspace, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>> {
     let query = RowQuery {
         chip: chip.to_owned(),
         ..newest_first(workspace, types, limit)

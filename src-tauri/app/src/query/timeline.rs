@@ -137,11 +137,11 @@ impl Backlinks {
 }
 
 /// Builds the timeline entries of a subject's records.
-pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Vec<TimelineEntry>> {
+pub(crate) fn build_entries(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Vec<TimelineEntry>> {
     let backlinks = Backlinks::from_records(records.iter().map(|decoded| (&decoded.stored.record, &decoded.payload)));
     let mut entries = Vec::with_capacity(records.len());
     for decoded in records {
-        let mut entry = entry(workspace, decoded)?;
+        let mut entry = build_entry(workspace, decoded)?;
         backlinks.annotate(&decoded.stored.record.id(), &mut entry);
         entries.push(entry);
     }
@@ -149,13 +149,13 @@ pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Resul
 }
 
 /// Builds the entry of one confirmed record, without backlinks.
-pub(crate) fn entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry> {
+pub(crate) fn build_entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry> {
     let mut entry = unconfirmed_entry(workspace, &decoded.stored.record, decoded.payload.clone())?;
     entry.witnessed = Some(decoded.stored.time.to_string());
     entry.height = Some(saturating_u32(decoded.stored.height));
     entry.status = "confirmed".to_owned();
     entry.suspected = is_key_suspected(workspace, &decoded.stored)?;
-    for who in names::on_behalf(decoded.stored.record.party(), &decoded.payload) {
+    for who in names::represented_parties(decoded.stored.record.party(), &decoded.payload) {
         entry.on_behalf = Some(names::id_of(&who));
         entry.on_behalf_name = Some(names::display_name(workspace, &who)?);
     }

@@ -61,7 +61,7 @@ const ONE_PIECE: Quantity = Quantity {
 };
 
 /// Returns the flows that a record describes.
-fn flows(decoded: &DecodedRecord) -> Vec<Flow> {
+fn record_flows(decoded: &DecodedRecord) -> Vec<Flow> {
     let record = &decoded.stored.record;
     let flow = |from: &Subject, to: &Subject, quantity: &Quantity, lots| Flow {
         from: from.clone(),
@@ -108,19 +108,19 @@ fn history_flows(workspace: &Workspace, subject: &Subject, predicate: impl Fn(&F
     }
     Ok(timeline::history(workspace, subject)?
         .iter()
-        .flat_map(flows)
+        .flat_map(record_flows)
         .filter(predicate)
         .collect())
 }
 
 /// Returns the flows one step upstream, towards the raw material.
-fn incoming(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+fn incoming_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
     history_flows(workspace, subject, |flow| flow.to == *subject)
 }
 
 /// Returns the flows one step downstream, towards the buyer. A lot's serialised items are too many to draw, so they are
 /// counted towards their shipments.
-fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
     let all = history_flows(workspace, subject, |flow| flow.from == *subject)?;
     let (to_items, mut flows): (Vec<Flow>, Vec<Flow>) = all.into_iter().partition(|flow| has_prefix(&flow.to, "item:"));
     let pieces: BTreeSet<Subject> = to_items.into_iter().map(|flow| flow.to).collect();
@@ -137,11 +137,11 @@ fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
                         .filter(|link| has_prefix(link, "shipment:")),
                 );
             }
-            _ => shipments.extend(outgoing(workspace, piece)?.into_iter().map(|flow| flow.to)),
+            _ => shipments.extend(outgoing_flows(workspace, piece)?.into_iter().map(|flow| flow.to)),
         }
     }
     for shipment in &shipments {
-        let packed = incoming(workspace, shipment)?
+        let packed = incoming_flows(workspace, shipment)?
             .into_iter()
             .filter(|flow| pieces.contains(&flow.from));
         flows.extend(packed.map(|flow| Flow {
@@ -153,8 +153,8 @@ fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
 }
 
 /// Returns the shipments that a lot or item was packed into.
-pub(crate) fn shipments(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>> {
-    let targets = outgoing(workspace, goods)?.into_iter().map(|flow| flow.to);
+pub(crate) fn shipments_containing(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>> {
+    let targets = outgoing_flows(workspace, goods)?.into_iter().map(|flow| flow.to);
     Ok(targets.filter(|target| has_prefix(target, "shipment:")).collect())
 }
 
@@ -184,7 +184,7 @@ impl Graph<'_> {
     /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
     fn walk(&mut self, start: &Subject, direction: i32) -> Result<()> {
         let mut queue = VecDeque::from([(start.clone(), 0)]);
-        let next = if direction < 0 { incoming } else { outgoing };
+        let next = if direction < 0 { incoming_flows } else { outgoing_flows };
         while let Some((subject, step)) = queue.pop_front() {
             for flow in next(self.workspace, &subject)? {
                 let neighbour = if direction < 0 { &flow.from } else { &flow.to };

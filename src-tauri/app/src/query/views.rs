@@ -39,34 +39,34 @@ pub(crate) fn build_view(
     let now = pending.workspace.clock.now();
     let lookup = |subject: &Subject| pending.state(subject);
     Ok(match &*entry.state {
-        State::Product(_) => view::product(subject, entry, &committed).map(View::Product),
-        State::Lot(_) => view::lot(subject, entry, &committed).map(View::Lot),
-        State::Serial(_) => view::serial(subject, entry, &committed, &lookup).map(View::Item),
-        State::Shipment(_) => view::shipment(subject, entry, &committed).map(View::Shipment),
-        State::Party(_) => view::party(subject, entry, &committed).map(View::Party),
-        State::Partner(_) => view::party(subject, entry, &committed).map(View::Partner),
-        State::Event(_) => view::event(subject, entry, &committed).map(View::Event),
-        State::Listing(_) => view::listing(subject, entry, &committed, now, &lookup)
+        State::Product(_) => view::product_view(subject, entry, &committed).map(View::Product),
+        State::Lot(_) => view::lot_view(subject, entry, &committed).map(View::Lot),
+        State::Serial(_) => view::serial_view(subject, entry, &committed, &lookup).map(View::Item),
+        State::Shipment(_) => view::shipment_view(subject, entry, &committed).map(View::Shipment),
+        State::Party(_) => view::party_view(subject, entry, &committed).map(View::Party),
+        State::Partner(_) => view::party_view(subject, entry, &committed).map(View::Partner),
+        State::Event(_) => view::event_view(subject, entry, &committed).map(View::Event),
+        State::Listing(_) => view::listing_view(subject, entry, &committed, now, &lookup)
             .map(Box::new)
             .map(View::Listing),
-        State::Certificate(_) => view::certificate(subject, entry, &committed, now).map(View::Certificate),
-        State::Review(_) => view::reviews(&committed).pop().map(View::Review),
-        State::Order(_) => view::order(subject, entry, &committed, now).map(View::Order),
-        State::Invoice(_) => view::invoice(subject, &committed, now).map(View::Invoice),
-        State::Contract(_) => view::contract(subject, entry, &committed, now, &lookup).map(View::Contract),
-        State::Filing(_) => view::filing(subject, entry, &committed, now)
+        State::Certificate(_) => view::certificate_view(subject, entry, &committed, now).map(View::Certificate),
+        State::Review(_) => view::review_views(&committed).pop().map(View::Review),
+        State::Order(_) => view::order_view(subject, entry, &committed, now).map(View::Order),
+        State::Invoice(_) => view::invoice_view(subject, &committed, now).map(View::Invoice),
+        State::Contract(_) => view::contract_view(subject, entry, &committed, now, &lookup).map(View::Contract),
+        State::Filing(_) => view::filing_view(subject, entry, &committed, now)
             .map(Box::new)
             .map(View::Filing),
-        State::Credit(_) => view::credit_file(subject, entry, &committed, now).map(View::Credit),
-        State::Inquiry(_) => view::inquiry(&committed, now).map(View::Inquiry),
-        State::Guarantee(_) => view::guarantee(subject, entry, now, &lookup).map(View::Guarantee),
-        State::Finance(_) => view::finance(subject, entry, now, &lookup).map(View::Finance),
+        State::Credit(_) => view::credit_file_view(subject, entry, &committed, now).map(View::Credit),
+        State::Inquiry(_) => view::inquiry_view(&committed, now).map(View::Inquiry),
+        State::Guarantee(_) => view::guarantee_view(subject, entry, now, &lookup).map(View::Guarantee),
+        State::Finance(_) => view::finance_view(subject, entry, now, &lookup).map(View::Finance),
         State::Code(_) | State::Member(_) | State::Validators(_) | State::Validator(_) => None,
     })
 }
 
 /// The view of one subject.
-pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
+pub(crate) fn load_view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };
@@ -76,14 +76,14 @@ pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Vi
 
 /// A party or partner as the screens show it.
 pub(crate) fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Option<PartyView>> {
-    Ok(match view(workspace, subject)? {
+    Ok(match load_view(workspace, subject)? {
         Some(View::Party(view) | View::Partner(view)) => Some(view),
         _ => None,
     })
 }
 
 /// Parties and partners for pick lists.
-pub(crate) fn parties(workspace: &Workspace) -> Result<Vec<PartyView>> {
+pub(crate) fn party_views(workspace: &Workspace) -> Result<Vec<PartyView>> {
     let query = RowQuery {
         type_filter: vec!["party".to_owned(), "partner".to_owned()],
         sort: "name".to_owned(),

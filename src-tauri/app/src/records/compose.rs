@@ -66,7 +66,7 @@ impl<'a> Composer<'a> {
     }
 
     /// Previews the written states to track their subscribers, which only creating or propagating records can change.
-    fn preview(&self, party: &Party, payload: &Payload, access_set: &AccessSet, time: Time) {
+    fn preview_states(&self, party: &Party, payload: &Payload, access_set: &AccessSet, time: Time) {
         let context = BlockContext {
             height: self.node.head().map_or(0, |head| head.height),
             time,
@@ -110,7 +110,7 @@ impl<'a> Composer<'a> {
     fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft> {
         let access_set =
             payload.access_set_with_subscribers(party, |subject| Some(self.state(subject)?.subscribers().to_vec()))?;
-        self.preview(party, payload, &access_set, claimed);
+        self.preview_states(party, payload, &access_set, claimed);
         let mut seen = BTreeMap::new();
         for write in &access_set.writes {
             match write.access {
@@ -119,7 +119,7 @@ impl<'a> Composer<'a> {
                     self.turns.insert(write.subject.clone(), 0);
                 }
                 Access::Exclusive => {
-                    let turn = self.turn(&write.subject)?;
+                    let turn = self.next_turn(&write.subject)?;
                     seen.insert(write.subject.clone(), turn);
                     self.turns.insert(write.subject.clone(), turn.saturating_add(1));
                 }
@@ -141,7 +141,7 @@ impl<'a> Composer<'a> {
         })
     }
 
-    fn turn(&self, subject: &Subject) -> Result<u64> {
+    fn next_turn(&self, subject: &Subject) -> Result<u64> {
         match self.turns.get(subject) {
             Some(turn) => Ok(*turn),
             None if self.node.needs_newer_version(subject)? => Err(ErrorCode::NewerState.into()),
@@ -165,7 +165,7 @@ pub(crate) fn commit_private_fields(draft: &mut RecordDraft, fields: &PrivateVal
 }
 
 /// The openings of a signed record.
-pub(crate) fn openings(record: Hash, salted: SaltedFields) -> Vec<Opening> {
+pub(crate) fn record_openings(record: Hash, salted: SaltedFields) -> Vec<Opening> {
     salted
         .into_iter()
         .map(|(name, salt, value)| Opening {

@@ -12,11 +12,11 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The field that forwards the private fields of several other records.
-pub(crate) const ENCLOSED: &str = "enclosed";
+pub(crate) const ENCLOSED_FIELD: &str = "enclosed";
 /// A note for our own firm: its only reader is its author, and no PDF or export holds it.
 pub(crate) const INTERNAL_NOTE: &str = "internal_note";
 /// A note for the other readers of the record.
-const NOTE: &str = "note";
+const NOTE_FIELD: &str = "note";
 /// A note to be printed for the partner, who may have no key and so be no reader.
 pub(crate) const PARTNER_NOTE: &str = "partner_note";
 
@@ -25,16 +25,16 @@ pub(crate) const PARTNER_NOTE: &str = "partner_note";
 pub(crate) fn is_internal(opening: &Opening) -> bool {
     let has_no_other_reader =
         || PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.len() < 2);
-    opening.name == INTERNAL_NOTE || (opening.name == NOTE && has_no_other_reader())
+    opening.name == INTERNAL_NOTE || (opening.name == NOTE_FIELD && has_no_other_reader())
 }
 
 /// The private fields that [`printed_note`] reads.
-pub(crate) const PRINTED_NOTES: [&str; 2] = [NOTE, PARTNER_NOTE];
+pub(crate) const PRINTED_NOTE_FIELDS: [&str; 2] = [NOTE_FIELD, PARTNER_NOTE];
 
 /// A record's notes for the partner, to be printed.
 pub(crate) fn printed_note(workspace: &Workspace, record: &Hash) -> Result<Option<String>> {
-    let mut notes = openings(workspace, record)?;
-    notes.retain(|opening| PRINTED_NOTES.contains(&opening.name.as_str()) && !is_internal(opening));
+    let mut notes = readable_openings(workspace, record)?;
+    notes.retain(|opening| PRINTED_NOTE_FIELDS.contains(&opening.name.as_str()) && !is_internal(opening));
     let notes = values_of(&notes, |_| None);
     let texts: Vec<&str> = notes.values().filter_map(Value::as_str).collect();
     Ok((!texts.is_empty()).then(|| texts.join("\n")))
@@ -79,7 +79,7 @@ pub(crate) fn store_openings(workspace: &Workspace, records: &[Record], salted: 
         return Ok(());
     };
     let opened = records.iter().zip(salted);
-    let openings = opened.flat_map(|(record, salted)| compose::openings(record.id(), salted));
+    let openings = opened.flat_map(|(record, salted)| compose::record_openings(record.id(), salted));
     Ok(workspace.private.save_own(author, openings.collect())?)
 }
 
@@ -95,7 +95,7 @@ pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Re
 
 /// The openings of a record's private fields that we may read. Filtered by reader, since all sample parties share one
 /// local store.
-pub(crate) fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
+pub(crate) fn readable_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     let us = workspace.party();
     let mut openings = workspace.private.openings(record)?;
     openings.retain(|opening| {
@@ -106,7 +106,7 @@ pub(crate) fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Openi
 
 /// The private fields of a record that we may read: name → value.
 pub(crate) fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues> {
-    Ok(values_of(&openings(workspace, record)?, |id| {
+    Ok(values_of(&readable_openings(workspace, record)?, |id| {
         find_record(workspace, id)
     }))
 }
@@ -132,7 +132,7 @@ pub(crate) fn values_of<'a>(
     let value_of = |opening: &Opening| {
         let value = PrivateValue::from_opening(opening)?.value;
         let value = match forwarded_opening(&value) {
-            _ if opening.name == ENCLOSED => enclosed_values(&value, &find),
+            _ if opening.name == ENCLOSED_FIELD => enclosed_values(&value, &find),
             Some(forwarded) => forwarded_value(opening, &forwarded, &find)?,
             None => value,
         };

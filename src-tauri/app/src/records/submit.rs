@@ -22,7 +22,7 @@ pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Submits records. On a solo ledger the receipts are final. In an alliance they may be *Signed* after 300 ms: the
 /// records are then stored in the outbox and pending.
-pub(crate) fn with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
+pub(crate) fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
     let Some(network) = workspace.network() else {
         return Ok(workspace.node.submit(records)?);
     };

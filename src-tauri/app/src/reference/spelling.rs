@@ -8,7 +8,7 @@ pub(crate) fn is_han(c: char) -> bool {
 }
 
 /// The words of a text in lower case and without accents. A change of script ends a word too.
-pub(crate) fn tokens(text: &str) -> Vec<String> {
+pub(crate) fn tokenize(text: &str) -> Vec<String> {
     let mut tokens: Vec<String> = Vec::new();
     let mut script = None;
     let letters = text.nfkd().flat_map(char::to_lowercase);
@@ -28,6 +28,6 @@ pub(crate) fn tokens(text: &str) -> Vec<String> {
 }
 
 /// A key shared by all spellings of a term: `HS-Code`, `HSCode` and `hs code` have the same one.
-pub(crate) fn key(text: &str) -> String {
-    tokens(text).concat()
+pub(crate) fn spelling_key(text: &str) -> String {
+    tokenize(text).concat()
 }

@@ -62,7 +62,7 @@ pub fn party_with_role(app: &App, role: &str) -> String {
     identity.unwrap()["party"].as_str().unwrap().to_owned()
 }
 
-pub fn profile() -> Value {
+pub fn test_profile() -> Value {
     json!({ "name": { "en": "Test firm" }, "country": "DE", "identifiers": [], "roles": ["exporter"] })
 }
 
@@ -71,12 +71,12 @@ pub fn app_with_firm(folder: &TestFolder) -> App {
     let app = folder.open();
     call_ok(
         &app,
-        json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse" }),
+        json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse" }),
     );
     app
 }
 
-pub fn product(number: &str) -> Value {
+pub fn product_payload(number: &str) -> Value {
     json!({ "kind": "supply-chain.product-defined.1", "body": { "number": number, "name": { "en": "Thing" }, "unit": "H87" } })
 }
 
@@ -91,7 +91,7 @@ pub fn app_with_sample(folder: &TestFolder) -> App {
     app
 }
 
-pub fn table(app: &App, table: &str, chip: &str) -> Value {
+pub fn list_table(app: &App, table: &str, chip: &str) -> Value {
     call_ok(
         app,
         json!({ "call": "list", "table": table, "text": "", "chip": chip, "sort": "number", "descending": false, "offset": 0, "limit": 100 }),
@@ -146,7 +146,7 @@ pub(crate) fn sign(app: &App, payload: Value) {
 }
 
 /// An invitation to a network whose validators are not running.
-pub fn invitation(folder: &TestFolder) -> String {
+pub fn offline_invitation(folder: &TestFolder) -> String {
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     let folder = DataFolder::open(&folder.0).unwrap();
     let descriptor = setup::create_validator(&folder, &lock, "Elsewhere", "127.0.0.1:1").unwrap();

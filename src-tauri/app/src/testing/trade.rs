@@ -8,14 +8,14 @@ use ledger::Subject;
 use serde_json::{Value, json};
 
 /// A fixture of the sample company with a seller and a buyer.
-pub(crate) struct Trade {
+pub(crate) struct TradeFixture {
     pub(crate) app: App,
     pub(crate) seller: Value,
     pub(crate) buyer: Value,
     _folder: TestFolder,
 }
 
-impl Trade {
+impl TradeFixture {
     pub(crate) fn new() -> Self {
         let folder = TestFolder::new();
         let app = app_with_sample(&folder);
@@ -64,7 +64,7 @@ impl Trade {
     }
 
     /// Asserts that a private field of a record on the page is readable and returns its commitment.
-    pub(crate) fn commitment(page: &Value, record: &Value, name: &str) -> Value {
+    pub(crate) fn readable_commitment(page: &Value, record: &Value, name: &str) -> Value {
         let mut entries = page["timeline"].as_array().unwrap().iter();
         let entry = entries.find(|entry| entry["id"] == *record).unwrap();
         assert!(!entry["private"][name].is_null(), "{name} is open: {entry:#}");
@@ -90,11 +90,11 @@ pub(crate) fn place(name: &str, locode: &str) -> Value {
 }
 
 /// Creates a product and a lot of 50 pieces.
-pub(crate) fn create_goods(trade: &Trade) -> (String, String) {
+pub(crate) fn create_goods(trade: &TradeFixture) -> (String, String) {
     let seller = &trade.seller;
     let (product, lot) = (
-        Trade::subject("product", seller, "T-1"),
-        Trade::subject("lot", seller, "TL-1"),
+        TradeFixture::subject("product", seller, "T-1"),
+        TradeFixture::subject("lot", seller, "TL-1"),
     );
     let defined = json!({ "number": "T-1", "name": { "en": "Duvet cover", "zh": "被套" }, "unit": "H87",
         "net_grams": 900, "hs": "630231" });
@@ -106,12 +106,12 @@ pub(crate) fn create_goods(trade: &Trade) -> (String, String) {
 }
 
 /// Creates a customer who does not use Sealroad and returns the body of an order for it.
-pub(crate) fn entered_order_body(trade: &Trade, product: &str) -> Value {
+pub(crate) fn entered_order_body(trade: &TradeFixture, product: &str) -> Value {
     let profile = json!({ "name": { "en": "Rhine" }, "country": "DE", "identifiers": [], "roles": ["buyer"],
         "address": "Ruhrorter Straße 187, 47119 Duisburg" });
     let named = json!({ "number": "T-R", "profile": profile });
     trade.submit(&trade.seller, "parties.partner-named", named, json!({}));
-    json!({ "number": "T-E", "buyer": { "partner": Trade::subject("partner", &trade.seller, "T-R") },
+    json!({ "number": "T-E", "buyer": { "partner": TradeFixture::subject("partner", &trade.seller, "T-R") },
         "seller": { "party": trade.seller }, "lines": [{ "product": product, "quantity": pieces(5) }],
         "delivery": { "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) } })
 }

@@ -8,7 +8,7 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_ok, sign};
 use serde_json::{Value, json};
 
-const AT: &str = "2026-01-10T04:00:00.000Z";
+const EVENT_TIME: &str = "2026-01-10T04:00:00.000Z";
 
 fn sign_record(app: &App, kind: &str, body: Value) {
     sign(app, json!({ "kind": format!("{kind}.1"), "body": body }));
@@ -60,7 +60,7 @@ fn corrected_name_updates_views_and_history_keeps_old_name() {
     let folder = TestFolder::new();
     let (app, product, _) = app_with_typos(&folder);
     let lot = json!({ "number": "L", "product": product, "quantity": pieces(5), "origin": "CN",
-        "place": place("Ningbo", "CNNBO"), "at": { "time": AT, "zone": "+08:00" } });
+        "place": place("Ningbo", "CNNBO"), "at": { "time": EVENT_TIME, "zone": "+08:00" } });
     sign_record(&app, "supply-chain.lot-made", lot);
     edit(&app, &product, |body| {
         body["details"]["name"]["en"] = json!("Desk lamp");
@@ -82,7 +82,7 @@ fn shipment_is_searchable_by_references_and_can_be_cancelled() {
     let folder = TestFolder::new();
     let (app, _, partner) = app_with_typos(&folder);
     let plan = json!({ "number": "S", "consignor": { "party": app.workspace().unwrap().identity().party },
-        "consignee": { "partner": partner }, "reference": "PO-4711", "due": AT,
+        "consignee": { "partner": partner }, "reference": "PO-4711", "due": EVENT_TIME,
         "legs": [{ "from": place("Xi'an", "CNXIA"), "to": place("Duisburg", "DEDUI"), "mode": "rail" }],
         "cargo": { "description": "Lamps", "packages": 40 } });
     sign_record(&app, "logistics.shipment-planned", plan);
@@ -127,10 +127,10 @@ fn issued_document_keeps_names_as_of_issue() {
     let confirmation = |number: &str| {
         let firm = app.workspace().unwrap();
         let order = own_subject(&app, "order", number).parse().unwrap();
-        let Some(View::Order(order)) = views::view(&firm, &order).unwrap() else {
+        let Some(View::Order(order)) = views::load_view(&firm, &order).unwrap() else {
             panic!()
         };
-        let filled = crate::business::marketplace::pdf::confirmation(&firm, &order).unwrap();
+        let filled = crate::business::marketplace::pdf::confirmation_pdf(&firm, &order).unwrap();
         let PdfContent::OrderConfirmation(document) = filled.content else {
             panic!()
         };

@@ -1,8 +1,8 @@
 //! Tests first run, the sample company and its tour, drafts, signing and verification.
 
 use crate::testing::{
-    STEPS_TO_DELIVERY, TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, follow_tour, product,
-    profile, table,
+    STEPS_TO_DELIVERY, TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, follow_tour, list_table,
+    product_payload, test_profile,
 };
 use crate::{App, Options};
 use serde_json::{Value, json};
@@ -14,11 +14,11 @@ fn first_run_set_up_lock_and_unlock() {
     let app = folder.open();
     assert_eq!(call_ok(&app, json!({ "call": "session" }))["stage"], "first-run");
     assert_eq!(call_error_code(&app, json!({ "call": "home" })), "first-run");
-    let short = json!({ "call": "set-up", "profile": profile(), "passphrase": "short" });
+    let short = json!({ "call": "set-up", "profile": test_profile(), "passphrase": "short" });
     assert_eq!(call_error_code(&app, short), "passphrase-short");
     let session = call_ok(
         &app,
-        json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse" }),
+        json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse" }),
     );
     assert_eq!(session["stage"], "ready");
     assert_eq!(session["party_view"]["profile"]["name"]["en"], "Test firm");
@@ -73,7 +73,7 @@ fn draft_is_saved_reviewed_signed_and_removed() {
     assert_eq!(checked["problems"][0]["field"], "number");
     let review = call_ok(
         &app,
-        json!({ "call": "review", "payloads": [product("P-1"), product("P-2")] }),
+        json!({ "call": "review", "payloads": [product_payload("P-1"), product_payload("P-2")] }),
     );
     assert_eq!(review["problems"], json!([]));
     assert!(
@@ -105,7 +105,7 @@ fn draft_is_saved_reviewed_signed_and_removed() {
         ]
     );
     // The second of the same number breaks a rule, and nothing is signed.
-    let again = call_ok(&app, json!({ "call": "review", "payloads": [product("P-1")] }));
+    let again = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("P-1")] }));
     assert_eq!(again["problems"][0]["code"], "shared.already-exists");
     assert_eq!(
         call_error_code(
@@ -127,10 +127,10 @@ fn the_sample_fills_every_table() {
         ("shipments", 4),
         ("parties", 6),
     ] {
-        let total = table(&app, name, "all")["total"].as_u64().unwrap();
+        let total = list_table(&app, name, "all")["total"].as_u64().unwrap();
         assert!(total >= least, "{name}: {total}");
     }
-    assert_eq!(table(&app, "lots", "recalled")["total"], 1);
+    assert_eq!(list_table(&app, "lots", "recalled")["total"], 1);
     let home = call_ok(&app, json!({ "call": "home" }));
     assert_eq!(home["thread"]["code"], "thread.arrive");
     let watched: Vec<_> = home["watch"]
@@ -155,13 +155,13 @@ fn every_row_opens_and_traces() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
     for name in ["products", "lots", "items", "shipments", "parties"] {
-        for row in table(&app, name, "all")["rows"].as_array().unwrap() {
+        for row in list_table(&app, name, "all")["rows"].as_array().unwrap() {
             let detail = call_ok(&app, json!({ "call": "open", "subject": row["subject"] }));
             assert_eq!(detail["row"]["subject"], row["subject"]);
             assert!(!detail["timeline"].as_array().unwrap().is_empty());
         }
     }
-    let lot = table(&app, "lots", "all")["rows"]
+    let lot = list_table(&app, "lots", "all")["rows"]
         .as_array()
         .unwrap()
         .iter()
@@ -185,7 +185,7 @@ fn every_row_opens_and_traces() {
 fn search_finds_text_codes_and_scanned_labels() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
-    let item = &table(&app, "items", "all")["rows"][0];
+    let item = &list_table(&app, "items", "all")["rows"][0];
     let code = item["code"].as_str().unwrap();
     let parts: Vec<&str> = code.split('/').collect();
     for (text, read_as) in [
@@ -223,7 +223,7 @@ fn a_label_on_a_package_leads_to_its_shipment() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
     app.workspace().unwrap().node.wait_for_views();
-    let shipments = table(&app, "shipments", "all");
+    let shipments = list_table(&app, "shipments", "all");
     let marked = shipments["rows"].as_array().unwrap().iter().find_map(|row| {
         let shipment = call_ok(&app, json!({ "call": "open", "subject": row["subject"] }));
         let mark = shipment["view"]["packages"][0]["mark"].as_str()?.to_owned();
@@ -254,7 +254,7 @@ fn tour_reaches_delivery_and_evidence_verifies() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
     let expected = || {
-        let shipments = table(&app, "shipments", "all");
+        let shipments = list_table(&app, "shipments", "all");
         let mut rows = shipments["rows"].as_array().unwrap().iter();
         rows.find(|row| row["number"] == "JL-0117").unwrap()["expected"].clone()
     };
@@ -266,7 +266,7 @@ fn tour_reaches_delivery_and_evidence_verifies() {
     );
     app.workspace().unwrap().node.wait_for_views();
     assert_eq!(expected(), Value::Null, "a delivered shipment has no ETA");
-    let item = table(&app, "items", "all")["rows"][0]["subject"].clone();
+    let item = list_table(&app, "items", "all")["rows"][0]["subject"].clone();
     let file = call_ok(
         &app,
         json!({ "call": "export", "subject": item, "record": null, "as": "evidence" }),
@@ -296,7 +296,7 @@ fn tour_reaches_delivery_and_evidence_verifies() {
 fn assert_timeline_matches_ledger(app: &App, verdict: &Value) {
     let mut ledger_lines = BTreeMap::new();
     for name in ["lots", "items", "shipments"] {
-        for row in table(app, name, "all")["rows"].as_array().unwrap() {
+        for row in list_table(app, name, "all")["rows"].as_array().unwrap() {
             let detail = call_ok(app, json!({ "call": "open", "subject": row["subject"] }));
             for line in detail["timeline"].as_array().unwrap() {
                 ledger_lines.insert(line["id"].as_str().unwrap().to_owned(), line.clone());
@@ -323,7 +323,7 @@ fn reopened_sample_retains_all_data() {
     let app = folder.open();
     let session = call_ok(&app, json!({ "call": "session" }));
     assert_eq!((&session["stage"], &session["height"]), (&json!("ready"), &height));
-    let review = call_ok(&app, json!({ "call": "review", "payloads": [product("NEW")] }));
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("NEW")] }));
     call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
@@ -351,7 +351,7 @@ fn exports_are_read_back_by_their_own_readers() {
     use base64::Engine as _;
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
-    let item = table(&app, "items", "all")["rows"][0]["subject"].clone();
+    let item = list_table(&app, "items", "all")["rows"][0]["subject"].clone();
     let bytes = |kind: &str| {
         let exported = call_ok(
             &app,

@@ -3,13 +3,20 @@
 use crate::api::View;
 use crate::pdf::PdfContent;
 use crate::query::views;
-use crate::testing::trade::{Trade, create_goods, pieces, place};
+use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
 use crate::testing::{call_error_code, call_ok, party_with_role};
 use serde_json::{Value, json};
 
 /// Asserts that an answer is rejected while the private fields of `waits_for` are missing locally, then restores them
 /// and signs it.
-fn answer_once_disclosed(trade: &Trade, who: &Value, kind: &str, body: Value, waits_for: &Value, code: &str) -> Value {
+fn answer_once_disclosed(
+    trade: &TradeFixture,
+    who: &Value,
+    kind: &str,
+    body: Value,
+    waits_for: &Value,
+    code: &str,
+) -> Value {
     call_ok(&trade.app, json!({ "call": "step-into", "party": who }));
     let firm = trade.app.workspace().unwrap();
     let record = waits_for.as_str().unwrap().parse().unwrap();
@@ -24,75 +31,117 @@ fn answer_once_disclosed(trade: &Trade, who: &Value, kind: &str, body: Value, wa
     trade.submit(who, kind, body, json!({}))
 }
 
-fn prices(amount: i64) -> Value {
+fn private_prices(amount: i64) -> Value {
     json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [amount] } })
 }
 
 /// Creates an order for EUR 500 and a contract with a 50% deposit. Returns both subjects.
-fn order_with_contract(trade: &Trade) -> (String, String) {
-    const PRICE: &str = "price-not-received";
+fn order_with_contract(trade: &TradeFixture) -> (String, String) {
+    const PRICE_NOT_RECEIVED: &str = "price-not-received";
     let (seller, buyer, (product, _)) = (&trade.seller, &trade.buyer, create_goods(trade));
-    let order = Trade::subject("order", buyer, "U-1");
+    let order = TradeFixture::subject("order", buyer, "U-1");
     let lines = |count| json!([{ "product": product, "quantity": pieces(count) }]);
     let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
     let mut order_body = json!({ "number": "U-1", "seller": seller, "lines": lines(20), "delivery": delivery });
     trade.submit(buyer, "marketplace.enquired", order_body.clone(), json!({}));
     let quoted = json!({ "order": order, "lines": lines(20), "delivery": delivery, "until": trade.days_from_now(7) });
-    let quotation = trade.submit(seller, "marketplace.quoted", quoted, prices(40_000));
+    let quotation = trade.submit(seller, "marketplace.quoted", quoted, private_prices(40_000));
     order_body["quotation"] = quotation.clone();
-    let offer = answer_once_disclosed(trade, buyer, "marketplace.ordered", order_body, &quotation, PRICE);
-    let commitment = Trade::commitment(&trade.open(seller, &order), &quotation, "prices");
+    let offer = answer_once_disclosed(
+        trade,
+        buyer,
+        "marketplace.ordered",
+        order_body,
+        &quotation,
+        PRICE_NOT_RECEIVED,
+    );
+    let commitment = TradeFixture::readable_commitment(&trade.open(seller, &order), &quotation, "prices");
     let accepted = json!({ "order": order, "offer": offer, "prices": commitment });
-    answer_once_disclosed(trade, seller, "marketplace.accepted", accepted, &quotation, PRICE);
+    answer_once_disclosed(
+        trade,
+        seller,
+        "marketplace.accepted",
+        accepted,
+        &quotation,
+        PRICE_NOT_RECEIVED,
+    );
     let change = json!({ "lines": lines(25) });
     let offered = json!({ "order": order, "change": change });
-    let offer = trade.submit(seller, "marketplace.change-offered", offered, prices(50_000));
+    let offer = trade.submit(seller, "marketplace.change-offered", offered, private_prices(50_000));
     let answered = json!({ "order": order, "offer": offer, "agreed": change });
-    answer_once_disclosed(trade, buyer, "marketplace.change-answered", answered, &offer, PRICE);
+    answer_once_disclosed(
+        trade,
+        buyer,
+        "marketplace.change-answered",
+        answered,
+        &offer,
+        PRICE_NOT_RECEIVED,
+    );
     let deposit = json!({ "when": { "due": { "debtor": "buyer", "by": trade.days_from_now(5) } }, "owes": { "once": { "share": 5_000 } } });
     let terms = json!({ "number": "U-V", "order": order, "buyer": buyer, "seller": seller, "lines": lines(25),
         "incoterm": "DAP", "place": delivery["place"], "by": delivery["by"], "clauses": [deposit], "dispute_days": 10,
         "law": "DE", "forum": "DIS" });
-    answer_once_disclosed(trade, seller, "contracts.offered", terms, &offer, PRICE);
-    let contract = Trade::subject("contract", seller, "U-V");
+    answer_once_disclosed(trade, seller, "contracts.offered", terms, &offer, PRICE_NOT_RECEIVED);
+    let contract = TradeFixture::subject("contract", seller, "U-V");
     let accepted = json!({ "contract": contract, "order": order });
-    answer_once_disclosed(trade, buyer, "contracts.accepted", accepted, &offer, PRICE);
+    answer_once_disclosed(trade, buyer, "contracts.accepted", accepted, &offer, PRICE_NOT_RECEIVED);
     (order, contract)
 }
 
 /// Issues an invoice for EUR 250 and returns its subject and record id.
-fn issue_invoice(trade: &Trade, order: &str, number: &str) -> (String, Value) {
+fn issue_invoice(trade: &TradeFixture, order: &str, number: &str) -> (String, Value) {
     let body = json!({ "number": number, "order": order, "due": trade.days_from_now(15) });
     let amount = json!({ "amount": { "amount": 25_000, "currency": "EUR" } });
     let record = trade.submit(&trade.seller, "marketplace.invoiced", body, amount);
-    (Trade::subject("invoice", &trade.seller, number), record)
+    (TradeFixture::subject("invoice", &trade.seller, number), record)
 }
 
 #[test]
 fn binding_answers_require_the_disclosed_amount() {
-    const AMOUNT: &str = "amount-not-received";
-    let trade = Trade::new();
+    const AMOUNT_NOT_RECEIVED: &str = "amount-not-received";
+    let trade = TradeFixture::new();
     let (seller, buyer, lender) = (
         &trade.seller,
         &trade.buyer,
         &json!(party_with_role(&trade.app, "lender")),
     );
     let (invoice, record) = issue_invoice(&trade, &order_with_contract(&trade).0, "U-R");
-    let commitment = Trade::commitment(&trade.open(buyer, &invoice), &record, "amount");
+    let commitment = TradeFixture::readable_commitment(&trade.open(buyer, &invoice), &record, "amount");
     let owed = json!({ "invoice": invoice, "owed": true, "amount": commitment });
-    answer_once_disclosed(&trade, buyer, "marketplace.invoice-answered", owed, &record, AMOUNT);
+    answer_once_disclosed(
+        &trade,
+        buyer,
+        "marketplace.invoice-answered",
+        owed,
+        &record,
+        AMOUNT_NOT_RECEIVED,
+    );
     let request = json!({ "number": "U-F", "invoice": invoice, "lenders": [lender] });
     let request = trade.submit(seller, "credit.finance-asked", request, json!({}));
-    let finance = Trade::subject("finance", seller, "U-F");
+    let finance = TradeFixture::subject("finance", seller, "U-F");
     let offer = json!({ "finance": finance, "advance": 8_000, "fee": 150, "until": trade.days_from_now(7) });
-    let offer = answer_once_disclosed(&trade, lender, "credit.finance-offered", offer, &request, AMOUNT);
+    let offer = answer_once_disclosed(
+        &trade,
+        lender,
+        "credit.finance-offered",
+        offer,
+        &request,
+        AMOUNT_NOT_RECEIVED,
+    );
     let taken = json!({ "finance": finance, "invoice": invoice, "offer": offer, "lender": lender });
-    answer_once_disclosed(&trade, seller, "credit.finance-accepted", taken, &record, AMOUNT);
+    answer_once_disclosed(
+        &trade,
+        seller,
+        "credit.finance-accepted",
+        taken,
+        &record,
+        AMOUNT_NOT_RECEIVED,
+    );
 }
 
 #[test]
 fn deposit_invoice_does_not_deduct_the_deposit() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let (order, contract) = order_with_contract(&trade);
     let (deposit, _) = issue_invoice(&trade, &order, "U-1");
     let met = json!({ "contract": contract, "clause": 0 });
@@ -100,10 +149,10 @@ fn deposit_invoice_does_not_deduct_the_deposit() {
     let (balance, _) = issue_invoice(&trade, &order, "U-2");
     let firm = trade.app.workspace().unwrap();
     let deducted = [deposit, balance].map(|subject| {
-        let Some(View::Invoice(view)) = views::view(&firm, &subject.parse().unwrap()).unwrap() else {
+        let Some(View::Invoice(view)) = views::load_view(&firm, &subject.parse().unwrap()).unwrap() else {
             panic!("{subject}")
         };
-        let PdfContent::Invoice(document) = crate::business::marketplace::pdf::invoice(&firm, &view)
+        let PdfContent::Invoice(document) = crate::business::marketplace::pdf::invoice_pdf(&firm, &view)
             .unwrap()
             .content
         else {

@@ -2,14 +2,14 @@
 
 use crate::App;
 use crate::features::verify;
-use crate::testing::{STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_ok, follow_tour, table};
+use crate::testing::{STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_ok, follow_tour, list_table};
 use ledger::{Evidence, State};
 use serde_json::{Value, json};
 use systems::supply_chain::records::Hazard;
 
 /// Returns the row numbers under a filter chip and asserts that the chip's count matches.
 fn numbers_under_chip(app: &App, name: &str, chip: &str) -> Vec<String> {
-    let page = table(app, name, chip);
+    let page = list_table(app, name, chip);
     let rows = page["rows"].as_array().unwrap();
     assert_eq!(page["chips"][chip], rows.len(), "{chip}");
     assert_eq!(page["total"], rows.len(), "{chip}");
@@ -23,7 +23,7 @@ fn shipment_chip_counts_match_their_rows() {
     let app = app_with_sample(&folder);
     assert_eq!(numbers_under_chip(&app, "shipments", "exception"), ["JL-0117"]);
     assert_eq!(numbers_under_chip(&app, "shipments", "late"), ["JL-0117"]);
-    let row = table(&app, "shipments", "late")["rows"][0].clone();
+    let row = list_table(&app, "shipments", "late")["rows"][0].clone();
     assert_eq!(row["exceptions"], 1);
     assert!(row["expected"].as_str().unwrap() > row["due"].as_str().unwrap());
     let session = call_ok(&app, json!({ "call": "session" }));
@@ -47,7 +47,7 @@ fn shipment_chip_counts_match_their_rows() {
 
 /// Returns the rows of a table that match a predicate.
 fn rows_matching(app: &App, name: &str, predicate: impl Fn(&Value) -> bool) -> Vec<Value> {
-    let page = table(app, name, "all");
+    let page = list_table(app, name, "all");
     page["rows"]
         .as_array()
         .unwrap()
@@ -60,7 +60,7 @@ fn rows_matching(app: &App, name: &str, predicate: impl Fn(&Value) -> bool) -> V
 /// Returns the tables whose rows depend on records of other subjects.
 fn cross_subject_tables(app: &App) -> Vec<Value> {
     ["items", "lots", "shipments"]
-        .map(|name| table(app, name, "all"))
+        .map(|name| list_table(app, name, "all"))
         .to_vec()
 }
 
@@ -147,12 +147,12 @@ fn recall_keeps_other_chips_and_flags_the_shipment() {
 fn recall_survives_unknown_form_and_missing_record() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
-    let lot = table(&app, "lots", "recalled")["rows"][0]["subject"].clone();
+    let lot = list_table(&app, "lots", "recalled")["rows"][0]["subject"].clone();
     let subject = lot.as_str().unwrap().parse().unwrap();
     let file = app.workspace().unwrap().node.evidence(&subject, Vec::new()).unwrap();
     let mut evidence = Evidence::parse(&file).unwrap();
     let first_recall = |evidence: &Evidence| {
-        let (recall, goods) = verify::recalls(evidence).remove(0);
+        let (recall, goods) = verify::open_recalls(evidence).remove(0);
         assert_eq!(json!(goods), json!([lot]));
         (recall.hazard, recall.reason.en.is_some())
     };
@@ -170,7 +170,7 @@ fn recall_survives_unknown_form_and_missing_record() {
 fn party_and_place_names_are_localised() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
-    let route = table(&app, "shipments", "late")["rows"][0].clone();
+    let route = list_table(&app, "shipments", "late")["rows"][0].clone();
     assert_eq!(
         route["name"],
         json!({ "en": "Changchun → Duisburg", "zh": "长春 → 杜伊斯堡", "de": "Changchun → Duisburg" })
@@ -190,7 +190,7 @@ fn party_and_place_names_are_localised() {
             "{entry}"
         );
     }
-    let parties = table(&app, "parties", "all");
+    let parties = list_table(&app, "parties", "all");
     for row in parties["rows"].as_array().unwrap() {
         assert_ne!(row["number"], "self");
         assert!(row["country"].is_string(), "{row}");

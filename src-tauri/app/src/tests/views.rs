@@ -2,14 +2,14 @@
 
 use crate::core::workspace::Workspace;
 use crate::records::compose::{Composer, Signer};
-use crate::testing::{TestFolder, app_with_firm, call_ok, product, profile, table};
+use crate::testing::{TestFolder, app_with_firm, call_ok, list_table, product_payload, test_profile};
 use serde_json::{Value, json};
 use std::sync::Mutex;
 use std::sync::mpsc::channel;
 use systems::Payload;
 
 /// More blocks than the views buffer changes for in memory.
-const BLOCKS: usize = 40;
+const BLOCK_COUNT: usize = 40;
 
 /// Commits a record in its own block without waiting for the views.
 fn commit_record(firm: &Workspace, payload: Value) {
@@ -33,8 +33,8 @@ fn lagging_views_catch_up_with_search_and_ledger() {
     workspace.node.on_commit(Box::new(move |_| {
         let _let_go = released.lock().unwrap().recv();
     }));
-    for number in 0..BLOCKS {
-        commit_record(&workspace, product(&format!("NUMBER-{number:02}")));
+    for number in 0..BLOCK_COUNT {
+        commit_record(&workspace, product_payload(&format!("NUMBER-{number:02}")));
     }
     let party = workspace.identity().party;
     let recall = json!({ "kind": "supply-chain.recalled.1", "body": {
@@ -45,10 +45,10 @@ fn lagging_views_catch_up_with_search_and_ledger() {
     drop(release);
     workspace.node.wait_for_views();
     drop(workspace);
-    let page = table(&app, "products", "all");
+    let page = list_table(&app, "products", "all");
     assert_eq!(
         (&page["total"], &page["chips"]["recalled"]),
-        (&json!(BLOCKS), &json!(1))
+        (&json!(BLOCK_COUNT), &json!(1))
     );
     for row in page["rows"].as_array().unwrap() {
         let found = call_ok(&app, json!({ "call": "search", "text": row["number"], "limit": 5 }));
@@ -61,7 +61,7 @@ fn lagging_views_catch_up_with_search_and_ledger() {
     std::fs::remove_file(folder.0.join("views.db")).unwrap();
     let app = folder.open();
     app.workspace().unwrap().node.wait_for_views();
-    let rebuilt = table(&app, "products", "all");
+    let rebuilt = list_table(&app, "products", "all");
     assert_eq!((&rebuilt["rows"], &rebuilt["chips"]), (&page["rows"], &page["chips"]));
 }
 
@@ -71,11 +71,11 @@ fn search_finds_place_and_tariff_codes() {
     let app = app_with_firm(&folder);
     let workspace = app.workspace().unwrap();
     let party = workspace.identity().party;
-    let mut sheet = product("SHEET");
+    let mut sheet = product_payload("SHEET");
     sheet["body"]["hs"] = json!("630221");
     let changchun = json!({ "name": "East works", "country": "CN", "locode": "CNCGC" });
     let duisburg = json!({ "name": "Gate 3", "country": "DE", "locode": "DEDUI" });
-    let buyer = json!({ "number": "P-1", "profile": profile() });
+    let buyer = json!({ "number": "P-1", "profile": test_profile() });
     commit_record(&workspace, sheet);
     commit_record(&workspace, json!({ "kind": "parties.partner-named.1", "body": buyer }));
     commit_record(

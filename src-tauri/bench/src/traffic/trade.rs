@@ -1,7 +1,9 @@
 //! Generates whole trades across all systems, from listing to paid invoice, with contract, guarantee and customs
 //! clearance. Each record names all its subscribers.
 
-use super::{FIRMS, PER_SHIPMENT, Traffic, amount, bad_record_error, payload, places};
+use super::{
+    FIRM_COUNT, RECORDS_PER_SHIPMENT, Traffic, bad_record_error, build_payload, route_places, shipment_quantity,
+};
 use app::UserError;
 use ledger::{Commitment, Hash, Party, Profile, Record, Subject, Validator, ValidatorSet};
 use serde_json::{Value, json};
@@ -9,9 +11,9 @@ use std::collections::BTreeMap;
 use systems::{AccessSet, Alliance, BlockContext, Payload, State, Violation};
 
 /// Records per trade: those of its shipment plus those of the other systems.
-pub const PER_TRADE: usize = PER_SHIPMENT + 18;
+pub const RECORDS_PER_TRADE: usize = RECORDS_PER_SHIPMENT + 18;
 
-const DAY: i64 = 24 * 60 * 60 * 1000;
+const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 
 /// The states of a trade's subjects during signing, which determine the subscribers of the next record.
 pub(super) struct TradeStates {
@@ -57,13 +59,14 @@ impl Traffic {
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn trades(&mut self, number: usize) -> Result<Vec<Record>, UserError> {
+    pub fn interleaved_trades(&mut self, number: usize) -> Result<Vec<Record>, UserError> {
         // Vary the pairing of seller and buyer.
-        let offset = 1 + number % (FIRMS - 3);
-        let trades = (0..FIRMS).map(|firm_index| self.trade(number * FIRMS + firm_index, firm_index, offset));
+        let offset = 1 + number % (FIRM_COUNT - 3);
+        let trades =
+            (0..FIRM_COUNT).map(|firm_index| self.trade_records(number * FIRM_COUNT + firm_index, firm_index, offset));
         let trades = trades.collect::<Result<Vec<_>, _>>()?;
         let step = |step: usize| trades.iter().filter_map(move |trade| trade.get(step)).cloned();
-        Ok((0..PER_TRADE).flat_map(step).collect())
+        Ok((0..RECORDS_PER_TRADE).flat_map(step).collect())
     }
 
     /// The records of one trade in order. The buyer's index is the seller's plus `offset` (1 to 13); the next firm acts
@@ -71,22 +74,22 @@ impl Traffic {
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn trade(&mut self, number: usize, seller: usize, offset: usize) -> Result<Vec<Record>, UserError> {
+    pub fn trade_records(&mut self, number: usize, seller: usize, offset: usize) -> Result<Vec<Record>, UserError> {
         let first = &self.firms[0];
         self.trade_states = Some(TradeStates::new(Validator {
             key: first.key.public(),
             party: first.party,
             weight: 1,
         })?);
-        let [buyer, customs, guarantor] = [0, 1, 2].map(|further| (seller + offset + further) % FIRMS);
-        let trade = Trade {
+        let [buyer, customs, guarantor] = [0, 1, 2].map(|further| (seller + offset + further) % FIRM_COUNT);
+        let trade = TradeBuilder {
             traffic: self,
             number,
             seller,
             buyer,
             customs,
             guarantor,
-            records: Vec::with_capacity(PER_TRADE),
+            records: Vec::with_capacity(RECORDS_PER_TRADE),
         };
         let records = trade.sign_all();
         self.trade_states = None;
@@ -95,7 +98,7 @@ impl Traffic {
 }
 
 /// A trade being signed: the indices of its participants and the records so far.
-struct Trade<'a> {
+struct TradeBuilder<'a> {
     traffic: &'a mut Traffic,
     number: usize,
     seller: usize,
@@ -105,17 +108,18 @@ struct Trade<'a> {
     records: Vec<Record>,
 }
 
-impl Trade<'_> {
+impl TradeBuilder<'_> {
     fn sign_all(mut self) -> Result<Vec<Record>, UserError> {
         let (number, sides) = (self.number, [self.seller, self.buyer]);
-        self.records.extend(self.traffic.list(self.seller, number)?);
+        self.records.extend(self.traffic.listing_records(self.seller, number)?);
         self.agree_order()?;
         self.conclude_contract()?;
-        let (product, order) = (self.owned_subject("product", self.seller, "P"), self.order());
+        let (product, order) = (self.owned_subject("product", self.seller, "P"), self.order_subject());
         self.records
-            .extend(self.traffic.pack(number, sides, &product, Some(&order))?);
+            .extend(self.traffic.packing_records(number, sides, &product, Some(&order))?);
         self.clear_customs()?;
-        self.records.extend(self.traffic.transport(number, self.seller)?);
+        self.records
+            .extend(self.traffic.transport_records(number, self.seller)?);
         self.settle()?;
         Ok(self.records)
     }
@@ -129,7 +133,7 @@ impl Trade<'_> {
         format!("{subject_type}:{}:{letter}-{}", self.party(firm_index), self.number)
     }
 
-    fn order(&self) -> String {
+    fn order_subject(&self) -> String {
         self.owned_subject("order", self.buyer, "O")
     }
 
@@ -146,7 +150,7 @@ impl Trade<'_> {
         let commits = commits.collect::<Result<_, _>>().map_err(bad_record_error)?;
         let record = self
             .traffic
-            .sign_with_commitments(firm_index, &payload(kind, body)?, commits)?;
+            .sign_with_commitments(firm_index, &build_payload(kind, body)?, commits)?;
         let id = record.id();
         self.records.push(record);
         Ok(id)
@@ -158,21 +162,21 @@ impl Trade<'_> {
         commits.first().map(|commitment| commitment.hash)
     }
 
-    fn lines(&self) -> Value {
-        json!([{"product": self.owned_subject("product", self.seller, "P"), "quantity": amount()}])
+    fn order_lines(&self) -> Value {
+        json!([{"product": self.owned_subject("product", self.seller, "P"), "quantity": shipment_quantity()}])
     }
 
     /// Enquiry, quotation, order and acceptance.
     fn agree_order(&mut self) -> Result<(), UserError> {
         let (seller, buyer, start) = (self.seller, self.buyer, self.traffic.start);
-        let (order, number, lines) = (self.order(), format!("O-{}", self.number), self.lines());
-        let [_, _, duisburg] = places();
-        let delivery = json!({"incoterm": "DAP", "place": duisburg, "by": start.plus_millis(-DAY)});
+        let (order, number, lines) = (self.order_subject(), format!("O-{}", self.number), self.order_lines());
+        let [_, _, duisburg] = route_places();
+        let delivery = json!({"incoterm": "DAP", "place": duisburg, "by": start.plus_millis(-DAY_MS)});
         let periods = json!({"payment": 30, "withdrawal": 0});
         let enquired = json!({"number": number, "seller": self.party(seller), "lines": lines, "delivery": delivery});
         let note = json!("For our spring catalogue. Could the zips be white?");
         self.sign(buyer, "marketplace.enquired.1", enquired, Some(("note", note)))?;
-        let quoted = json!({"order": order, "lines": lines, "delivery": delivery, "periods": periods, "until": start.plus_millis(7 * DAY)});
+        let quoted = json!({"order": order, "lines": lines, "delivery": delivery, "periods": periods, "until": start.plus_millis(7 * DAY_MS)});
         let prices = json!({"currency": "EUR", "freight": 38_640, "lines": [864_000]});
         let quotation = self.sign(seller, "marketplace.quoted.1", quoted, Some(("prices", prices)))?;
         let prices = self.last_commitment();
@@ -185,20 +189,20 @@ impl Trade<'_> {
     /// The contract, and a third firm's guarantee for the seller.
     fn conclude_contract(&mut self) -> Result<(), UserError> {
         let (seller, buyer, start) = (self.seller, self.buyer, self.traffic.start);
-        let (order, contract) = (self.order(), self.owned_subject("contract", seller, "K"));
+        let (order, contract) = (self.order_subject(), self.owned_subject("contract", seller, "K"));
         let [debtor, creditor] = [seller, buyer].map(|firm_index| self.party(firm_index));
-        let [_, _, duisburg] = places();
+        let [_, _, duisburg] = route_places();
         let clauses = json!([
             {"when": {"late": {"grace": 0, "held_apart": true}}, "owes": {"per-day": {"share": 50, "cap": 500}}},
             {"when": {"short": {}}, "owes": {"in-proportion": {"times": 10_000, "cap": 2_000}}},
         ]);
-        let offered = json!({"number": format!("K-{}", self.number), "order": order, "buyer": creditor, "seller": debtor, "lines": self.lines(),
-            "place": duisburg, "incoterm": "DAP", "by": start.plus_millis(-DAY), "clauses": clauses, "dispute_days": 14, "law": "DE", "forum": "Arbitration in Hamburg"});
+        let offered = json!({"number": format!("K-{}", self.number), "order": order, "buyer": creditor, "seller": debtor, "lines": self.order_lines(),
+            "place": duisburg, "incoterm": "DAP", "by": start.plus_millis(-DAY_MS), "clauses": clauses, "dispute_days": 14, "law": "DE", "forum": "Arbitration in Hamburg"});
         self.sign(seller, "contracts.offered.1", offered, None)?;
         let accepted = json!({"contract": contract, "order": order});
         self.sign(buyer, "contracts.accepted.1", accepted, None)?;
         let offered = json!({"number": format!("G-{}", self.number), "contract": contract, "debtor": debtor, "creditor": creditor, "cap": 500,
-            "until": start.plus_millis(60 * DAY)});
+            "until": start.plus_millis(60 * DAY_MS)});
         self.sign(self.guarantor, "credit.guarantee-offered.1", offered, None)?;
         let accepted = json!({"guarantee": self.owned_subject("guarantee", self.guarantor, "G"), "contract": contract});
         self.sign(buyer, "credit.guarantee-accepted.1", accepted, None)
@@ -208,7 +212,7 @@ impl Trade<'_> {
     /// The buyer declares the goods, and customs releases them.
     fn clear_customs(&mut self) -> Result<(), UserError> {
         let line = json!({"product": self.owned_subject("product", self.seller, "P"), "tariff": "6302310090", "description": "Duvet covers of cotton sateen, 220 × 240 cm",
-            "origin": "CN", "quantity": amount(), "net_grams": 696_000, "gross_grams": 712_000, "procedures": [], "identifiers": {}, "certificates": []});
+            "origin": "CN", "quantity": shipment_quantity(), "net_grams": 696_000, "gross_grams": 712_000, "procedures": [], "identifiers": {}, "certificates": []});
         let declaration = json!({"regime": "eu-h1", "authority": self.party(self.customs), "transport_document": format!("CIM {}", self.number),
             "packages": 1, "gross_grams": 712_000, "lines": [line], "rules": "eu-2026-11-01"});
         let filed = json!({"number": format!("F-{}", self.number), "shipment": self.owned_subject("shipment", self.seller, "S"), "declaration": declaration});
@@ -222,12 +226,12 @@ impl Trade<'_> {
     /// Receipt, invoice, payment and release of the guarantee.
     fn settle(&mut self) -> Result<(), UserError> {
         let (seller, buyer, at) = (self.seller, self.buyer, self.traffic.event_time());
-        let (order, invoice) = (self.order(), self.owned_subject("invoice", seller, "I"));
+        let (order, invoice) = (self.order_subject(), self.owned_subject("invoice", seller, "I"));
         let money = || Some(("amount", json!({"amount": 902_640, "currency": "EUR"})));
-        let counted = json!([{"product": self.owned_subject("product", seller, "P"), "received": amount()}]);
+        let counted = json!([{"product": self.owned_subject("product", seller, "P"), "received": shipment_quantity()}]);
         let received = json!({"order": order, "shipment": self.owned_subject("shipment", seller, "S"), "lines": counted, "at": at});
         self.sign(buyer, "marketplace.received.1", received, None)?;
-        let due = self.traffic.start.plus_millis(60 * DAY);
+        let due = self.traffic.start.plus_millis(60 * DAY_MS);
         let invoiced = json!({"number": format!("I-{}", self.number), "order": order, "due": due});
         self.sign(seller, "marketplace.invoiced.1", invoiced, money())?;
         let answered = json!({"invoice": invoice, "owed": true, "amount": self.last_commitment()});
@@ -255,11 +259,11 @@ mod tests {
         let folder = TempFolder::create().unwrap();
         let bench = create_ledger(&folder.0).unwrap();
         let mut traffic = set_up_firms(&bench.node, Workload::Trades).unwrap();
-        let records = traffic.trades(0).unwrap();
+        let records = traffic.interleaved_trades(0).unwrap();
         assert_eq!(records.len(), RECORDS_PER_REQUEST);
-        for step in records.chunks(FIRMS) {
+        for step in records.chunks(FIRM_COUNT) {
             let firms: BTreeSet<&Party> = step.iter().map(Record::party).collect();
-            assert_eq!(firms.len(), FIRMS, "{}", step[0].kind());
+            assert_eq!(firms.len(), FIRM_COUNT, "{}", step[0].kind());
         }
         let mut newest = records.iter().rev();
         let arrived = newest.find(|record| record.kind().as_str() == "logistics.arrived.1");

@@ -108,13 +108,13 @@ impl LocalAlliance {
     }
 
     /// The validator to which records are submitted.
-    pub(super) fn first(&self) -> Result<&Node> {
+    pub(super) fn first_node(&self) -> Result<&Node> {
         self.nodes().next().ok_or_else(|| founding_error("no validator"))
     }
 
     /// Submits records and waits until they are confirmed; the height of the last.
-    pub(super) fn confirm(&self, records: Vec<Record>) -> Result<u64> {
-        let node = self.first()?;
+    pub(super) fn submit_and_confirm(&self, records: Vec<Record>) -> Result<u64> {
+        let node = self.first_node()?;
         let mut last = 0;
         for receipt in node.submit(records)? {
             last = match receipt.outcome {
@@ -129,7 +129,7 @@ impl LocalAlliance {
 
     /// Opens an offline copy of the current ledger, as a disconnected desktop would have it.
     pub(super) fn offline_copy(&self, path: &Path) -> Result<Node> {
-        self.first()?.backup(path)?;
+        self.first_node()?.backup(path)?;
         let clock: Arc<dyn Clock> = Arc::<SimulatedClock>::clone(&self.clock);
         let options = Options {
             views: false,

@@ -8,8 +8,8 @@ use serde::Serialize;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use systems::contracts::evaluate::outcome;
-use systems::credit::deposit_model::{Trade, propose};
+use systems::contracts::evaluate::clause_outcome;
+use systems::credit::deposit_model::{Trade, propose_deposit};
 use systems::customs::checks::{FindingLevel, check};
 use systems::customs::trade_documents::{Decimal, DeclarationDocument, TradeDocuments, Waybill};
 use systems::{Alliance, BlockContext, Payload, State, apply};
@@ -46,7 +46,7 @@ fn unknown_subject_error(subject: &Subject) -> UserError {
 /// Evaluates a contract's clauses. Returns their shares and the serialised calculation.
 fn evaluate_clauses(state: &State, time: Time) -> Option<(Vec<u32>, Vec<u8>)> {
     let State::Contract(contract) = state else { return None };
-    let clauses = contract.terms.iter().map(|term| outcome(term, contract, time));
+    let clauses = contract.terms.iter().map(|term| clause_outcome(term, contract, time));
     let clauses: Vec<_> = clauses.collect();
     let bytes = serde_json::to_vec(&clauses).ok()?;
     Some((clauses.iter().map(|clause| clause.share.0).collect(), bytes))
@@ -115,7 +115,7 @@ pub(super) fn replay_matches(node: &Node) -> Result<bool> {
 }
 
 /// The contradictions between a declaration in force and what was packed.
-pub(super) fn contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'static str>> {
+pub(super) fn find_contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'static str>> {
     let entry = node.entry(filing)?.ok_or_else(|| unknown_subject_error(filing))?;
     let State::Filing(state) = entry.state.as_ref() else {
         return Err(unknown_subject_error(filing));
@@ -161,7 +161,7 @@ pub(super) fn proposed_deposit() -> Option<i64> {
         survival: 850_000,
         detection: 900_000,
     };
-    propose(&trade).map(|proposal| proposal.deposit)
+    propose_deposit(&trade).map(|proposal| proposal.deposit)
 }
 
 /// Collects values that occur only in private fields: texts, and numbers too long to match by chance. Firm names and

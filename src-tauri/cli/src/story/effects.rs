@@ -6,7 +6,7 @@ use node::Node;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
-use systems::contracts::evaluate::outcome;
+use systems::contracts::evaluate::clause_outcome;
 use systems::contracts::records::Side;
 use systems::credit::score::Profile;
 use systems::{CommittedRecord, Payload, State};
@@ -28,7 +28,7 @@ pub(super) struct Snapshots<'a> {
     files: BTreeMap<Subject, (Profile, u64)>,
 }
 
-fn payload(record: &Record) -> Option<Payload> {
+fn parse_payload(record: &Record) -> Option<Payload> {
     Payload::parse(record.kind(), record.body_json()).ok()
 }
 
@@ -51,10 +51,13 @@ impl<'a> Snapshots<'a> {
         let mut seen = json!(*entry.state);
         let (name, derived) = match entry.state.as_ref() {
             State::Contract(contract) => {
-                let owed = contract.terms.iter().map(|term| outcome(term, contract, time).share.0);
+                let owed = contract
+                    .terms
+                    .iter()
+                    .map(|term| clause_outcome(term, contract, time).share.0);
                 ("owed", json!(owed.collect::<Vec<_>>()))
             }
-            State::Credit(_) => ("facts", self.facts(subject, time)?),
+            State::Credit(_) => ("facts", self.credit_facts(subject, time)?),
             _ => return Ok(seen),
         };
         if let Value::Object(members) = &mut seen {
@@ -64,16 +67,16 @@ impl<'a> Snapshots<'a> {
     }
 
     /// A party's credit facts as a seller and as a buyer.
-    pub(super) fn facts(&mut self, credit: &Subject, time: Time) -> Result<Value> {
+    pub(super) fn credit_facts(&mut self, credit: &Subject, time: Time) -> Result<Value> {
         let node = self.node;
         let Some(party) = credit.owner() else {
             return Ok(Value::Null);
         };
         let new = || (Profile::new(party), 0);
         let (profile, read) = self.files.entry(credit.clone()).or_insert_with(new);
-        let find = |id: &Hash| payload(&node.record(id).ok()??.record);
+        let find = |id: &Hash| parse_payload(&node.record(id).ok()??.record);
         for stored in node.history(credit, *read, u32::MAX)? {
-            if let Some(payload) = payload(&stored.record) {
+            if let Some(payload) = parse_payload(&stored.record) {
                 let committed = CommittedRecord {
                     record: &stored.record,
                     payload: &payload,
@@ -92,14 +95,14 @@ impl<'a> Snapshots<'a> {
 }
 
 /// The subjects whose snapshots differ, each with the differences.
-pub(super) fn compare(subjects: &[Subject], before: Vec<Value>, after: Vec<Value>) -> Vec<ChangedSubject> {
+pub(super) fn compare_snapshots(subjects: &[Subject], before: Vec<Value>, after: Vec<Value>) -> Vec<ChangedSubject> {
     let pairs = before.into_iter().zip(after);
     let moved = subjects
         .iter()
         .zip(pairs)
         .filter(|(_, (before, after))| before != after);
     let moved = moved.map(|(subject, (before, after))| {
-        let (before, after) = differences(before, after);
+        let (before, after) = differing_members(before, after);
         ChangedSubject {
             subject: subject.clone(),
             of: subject.as_str().split(':').next().unwrap_or_default().to_owned(),
@@ -111,7 +114,7 @@ pub(super) fn compare(subjects: &[Subject], before: Vec<Value>, after: Vec<Value
 }
 
 /// The members that differ between the two values.
-fn differences(before: Value, after: Value) -> (Value, Value) {
+fn differing_members(before: Value, after: Value) -> (Value, Value) {
     let (Value::Object(before), Value::Object(after)) = (&before, &after) else {
         return (before, after);
     };

@@ -13,7 +13,7 @@ use super::{CliContext, TempFolder, print_json, write_file};
 use crate::output::outln;
 use alliance::LocalAlliance;
 use app::core::convert::in_language;
-use app::features::sample::{self, MINUTE, ScriptResolver, Step};
+use app::features::sample::{self, MINUTE_MS, ScriptResolver, Step};
 use app::i18n;
 use app::records::compose::{Composer, PrivateValues};
 use app::records::subjects::written_subjects;
@@ -33,13 +33,13 @@ use systems::contracts::records::{ClauseAmount, Condition};
 use systems::shared::goods::LocalText;
 
 /// The first of the story's firms run the validators.
-const VALIDATORS: usize = 4;
+const VALIDATOR_COUNT: usize = 4;
 /// Votes needed to admit a member.
 const ADMISSION_VOTES: usize = 2;
 /// Votes needed to make a member an authority.
 const AUTHORITY_VOTES: usize = 3;
 /// The steps of the last day start at noon.
-const NOON: i64 = 12 * 60 * MINUTE;
+const NOON_MS: i64 = 12 * 60 * MINUTE_MS;
 
 /// A record of the story and its effects.
 #[derive(Serialize)]
@@ -122,7 +122,7 @@ fn print_step(context: &CliContext, report: &StepReport) {
 }
 
 fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> {
-    let (story, today) = (sample::story()?, sample::midnight(SystemClock.now()));
+    let (story, today) = (sample::sample_story()?, sample::start_of_day(SystemClock.now()));
     let clock = Arc::new(SimulatedClock::new(story.start_time(today)?));
     let key = |name| -> Result<_> { Ok((name, SecretKey::from_seed(&node::random()?))) };
     let keys: BTreeMap<&'static str, SecretKey> =
@@ -131,10 +131,10 @@ fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> 
         .iter()
         .map(|(name, key)| (*name, Party::of(key.public())))
         .collect();
-    let operators: Vec<&'static str> = sample::root_key_names().into_iter().take(VALIDATORS).collect();
+    let operators: Vec<&'static str> = sample::root_key_names().into_iter().take(VALIDATOR_COUNT).collect();
     let operator_parties: Vec<Party> = operators.iter().filter_map(|name| parties.get(name).copied()).collect();
     let alliance = LocalAlliance::start(path, &operator_parties, clock)?;
-    let node = alliance.first()?;
+    let node = alliance.first_node()?;
     let mut runner = StoryRunner {
         alliance: &alliance,
         keys,
@@ -155,7 +155,7 @@ fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> 
     };
     for batch in story.steps.chunk_by(together).chain(story.thread.chunks(1)) {
         if batch.iter().all(Step::is_today) {
-            alliance.clock.set(today.plus_millis(NOON));
+            alliance.clock.set(today.plus_millis(NOON_MS));
         }
         for report in runner.run_steps(batch)? {
             on_step(&report);
@@ -188,7 +188,7 @@ fn run_final_checks(
 ) -> Result<StoryChecks> {
     alliance.wait_until_synced()?;
     let mut checks = StoryChecks::default();
-    let node = alliance.first()?;
+    let node = alliance.first_node()?;
     if let Some(contract) = contract {
         let evidence = node.evidence(contract, Vec::new())?;
         let now = alliance.clock.now();
@@ -230,7 +230,7 @@ impl StoryRunner<'_> {
     fn run_steps(&mut self, steps: &[Step]) -> Result<Vec<StepReport>> {
         let alliance = self.alliance;
         if !steps.iter().any(|step| step.apart) {
-            let signed = self.sign_all(alliance.first()?, steps)?;
+            let signed = self.sign_all(alliance.first_node()?, steps)?;
             return self.submit(signed);
         }
         let folder = TempFolder::create()?;
@@ -250,13 +250,13 @@ impl StoryRunner<'_> {
             let now = alliance.clock.now();
             let at = self.resolver.step_time(step, now)?;
             if at > now {
-                alliance.clock.set(at.plus_millis(MINUTE));
+                alliance.clock.set(at.plus_millis(MINUTE_MS));
             }
             let (payload, mut private) = self.resolver.build_payload(step, at)?;
             self.observe_step(step, &payload, &mut private)?;
             for (name, vote) in self.required_votes(step, &payload)? {
                 let vote = self.sign(&mut composer, name, &vote, &PrivateValues::new())?;
-                alliance.confirm(vec![vote])?;
+                alliance.submit_and_confirm(vec![vote])?;
             }
             let record = self.sign(&mut composer, &step.r#as, &payload, &private)?;
             self.resolver.register_record(step, &record);
@@ -269,7 +269,7 @@ impl StoryRunner<'_> {
     fn submit(&mut self, signed: Vec<SignedStep<'_>>) -> Result<Vec<StepReport>> {
         if signed.iter().all(|(step, ..)| step.moves.is_empty()) {
             let records = signed.into_iter().map(|(.., record)| record).collect();
-            return self.alliance.confirm(records).map(|_| Vec::new());
+            return self.alliance.submit_and_confirm(records).map(|_| Vec::new());
         }
         signed
             .into_iter()
@@ -281,9 +281,9 @@ impl StoryRunner<'_> {
     fn submit_and_compare(&mut self, (step, payload, record): SignedStep<'_>) -> Result<StepReport> {
         let now = self.alliance.clock.now();
         let before = self.snapshots.take_all(record.subjects(), now)?;
-        let height = self.alliance.confirm(vec![record.clone()])?;
+        let height = self.alliance.submit_and_confirm(vec![record.clone()])?;
         let after = self.snapshots.take_all(record.subjects(), now)?;
-        let moved = effects::compare(record.subjects(), before, after);
+        let moved = effects::compare_snapshots(record.subjects(), before, after);
         let unmoved = step
             .moves
             .iter()
@@ -296,7 +296,7 @@ impl StoryRunner<'_> {
             record: record.id(),
             height,
             unmoved: unmoved.cloned().collect(),
-            contradictions: self.contradictions(&payload, &record)?,
+            contradictions: self.find_contradictions(&payload, &record)?,
             moved,
         })
     }
@@ -323,7 +323,7 @@ impl StoryRunner<'_> {
             }
             Payload::CreditAnswered(_) => {
                 let file = self.resolver.subject(&format!("credit:@{}:self", step.r#as))?;
-                let facts = self.snapshots.facts(&file, self.alliance.clock.now())?;
+                let facts = self.snapshots.credit_facts(&file, self.alliance.clock.now())?;
                 private.insert("report".to_owned(), json!({ "facts": facts }));
             }
             Payload::ContractOffered(record) => {
@@ -365,7 +365,7 @@ impl StoryRunner<'_> {
     }
 
     /// The contradictions that customs would find in a new declaration.
-    fn contradictions(&self, payload: &Payload, record: &Record) -> Result<Vec<&'static str>> {
+    fn find_contradictions(&self, payload: &Payload, record: &Record) -> Result<Vec<&'static str>> {
         if !matches!(payload, Payload::FilingMade(_) | Payload::FilingAmended(_)) {
             return Ok(Vec::new());
         }
@@ -373,6 +373,6 @@ impl StoryRunner<'_> {
         let filing = subjects
             .find(|subject| subject.owner() == Some(*record.party()) && subject.as_str().starts_with("filing:"));
         let filing = filing.ok_or(ErrorCode::BadRecord)?;
-        checks::contradictions(self.alliance.first()?, filing)
+        checks::find_contradictions(self.alliance.first_node()?, filing)
     }
 }

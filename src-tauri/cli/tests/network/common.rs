@@ -11,9 +11,9 @@ use std::time::{Duration, Instant};
 const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A temporary folder, deleted on drop.
-pub struct Folder(pub PathBuf);
+pub struct TempFolder(pub PathBuf);
 
-impl Folder {
+impl TempFolder {
     pub fn new() -> Self {
         let name = format!("sealroad-network-{}", hex::encode(node::random::<8>().unwrap()));
         let path = std::env::temp_dir().join(name);
@@ -26,7 +26,7 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempFolder {
     fn drop(&mut self) {
         std::fs::remove_dir_all(&self.0).unwrap_or_default();
     }
@@ -41,7 +41,7 @@ pub fn with_test_env(command: &mut Command) -> &mut Command {
         .stdin(Stdio::null())
 }
 
-fn command(arguments: &[&str]) -> Command {
+fn sealroad_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad"));
     with_test_env(&mut command).args(arguments);
     command
@@ -53,11 +53,11 @@ pub fn split_args(line: &str) -> Vec<&str> {
 }
 
 pub fn sealroad(arguments: &[&str]) -> Output {
-    command(arguments).output().unwrap()
+    sealroad_command(arguments).output().unwrap()
 }
 
 /// Runs a command that must succeed and returns its JSON output.
-pub fn json(arguments: &[&str]) -> Value {
+pub fn run_json(arguments: &[&str]) -> Value {
     let output = sealroad(arguments);
     assert!(output.status.success(), "{arguments:?}: {output:?}");
     serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{arguments:?}: {error}: {output:?}"))
@@ -65,7 +65,7 @@ pub fn json(arguments: &[&str]) -> Value {
 
 /// Like [`json`], with `text` on standard input.
 pub fn json_with_stdin(text: &str, arguments: &[&str]) -> Value {
-    let mut child = command(arguments)
+    let mut child = sealroad_command(arguments)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -85,7 +85,7 @@ pub struct NodeProcess {
 
 impl NodeProcess {
     pub fn start(arguments: &[&str]) -> Self {
-        let mut child = command(arguments)
+        let mut child = sealroad_command(arguments)
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn()
@@ -147,15 +147,15 @@ impl Drop for NodeProcess {
 }
 
 /// The status of a node.
-pub fn status(data: &str) -> Value {
-    json(&["status", "--json", "--data", data])
+pub fn node_status(data: &str) -> Value {
+    run_json(&["status", "--json", "--data", data])
 }
 
 /// Polls the status until the condition holds and returns it.
 pub fn wait_for_status(data: &str, awaited: &str, condition: impl Fn(&Value) -> bool) -> Value {
     let started = Instant::now();
     loop {
-        let status = status(data);
+        let status = node_status(data);
         if condition(&status) {
             return status;
         }
@@ -181,14 +181,14 @@ pub fn has_name(status: &Value, party: &str, name: &str) -> bool {
 
 /// An alliance of validators, each a process.
 pub struct Alliance {
-    pub folder: Folder,
+    pub folder: TempFolder,
     pub validators: Vec<Option<NodeProcess>>,
 }
 
 impl Alliance {
     pub fn create(count: usize) -> Self {
-        let folder = Folder::new();
-        let founded = json(&[
+        let folder = TempFolder::new();
+        let founded = run_json(&[
             "network",
             "new",
             "--name",
@@ -229,7 +229,7 @@ impl Alliance {
     /// Joins a company from its own data folder and returns its party id.
     pub fn join(&self, name: &str) -> String {
         let (file, data) = (self.folder.path_of("lane/invitation.json"), self.folder.path_of(name));
-        let joined = json(&[
+        let joined = run_json(&[
             "network",
             "join",
             &file,
@@ -246,7 +246,7 @@ impl Alliance {
 
     /// Casts a validator's vote to admit a party and returns the receipt.
     pub fn admit(&self, index: usize, party: &str) -> Value {
-        json(&[
+        run_json(&[
             "network",
             "admit",
             party,

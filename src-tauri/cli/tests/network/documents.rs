@@ -1,7 +1,7 @@
 //! Tests the transfer of handover documents between two desktop processes: listing and saving in the CLI, and resuming
 //! after `kill -9`.
 
-use crate::common::{Alliance, NodeProcess, has_name, json, sealroad, wait_for_status};
+use crate::common::{Alliance, NodeProcess, has_name, run_json, sealroad, wait_for_status};
 use crate::proxy::ThrottlingProxy;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
@@ -23,7 +23,7 @@ struct Fixture {
 
 impl Fixture {
     /// Connects the two as contacts, with a proxy that forwards at most `bytes` bytes from the seller.
-    fn connected(bytes: u64) -> Self {
+    fn with_byte_limit(bytes: u64) -> Self {
         let alliance = Alliance::create(1);
         let parties = ["seller", "carrier"].map(|name| alliance.join(name));
         let [seller, carrier] =
@@ -110,7 +110,7 @@ impl Fixture {
 
     /// Returns the only document in the carrier's list.
     fn listed_document(&self) -> Option<Value> {
-        let mut page = json(&["documents", "list", "--json", "--data", &self.carrier_data_dir()]);
+        let mut page = run_json(&["documents", "list", "--json", "--data", &self.carrier_data_dir()]);
         page["documents"].as_array_mut().unwrap().pop()
     }
 
@@ -162,7 +162,7 @@ fn decode_card(text: &Value) -> (String, Value) {
 }
 
 /// Generates content in which no two chunks are equal.
-fn content(size: usize) -> Vec<u8> {
+fn test_content(size: usize) -> Vec<u8> {
     (0..size).map(|at| (at / 251 + at % 251) as u8).collect()
 }
 
@@ -175,7 +175,7 @@ fn partial_download(data: &str) -> Option<(PathBuf, u64)> {
 
 #[test]
 fn cli_lists_and_saves_document() {
-    let fixture = Fixture::connected(u64::MAX);
+    let fixture = Fixture::with_byte_limit(u64::MAX);
     let list = |language: &str| {
         let output = sealroad(&[
             "--lang",
@@ -189,7 +189,7 @@ fn cli_lists_and_saves_document() {
         String::from_utf8(output.stdout).unwrap()
     };
     assert_eq!(list("en"), "No record has an attachment disclosed to us.\n");
-    let bytes = content(3 * MIB + 1_234);
+    let bytes = test_content(3 * MIB + 1_234);
     let record = fixture.offer_handover("packing list 装箱单.pdf", &bytes);
     let line = fixture.wait_for_document();
     assert_eq!(
@@ -208,7 +208,7 @@ fn cli_lists_and_saves_document() {
     assert_eq!(String::from_utf8_lossy(&saved.stdout), format!("Geschrieben: {out}\n"));
     assert_eq!(std::fs::read(&out).unwrap(), bytes);
     // Saving into a folder uses the document's own name.
-    let reply = json(&[
+    let reply = run_json(&[
         "documents",
         "save",
         &record,
@@ -235,7 +235,7 @@ fn cli_lists_and_saves_document() {
     fixture.assert_save_fails(&"00".repeat(32), &fixture.alliance.folder.path_of("none.pdf"), unknown);
     // The author lists it too, whether or not its desktop is running.
     let seller = fixture.alliance.folder.path_of("seller");
-    let lists = || json(&["documents", "list", "--json", "--data", &seller])["documents"][0]["record"].clone();
+    let lists = || run_json(&["documents", "list", "--json", "--data", &seller])["documents"][0]["record"].clone();
     assert_eq!(lists(), json!(record));
     fixture.seller.kill();
     assert_eq!(lists(), json!(record));
@@ -244,10 +244,10 @@ fn cli_lists_and_saves_document() {
 /// The proxy holds back the fifth chunk until the desktop is killed; received chunks are not requested again.
 #[test]
 fn download_resumes_after_kill() {
-    const SIZE: usize = 12 * MIB;
+    const DOCUMENT_SIZE: usize = 12 * MIB;
     const PROXY_LIMIT: u64 = 4 * MIB as u64 + 300_000;
-    let mut fixture = Fixture::connected(PROXY_LIMIT);
-    let bytes = content(SIZE);
+    let mut fixture = Fixture::with_byte_limit(PROXY_LIMIT);
+    let bytes = test_content(DOCUMENT_SIZE);
     let record = fixture.offer_handover("cmr.pdf", &bytes);
     let data = fixture.carrier_data_dir();
     wait_for_status(&data, "the first pieces", |_| {
@@ -259,7 +259,7 @@ fn download_resumes_after_kill() {
     let line = fixture.listed_document().unwrap();
     assert_eq!((&line["standing"], &line["have"]), (&json!("coming"), &json!(have)));
     let of = line["of"].as_u64().unwrap();
-    assert!(have < of && of > SIZE as u64, "{line}");
+    assert!(have < of && of > DOCUMENT_SIZE as u64, "{line}");
     let not_here = [
         "has not been fully received yet",
         "尚未接收完毕",

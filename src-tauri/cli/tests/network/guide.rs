@@ -1,6 +1,6 @@
 //! Runs the shell blocks of the user guide verbatim.
 
-use crate::common::{Folder, json, with_test_env};
+use crate::common::{TempFolder, run_json, with_test_env};
 use std::io::Read as _;
 use std::os::unix::fs::symlink;
 use std::os::unix::process::CommandExt as _;
@@ -33,7 +33,7 @@ fn shell_blocks(page: &str) -> Vec<String> {
 
 /// Runs a guide page in a mock checkout and returns its standard output. The locale is Chinese, so no line may depend
 /// on English output.
-fn run_page(page: &str, folder: &Folder) -> String {
+fn run_page(page: &str, folder: &TempFolder) -> String {
     let blocks = shell_blocks(page);
     assert!(blocks.len() >= 5, "{blocks:?}");
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad"));
@@ -78,12 +78,12 @@ fn run_page(page: &str, folder: &Folder) -> String {
 
 #[test]
 fn network_guide_founds_four_validators_and_two_desktops() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let text = run_page("network.md", &folder);
     let at = |name: &str| folder.path_of(&format!("{TRIAL_DIR}/{name}"));
     for data in ["jilin", "rheinbett"] {
         let data = at(data);
-        let seen = json(&["status", "--json", "--data", &data]);
+        let seen = run_json(&["status", "--json", "--data", &data]);
         let named = |member: &&serde_json::Value| member["standing"] == "admitted" && member["name"]["en"].is_string();
         assert_eq!(
             seen["members"].as_array().unwrap().iter().filter(named).count(),
@@ -91,18 +91,18 @@ fn network_guide_founds_four_validators_and_two_desktops() {
             "{text} {seen:#}"
         );
         assert_eq!(seen["unsent"], 0, "{seen:#}");
-        assert_eq!(json(&["fsck", "--json", "--data", &data])["clean"], true);
+        assert_eq!(run_json(&["fsck", "--json", "--data", &data])["clean"], true);
     }
-    let products = json(&["status", "--json", "--data", &at("lane/validator-4")]);
+    let products = run_json(&["status", "--json", "--data", &at("lane/validator-4")]);
     assert!(products["height"].as_u64() >= Some(5), "{products:#}");
 }
 
 #[test]
 fn keys_guide_makes_kit_and_recovers_lost_machine() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     run_page("keys.md", &folder);
     let data = folder.path_of(&format!("{TRIAL_DIR}/found"));
-    let page = json(&["keys", "show", "--json", "--data", &data]);
+    let page = run_json(&["keys", "show", "--json", "--data", &data]);
     assert_eq!(page["ours"]["standing"], "root", "{page:#}");
     let statuses: Vec<&str> = page["keys"]
         .as_array()
@@ -113,5 +113,5 @@ fn keys_guide_makes_kit_and_recovers_lost_machine() {
     // The clerk's key and the two earlier root keys; the newest root key is in use.
     assert_eq!(statuses, ["revoked", "revoked", "revoked"], "{page:#}");
     assert!(page["kit"]["tried"].is_string() && page["kit"]["file"].is_null());
-    assert_eq!(json(&["fsck", "--json", "--data", &data])["clean"], true);
+    assert_eq!(run_json(&["fsck", "--json", "--data", &data])["clean"], true);
 }

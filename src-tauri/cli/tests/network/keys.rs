@@ -1,11 +1,11 @@
 //! Tests key recovery and delegation in an alliance: a recovery kit restores a company on a second machine, and a clerk
 //! works from a third.
 
-use crate::common::{Alliance, NodeProcess, json, json_with_stdin, wait_for_status};
+use crate::common::{Alliance, NodeProcess, json_with_stdin, run_json, wait_for_status};
 use serde_json::Value;
 
 fn show_keys(data: &str) -> Value {
-    json(&["keys", "show", "--json", "--data", data])
+    run_json(&["keys", "show", "--json", "--data", data])
 }
 
 /// Polls the keys page until the condition holds.
@@ -28,15 +28,15 @@ fn mnemonic_from_sheet(page: &str) -> String {
 
 /// Creates, tests and registers a recovery kit through the running instance and returns its mnemonic.
 fn set_up_kit(data: &str, out: &str) -> String {
-    json(&["keys", "kit", "make", "--out", out, "--json", "--data", data]);
+    run_json(&["keys", "kit", "make", "--out", out, "--json", "--data", data]);
     let mnemonic = mnemonic_from_sheet(&std::fs::read_to_string(out).unwrap());
     let tried = json_with_stdin(&mnemonic, &["keys", "kit", "try", "--json", "--data", data]);
     assert_eq!(tried["named"], false);
     assert_eq!(
-        json(&["keys", "kit", "name", "--json", "--data", data])["status"],
+        run_json(&["keys", "kit", "name", "--json", "--data", data])["status"],
         "confirmed"
     );
-    json(&["keys", "kit", "forget", "--json", "--data", data]);
+    run_json(&["keys", "kit", "forget", "--json", "--data", data]);
     assert!(!std::path::Path::new(out).exists());
     mnemonic
 }
@@ -44,11 +44,11 @@ fn set_up_kit(data: &str, out: &str) -> String {
 /// Creates a key on a clerk's machine, grants it a mandate and imports a product with it.
 fn assert_clerk_can_sign(alliance: &Alliance, party: &str, recovered: &str, clerk: &str) {
     let file = alliance.folder.path_of("lane/invitation.json");
-    let joined = json(&["keys", "join", &file, "--party", party, "--json", "--data", clerk]);
+    let joined = run_json(&["keys", "join", &file, "--party", party, "--json", "--data", clerk]);
     assert_eq!(joined["ours"]["standing"], "waiting");
     let key = joined["ours"]["key"].as_str().unwrap();
     let desktop = NodeProcess::start(&["serve", "--data", clerk]);
-    let granted = json(&[
+    let granted = run_json(&[
         "keys",
         "grant",
         key,
@@ -66,7 +66,7 @@ fn assert_clerk_can_sign(alliance: &Alliance, party: &str, recovered: &str, cler
     });
     let rows = alliance.folder.path_of("products.csv");
     std::fs::write(&rows, "SKU,Name,Unit\n001,Cover,pcs\n").unwrap();
-    let report = json(&["import", &rows, "--as", "products", "--data", clerk, "--json"]);
+    let report = run_json(&["import", &rows, "--as", "products", "--data", clerk, "--json"]);
     assert_eq!(report["accepted"], 1, "{report}");
     wait_for_status(clerk, "nothing unsent", |status| status["unsent"] == 0);
     desktop.kill();

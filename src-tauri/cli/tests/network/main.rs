@@ -13,7 +13,8 @@ mod proxy;
 mod solo_to_alliance;
 
 use common::{
-    Alliance, Folder, NodeProcess, has_name, json, member_status, sealroad, split_args, status, wait_for_status,
+    Alliance, NodeProcess, TempFolder, has_name, member_status, node_status, run_json, sealroad, split_args,
+    wait_for_status,
 };
 use serde_json::{Value, json};
 
@@ -45,7 +46,7 @@ fn desktop_joins_is_admitted_and_gets_records_confirmed() {
     assert!(current["quorum"]["weight"].as_u64() >= current["quorum"]["needed"].as_u64());
     let file = alliance.folder.path_of("products.csv");
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n").unwrap();
-    let report = json(&["import", &file, "--as", "products", "--data", &data, "--json"]);
+    let report = run_json(&["import", &file, "--as", "products", "--data", &data, "--json"]);
     assert_eq!(
         (&report["accepted"], report["refused"].as_array().unwrap().len()),
         (&Value::from(1), 0)
@@ -69,14 +70,14 @@ fn tolerates_one_outage_and_loses_nothing_with_two() {
     alliance.kill(3);
     assert_eq!(alliance.admit(0, &first)["status"], "confirmed");
     alliance.start(3);
-    let height = status(&alliance.data_dir(0))["height"].as_u64().unwrap();
+    let height = node_status(&alliance.data_dir(0))["height"].as_u64().unwrap();
     wait_for_status(&alliance.data_dir(3), "the missed blocks", |status| {
         status["height"].as_u64() >= Some(height)
     });
     alliance.kill(2);
     alliance.kill(3);
     assert_eq!(alliance.admit(0, &second)["status"], "signed");
-    assert_eq!(status(&alliance.data_dir(0))["unsent"], 1);
+    assert_eq!(node_status(&alliance.data_dir(0))["unsent"], 1);
     // The author stops too; its signed record stays in its outbox.
     alliance.kill(0);
     alliance.start(0);
@@ -88,7 +89,7 @@ fn tolerates_one_outage_and_loses_nothing_with_two() {
 
 #[test]
 fn founds_network_from_validator_files_and_stops_cleanly() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let mut validator_files = Vec::new();
     for name in ["bern", "wien"] {
         let (data, out) = (folder.path_of(name), folder.path_of(&format!("{name}.json")));
@@ -109,7 +110,7 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
         validator_files.push(out);
     }
     let dir = folder.path_of("founded");
-    json(&[
+    run_json(&[
         "network",
         "new",
         "--name",
@@ -134,7 +135,7 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
         "--country",
         "CH",
     ];
-    let joined = json(&[&join[..], &["--json"]].concat());
+    let joined = run_json(&[&join[..], &["--json"]].concat());
     let descriptor: Value = serde_json::from_slice(&std::fs::read(&validator_files[0]).unwrap()).unwrap();
     assert_eq!(joined["party"], descriptor["party"]);
     let again = sealroad(&join);
@@ -144,7 +145,7 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
         (&validator.ready["node"], &validator.ready["height"]),
         (&descriptor["node"], &Value::from(0))
     );
-    let current = status(&data);
+    let current = node_status(&data);
     assert_eq!(
         (&current["operator"], &current["quorum"]["needed"]),
         (&Value::from(true), &Value::from(2))
@@ -153,7 +154,7 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
     assert_eq!(code, Some(0), "{stderr}");
     assert!(!stderr.contains("panicked"), "{stderr}");
     let out = folder.path_of("invited.json");
-    let invited = json(&["network", "invite", "--data", &data, "--out", &out, "--json"]);
+    let invited = run_json(&["network", "invite", "--data", &data, "--out", &out, "--json"]);
     assert!(invited["qr"].as_str().unwrap().lines().count() > 40, "{invited}");
     assert_eq!(std::fs::read(&out).unwrap(), std::fs::read(&file).unwrap());
 }
@@ -165,17 +166,17 @@ fn fifth_validator_is_voted_in_and_replaces_stopped_one() {
         ["lane/invitation.json", "fifth", "fifth.json"].map(|name| alliance.folder.path_of(name));
     let command_line = format!(
         "network seat --name fifth --address {} --data {data} --out {descriptor}",
-        ports::address()
+        ports::reserve_address()
     );
     assert!(sealroad(&split_args(&command_line)).status.success(), "{command_line}");
     let joined = format!("network join {file} --data {data} --name Fifth --country DE --json");
-    let party = json(&split_args(&joined))["party"].as_str().unwrap().to_owned();
+    let party = run_json(&split_args(&joined))["party"].as_str().unwrap().to_owned();
     let change = |index: usize, flags: &str| {
         let line = format!(
             "network set-validators --json --data {} {flags}",
             alliance.data_dir(index)
         );
-        json(&split_args(&line))
+        run_json(&split_args(&line))
     };
     let proposed = change(0, &format!("--add {descriptor} --reason needed"));
     assert_eq!(proposed["status"], "confirmed");

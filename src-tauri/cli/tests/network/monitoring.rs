@@ -1,13 +1,13 @@
 //! Tests a validator's health and metrics routes and the log file.
 
-use crate::common::{Alliance, Folder, NodeProcess, sealroad};
+use crate::common::{Alliance, NodeProcess, TempFolder, sealroad};
 use serde_json::{Value, json};
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 use std::path::Path;
 
 /// Returns the status code and body of a GET request to the metrics port.
-fn get(validator: &NodeProcess, path: &str, host: Option<&str>) -> (u16, String) {
+fn http_get(validator: &NodeProcess, path: &str, host: Option<&str>) -> (u16, String) {
     let url = validator.ready["metrics"].as_str().unwrap();
     let address = url.strip_prefix("http://").unwrap();
     assert!(address.starts_with("127.0.0.1:"), "{url}");
@@ -24,7 +24,7 @@ fn get(validator: &NodeProcess, path: &str, host: Option<&str>) -> (u16, String)
     (head[9..12].parse().unwrap(), body.to_owned())
 }
 
-fn log_of(data: &str) -> String {
+fn read_logs(data: &str) -> String {
     let files = std::fs::read_dir(Path::new(data).join("logs")).unwrap();
     files
         .map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap())
@@ -38,11 +38,11 @@ fn validator_reports_health_and_metrics() {
     alliance.kill(0);
     let start = || NodeProcess::start(&["validator", "--data", &data, "--metrics-port", "0"]);
     let validator = start();
-    let (status, body) = get(&validator, "/health", None);
+    let (status, body) = http_get(&validator, "/health", None);
     let health: Value = serde_json::from_str(&body).unwrap();
     assert_eq!((status, &health["status"]), (200, &json!("ok")));
     assert!(health["height"].as_u64() >= validator.ready["height"].as_u64());
-    let (status, metrics) = get(&validator, "/metrics", None);
+    let (status, metrics) = http_get(&validator, "/metrics", None);
     assert_eq!(status, 200);
     for line in [
         "# TYPE sealroad_height gauge",
@@ -52,25 +52,29 @@ fn validator_reports_health_and_metrics() {
     ] {
         assert!(metrics.lines().any(|other| other == line), "{line} in {metrics}");
     }
-    assert_eq!(get(&validator, "/metrics", Some("rebound.example")).0, 403);
-    assert_eq!(get(&validator, "/call", None).0, 404);
+    assert_eq!(http_get(&validator, "/metrics", Some("rebound.example")).0, 403);
+    assert_eq!(http_get(&validator, "/call", None).0, 404);
     assert_eq!(validator.terminate().0, Some(0));
 
     for name in ["votes.db", "votes.db-wal", "votes.db-shm"] {
         std::fs::remove_file(Path::new(&data).join(name)).unwrap_or_default();
     }
     let validator = start();
-    let (status, body) = get(&validator, "/health", None);
+    let (status, body) = http_get(&validator, "/health", None);
     assert_eq!(
         (status, body.as_str()),
         (503, r#"{"code":"halt.votes-missing","status":"halted"}"#)
     );
-    assert!(get(&validator, "/metrics", None).1.contains("\nsealroad_halted 1\n"));
+    assert!(
+        http_get(&validator, "/metrics", None)
+            .1
+            .contains("\nsealroad_halted 1\n")
+    );
 }
 
 #[test]
 fn log_is_pruned_and_holds_no_secret_at_any_level() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = folder.path_of("data");
     let logs = Path::new(&data).join("logs");
     std::fs::create_dir_all(&logs).unwrap();
@@ -86,7 +90,7 @@ fn log_is_pruned_and_holds_no_secret_at_any_level() {
     }));
     assert_eq!(server.terminate().0, Some(0));
     assert_eq!(std::fs::read_dir(&logs).unwrap().count(), 14);
-    let log = log_of(&data);
+    let log = read_logs(&data);
     assert!(log.contains("Sealroad started") && log.contains("set-up"), "{log}");
     for secret in [
         &token,
@@ -100,7 +104,7 @@ fn log_is_pruned_and_holds_no_secret_at_any_level() {
 
 #[test]
 fn short_commands_log_only_on_request() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let out = folder.path_of("products.xlsx");
     let template = ["template", "--as", "products", "--out", &out];
     let quiet = sealroad(&template);

@@ -21,7 +21,7 @@ pub struct ThrottlingProxy {
 impl ThrottlingProxy {
     /// Starts a proxy to `target` that forwards at most `limit` response bytes.
     pub fn start(target: SocketAddr, limit: u64) -> Self {
-        let listener = TcpListener::bind(crate::ports::address()).unwrap();
+        let listener = TcpListener::bind(crate::ports::reserve_address()).unwrap();
         let address = listener.local_addr().unwrap();
         let budget: SharedBudget = Arc::new((Mutex::new(ByteBudget { forwarded: 0, limit }), Condvar::new()));
         let shared = Arc::clone(&budget);
@@ -34,7 +34,7 @@ impl ThrottlingProxy {
                 let (client_reader, server_reader) = (client.try_clone().unwrap(), server.try_clone().unwrap());
                 std::thread::spawn(move || forward(client_reader, server, |_| {}));
                 let budget = Arc::clone(&shared);
-                std::thread::spawn(move || forward(server_reader, client, |count| acquire(&budget, count)));
+                std::thread::spawn(move || forward(server_reader, client, |count| acquire_budget(&budget, count)));
             }
         });
         Self { address, budget }
@@ -53,7 +53,7 @@ impl ThrottlingProxy {
 }
 
 /// Blocks until `count` more bytes fit within the limit.
-fn acquire(budget: &SharedBudget, count: u64) {
+fn acquire_budget(budget: &SharedBudget, count: u64) {
     let exhausted = |budget: &mut ByteBudget| budget.forwarded.saturating_add(count) > budget.limit;
     let mut budget = budget.1.wait_while(budget.0.lock().unwrap(), exhausted).unwrap();
     budget.forwarded += count;

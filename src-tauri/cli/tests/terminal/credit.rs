@@ -1,6 +1,6 @@
 //! Tests the `credit` CLI commands: a company's score and the ranking of parties that rate each other.
 
-use super::{Folder, json, keys, sealroad};
+use super::{TempFolder, object_keys, sealroad, stdout_json};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -17,7 +17,7 @@ fn mutual_ratings(name: &str, count: usize) -> String {
 
 #[test]
 fn collusion_ring_ranks_below_trusted_parties() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (file, bad) = (folder.path_of("ratings.csv"), folder.path_of("bad.csv"));
     let ratings = mutual_ratings("firm", 40) + &mutual_ratings("ring", 12) + "firm1,thief,-10,3\nfirm2,thief,-8,3.5\n";
     std::fs::write(&file, &ratings).unwrap();
@@ -48,7 +48,7 @@ fn collusion_ring_ranks_below_trusted_parties() {
 
 #[test]
 fn score_lists_its_reasons_in_stable_format() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = folder.path_of("data");
     let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");
@@ -60,10 +60,10 @@ fn score_lists_its_reasons_in_stable_format() {
         .unwrap();
     let scored = sealroad(&["credit", "score", &party, "--json", "--data", &data]);
     assert!(scored.status.success(), "{scored:?}");
-    let score = json(&scored);
-    assert_eq!(keys(&score), ["as_of", "model", "parts", "score"]);
+    let score = stdout_json(&scored);
+    assert_eq!(object_keys(&score), ["as_of", "model", "parts", "score"]);
     let parts = score["parts"].as_array().unwrap();
-    assert_eq!(keys(&parts[0]), ["points", "reason", "records"]);
+    assert_eq!(object_keys(&parts[0]), ["points", "reason", "records"]);
     let sum: i64 = parts.iter().map(|part| part["points"].as_i64().unwrap()).sum();
     assert_eq!(score["score"], Value::from(sum));
     let output = sealroad(&["credit", "score", &party, "--data", &data, "--lang", "de"]);

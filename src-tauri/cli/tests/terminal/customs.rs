@@ -1,14 +1,14 @@
 //! Tests the customs CLI commands on third-party files and on a declaration of the sample company.
 
-use super::{Folder, json, keys, sealroad};
+use super::{TempFolder, object_keys, sealroad, stdout_json};
 use serde_json::{Value, json};
 use std::path::Path;
 
 /// Returns the findings, asserting that each has exactly the members that scripts rely on.
-fn findings(report: &Value) -> &Vec<Value> {
+fn checked_findings(report: &Value) -> &Vec<Value> {
     let findings = report["findings"].as_array().unwrap();
     for finding in findings {
-        assert_eq!(keys(finding), ["check", "field", "of", "reason", "records"]);
+        assert_eq!(object_keys(finding), ["check", "field", "of", "reason", "records"]);
         assert!(!finding["reason"].as_str().unwrap().is_empty(), "{finding}");
     }
     findings
@@ -52,7 +52,7 @@ fn ceb_export_validates_against_published_schema() {
     };
     // The second filing is the sample's own.
     for (number, mode) in [("cn9610", "9610"), ("XR-0117", "9710"), ("cn9810", "9810")] {
-        let folder = Folder::new();
+        let folder = TempFolder::new();
         let data = folder.path_of("data");
         let filings = file_declaration(&data, &format!("cn{mode}"), in_ten_digits);
         let (filing, out) = (format!("{filings}:{number}"), folder.path_of(mode));
@@ -70,20 +70,20 @@ fn ceb_export_validates_against_published_schema() {
 
 #[test]
 fn filing_is_checked_and_exported_as_ceb() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (data, out) = (folder.path_of("data"), folder.path_of("out"));
     let filing = file_declaration(&data, "cn9710", |declaration| {
         declaration["gross_grams"] = json!(414_000)
     }) + ":cn9710";
     let checked = sealroad(&["customs", "check", &filing, "--data", &data, "--json"]);
     assert_eq!(checked.status.code(), Some(1), "{checked:?}");
-    let report = json(&checked);
+    let report = stdout_json(&checked);
     let contradicted = |finding: &Value| {
         // The declaration and the packing record.
         let records = finding["records"].as_array().unwrap().len();
         finding["check"] == "mass" && finding["field"] == "declaration.gross" && records == 2
     };
-    assert!(findings(&report).iter().any(contradicted), "{report:#}");
+    assert!(checked_findings(&report).iter().any(contradicted), "{report:#}");
     let unknown = sealroad(&["customs", "check", &format!("{filing}-9"), "--data", &data, "--json"]);
     assert_eq!(unknown.status.code(), Some(2), "{unknown:?}");
 
@@ -102,12 +102,12 @@ fn filing_is_checked_and_exported_as_ceb() {
     let files = ["CEB303-RB-2041-unsigned.xml", "CEB505-ES400117-unsigned.xml"].map(|name| format!("{out}/{name}"));
     let read_back = sealroad(&["customs", "check", &files[0], &files[1], "--json"]);
     assert_eq!(read_back.status.code(), Some(0), "{read_back:?}");
-    assert_eq!(json(&read_back), json!({ "findings": [] }));
+    assert_eq!(stdout_json(&read_back), json!({ "findings": [] }));
 }
 
 #[test]
 fn check_rejects_file_that_is_no_customs_message() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let other = folder.path_of("letter.txt");
     std::fs::write(&other, "Dear customs").unwrap();
     assert_eq!(sealroad(&["customs", "check", &other, "--json"]).status.code(), Some(2));
@@ -126,8 +126,8 @@ fn finds_errors_in_official_ceb_samples() {
     ] {
         let file = samples.join(name).display().to_string();
         let checked = sealroad(&["customs", "check", &file, "--json"]);
-        let report = json(&checked);
-        let found = findings(&report);
+        let report = stdout_json(&checked);
+        let found = checked_findings(&report);
         assert_eq!(
             checked.status.code(),
             Some(i32::from(!found.is_empty())),
@@ -145,7 +145,7 @@ fn finds_errors_in_official_ceb_samples() {
 fn finds_tariff_codes_by_keywords() {
     let found = sealroad(&["customs", "tariff", "cotton", "bed", "linen", "--json"]);
     assert_eq!(found.status.code(), Some(0), "{found:?}");
-    let lines = json(&found);
+    let lines = stdout_json(&found);
     assert!(lines[0]["code"].as_str().unwrap().starts_with("6302"), "{lines:#}");
     assert_eq!(sealroad(&["customs", "tariff", "qqqqzzzz"]).status.code(), Some(1));
 }

@@ -12,9 +12,9 @@ use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 
-struct Folder(PathBuf);
+struct TempFolder(PathBuf);
 
-impl Folder {
+impl TempFolder {
     fn new() -> Self {
         let path = std::env::temp_dir().join(format!(
             "sealroad-terminal-{}",
@@ -29,13 +29,13 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempFolder {
     fn drop(&mut self) {
         std::fs::remove_dir_all(&self.0).unwrap_or_default();
     }
 }
 
-fn command(arguments: &[&str]) -> Command {
+fn sealroad_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad"));
     command
         .args(arguments)
@@ -47,39 +47,39 @@ fn command(arguments: &[&str]) -> Command {
 }
 
 fn sealroad(arguments: &[&str]) -> Output {
-    command(arguments).output().unwrap()
+    sealroad_command(arguments).output().unwrap()
 }
 
-fn json(output: &Output) -> Value {
+fn stdout_json(output: &Output) -> Value {
     serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{error}: {output:?}"))
 }
 
-fn keys(value: &Value) -> Vec<&str> {
+fn object_keys(value: &Value) -> Vec<&str> {
     value.as_object().unwrap().keys().map(String::as_str).collect()
 }
 
 #[test]
 fn verify_exits_with_right_codes_on_demo_evidence() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (out, data) = (folder.path_of("out"), folder.path_of("data"));
     let demo = sealroad(&["demo", "--out", &out, "--data", &data, "--play"]);
     assert!(demo.status.success(), "{demo:?}");
     assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: Delivered JL-0117"));
     let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));
     let accepted = sealroad(&["verify", &evidence, "--anchor", &anchor, "--json"]);
-    let report = json(&accepted);
+    let report = stdout_json(&accepted);
     assert_eq!(
         (accepted.status.code(), &report["verdict"]),
         (Some(0), &Value::from("accepted"))
     );
     assert_eq!(
-        keys(&report),
+        object_keys(&report),
         ["as_of", "checks", "first_failed", "network", "not_proved", "verdict"]
     );
-    assert_eq!(keys(&report["as_of"]), ["height", "time"]);
+    assert_eq!(object_keys(&report["as_of"]), ["height", "time"]);
     let consistent = sealroad(&["verify", &evidence, "--json"]);
     assert_eq!(
-        (consistent.status.code(), &json(&consistent)["network"]),
+        (consistent.status.code(), &stdout_json(&consistent)["network"]),
         (Some(3), &Value::Null)
     );
     let late = sealroad(&[
@@ -92,7 +92,7 @@ fn verify_exits_with_right_codes_on_demo_evidence() {
         "--json",
     ]);
     assert_eq!(
-        (late.status.code(), &json(&late)["first_failed"]),
+        (late.status.code(), &stdout_json(&late)["first_failed"]),
         (Some(1), &Value::from("freshness"))
     );
     assert_eq!(
@@ -103,14 +103,14 @@ fn verify_exits_with_right_codes_on_demo_evidence() {
     );
     let fsck = sealroad(&["fsck", "--data", &data, "--json"]);
     assert_eq!(
-        (fsck.status.code(), keys(&json(&fsck))),
+        (fsck.status.code(), object_keys(&stdout_json(&fsck))),
         (Some(0), vec!["clean", "faults", "height", "root"])
     );
 }
 
 #[test]
 fn verify_prints_recall_first() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (data, file) = (folder.path_of("data"), folder.path_of("lot.json"));
     let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");
@@ -138,7 +138,7 @@ fn verify_prints_recall_first() {
 
 #[test]
 fn each_demo_has_its_own_network() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     for name in ["one", "two"] {
         assert!(sealroad(&["demo", "--out", &folder.path_of(name)]).status.success());
     }
@@ -152,14 +152,14 @@ fn each_demo_has_its_own_network() {
         "--json",
     ]);
     assert_eq!(
-        (foreign.status.code(), &json(&foreign)["first_failed"]),
+        (foreign.status.code(), &stdout_json(&foreign)["first_failed"]),
         (Some(1), &Value::from("network"))
     );
 }
 
 #[test]
 fn import_into_new_folder_prints_stable_report() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (data, file) = (folder.path_of("data"), folder.path_of("products.csv"));
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n002,Case,boxes\n").unwrap();
     let dry = sealroad(&[
@@ -175,9 +175,9 @@ fn import_into_new_folder_prints_stable_report() {
     assert_eq!(dry.status.code(), Some(1));
     assert!(!Path::new(&data).exists(), "a dry run creates no ledger");
     let done = sealroad(&["import", &file, "--as", "products", "--data", &data, "--json"]);
-    let report = json(&done);
+    let report = stdout_json(&done);
     assert_eq!(
-        keys(&report),
+        object_keys(&report),
         ["accepted", "already_imported", "doubtful", "refused", "rows"]
     );
     assert_eq!(
@@ -185,14 +185,14 @@ fn import_into_new_folder_prints_stable_report() {
         (&Value::from(2), &Value::from(1), &Value::Null)
     );
     assert_eq!(
-        keys(&report["refused"][0]),
+        object_keys(&report["refused"][0]),
         ["code", "field", "id", "reason", "row", "value"]
     );
     assert_eq!(
         (&report["refused"][0]["row"], &report["refused"][0]["id"]),
         (&Value::from(3), &Value::from("002"))
     );
-    let again = json(&sealroad(&[
+    let again = stdout_json(&sealroad(&[
         "import", &file, "--as", "products", "--data", &data, "--json",
     ]));
     assert!(again["already_imported"].is_string());
@@ -207,7 +207,7 @@ fn import_into_new_folder_prints_stable_report() {
 
 #[test]
 fn restores_backup_into_another_folder() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (data, out, other) = (
         folder.path_of("data"),
         folder.path_of("backup"),
@@ -223,7 +223,7 @@ fn restores_backup_into_another_folder() {
     assert!(sealroad(&["backup", "--out", &out, "--data", &data]).status.success());
     let restored = sealroad(&["restore", &out, "--data", &other]);
     assert!(restored.status.success(), "{restored:?}");
-    let fsck = json(&sealroad(&["fsck", "--data", &other, "--json"]));
+    let fsck = stdout_json(&sealroad(&["fsck", "--data", &other, "--json"]));
     assert_eq!(
         fsck["faults"]
             .as_array()
@@ -245,7 +245,7 @@ struct Server {
 
 impl Server {
     fn start(data: &str) -> Self {
-        let mut child = command(&["serve", "--data", data])
+        let mut child = sealroad_command(&["serve", "--data", data])
             .stdout(Stdio::piped())
             .spawn()
             .unwrap();
@@ -254,7 +254,7 @@ impl Server {
             .read_line(&mut line)
             .unwrap();
         let ready: Value = serde_json::from_str(&line).unwrap();
-        assert_eq!(keys(&ready), ["token", "url"]);
+        assert_eq!(object_keys(&ready), ["token", "url"]);
         let address = ready["url"].as_str().unwrap().trim_start_matches("http://").to_owned();
         Self {
             child,
@@ -298,7 +298,7 @@ impl Drop for Server {
 
 #[test]
 fn serve_requires_its_token_and_host() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = folder.path_of("data");
     let server = Server::start(&data);
     let session = r#"{"call":"session"}"#;
@@ -338,7 +338,7 @@ fn serve_requires_its_token_and_host() {
 
 #[test]
 fn serve_rejects_bad_requests_before_reading_body() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let server = Server::start(&folder.path_of("data"));
     let own = format!("host: {}\r\n", server.address);
     let status_line = |lines: &str| {
@@ -369,7 +369,7 @@ fn serve_rejects_bad_requests_before_reading_body() {
 #[test]
 fn interrupted_ledger_creation_resumes() {
     for leftover in ["0123456789abcdef0123456789abcdef", ""] {
-        let folder = Folder::new();
+        let folder = TempFolder::new();
         std::fs::create_dir_all(folder.0.join("data")).unwrap();
         std::fs::write(folder.0.join("data/terminal-passphrase"), leftover).unwrap();
         std::fs::write(folder.0.join("p.csv"), "number,name,unit\nP-1,Cup,pcs\n").unwrap();
@@ -383,7 +383,7 @@ fn interrupted_ledger_creation_resumes() {
             "--json",
         ]);
         assert_eq!(
-            (done.status.code(), &json(&done)["accepted"]),
+            (done.status.code(), &stdout_json(&done)["accepted"]),
             (Some(0), &Value::from(1)),
             "{done:?}"
         );
@@ -394,12 +394,12 @@ fn interrupted_ledger_creation_resumes() {
 
 #[test]
 fn rejects_endless_input_and_failed_write_keeps_old_file() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (out, data) = (folder.path_of("out"), folder.path_of("data"));
     assert!(sealroad(&["demo", "--out", &out, "--data", &data]).status.success());
     let endless = sealroad(&["verify", "/dev/zero", "--json"]);
     assert_eq!(
-        (endless.status.code(), &json(&endless)["verdict"]),
+        (endless.status.code(), &stdout_json(&endless)["verdict"]),
         (Some(2), &Value::from("unreadable"))
     );
     let anchor = format!("{out}/anchor.json");
@@ -413,7 +413,7 @@ fn rejects_endless_input_and_failed_write_keeps_old_file() {
 
 #[test]
 fn serve_sends_security_headers_on_every_response() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let server = Server::start(&folder.path_of("data"));
     let session = server.post(&server.address, &server.token, r#"{"call":"session"}"#);
     let verify_page = server.get("/verify.html");
@@ -444,7 +444,7 @@ fn serve_sends_security_headers_on_every_response() {
 #[cfg(unix)]
 #[test]
 fn serve_exits_cleanly_on_sigterm() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let mut server = Server::start(&folder.path_of("data"));
     let signalled = Command::new("kill")
         .args(["-TERM", &server.child.id().to_string()])
@@ -457,11 +457,11 @@ fn serve_exits_cleanly_on_sigterm() {
 #[test]
 #[cfg(target_os = "linux")]
 fn broken_pipe_succeeds_but_failed_output_is_an_error() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let out = folder.path_of("out");
     assert!(sealroad(&["demo", "--out", &out]).status.success());
     let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));
-    let verify = || command(&["verify", &evidence, "--anchor", &anchor]);
+    let verify = || sealroad_command(&["verify", &evidence, "--anchor", &anchor]);
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);
     let unread = verify().stdout(writer).stderr(Stdio::piped()).output().unwrap();

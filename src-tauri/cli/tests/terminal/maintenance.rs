@@ -1,6 +1,6 @@
 //! Tests the CLI's messages and exit codes for backups, corrupt files and passphrases.
 
-use super::{Folder, command, json};
+use super::{TempFolder, sealroad_command, stdout_json};
 use serde_json::Value;
 use std::path::Path;
 use std::process::Output;
@@ -8,14 +8,14 @@ use std::process::Output;
 const PASSPHRASE: &str = "correct horse";
 
 fn run_with_passphrase(passphrase: &str, arguments: &[&str]) -> Output {
-    command(arguments)
+    sealroad_command(arguments)
         .env("SEALROAD_PASSPHRASE", passphrase)
         .output()
         .unwrap()
 }
 
 fn run(arguments: &[&str]) -> Output {
-    command(arguments).output().unwrap()
+    sealroad_command(arguments).output().unwrap()
 }
 
 /// Returns the exit code and standard error.
@@ -38,13 +38,13 @@ fn assert_fails_with(output: &Output, fragments: &[&str]) {
 }
 
 /// Writes a CSV file with one product.
-fn product_csv(folder: &Folder, number: &str) -> String {
+fn product_csv(folder: &TempFolder, number: &str) -> String {
     let file = folder.path_of(&format!("{number}.csv"));
     std::fs::write(&file, format!("SKU,Name,Unit\n{number},Cover,pcs\n")).unwrap();
     file
 }
 
-fn import_product(folder: &Folder, data: &str, number: &str) -> Output {
+fn import_product(folder: &TempFolder, data: &str, number: &str) -> Output {
     let file = product_csv(folder, number);
     run_with_passphrase(
         PASSPHRASE,
@@ -53,7 +53,7 @@ fn import_product(folder: &Folder, data: &str, number: &str) -> Output {
 }
 
 /// Creates a ledger of two blocks and returns its data folder.
-fn create_ledger(folder: &Folder) -> String {
+fn create_ledger(folder: &TempFolder) -> String {
     let data = folder.path_of("data");
     let imported = import_product(folder, &data, "001");
     assert_eq!(imported.status.code(), Some(0), "{imported:?}");
@@ -62,12 +62,12 @@ fn create_ledger(folder: &Folder) -> String {
 
 fn fsck(data: &str) -> (Option<i32>, Value) {
     let output = run(&["fsck", "--data", data, "--json"]);
-    (output.status.code(), json(&output))
+    (output.status.code(), stdout_json(&output))
 }
 
 #[test]
 fn restored_ledger_confirms_only_with_nothing_later_flag() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let backup = folder.path_of("backup");
     let written = run(&["backup", "--out", &backup, "--data", &data]);
@@ -93,7 +93,7 @@ fn restored_ledger_confirms_only_with_nothing_later_flag() {
         &["restore", &backup, "--nothing-later", "--data", &with_flag],
     );
     assert_eq!(restored.status.code(), Some(0), "{restored:?}");
-    assert_eq!(json(&import_product(&folder, &with_flag, "002"))["accepted"], 1);
+    assert_eq!(stdout_json(&import_product(&folder, &with_flag, "002"))["accepted"], 1);
     let (code, report) = fsck(&with_flag);
     assert_eq!((code, &report["height"]), (Some(0), &Value::from(3)), "{report}");
     // `--nothing-later` works once; it cannot discard existing votes.
@@ -108,7 +108,7 @@ fn restored_ledger_confirms_only_with_nothing_later_flag() {
 
 #[test]
 fn corrupt_backup_is_reported_and_not_restored() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let (backup, to) = (folder.path_of("backup"), folder.path_of("to"));
     run(&["backup", "--out", &backup, "--data", &data]);
@@ -131,7 +131,7 @@ fn corrupt(file: &Path) {
 
 #[test]
 fn corrupt_ledger_is_reported_by_fsck_and_on_open() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let file = Path::new(&data).join("ledger.db");
     let whole = std::fs::read(&file).unwrap();
@@ -150,12 +150,12 @@ fn corrupt_ledger_is_reported_by_fsck_and_on_open() {
 
 #[test]
 fn corrupt_views_are_rebuilt_silently() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     std::fs::write(Path::new(&data).join("views.db"), vec![0xa5; 40_000]).unwrap();
     let imported = import_product(&folder, &data, "002");
     assert_eq!(
-        (imported.status.code(), &json(&imported)["accepted"]),
+        (imported.status.code(), &stdout_json(&imported)["accepted"]),
         (Some(0), &Value::from(1)),
         "{imported:?}"
     );
@@ -164,7 +164,7 @@ fn corrupt_views_are_rebuilt_silently() {
 
 #[test]
 fn ledger_without_usable_keys_is_read_only() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let file = product_csv(&folder, "002");
     let import = ["import", &file, "--as", "products", "--data", &data, "--json"];
@@ -217,9 +217,9 @@ fn delete(file: &Path) {
     std::fs::remove_file(file).unwrap();
 }
 
-type Damage = (&'static str, &'static str, fn(&Path));
+type DamageCase = (&'static str, &'static str, fn(&Path));
 
-const DAMAGE: &[Damage] = &[
+const DAMAGE_CASES: &[DamageCase] = &[
     ("ledger.db", "garbage", overwrite_with_garbage),
     ("ledger.db", "gone", delete),
     ("ledger.db", "the root page", |file| flip_byte(file, 104)),
@@ -255,9 +255,9 @@ const DAMAGE: &[Damage] = &[
 
 /// Damages each file of a ledger in a copy of its data folder and asserts that `fsck` names it. `within` is the
 /// ledger's subfolder.
-fn assert_fsck_names_every_damage(folder: &Folder, data: &str, within: &str) {
+fn assert_fsck_names_every_damage(folder: &TempFolder, data: &str, within: &str) {
     assert_eq!(fsck(data).0, Some(0), "{:?}", fsck(data));
-    for (file, how, damage) in DAMAGE {
+    for (file, how, damage) in DAMAGE_CASES {
         let copy = folder.path_of("copy");
         copy_all(Path::new(data), Path::new(&copy));
         damage(&Path::new(&copy).join(within).join(file));
@@ -288,7 +288,7 @@ fn copy_all(from: &Path, to: &Path) {
 
 #[test]
 fn fsck_names_each_damaged_or_missing_company_file() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (data, file) = (folder.path_of("data"), product_csv(&folder, "001"));
     // The passphrase is stored in the data folder, so that `fsck` can open the keys.
     let imported = run(&["import", &file, "--as", "products", "--data", &data, "--json"]);
@@ -298,7 +298,7 @@ fn fsck_names_each_damaged_or_missing_company_file() {
 
 #[test]
 fn fsck_names_each_damaged_or_missing_sample_file() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = folder.path_of("data");
     let app = app::App::open(app::Options {
         data: Some(data.clone().into()),
@@ -311,7 +311,7 @@ fn fsck_names_each_damaged_or_missing_sample_file() {
 
 #[test]
 fn tampered_views_are_rebuilt() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     execute_sql(&Path::new(&data).join("views.db"), "UPDATE rows SET name = 'TAMPERED'");
     assert_eq!(faulty_files(&data), ["views.db"]);
@@ -328,7 +328,7 @@ fn tampered_views_are_rebuilt() {
 
 #[test]
 fn commands_create_nothing_without_a_ledger() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (data, out) = (folder.path_of("none"), folder.path_of("anchor.json"));
     for arguments in [
         ["fsck", "--json"].as_slice(),
@@ -343,7 +343,7 @@ fn commands_create_nothing_without_a_ledger() {
 
 #[test]
 fn generated_passphrase_location_is_printed_once() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = folder.path_of("data");
     let args = [
         "network",
@@ -363,7 +363,7 @@ fn generated_passphrase_location_is_printed_once() {
 
 #[test]
 fn prints_invitation_network_id_before_joining() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let (dir, file) = (folder.path_of("lane"), folder.path_of("lane/invitation.json"));
     let new = [
         "network",
@@ -379,7 +379,7 @@ fn prints_invitation_network_id_before_joining() {
     let founded = run_with_passphrase(PASSPHRASE, &new);
     let output = run(&["network", "id", &file, "--data", &folder.path_of("none")]);
     assert_eq!(
-        json(&founded)["network"],
+        stdout_json(&founded)["network"],
         String::from_utf8_lossy(&output.stdout).trim(),
         "{output:?}"
     );
@@ -387,7 +387,7 @@ fn prints_invitation_network_id_before_joining() {
 
 #[test]
 fn invalid_evidence_is_not_written() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let views = rusqlite::Connection::open(Path::new(&data).join("views.db")).unwrap();
     let subject: String = views
@@ -408,7 +408,7 @@ fn invalid_evidence_is_not_written() {
 
 #[test]
 fn export_rejects_conflicting_or_incomplete_options() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let (out, nowhere) = (folder.path_of("out.json"), folder.path_of("nowhere/out.json"));
     let export = |arguments: &[&str]| run(&[&["export", "--data", &data], arguments].concat());
@@ -450,7 +450,7 @@ fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Output {
 #[test]
 #[ignore = "needs mount namespaces"]
 fn reads_from_read_only_folder() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let (point, out) = (folder.path_of("point"), folder.path_of("anchor.json"));
     let script = format!(
@@ -467,7 +467,7 @@ fn reads_from_read_only_folder() {
 #[test]
 #[ignore = "needs mount namespaces"]
 fn full_disk_is_not_reported_as_damage() {
-    let folder = Folder::new();
+    let folder = TempFolder::new();
     let data = create_ledger(&folder);
     let script = "mount -t tmpfs -o size=1m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
     let output = run_in_mount_namespace(script, &data, &folder.path_of("point"));

@@ -355,33 +355,33 @@ mod tests {
         Empty {},
     }
 
-    const TEXT: &str = "[ab\"\\\\,é被～\u{20000}]{0,3}|[a-z]{0,20}[\n\u{7f}\u{301}\u{200b}\"a-z]?";
+    const TEXT_PATTERN: &str = "[ab\"\\\\,é被～\u{20000}]{0,3}|[a-z]{0,20}[\n\u{7f}\u{301}\u{200b}\"a-z]?";
 
-    fn shapes() -> impl Strategy<Value = Shape> {
+    fn shape_strategy() -> impl Strategy<Value = Shape> {
         let leaf = prop_oneof![
             Just(Shape::Unit),
             Just(Shape::Empty {}),
             prop_oneof![-9_i64..9, (1_i64 << 53) - 3..=1 << 53, -(1_i64 << 53)..3 - (1 << 53)].prop_map(Shape::Number),
-            prop::option::of(TEXT).prop_map(Shape::Text),
+            prop::option::of(TEXT_PATTERN).prop_map(Shape::Text),
         ];
         leaf.prop_recursive(3, 16, 4, |inner| {
             prop_oneof![
                 prop::collection::vec((any::<bool>(), inner.clone()), 0..3).prop_map(Shape::List),
-                prop::collection::btree_map(TEXT, inner.clone(), 0..5).prop_map(Shape::Map),
+                prop::collection::btree_map(TEXT_PATTERN, inner.clone(), 0..5).prop_map(Shape::Map),
                 (inner.prop_map(Box::new), any::<u8>()).prop_map(|(z, a)| Shape::Named { z, a }),
             ]
         })
     }
 
-    fn cases() -> u32 {
+    fn case_count() -> u32 {
         let is_long_run = std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1");
         if is_long_run { 20_000 } else { 1_000 }
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(cases()))]
+        #![proptest_config(ProptestConfig::with_cases(case_count()))]
         #[test]
-        fn agrees_with_slow_path(shape in shapes(), depth in 0_usize..12) {
+        fn agrees_with_slow_path(shape in shape_strategy(), depth in 0_usize..12) {
             prop_assert_eq!(write(&shape, depth).map(String::into_bytes), to_bytes_slow(&shape, depth).ok());
         }
     }
@@ -390,12 +390,12 @@ mod tests {
     fn unusual_values_fall_back_to_slow_path() {
         #[derive(Serialize)]
         #[serde(tag = "a")]
-        struct Twice {
+        struct DuplicateKey {
             a: u8,
         }
         let raw = serde_json::value::to_raw_value(&1).unwrap();
         let written = [
-            write(&Twice { a: 1 }, 9),
+            write(&DuplicateKey { a: 1 }, 9),
             write(&raw, 9),
             write(&1.0, 9),
             write(&BTreeMap::from([(1, 1)]), 9),

@@ -16,29 +16,29 @@ pub(super) struct Requirements<'a> {
 }
 
 /// The error is English text for logs; the UI translates by the check's name.
-pub(super) type Outcome = Result<(), String>;
+pub(super) type CheckResult = Result<(), String>;
 
-type CheckFn = fn(&Evidence, &Requirements<'_>) -> Outcome;
+type CheckFn = fn(&Evidence, &Requirements<'_>) -> CheckResult;
 
 /// The checks after *canonical bytes*, with their names.
 const CHECKS: [(&str, CheckFn); 11] = [
-    ("signature", signature),
-    ("mandate", mandate),
-    ("inclusion", inclusion),
-    ("history", history),
-    ("quorum", quorum),
-    ("network", network),
-    ("completeness", completeness),
-    ("closure", closure),
-    ("state", state),
-    ("freshness", freshness),
-    ("openings", openings),
+    ("signature", check_signatures),
+    ("mandate", check_mandates),
+    ("inclusion", check_inclusion),
+    ("history", check_history),
+    ("quorum", check_quorum),
+    ("network", check_network),
+    ("completeness", check_completeness),
+    ("closure", check_closure),
+    ("state", check_states),
+    ("freshness", check_freshness),
+    ("openings", check_openings),
 ];
 
 /// An evidence file that has passed every check; only [`run`] can construct one.
-pub(super) struct AllPassed(Evidence);
+pub(super) struct VerifiedEvidence(Evidence);
 
-impl AllPassed {
+impl VerifiedEvidence {
     pub(super) const fn file(&self) -> &Evidence {
         &self.0
     }
@@ -57,7 +57,7 @@ pub(super) struct CheckFailure {
 pub(super) fn run(
     bytes: &[u8],
     requirements: &Requirements<'_>,
-) -> Result<(AllPassed, Vec<&'static str>), CheckFailure> {
+) -> Result<(VerifiedEvidence, Vec<&'static str>), CheckFailure> {
     let mut passed = Vec::with_capacity(12);
     let file = match Evidence::parse(bytes) {
         Ok(file) => file,
@@ -85,7 +85,7 @@ pub(super) fn run(
         }
         passed.push(name);
     }
-    Ok((AllPassed(file), passed))
+    Ok((VerifiedEvidence(file), passed))
 }
 
 /// Returns whether a file without records proves its subjects' current states in the anchor's network.
@@ -95,16 +95,16 @@ pub(super) fn proves_states(file: &Evidence, anchor: &Anchor) -> bool {
         trust: &trust,
         not_before: None,
     };
-    let checks: [CheckFn; 4] = [quorum, network, index, state];
+    let checks: [CheckFn; 4] = [check_quorum, check_network, check_index, check_states];
     let is_bare = file.records.is_empty() && file.blocks.is_empty() && file.openings.is_empty();
     is_bare && checks.iter().all(|check| check(file, &requirements).is_ok())
 }
 
-fn ensure(good: bool, reason: impl FnOnce() -> String) -> Outcome {
+fn ensure(good: bool, reason: impl FnOnce() -> String) -> CheckResult {
     if good { Ok(()) } else { Err(reason()) }
 }
 
-fn signature(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_signatures(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     for shown in &file.records {
         shown
             .record
@@ -114,7 +114,7 @@ fn signature(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     Ok(())
 }
 
-fn mandate(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_mandates(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     for ShownRecord { height, record, .. } in &file.records {
         let id = record.id();
         let header = file
@@ -137,11 +137,11 @@ fn mandate(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     Ok(())
 }
 
-fn inclusion(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_inclusion(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     for shown in &file.records {
         let included = file.header(shown.height).is_some_and(|header| {
             shown
-                .inclusion(header.records_count)
+                .inclusion_proof(header.records_count)
                 .verify(&shown.record.leaf(), &header.records_root)
         });
         ensure(included, || {
@@ -151,7 +151,7 @@ fn inclusion(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     Ok(())
 }
 
-fn history(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_history(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     let head = &file.head;
     for block in &file.blocks {
         let height = block.header.height;
@@ -168,7 +168,7 @@ fn history(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     Ok(())
 }
 
-fn quorum(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_quorum(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     let head = &file.head;
     ensure(file.genesis.network() == head.network, || {
         "the head is of another network than the genesis".into()
@@ -180,13 +180,13 @@ fn quorum(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     })?;
     let records = file.records.iter().all(|shown| shown.record.network() == head.network);
     ensure(records, || "a record is of another network".into())?;
-    let set = last_set(file)?;
+    let set = verify_set_changes(file)?;
     file.commit.verify(head, set).map_err(|error| error.to_string())?;
     sets_of_blocks(file)
 }
 
 /// Verifies the chain of validator set changes from genesis and returns the set that certifies the head.
-fn last_set(file: &Evidence) -> Result<&ValidatorSet, String> {
+fn verify_set_changes(file: &Evidence) -> Result<&ValidatorSet, String> {
     let head = &file.head;
     let (mut set, mut before) = (file.genesis.validators(), None);
     for change in &file.sets {
@@ -210,7 +210,7 @@ fn last_set(file: &Evidence) -> Result<&ValidatorSet, String> {
 
 /// Checks that each block names the set implied by the changes. Otherwise a file could withhold a set change together
 /// with its reversal.
-fn sets_of_blocks(file: &Evidence) -> Outcome {
+fn sets_of_blocks(file: &Evidence) -> CheckResult {
     let first = file.genesis.validators().hash();
     for block in &file.blocks {
         let (height, named) = (block.header.height, block.header.validators);
@@ -224,7 +224,7 @@ fn sets_of_blocks(file: &Evidence) -> Outcome {
     Ok(())
 }
 
-fn network(file: &Evidence, requirements: &Requirements<'_>) -> Outcome {
+fn check_network(file: &Evidence, requirements: &Requirements<'_>) -> CheckResult {
     match requirements.trust {
         Trust::Expect(anchor) => ensure(anchor.network() == file.head.network, || {
             "not the network that was expected".into()
@@ -233,14 +233,14 @@ fn network(file: &Evidence, requirements: &Requirements<'_>) -> Outcome {
     }
 }
 
-fn index(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_index(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     file.subjects
         .iter()
         .try_for_each(|shown| verify_index_proof(file, shown))
 }
 
 /// Verifies a subject's presence or absence proof against the index root.
-fn verify_index_proof(file: &Evidence, shown: &ShownSubject) -> Outcome {
+fn verify_index_proof(file: &Evidence, shown: &ShownSubject) -> CheckResult {
     let (subject, root) = (&shown.subject, &file.head.index_root);
     let key = subject.index_key();
     match &shown.present {
@@ -253,7 +253,7 @@ fn verify_index_proof(file: &Evidence, shown: &ShownSubject) -> Outcome {
     }
 }
 
-fn completeness(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_completeness(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     let mut records_by_subject: BTreeMap<&Subject, Vec<&ShownRecord>> =
         file.subjects.iter().map(|shown| (&shown.subject, Vec::new())).collect();
     let mut ids = BTreeSet::new();
@@ -301,7 +301,7 @@ fn completeness(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     Ok(())
 }
 
-fn closure(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_closure(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     let listed: BTreeMap<&Subject, _> = file
         .subjects
         .iter()
@@ -336,7 +336,7 @@ fn closure(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     extra.map_or(Ok(()), |shown| Err(format!("{} does not belong", shown.subject)))
 }
 
-fn state(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_states(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     for shown in &file.subjects {
         let same = shown
             .present
@@ -347,7 +347,7 @@ fn state(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     Ok(())
 }
 
-fn freshness(file: &Evidence, requirements: &Requirements<'_>) -> Outcome {
+fn check_freshness(file: &Evidence, requirements: &Requirements<'_>) -> CheckResult {
     let head = &file.head;
     if let Some(height) = requirements.not_before {
         ensure(head.height >= height, || {
@@ -360,7 +360,7 @@ fn freshness(file: &Evidence, requirements: &Requirements<'_>) -> Outcome {
     })
 }
 
-fn openings(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+fn check_openings(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     let records: BTreeMap<Hash, &ShownRecord> = file.records.iter().map(|shown| (shown.record.id(), shown)).collect();
     for opening in &file.openings {
         let commits = records

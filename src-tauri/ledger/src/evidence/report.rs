@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::Evidence;
-use super::checks::{self, AllPassed, CheckFailure, Requirements};
+use super::checks::{self, CheckFailure, Requirements, VerifiedEvidence};
 use crate::anchor::Anchor;
 use crate::hash::Hash;
 use crate::ids::{Party, Time};
@@ -163,7 +163,7 @@ impl Report {
         }
     }
 
-    fn passed(all: &AllPassed, names: &[&'static str], trust: &Trust) -> Self {
+    fn passed(all: &VerifiedEvidence, names: &[&'static str], trust: &Trust) -> Self {
         let file = all.file();
         let network: Hash = file.head.network;
         let known = match trust {

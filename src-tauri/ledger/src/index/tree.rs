@@ -141,7 +141,7 @@ impl Node {
     }
 
     /// Sets a child to a leaf (key and value) or an inner node (its root).
-    fn set(&mut self, at: u8, child: &[Hash]) {
+    fn set_child(&mut self, at: u8, child: &[Hash]) {
         let (place, bit) = (
             self.hash_offset(at)..self.hash_offset(at + 1),
             child_mask(&(at..at + 1)),
@@ -249,12 +249,12 @@ pub fn update<S: IndexStore>(store: &S, changes: &[(Hash, Hash)]) -> Result<Upda
     let mut nodes = Vec::with_capacity(2 * changes.len());
     let path = NibblePath::default();
     let node = store.get(&path)?.unwrap_or_default();
-    let root = apply(store, path, node, &changes, &mut nodes)?;
+    let root = apply_changes(store, path, node, &changes, &mut nodes)?;
     Ok(UpdateBatch { root, nodes })
 }
 
 /// Applies sorted `changes`, all under `path`, to `node`; returns its new hash.
-fn apply<S: IndexStore>(
+fn apply_changes<S: IndexStore>(
     store: &S,
     path: NibblePath,
     mut node: Node,
@@ -265,20 +265,22 @@ fn apply<S: IndexStore>(
         let at = path.child_index(&group[0].0);
         let below = path.child(at);
         match (node.subtree(&(at..at + 1)), group) {
-            (Subtree::Empty, [(key, value)]) => node.set(at, &[*key, *value]),
-            (Subtree::Leaf { key: existing, .. }, [(key, value)]) if existing == *key => node.set(at, &[*key, *value]),
-            (Subtree::Empty, _) => node.set(at, &[apply(store, below, Node::default(), group, nodes)?]),
+            (Subtree::Empty, [(key, value)]) => node.set_child(at, &[*key, *value]),
+            (Subtree::Leaf { key: existing, .. }, [(key, value)]) if existing == *key => {
+                node.set_child(at, &[*key, *value])
+            }
+            (Subtree::Empty, _) => node.set_child(at, &[apply_changes(store, below, Node::default(), group, nodes)?]),
             (Subtree::Leaf { key, value }, _) => {
                 // The existing leaf moves down into a new node with the added keys.
                 let mut joined = group.to_vec();
                 if let Err(place) = group.binary_search_by_key(&key, |(key, _)| *key) {
                     joined.insert(place, (key, value));
                 }
-                node.set(at, &[apply(store, below, Node::default(), &joined, nodes)?]);
+                node.set_child(at, &[apply_changes(store, below, Node::default(), &joined, nodes)?]);
             }
             (Subtree::Inner, _) => {
                 let existing = store.get(&below)?.unwrap_or_default();
-                node.set(at, &[apply(store, below, existing, group, nodes)?]);
+                node.set_child(at, &[apply_changes(store, below, existing, group, nodes)?]);
             }
         }
     }

@@ -9,7 +9,7 @@ use crate::limits::CHECKPOINT_BYTES;
 use crate::validators::{Genesis, ValidatorSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-checkpoint.1")]
     One,
 }
@@ -20,7 +20,7 @@ enum Form {
 #[serde(deny_unknown_fields)]
 pub struct Checkpoint {
     commit: CommitCertificate,
-    form: Form,
+    form: FormatTag,
     genesis: Genesis,
     header: Header,
     validators: ValidatorSet,
@@ -32,7 +32,7 @@ impl Checkpoint {
     pub const fn of(genesis: Genesis, header: Header, commit: CommitCertificate, validators: ValidatorSet) -> Self {
         Self {
             commit,
-            form: Form::One,
+            form: FormatTag::One,
             genesis,
             header,
             validators,

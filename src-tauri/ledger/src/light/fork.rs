@@ -28,7 +28,7 @@ impl Certified {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-fork.1")]
     One,
 }
@@ -59,7 +59,7 @@ pub enum ForkError {
 #[serde(deny_unknown_fields)]
 pub struct Fork {
     first: Certified,
-    form: Form,
+    form: FormatTag,
     second: Certified,
     validators: ValidatorSet,
 }
@@ -75,7 +75,7 @@ impl Fork {
         };
         Self {
             first,
-            form: Form::One,
+            form: FormatTag::One,
             second,
             validators,
         }

@@ -210,7 +210,7 @@ struct WirePage {
 #[error("not a page of records: {0}")]
 pub struct Malformed(pub String);
 
-fn malformed(error: impl ToString) -> Malformed {
+fn malformed_error(error: impl ToString) -> Malformed {
     Malformed(error.to_string())
 }
 
@@ -220,7 +220,7 @@ impl Page {
     /// # Errors
     /// If a record or state is not valid JSON, which cannot happen for parsed ones.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Malformed> {
-        let raw = |text: &str| RawValue::from_string(text.to_owned()).map_err(malformed);
+        let raw = |text: &str| RawValue::from_string(text.to_owned()).map_err(malformed_error);
         let records = self.records.iter().map(|placed| {
             Ok(WireRecord {
                 height: placed.height,
@@ -231,7 +231,11 @@ impl Page {
         });
         let subjects = self.subjects.iter().map(|shown| {
             let present = shown.proved.as_ref().and_then(|proved| proved.present.as_ref());
-            let state = present.map(|(_, state)| std::str::from_utf8(state.bytes()).map_err(malformed).and_then(raw));
+            let state = present.map(|(_, state)| {
+                std::str::from_utf8(state.bytes())
+                    .map_err(malformed_error)
+                    .and_then(raw)
+            });
             Ok(WireSubject {
                 proof: shown.proved.as_ref().map(|proved| proved.proof.clone()),
                 records: shown.records.clone(),
@@ -251,7 +255,7 @@ impl Page {
             records: records.collect::<Result<_, _>>()?,
             subjects: subjects.collect::<Result<_, _>>()?,
         };
-        serde_json::to_vec(&wire).map_err(malformed)
+        serde_json::to_vec(&wire).map_err(malformed_error)
     }
 
     /// Parses a response. Use [`verify`] to check its proofs.
@@ -259,10 +263,10 @@ impl Page {
     /// # Errors
     /// If the response is malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, Malformed> {
-        let wire: WirePage = serde_json::from_slice(bytes).map_err(malformed)?;
+        let wire: WirePage = serde_json::from_slice(bytes).map_err(malformed_error)?;
         let hints = [(wire.heard.touched.len(), TOUCHED), (wire.heard.offers.len(), OFFERS)];
         if let Some((count, limit)) = hints.into_iter().find(|(count, limit)| count > limit) {
-            return Err(malformed(format!("{count} hints, at most {limit}")));
+            return Err(malformed_error(format!("{count} hints, at most {limit}")));
         }
         let blocks = wire.blocks.into_iter().map(|block| ShownBlock {
             header: block.header,
@@ -273,7 +277,7 @@ impl Page {
                 height: one.height,
                 index: one.index,
                 path: one.path,
-                record: Record::parse(one.record.get().as_bytes()).map_err(malformed)?,
+                record: Record::parse(one.record.get().as_bytes()).map_err(malformed_error)?,
             })
         });
         let subjects = wire.subjects.into_iter().map(subject_from_wire);
@@ -289,14 +293,14 @@ impl Page {
 
 fn subject_from_wire(wire: WireSubject) -> Result<Shown, Malformed> {
     let present = match (wire.value, wire.state) {
-        (Some(value), Some(state)) => Some((value, State::parse(state.get().as_bytes()).map_err(malformed)?)),
+        (Some(value), Some(state)) => Some((value, State::parse(state.get().as_bytes()).map_err(malformed_error)?)),
         (None, None) => None,
-        _ => return Err(malformed("a value without a state, or a state without a value")),
+        _ => return Err(malformed_error("a value without a state, or a state without a value")),
     };
     let proved = match (wire.proof, present) {
         (Some(proof), present) => Some(Proved { present, proof }),
         (None, None) => None,
-        (None, Some(_)) => return Err(malformed("a value without a proof")),
+        (None, Some(_)) => return Err(malformed_error("a value without a proof")),
     };
     Ok(Shown {
         subject: wire.subject,

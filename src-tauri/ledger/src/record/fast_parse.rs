@@ -1,7 +1,7 @@
 //! A fast parser for the common form of a record: no commitments and no escapes. Anything else falls back to serde,
 //! which also reports the errors, so this module affects only speed.
 
-use super::{Proof, Wire};
+use super::{WireProof, WireRecord};
 use crate::canonical;
 use crate::ids::Subject;
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ impl<'a> Cursor<'a> {
         Some(())
     }
 
-    fn value(&mut self) -> Option<&'a str> {
+    fn read_value(&mut self) -> Option<&'a str> {
         let end = canonical::skip_value(self.0.as_bytes(), 0)?;
         let (value, rest) = self.0.split_at_checked(end)?;
         self.0 = rest;
@@ -23,24 +23,24 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads a string that contains no escapes.
-    fn text(&mut self) -> Option<&'a str> {
+    fn read_string(&mut self) -> Option<&'a str> {
         let (text, rest) = self.0.strip_prefix('"')?.split_once('"')?;
         self.0 = rest;
         (!text.contains('\\')).then_some(text)
     }
 
-    fn read<T: FromStr>(&mut self) -> Option<T> {
-        self.text()?.parse().ok()
+    fn read_parsed<T: FromStr>(&mut self) -> Option<T> {
+        self.read_string()?.parse().ok()
     }
 
-    fn list<T: FromStr>(&mut self) -> Option<Vec<T>> {
+    fn read_list<T: FromStr>(&mut self) -> Option<Vec<T>> {
         let mut list = Vec::new();
         self.skip("[")?;
         if self.skip("]").is_some() {
             return Some(list);
         }
         loop {
-            list.push(self.read()?);
+            list.push(self.read_parsed()?);
             if self.skip("]").is_some() {
                 return Some(list);
             }
@@ -50,34 +50,34 @@ impl<'a> Cursor<'a> {
 }
 
 /// Parses the members of a canonical record, if all are present and in the common form.
-pub(super) fn wire(text: &str) -> Option<Wire<'_>> {
+pub(super) fn parse_wire(text: &str) -> Option<WireRecord<'_>> {
     let mut cursor = Cursor(text);
     cursor.skip(r#"{"body":"#)?;
-    let body = cursor.value()?;
+    let body = cursor.read_value()?;
     cursor.skip(r#","claimed":"#)?;
-    let claimed = cursor.read()?;
+    let claimed = cursor.read_parsed()?;
     cursor.skip(r#","kind":"#)?;
-    let kind = cursor.read()?;
+    let kind = cursor.read_parsed()?;
     cursor.skip(r#","network":"#)?;
-    let network = cursor.read()?;
+    let network = cursor.read_parsed()?;
     cursor.skip(r#","nonce":"#)?;
-    let nonce = crate::hash::lower_hex(cursor.text()?)?;
+    let nonce = crate::hash::decode_lower_hex(cursor.read_string()?)?;
     cursor.skip(r#","party":"#)?;
-    let party = cursor.read()?;
+    let party = cursor.read_parsed()?;
     cursor.skip(r#","proof":"#)?;
-    let proof = cursor.value()?;
+    let proof = cursor.read_value()?;
     cursor.skip(r#","reads":"#)?;
-    let reads = cursor.list()?;
+    let reads = cursor.read_list()?;
     cursor.skip(r#","refers":"#)?;
-    let refers = cursor.list()?;
+    let refers = cursor.read_list()?;
     cursor.skip(r#","seen":"#)?;
-    let seen = cursor.value()?;
+    let seen = cursor.read_value()?;
     cursor.skip(r#","subjects":"#)?;
-    let subjects = cursor.list()?;
+    let subjects = cursor.read_list()?;
     cursor.skip(r#","until":"#)?;
-    let until = cursor.read()?;
+    let until = cursor.read_parsed()?;
     (cursor.0 == "}").then_some(())?;
-    Some(Wire {
+    Some(WireRecord {
         body,
         claimed,
         commits: None,
@@ -88,14 +88,14 @@ pub(super) fn wire(text: &str) -> Option<Wire<'_>> {
         proof,
         reads,
         refers,
-        seen: self::seen(seen, &subjects)?,
+        seen: self::parse_seen_turns(seen, &subjects)?,
         subjects,
         until,
     })
 }
 
 /// Parses the `seen` turns. Their subjects are among the written ones and share their allocation.
-fn seen(text: &str, subjects: &[Subject]) -> Option<BTreeMap<Subject, u64>> {
+fn parse_seen_turns(text: &str, subjects: &[Subject]) -> Option<BTreeMap<Subject, u64>> {
     let mut seen = BTreeMap::new();
     let mut cursor = Cursor(text);
     cursor.skip("{")?;
@@ -103,29 +103,29 @@ fn seen(text: &str, subjects: &[Subject]) -> Option<BTreeMap<Subject, u64>> {
         if !seen.is_empty() {
             cursor.skip(",")?;
         }
-        let name = cursor.text()?;
+        let name = cursor.read_string()?;
         // Use binary search: the count is checked later, and untrusted input may list thousands.
         let at = subjects.binary_search_by(|subject| subject.as_str().cmp(name)).ok()?;
         cursor.skip(":")?;
-        seen.insert(subjects.get(at)?.clone(), cursor.value()?.parse().ok()?);
+        seen.insert(subjects.get(at)?.clone(), cursor.read_value()?.parse().ok()?);
     }
     Some(seen)
 }
 
 /// Parses the members of a proof in the same way.
-pub(super) fn proof(text: &str) -> Option<Proof<'_>> {
+pub(super) fn parse_wire_proof(text: &str) -> Option<WireProof<'_>> {
     let mut cursor = Cursor(text);
     cursor.skip(r#"{"cryptosuite":"#)?;
-    let cryptosuite = cursor.text()?;
+    let cryptosuite = cursor.read_string()?;
     cursor.skip(r#","proofPurpose":"#)?;
-    let proof_purpose = cursor.text()?;
+    let proof_purpose = cursor.read_string()?;
     cursor.skip(r#","proofValue":"#)?;
-    let proof_value = cursor.text()?;
+    let proof_value = cursor.read_string()?;
     cursor.skip(r#","type":"#)?;
-    let kind = cursor.text()?;
+    let kind = cursor.read_string()?;
     cursor.skip(r#","verificationMethod":"#)?;
-    let verification_method = cursor.text()?;
-    (cursor.0 == "}").then_some(Proof {
+    let verification_method = cursor.read_string()?;
+    (cursor.0 == "}").then_some(WireProof {
         cryptosuite,
         proof_purpose,
         proof_value,

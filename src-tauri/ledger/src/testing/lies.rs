@@ -83,15 +83,15 @@ pub fn apply(good: &[u8], operations: &[Value]) -> Vec<u8> {
     canonical::to_bytes_within(&file, EVIDENCE_DEPTH + 4).unwrap()
 }
 
-fn replace(path: &str, value: impl Into<Value>) -> Value {
+fn replace_op(path: &str, value: impl Into<Value>) -> Value {
     json!({ "op": "replace", "path": path, "value": value.into() })
 }
 
-fn add(path: &str, value: impl Into<Value>) -> Value {
+fn add_op(path: &str, value: impl Into<Value>) -> Value {
     json!({ "op": "add", "path": path, "value": value.into() })
 }
 
-fn remove(path: &str) -> Value {
+fn remove_op(path: &str) -> Value {
     json!({ "op": "remove", "path": path })
 }
 
@@ -122,7 +122,7 @@ impl ValidEvidence<'_> {
     }
 
     /// The first record of this kind, with its index.
-    fn record(&self, kind: &str) -> (usize, &Record) {
+    fn find_record(&self, kind: &str) -> (usize, &Record) {
         let at = self
             .good
             .records
@@ -136,12 +136,12 @@ impl ValidEvidence<'_> {
     fn flip_digit(&self, path: &str) -> Value {
         let text = self.value.pointer(path).unwrap().as_str().unwrap();
         let other = if text.starts_with('0') { "1" } else { "0" };
-        replace(path, format!("{other}{}", &text[1..]))
+        replace_op(path, format!("{other}{}", &text[1..]))
     }
 
     /// A patch that applies `change` to the booking and re-signs it as `signer`.
     fn resign_booking(&self, signer: &str, change: impl Fn(&mut crate::record::RecordDraft)) -> Value {
-        let (at, record) = self.record("logistics.booked.1");
+        let (at, record) = self.find_record("logistics.booked.1");
         let mut draft = crate::record::RecordDraft {
             network: record.network(),
             kind: record.kind().clone(),
@@ -158,7 +158,7 @@ impl ValidEvidence<'_> {
         };
         change(&mut draft);
         let record: Value = serde_json::from_str(draft.sign(&key(signer)).unwrap().text()).unwrap();
-        replace(&format!("/records/{at}/record"), record)
+        replace_op(&format!("/records/{at}/record"), record)
     }
 }
 

@@ -38,13 +38,13 @@ pub struct Offer {
 }
 
 /// A mutation applied to a value before it is offered.
-type Change<'a, T> = &'a dyn Fn(&mut T);
+type Mutation<'a, T> = &'a dyn Fn(&mut T);
 
 /// The newest header, changed, and certified by `signers`.
-fn offer(
+fn forged_header(
     ledger: &MemoryLedger,
     name: &'static str,
-    change: Change<'_, Header>,
+    change: Mutation<'_, Header>,
     signers: &[&str],
     error: LightError,
 ) -> Offer {
@@ -65,7 +65,7 @@ fn offer(
 pub fn offers(ledger: &MemoryLedger) -> Vec<Offer> {
     use LightError::{FromFuture, NextSetMissing, TimeNotLater, TrustExpired, WrongNetwork, WrongSet};
     let all = validator_names(2);
-    let make = |name, change: Change<'_, Header>, error| offer(ledger, name, change, &all, error);
+    let make = |name, change: Mutation<'_, Header>, error| forged_header(ledger, name, change, &all, error);
     let at = |name, now, error| Offer {
         now,
         ..make(name, &|_| (), error)
@@ -76,13 +76,13 @@ pub fn offers(ledger: &MemoryLedger) -> Vec<Offer> {
     let mut offers = vec![
         make("another network", &|h| h.network = Hash::of(b""), WrongNetwork),
         make("stale head", &height(3), below(3)),
-        offer(ledger, "a rival nobody certified", &height(4), &["stranger"], below(4)),
+        forged_header(ledger, "a rival nobody certified", &height(4), &["stranger"], below(4)),
         make("a rival certified by the next set", &height(4), below(4)),
         make("no later than the one trusted", &|h| h.time = time(40), TimeNotLater),
         make("earlier", &|h| h.time = time(39), TimeNotLater),
         at("from the future", time(59), FromFuture),
         at("expired", time(40 + 30 * 86_400 + 1), TrustExpired),
-        offer(
+        forged_header(
             ledger,
             "old validator set",
             &|h| h.validators = old,
@@ -97,8 +97,9 @@ pub fn offers(ledger: &MemoryLedger) -> Vec<Offer> {
 
 /// The newest header with invalid certificates.
 fn invalid_certificates(ledger: &MemoryLedger) -> Vec<Offer> {
-    let signed = |name, signers: &[&str], error| offer(ledger, name, &|_| (), signers, LightError::Commit(error));
-    let broken = |name, change: Change<'_, CommitCertificate>, error| {
+    let signed =
+        |name, signers: &[&str], error| forged_header(ledger, name, &|_| (), signers, LightError::Commit(error));
+    let broken = |name, change: Mutation<'_, CommitCertificate>, error| {
         let mut offer = signed(name, &validator_names(2), error);
         change(&mut offer.commit);
         offer

@@ -57,7 +57,7 @@ pub fn files() -> Vec<(&'static str, Vec<u8>)> {
         ("anchor-other.json", lies::other_anchor().to_bytes()),
         ("canonical.json", pretty(canonical_cases())),
         ("commit.json", pretty(commit_vectors())),
-        ("commitments.json", pretty(commitments())),
+        ("commitments.json", pretty(commitment_vectors())),
         (
             "evidence-absent.json",
             good.ledger.evidence(&absent).to_bytes().unwrap(),
@@ -71,23 +71,23 @@ pub fn files() -> Vec<(&'static str, Vec<u8>)> {
             "evidence-lies.json",
             pretty(forgery_vectors("evidence-good.json", lies::all())),
         ),
-        ("evidence-sets.json", pretty(alliance::sets())),
+        ("evidence-sets.json", pretty(alliance::set_change_vectors())),
         (
             "evidence-sets-good.json",
             lies::good(&super::changed_alliance()).to_bytes().unwrap(),
         ),
-        ("light.json", pretty(alliance::light())),
-        ("votes.json", pretty(alliance::votes())),
+        ("light.json", pretty(alliance::light_vectors())),
+        ("votes.json", pretty(alliance::vote_vectors())),
         ("history.json", pretty(history_vectors())),
         ("index.json", pretty(index_vectors())),
-        ("keys.json", pretty(keys())),
+        ("keys.json", pretty(key_vectors())),
         ("merkle.json", pretty(merkle_vectors())),
-        ("record.json", pretty(record())),
-        ("sealed.json", pretty(sealed())),
+        ("record.json", pretty(record_vectors())),
+        ("sealed.json", pretty(sealing_vectors())),
     ]
 }
 
-fn did(bytes: [u8; 32]) -> String {
+fn encode_did_key(bytes: [u8; 32]) -> String {
     let coded = bs58::encode([&[0xed, 0x01], &bytes[..]].concat()).into_string();
     format!("did:key:z{coded}")
 }
@@ -97,7 +97,7 @@ fn did(bytes: [u8; 32]) -> String {
 pub fn small_order() -> String {
     let mut identity = [0; 32];
     identity[0] = 1;
-    did(identity)
+    encode_did_key(identity)
 }
 
 /// Key bytes that must be rejected, with the reason.
@@ -132,7 +132,7 @@ pub fn weak_keys() -> Vec<(&'static str, [u8; 32])> {
     keys
 }
 
-fn keys() -> Value {
+fn key_vectors() -> Value {
     let good = |name: &str| {
         let secret = seed(name);
         let public = key(name).public();
@@ -140,7 +140,7 @@ fn keys() -> Value {
     };
     let weak = weak_keys()
         .into_iter()
-        .map(|(why, bytes)| json!({ "key": did(bytes), "why": why }));
+        .map(|(why, bytes)| json!({ "key": encode_did_key(bytes), "why": why }));
     let text = key("carrier").public().to_string();
     let texts = [
         ("another method", text.replace("did:key:", "did:web:")),
@@ -249,7 +249,7 @@ fn canonical_cases() -> Value {
     json!({ "depth": 16, "accept": CANONICAL, "refuse": refuse.collect::<Vec<_>>() })
 }
 
-fn record() -> Value {
+fn record_vectors() -> Value {
     let good = alliance();
     let shown = good.ledger.evidence(&good.lot).records;
     let record = shown
@@ -352,7 +352,7 @@ fn commit_vectors() -> Value {
     json!({ "header": head, "block": head.id(), "validators": set, "cases": cases })
 }
 
-fn commitments() -> Value {
+fn commitment_vectors() -> Value {
     let one = |name: &str, value: Value| {
         let salt = Hash::of(name.as_bytes());
         let commitment = Commitment::to(name, &value, &salt).unwrap();
@@ -366,7 +366,7 @@ fn commitments() -> Value {
     ])
 }
 
-fn sealed() -> Value {
+fn sealing_vectors() -> Value {
     let (content, content_key) = ("合同 Vertrag contract".as_bytes(), Hash::of(b"content key").0);
     let secrets = [Hash::of(b"reader 1").0, Hash::of(b"reader 2").0];
     let public = secrets.map(|secret| sealing::RecipientSecret::from_bytes(&secret).unwrap().public());

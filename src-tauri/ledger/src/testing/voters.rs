@@ -50,25 +50,25 @@ pub(super) struct Voters(BTreeMap<u64, (Vec<String>, ValidatorSet)>);
 impl Voters {
     pub(super) fn new(named: &[(&str, u64)]) -> Self {
         let mut voters = Self(BTreeMap::new());
-        voters.change(1, named);
+        voters.record_change(1, named);
         voters
     }
 
-    pub(super) fn change(&mut self, from: u64, named: &[(&str, u64)]) {
+    pub(super) fn record_change(&mut self, from: u64, named: &[(&str, u64)]) {
         let names = named.iter().map(|(name, _)| (*name).to_owned()).collect();
         self.0.insert(from, (names, validator_set(named)));
     }
 
-    fn at(&self, height: u64) -> &(Vec<String>, ValidatorSet) {
+    fn entry_at(&self, height: u64) -> &(Vec<String>, ValidatorSet) {
         self.0.range(..=height).next_back().unwrap().1
     }
 
-    pub(super) fn set(&self, height: u64) -> &ValidatorSet {
-        &self.at(height).1
+    pub(super) fn set_at(&self, height: u64) -> &ValidatorSet {
+        &self.entry_at(height).1
     }
 
     /// The validator names at `height`, in the order they were given.
-    pub(super) fn names(&self, height: u64) -> Vec<&str> {
-        self.at(height).0.iter().map(String::as_str).collect()
+    pub(super) fn names_at(&self, height: u64) -> Vec<&str> {
+        self.entry_at(height).0.iter().map(String::as_str).collect()
     }
 }

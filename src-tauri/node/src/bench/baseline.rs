@@ -40,13 +40,15 @@ pub fn measure_baseline(folder: &Path, signed: &[Vec<u8>]) -> Result<Baseline, N
         .collect::<Result<Vec<_>, _>>()?;
     std::fs::create_dir_all(folder).map_err(NodeError::io("make the folder of the bound"))?;
     let sample = &records[..records.len().min(MAX_SAMPLE)];
-    let verify_per_s = rate(sample.len(), || verify(sample))?;
+    let verify_per_s = measure_rate(sample.len(), || verify_signatures(sample))?;
     let alone = open_table(&folder.join("alone.db"))?;
-    let insert_per_s = rate(sample.len(), || {
-        sample.chunks(INSERT_BATCH).try_for_each(|group| insert(&alone, group))
+    let insert_per_s = measure_rate(sample.len(), || {
+        sample
+            .chunks(INSERT_BATCH)
+            .try_for_each(|group| insert_records(&alone, group))
     })?;
     let both = open_table(&folder.join("both.db"))?;
-    let per_s = rate(records.len(), || verify_and_insert(&both, &records))?;
+    let per_s = measure_rate(records.len(), || verify_and_insert(&both, &records))?;
     Ok(Baseline {
         per_s,
         verify_per_s,
@@ -54,13 +56,13 @@ pub fn measure_baseline(folder: &Path, signed: &[Vec<u8>]) -> Result<Baseline, N
     })
 }
 
-fn rate(count: usize, work: impl FnOnce() -> Result<(), NodeError>) -> Result<f64, NodeError> {
+fn measure_rate(count: usize, work: impl FnOnce() -> Result<(), NodeError>) -> Result<f64, NodeError> {
     let start = Instant::now();
     work()?;
     Ok(count as f64 / start.elapsed().as_secs_f64())
 }
 
-fn verify(records: &[Record]) -> Result<(), NodeError> {
+fn verify_signatures(records: &[Record]) -> Result<(), NodeError> {
     let mut random = StdRng::from_seed(crate::random()?);
     let good = records.chunks(VERIFY_BATCH).all(|batch| {
         ledger::record::verify_batch(batch, &mut random)
@@ -83,7 +85,7 @@ fn open_table(path: &Path) -> Result<Connection, NodeError> {
     )
 }
 
-fn insert(table: &Connection, group: &[Record]) -> Result<(), NodeError> {
+fn insert_records(table: &Connection, group: &[Record]) -> Result<(), NodeError> {
     let transaction = table.unchecked_transaction()?;
     let mut statement = table.prepare_cached("INSERT INTO bound(id, record) VALUES(?1, ?2)")?;
     for record in group {
@@ -98,7 +100,7 @@ fn verify_and_insert(table: &Connection, records: &[Record]) -> Result<(), NodeE
         let (checked, to_insert) = sync_channel::<&[Record]>(4);
         let checker = scope.spawn(move || {
             for group in records.chunks(INSERT_BATCH) {
-                verify(group)?;
+                verify_signatures(group)?;
                 if checked.send(group).is_err() {
                     break;
                 }
@@ -106,7 +108,7 @@ fn verify_and_insert(table: &Connection, records: &[Record]) -> Result<(), NodeE
             Ok(())
         });
         for group in to_insert {
-            insert(table, group)?;
+            insert_records(table, group)?;
         }
         checker.join().unwrap_or(Err(NodeError::Stopped))
     })

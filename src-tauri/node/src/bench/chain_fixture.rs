@@ -43,7 +43,7 @@ impl ChainFixture {
     /// # Errors
     /// On storage errors, or if a record is refused; the error names the violation.
     pub fn append_block(&mut self, time: Time, records: Vec<Record>, keys: &[SecretKey]) -> Result<(), NodeError> {
-        let candidates: Vec<Candidate> = records.into_iter().map(Candidate::read).collect();
+        let candidates: Vec<Candidate> = records.into_iter().map(Candidate::parse).collect();
         let (outcomes, prepared) = self.chain.build(self.chain.next_rules(), time, &candidates, true)?;
         if let Some(Outcome::Refused(violation)) = outcomes.iter().find(|one| matches!(one, Outcome::Refused(_))) {
             return Err(NodeError::Unknown(violation.to_string()));
@@ -79,6 +79,6 @@ impl ChainFixture {
     pub fn finish(mut self) -> Result<(), NodeError> {
         self.chain.flush()?;
         drop(self.chain);
-        crate::checkpoint(&self.folder.join(crate::store::LEDGER))
+        crate::checkpoint(&self.folder.join(crate::store::LEDGER_FILE))
     }
 }

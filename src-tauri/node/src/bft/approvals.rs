@@ -70,7 +70,7 @@ impl Approvals {
     }
 
     /// The weight of the validators that have approved a set, this one included.
-    pub fn weight(&self, chain: &Chain, set: RuleSet) -> u64 {
+    pub fn approving_weight(&self, chain: &Chain, set: RuleSet) -> u64 {
         let approved = |key: &PublicKey| match *key == self.key.public() {
             true => Some(chain.rule_status().approved),
             false => self.received.get(key).copied(),
@@ -83,7 +83,8 @@ impl Approvals {
     /// The set to switch to: approved here and by a quorum, and not in force.
     pub fn ready_rule_set(&self, chain: &Chain) -> Option<RuleSet> {
         let status = chain.rule_status();
-        let ready = |set: &RuleSet| *set > status.current && chain.validators().is_quorum(self.weight(chain, *set));
+        let ready =
+            |set: &RuleSet| *set > status.current && chain.validators().is_quorum(self.approving_weight(chain, *set));
         Some(status.approved).filter(ready)
     }
 }

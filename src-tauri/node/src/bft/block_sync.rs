@@ -55,7 +55,7 @@ impl BlockSync {
     }
 
     /// The highest height reported by an honest node, if at most `byzantine` nodes are faulty.
-    pub fn highest(&self, byzantine: usize) -> u64 {
+    pub fn highest_honest_height(&self, byzantine: usize) -> u64 {
         let mut heights: Vec<u64> = self.heights.values().copied().collect();
         heights.sort_unstable_by(|one, other| other.cmp(one));
         heights.get(byzantine).or(heights.last()).copied().unwrap_or(0)
@@ -64,14 +64,14 @@ impl BlockSync {
     /// The height that an honest node has certainly reported; 0 while too few have reported.
     pub fn honest_height(&self, byzantine: usize) -> u64 {
         if self.heights.len() > byzantine {
-            self.highest(byzantine)
+            self.highest_honest_height(byzantine)
         } else {
             0
         }
     }
 
     /// Drops the reported height of a peer that served a bad block.
-    fn forget(&mut self, from: &PublicKey) {
+    fn forget_peer(&mut self, from: &PublicKey) {
         self.heights.remove(from);
     }
 
@@ -134,7 +134,7 @@ pub fn decided_blocks(store: &Store, from: u64) -> Result<Vec<DecidedBlock>> {
     let mut bytes = 0;
     let mut blocks = Vec::new();
     for height in from..from.saturating_add(MAX_BLOCKS_PER_RESPONSE) {
-        let (Some(block), Some(row)) = (store.block(height)?, store.block_row(height)?) else {
+        let (Some(block), Some(row)) = (store.block(height)?, store.read_block_row(height)?) else {
             break;
         };
         let Some(certificate) = block.certificate else { break };
@@ -158,7 +158,7 @@ impl BftNode {
         let others = chain.validators().validators().len().saturating_sub(1);
         PeerHeights {
             reporting: self.block_sync.reporting_peers(),
-            highest: self.block_sync.highest(others / 3),
+            highest: self.block_sync.highest_honest_height(others / 3),
         }
     }
 
@@ -190,7 +190,7 @@ impl BftNode {
             return Ok(());
         }
         if certificate.verify(header, chain.validators()).is_err() {
-            self.block_sync.forget(&from);
+            self.block_sync.forget_peer(&from);
             self.actions.push(BftAction::Blame(from, "block.forged-certificate"));
             return Ok(());
         }
@@ -218,7 +218,7 @@ impl BftNode {
             Err(invalid) => {
                 // Either a quorum certified an invalid block or its records were altered in transit; it cannot be
                 // committed.
-                self.block_sync.forget(&from);
+                self.block_sync.forget_peer(&from);
                 self.log_invalid_block(invalid.0);
                 self.actions.push(BftAction::Blame(from, "block.altered"));
                 Ok(())
@@ -258,12 +258,12 @@ impl BftNode {
                 Some(records) => records,
                 None => {
                     let Some(body) = self.votes.body(&block)? else { continue };
-                    message::records(&body).map_err(|error| NodeError::damaged("votes.db", error))?
+                    message::parse_records(&body).map_err(|error| NodeError::damaged("votes.db", error))?
                 }
             };
             let candidates: Vec<Arc<Candidate>> = records
                 .into_iter()
-                .map(|record| Arc::new(Candidate::read(record)))
+                .map(|record| Arc::new(Candidate::parse(record)))
                 .collect();
             // We validated it before; validating it again yields the state to commit.
             if let Ok(prepared) = chain.validate_block(header, &candidates)? {

@@ -116,7 +116,7 @@ impl BftNode {
             self.mark_valid(prepared);
             return Ok(Some(Input::Validated { check, valid: true }));
         }
-        let candidates = match self.bodies.records(&check.header, &self.mempool) {
+        let candidates = match self.bodies.collect_records(&check.header, &self.mempool) {
             BodyLookup::Unknown => {
                 self.bodies.defer_check(check);
                 return Ok(None);
@@ -169,7 +169,7 @@ impl BftNode {
         certificate: &CommitCertificate,
     ) -> Result<()> {
         let block = header.id();
-        let prepared = match self.bodies.take(&block) {
+        let prepared = match self.bodies.take_prepared(&block) {
             Some(prepared) => prepared,
             None => {
                 // Decided without us, or before a restart: block sync supplies the records.

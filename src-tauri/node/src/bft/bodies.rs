@@ -48,7 +48,7 @@ pub enum BodyLookup {
 impl BodyCache {
     /// Gets or inserts a block's entry. When full, evicts the least recently used entry, preferring those not known to
     /// be valid.
-    fn touch(&mut self, block: Hash) -> &mut CachedBlock {
+    fn get_or_insert(&mut self, block: Hash) -> &mut CachedBlock {
         if self.blocks.len() >= MAX_BLOCKS && !self.blocks.contains_key(&block) {
             let eviction_rank = |(_, cached): &(&Hash, &CachedBlock)| (cached.verdict == Some(true), cached.last_used);
             let oldest = self.blocks.iter().min_by_key(eviction_rank).map(|(block, _)| *block);
@@ -74,20 +74,20 @@ impl BodyCache {
 
     /// Stores a block that was built here or validated.
     pub fn insert_valid(&mut self, prepared: PreparedBlock) {
-        let cached = self.touch(prepared.header.id());
+        let cached = self.get_or_insert(prepared.header.id());
         cached.verdict = Some(true);
         cached.prepared = Some(prepared);
     }
 
     /// Marks a block as invalid.
     pub fn mark_invalid(&mut self, block: Hash) {
-        self.touch(block).verdict = Some(false);
+        self.get_or_insert(block).verdict = Some(false);
     }
 
     /// Whether the block is valid, if it has been validated.
     pub fn verdict(&mut self, block: &Hash) -> Option<bool> {
         let verdict = self.blocks.get(block)?.verdict;
-        self.touch(*block);
+        self.get_or_insert(*block);
         verdict
     }
 
@@ -99,12 +99,12 @@ impl BodyCache {
     }
 
     /// Takes a block's execution result, to commit it.
-    pub fn take(&mut self, block: &Hash) -> Option<PreparedBlock> {
+    pub fn take_prepared(&mut self, block: &Hash) -> Option<PreparedBlock> {
         self.blocks.get_mut(block)?.prepared.take()
     }
 
     /// Collects the records of the block with this header, or reports which are missing.
-    pub fn records(&self, header: &Header, mempool: &Mempool<MempoolEntry>) -> BodyLookup {
+    pub fn collect_records(&self, header: &Header, mempool: &Mempool<MempoolEntry>) -> BodyLookup {
         let matches_header = |leaves: &[Hash]| {
             u64::try_from(leaves.len()) == Ok(header.records_count) && merkle::root(leaves) == header.records_root
         };

@@ -54,7 +54,10 @@ impl BftNode {
         let others = other_validator_count(chain);
         match others {
             0 => !chain.store.is_refetching().unwrap_or(true),
-            _ => self.block_sync.reporting_peers() > 0 && chain.height() >= self.block_sync.highest(others / 3),
+            _ => {
+                self.block_sync.reporting_peers() > 0
+                    && chain.height() >= self.block_sync.highest_honest_height(others / 3)
+            }
         }
     }
 

@@ -1,6 +1,6 @@
 //! Wire format of the messages between validators: one tag byte and a payload. Sizes are checked before parsing.
 
-use crate::store::lines;
+use crate::store::split_records;
 use consensus::Message;
 use ledger::{CommitCertificate, Hash, Header, Record, Time};
 
@@ -67,13 +67,13 @@ pub struct DecidedBlock {
 #[error("not a message between validators: {0}")]
 pub struct MalformedMessage(pub &'static str);
 
-const ENGINE: u8 = 1;
-const BODY: u8 = 2;
-const RECORDS: u8 = 3;
-const GET_RECORDS: u8 = 4;
-const GET_BLOCKS: u8 = 5;
-const BLOCK: u8 = 6;
-const HEIGHT: u8 = 7;
+const TAG_ENGINE: u8 = 1;
+const TAG_BODY: u8 = 2;
+const TAG_RECORDS: u8 = 3;
+const TAG_GET_RECORDS: u8 = 4;
+const TAG_GET_BLOCKS: u8 = 5;
+const TAG_BLOCK: u8 = 6;
+const TAG_HEIGHT: u8 = 7;
 
 impl PeerMessage {
     /// Encodes the message.
@@ -81,7 +81,7 @@ impl PeerMessage {
     pub fn to_bytes(&self) -> Vec<u8> {
         match self {
             Self::Engine(message) => {
-                let mut bytes = vec![ENGINE];
+                let mut bytes = vec![TAG_ENGINE];
                 // Votes, keys and headers always have a JSON form.
                 bytes.extend(serde_json::to_vec(message).unwrap_or_default());
                 bytes
@@ -94,18 +94,18 @@ impl PeerMessage {
             }
             Self::Records(records) => {
                 let mut bytes = Vec::with_capacity(1 + encoded_length(records));
-                bytes.push(RECORDS);
+                bytes.push(TAG_RECORDS);
                 write_records(&mut bytes, records);
                 bytes
             }
             Self::GetRecords(leaves) => {
-                let mut bytes = vec![GET_RECORDS];
+                let mut bytes = vec![TAG_GET_RECORDS];
                 bytes.extend(leaves.iter().flat_map(|leaf| leaf.0));
                 bytes
             }
-            Self::GetBlocks(from) => encode_number(GET_BLOCKS, *from),
+            Self::GetBlocks(from) => encode_number(TAG_GET_BLOCKS, *from),
             Self::Block(decided) => {
-                let mut bytes = vec![BLOCK];
+                let mut bytes = vec![TAG_BLOCK];
                 bytes.extend(decided.header.to_bytes());
                 bytes.push(b'\n');
                 bytes.extend(decided.certificate.to_bytes());
@@ -116,7 +116,7 @@ impl PeerMessage {
                 }
                 bytes
             }
-            Self::Height(height) => encode_number(HEIGHT, *height),
+            Self::Height(height) => encode_number(TAG_HEIGHT, *height),
         }
     }
 
@@ -130,11 +130,11 @@ impl PeerMessage {
         }
         let (tag, rest) = bytes.split_first().ok_or(MalformedMessage("empty"))?;
         match *tag {
-            ENGINE => {
+            TAG_ENGINE => {
                 let message = serde_json::from_slice(rest).map_err(|_| MalformedMessage("engine"))?;
                 Ok(Self::Engine(message))
             }
-            BODY => {
+            TAG_BODY => {
                 let (height, rest) = rest.split_first_chunk::<8>().ok_or(MalformedMessage("height"))?;
                 let (block, rest) = rest.split_first_chunk::<32>().ok_or(MalformedMessage("block"))?;
                 let (height, leaves) = (u64::from_be_bytes(*height), parse_hashes(rest)?);
@@ -144,11 +144,11 @@ impl PeerMessage {
                     None => Self::Body { height, block, leaves },
                 })
             }
-            RECORDS => Ok(Self::Records(records(rest)?)),
-            GET_RECORDS => Ok(Self::GetRecords(parse_hashes(rest)?)),
-            GET_BLOCKS => Ok(Self::GetBlocks(parse_number(rest)?)),
-            BLOCK => parse_decided_block(rest),
-            HEIGHT => Ok(Self::Height(parse_number(rest)?)),
+            TAG_RECORDS => Ok(Self::Records(parse_records(rest)?)),
+            TAG_GET_RECORDS => Ok(Self::GetRecords(parse_hashes(rest)?)),
+            TAG_GET_BLOCKS => Ok(Self::GetBlocks(parse_number(rest)?)),
+            TAG_BLOCK => parse_decided_block(rest),
+            TAG_HEIGHT => Ok(Self::Height(parse_number(rest)?)),
             _ => Err(MalformedMessage("tag")),
         }
     }
@@ -167,7 +167,7 @@ fn preproposal_time(block: &Hash) -> Option<Time> {
 }
 
 fn encode_body(height: u64, block: &Hash, leaves: &[Hash]) -> Vec<u8> {
-    let mut bytes = vec![BODY];
+    let mut bytes = vec![TAG_BODY];
     bytes.extend(height.to_be_bytes());
     bytes.extend(block.as_bytes());
     bytes.extend(leaves.iter().flat_map(|leaf| leaf.0));
@@ -209,11 +209,11 @@ fn encoded_length(records: &[Record]) -> usize {
 }
 
 /// Parses records written by [`write_records`].
-pub fn records(bytes: &[u8]) -> Result<Vec<Record>, MalformedMessage> {
+pub fn parse_records(bytes: &[u8]) -> Result<Vec<Record>, MalformedMessage> {
     if bytes.is_empty() {
         return Ok(Vec::new());
     }
-    lines(bytes)
+    split_records(bytes)
         .map(|line| Record::parse(line).map_err(|_| MalformedMessage("record")))
         .collect()
 }
@@ -230,7 +230,7 @@ fn parse_decided_block(bytes: &[u8]) -> Result<PeerMessage, MalformedMessage> {
     let mut line = || lines.next().ok_or(MalformedMessage("block"));
     let header = Header::parse(line()?).map_err(|_| MalformedMessage("header"))?;
     let certificate = CommitCertificate::parse(line()?).map_err(|_| MalformedMessage("certificate"))?;
-    let records = records(lines.next().unwrap_or_default())?;
+    let records = parse_records(lines.next().unwrap_or_default())?;
     Ok(PeerMessage::Block(Box::new(DecidedBlock {
         header,
         certificate,

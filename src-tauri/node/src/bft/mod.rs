@@ -155,7 +155,7 @@ impl BftNode {
     ///
     /// With a key outside the validator set it only follows: it stores decided blocks and signs nothing.
     pub fn new(chain: &Chain, key: Arc<SecretKey>, votes: VoteStore, timeouts: Timeouts, now: Now) -> Result<Self> {
-        let (saved, floor) = (votes.highest_height()?, votes.floor()?);
+        let (saved, floor) = (votes.highest_height()?, votes.signing_floor()?);
         let recovering = floor >= VoteStore::FLOOR_CONFIRMED || saved < chain.height();
         let signing_floor = floor.max(saved.saturating_sub(1));
         Ok(Self {

@@ -39,7 +39,7 @@ impl BftNode {
     }
 
     /// The height and round being decided.
-    pub fn deciding(&self) -> Option<(u64, u32)> {
+    pub fn active_round(&self) -> Option<(u64, u32)> {
         let deciding = self.engine.is_deciding();
         deciding.then(|| (self.engine.height(), self.engine.round()))
     }
@@ -75,7 +75,7 @@ impl BftNode {
         {
             return Ok(());
         }
-        let log = self.votes.log(height)?;
+        let log = self.votes.load_log(height)?;
         self.restore_bodies(chain, &log)?;
         let validators = chain.validators().clone();
         self.step(

@@ -2,7 +2,7 @@
 
 use crate::chain::Chain;
 use crate::error::{Halt, NodeError, Result};
-use crate::store::{LEDGER, Store, StoredRecord, SubjectRow};
+use crate::store::{LEDGER_FILE, Store, StoredRecord, SubjectRow};
 use ledger::evidence::{ShownBlock, ShownRecord, ShownSubject};
 use ledger::{Evidence, Hash, InclusionProof, IndexValue, Opening, State, Subject, merkle};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,7 +21,7 @@ struct EvidenceContents {
 /// Builds the evidence about a subject, as canonical bytes.
 pub fn build(chain: &Chain, halt: Option<Halt>, about: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
     let contents = collect_contents(&chain.store, about)?;
-    prove(chain, halt, about, contents, openings)
+    attach_proofs(chain, halt, about, contents, openings)
 }
 
 /// Builds evidence of a subject's state without its records: enough for validation, and small however long its history
@@ -31,11 +31,11 @@ pub fn build_state_proof(chain: &Chain, halt: Option<Halt>, about: &Subject) -> 
     let mut contents = EvidenceContents::default();
     let present = (row.index_value(state.hash()), state);
     contents.subjects.insert(about.clone(), Some(present));
-    prove(chain, halt, about, contents, Vec::new())
+    attach_proofs(chain, halt, about, contents, Vec::new())
 }
 
 /// Adds the proofs that tie the collected data to the newest header.
-fn prove(
+fn attach_proofs(
     chain: &Chain,
     halt: Option<Halt>,
     about: &Subject,
@@ -46,7 +46,7 @@ fn prove(
     let block = chain
         .store
         .block(head.height)?
-        .ok_or_else(|| NodeError::damaged(LEDGER, "the newest block is missing"))?;
+        .ok_or_else(|| NodeError::damaged(LEDGER_FILE, "the newest block is missing"))?;
     // There is no proof without a certificate; it is missing only while the node may not vote.
     let commit = block
         .certificate
@@ -75,7 +75,7 @@ fn prove(
         .map(|height| {
             let found = chain.store.block(height)?;
             let header = found
-                .ok_or_else(|| NodeError::damaged(LEDGER, format!("block {height} is missing")))?
+                .ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("block {height} is missing")))?
                 .header;
             Ok(ShownBlock {
                 header,
@@ -96,7 +96,7 @@ fn prove(
     };
     evidence
         .to_bytes()
-        .map_err(|error| NodeError::damaged(LEDGER, format!("evidence about {about}: {error}")))
+        .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("evidence about {about}: {error}")))
 }
 
 /// Loads a subject's row and state; `None` if it has no records.
@@ -104,7 +104,8 @@ fn load_subject(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, 
     let Some(row) = store.subject(subject)? else {
         return Ok(None);
     };
-    let damaged = |reason: &dyn std::fmt::Display| NodeError::damaged(LEDGER, format!("subject {subject}: {reason}"));
+    let damaged =
+        |reason: &dyn std::fmt::Display| NodeError::damaged(LEDGER_FILE, format!("subject {subject}: {reason}"));
     let bytes = store
         .state_bytes(subject)?
         .ok_or_else(|| damaged(&"its state is missing"))?;
@@ -152,14 +153,14 @@ fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result
         .values()
         .map(|stored| {
             if leaves.0 != stored.height {
-                let block = store.block_row(stored.height)?;
-                let block =
-                    block.ok_or_else(|| NodeError::damaged(LEDGER, format!("block {} is missing", stored.height)))?;
+                let block = store.read_block_row(stored.height)?;
+                let block = block
+                    .ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("block {} is missing", stored.height)))?;
                 leaves = (stored.height, store.leaves(block.first, block.count)?);
             }
             let index = usize::try_from(stored.index).unwrap_or(usize::MAX);
             let InclusionProof { index, path, .. } = merkle::prove(&leaves.1, index)
-                .ok_or_else(|| NodeError::damaged(LEDGER, format!("record {index} of block {}", stored.height)))?;
+                .ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("record {index} of block {}", stored.height)))?;
             Ok(ShownRecord {
                 height: stored.height,
                 index,

@@ -32,7 +32,7 @@ pub struct Candidate {
 
 impl Candidate {
     /// Parses the body. Signatures are verified elsewhere, in batches.
-    pub fn read(record: Record) -> Self {
+    pub fn parse(record: Record) -> Self {
         // Rules are total; should one panic anyway, its record is refused and leaves no trace.
         let payload =
             catch_unwind(|| ValidatedPayload::parse(&record)).unwrap_or_else(|_| Err(panic_violation(&record)));
@@ -161,7 +161,7 @@ impl Overlay {
                     entries: &entries,
                 },
             )?;
-            Ok(new_states(record, payload, &entries, at))
+            Ok(compute_new_states(record, payload, &entries, at))
         }));
         match outcome {
             Ok(Ok(states)) => states
@@ -304,7 +304,7 @@ struct NewState {
     moves_turn: bool,
 }
 
-fn new_states(
+fn compute_new_states(
     record: &Record,
     payload: &ValidatedPayload,
     entries: &BTreeMap<Subject, Entry>,
@@ -328,24 +328,24 @@ fn new_states(
 /// Checks the envelope: the record must be for this network and not expired.
 fn envelope_violation(record: &Record, network: &Hash, now: Time) -> Option<Violation> {
     if record.network() != *network {
-        return Some(violation(
+        return Some(node_violation(
             "node.wrong-network",
             "network",
             &record.network().to_string(),
         ));
     }
     if record.until() < now {
-        return Some(violation("node.too-late", "until", &record.until().to_string()));
+        return Some(node_violation("node.too-late", "until", &record.until().to_string()));
     }
     None
 }
 
 fn panic_violation(record: &Record) -> Violation {
-    violation("node.rule-panicked", "kind", record.kind().as_str())
+    node_violation("node.rule-panicked", "kind", record.kind().as_str())
 }
 
 /// Builds a violation that comes from the node rather than from a system.
-pub fn violation(rule: &'static str, field: &str, value: &str) -> Violation {
+pub fn node_violation(rule: &'static str, field: &str, value: &str) -> Violation {
     Violation {
         rule,
         field: field.to_owned(),

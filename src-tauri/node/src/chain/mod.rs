@@ -18,7 +18,7 @@ pub use rule_sets::{RuleStatus, begin_with_newest};
 
 use crate::error::{NodeError, Result};
 use crate::failpoint::{Failpoint, SavePoint};
-use crate::store::{HashedSubject, LEDGER, Store, TreeCache};
+use crate::store::{HashedSubject, LEDGER_FILE, Store, TreeCache};
 use crate::types::{Head, Outcome};
 use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, marking_records, number_by_name};
 use hashing::hash_changed;
@@ -162,8 +162,8 @@ impl Chain {
         let Some(head) = self.head else { return Ok(()) };
         let mut subjects = BTreeSet::new();
         for height in self.store.tree_height()? + 1..=head.height {
-            let block = self.store.block_row(height)?;
-            let block = block.ok_or_else(|| NodeError::damaged(LEDGER, format!("block {height} is missing")))?;
+            let block = self.store.read_block_row(height)?;
+            let block = block.ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("block {height} is missing")))?;
             for record in self.store.block_records(&block)? {
                 subjects.extend(record.subjects().iter().cloned());
             }
@@ -172,12 +172,12 @@ impl Chain {
             .iter()
             .map(|subject| self.stored_leaf(subject))
             .collect::<Result<Vec<_>, _>>()?;
-        let batch = self.tree.update(&self.store, &changes)?;
+        let batch = self.tree.compute_update(&self.store, &changes)?;
         self.tree.apply(batch, 0);
         let stored = self.store.block(head.height)?.map(|block| block.header.index_root);
         if stored != Some(self.tree.root(&self.store)?) {
             return Err(NodeError::damaged(
-                LEDGER,
+                LEDGER_FILE,
                 "the subject index does not have the root of the newest block",
             ));
         }
@@ -185,7 +185,7 @@ impl Chain {
     }
 
     fn stored_leaf(&self, subject: &Subject) -> Result<(Hash, Hash)> {
-        let missing = || NodeError::damaged(LEDGER, format!("subject {subject} is missing"));
+        let missing = || NodeError::damaged(LEDGER_FILE, format!("subject {subject} is missing"));
         let row = self.store.subject(subject)?.ok_or_else(missing)?;
         let state = self.store.state_bytes(subject)?.ok_or_else(missing)?;
         Ok((subject.index_key(), row.index_value(Hash::of(&state)).hash()))
@@ -288,7 +288,7 @@ impl Chain {
         number_by_name(self.newest_subject, &mut changed, &mut subject_writes);
         let hashed = hash_changed(&changed);
         let changes: Vec<(Hash, Hash)> = hashed.iter().map(|hashed| (hashed.key, hashed.value)).collect();
-        let batch = self.tree.update(&self.store, &changes)?;
+        let batch = self.tree.compute_update(&self.store, &changes)?;
         let leaves: Vec<Hash> = records.iter().map(Record::leaf).collect();
         let header = Header {
             height: at.height,
@@ -318,7 +318,7 @@ impl Chain {
         if !self.store.in_transaction() {
             self.store.begin()?;
         }
-        let written = self.write(&prepared, certificate);
+        let written = self.write_block(&prepared, certificate);
         let PreparedBlock {
             header,
             records,
@@ -332,7 +332,7 @@ impl Chain {
             if due {
                 self.tree.flush(&self.store, header.height)?;
             }
-            self.failpoint(SavePoint::BeforeBlock);
+            self.hit_failpoint(SavePoint::BeforeBlock);
             self.store.commit()?;
             Ok(due)
         });
@@ -347,11 +347,11 @@ impl Chain {
             Ok(true) => self.tree.mark_flushed(),
             Ok(false) => {}
         }
-        self.failpoint(SavePoint::AfterBlock);
+        self.hit_failpoint(SavePoint::AfterBlock);
         self.apply_committed(&header, &records, changed)
     }
 
-    fn write(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
+    fn write_block(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
         let header = &prepared.header;
         self.store
             .insert_decided(&header.id(), self.next_record, &prepared.records)?;
@@ -442,7 +442,7 @@ impl Chain {
     }
 
     /// Calls the failpoint hook, if any.
-    pub fn failpoint(&self, point: SavePoint) {
+    pub fn hit_failpoint(&self, point: SavePoint) {
         if let Some(failpoint) = &self.failpoint {
             failpoint(point);
         }

@@ -1,7 +1,7 @@
 //! Runs the rules over unconfirmed records, to get the state as it will be once the outbox is confirmed.
 
 use super::{Chain, InvalidatedRecords};
-use crate::chain::execute::{Candidate, is_missing_dependency, violation};
+use crate::chain::execute::{Candidate, is_missing_dependency, node_violation};
 use crate::error::NodeError;
 use crate::store::Store;
 use crate::types::Outcome;
@@ -55,7 +55,7 @@ fn answers_missing_record(store: &Store, record: &Record, violation: &Violation)
 
 /// Other firms' pending records that conflict with `record`: they advance a subject from the same turn or a later one.
 /// If it advances nothing, those that write the same subjects.
-fn conflicts(pending: &[Record], record: &Record) -> Vec<Hash> {
+fn find_conflicts(pending: &[Record], record: &Record) -> Vec<Hash> {
     let contradicts = |one: &&Record| match record.seen().is_empty() {
         true => one
             .subjects()
@@ -95,7 +95,7 @@ impl Chain {
         mut on_verdict: impl FnMut(&Store, &Candidate, PeerRecordVerdict) -> Result<(), NodeError>,
     ) -> Result<(), NodeError> {
         self.with_outbox_applied(now, |chain, at| {
-            let pending = chain.store.pending()?;
+            let pending = chain.store.pending_records()?;
             for candidate in candidates {
                 let verdict = match chain
                     .overlay
@@ -130,7 +130,7 @@ impl Chain {
             return Ok(PeerRecordVerdict::Premature(missing));
         }
         Ok(PeerRecordVerdict::Invalid {
-            conflicts: conflicts(pending, record),
+            conflicts: find_conflicts(pending, record),
             violation,
         })
     }
@@ -139,7 +139,7 @@ impl Chain {
     pub fn awaited_confirmations(&mut self, now: Time) -> Result<BTreeMap<Hash, AwaitedConfirmation>, NodeError> {
         self.with_outbox_applied(now, |chain, _| {
             let mut awaited = BTreeMap::new();
-            for record in chain.store.pending()? {
+            for record in chain.store.pending_records()? {
                 for about in record.subjects() {
                     if let Some((party, who)) = chain.confirming_party(&record.id(), about)? {
                         let about = about.clone();
@@ -170,7 +170,7 @@ impl Chain {
     /// Subscribers of the subjects of a party's pending records that are unknown here. Follow-up records must write to
     /// them too.
     pub fn unknown_subscribers(&mut self, now: Time, party: &Party) -> Result<BTreeSet<Subject>, NodeError> {
-        let pending = self.store.pending()?;
+        let pending = self.store.pending_records()?;
         let party_records = pending.iter().filter(|record| record.party() == party);
         let mut open: Vec<Subject> = party_records.flat_map(Record::subjects).cloned().collect();
         let (mut known, mut unknown) = (BTreeSet::new(), BTreeSet::new());
@@ -205,7 +205,7 @@ impl Chain {
     /// Outbox records that can no longer be confirmed, because a subject they advance has moved on or gained a
     /// subscriber since signing, and the records that depend on them.
     pub fn superseded_records(&mut self) -> Result<Vec<(Record, Violation)>, NodeError> {
-        let pending = self.store.pending()?;
+        let pending = self.store.pending_records()?;
         let mut invalidated = InvalidatedRecords::new(&self.store, &pending);
         let mut superseded = Vec::new();
         for record in &pending {
@@ -229,7 +229,7 @@ impl Chain {
         for (subject, seen) in record.seen() {
             let turn = self.store.subject(subject)?.map_or(0, |row| row.entry.turn);
             if turn > *seen {
-                let mut stale = violation("shared.stale", "seen", &seen.to_string());
+                let mut stale = node_violation("shared.stale", "seen", &seen.to_string());
                 stale.values.insert("subject".to_owned(), subject.to_string());
                 stale.values.insert("turn".to_owned(), turn.to_string());
                 return Ok(Some(stale));
@@ -248,9 +248,9 @@ impl Chain {
             let mut subscribers = row.iter().flat_map(|row| row.entry.state.subscribers());
             if let Some(subscriber) = subscribers.find(|subscriber| !named(subscriber)) {
                 // Many record kinds do not propagate.
-                let validated = Candidate::read(record.clone()).payload;
+                let validated = Candidate::parse(record.clone()).payload;
                 let propagates = validated.is_ok_and(|validated| validated.payload().propagates());
-                return Ok(propagates.then(|| violation("shared.hearers", "subjects", subscriber.as_str())));
+                return Ok(propagates.then(|| node_violation("shared.hearers", "subjects", subscriber.as_str())));
             }
         }
         Ok(None)
@@ -278,8 +278,8 @@ impl Chain {
 
     /// Applies the outbox to the overlay, because new records build on our pending ones.
     fn apply_outbox(&mut self, at: &BlockContext<'_>) -> Result<(), NodeError> {
-        for record in self.store.pending()? {
-            let pending = Candidate::read(record);
+        for record in self.store.pending_records()? {
+            let pending = Candidate::parse(record);
             // A record that the rules no longer allow changes nothing.
             let _may_be_refused = self.overlay.apply_record(&self.store, &self.network, at, &pending)?;
         }

@@ -19,12 +19,12 @@ const SELLER: u8 = 1;
 const BUYER: u8 = 2;
 const CARRIER: u8 = 3;
 
-fn key(firm: u8) -> SecretKey {
+fn firm_key(firm: u8) -> SecretKey {
     SecretKey::from_seed(&[firm; 32])
 }
 
-fn party(firm: u8) -> Party {
-    Party::of(key(firm).public())
+fn firm_party(firm: u8) -> Party {
+    Party::of(firm_key(firm).public())
 }
 
 /// A carrier's offline light node, with the states that the validators hold.
@@ -47,8 +47,8 @@ impl OfflineNode {
     fn new(name: &str) -> Self {
         let now: Time = "2026-03-01T12:00:00.000Z".parse().unwrap();
         let validators = ValidatorSet::new(vec![Validator {
-            key: key(9).public(),
-            party: party(SELLER),
+            key: firm_key(9).public(),
+            party: firm_party(SELLER),
             weight: 1,
         }])
         .unwrap();
@@ -86,10 +86,13 @@ impl OfflineNode {
             let profile = json!({"name": {"en": "Firm"}, "country": "DE", "identifiers": [], "roles": ["carrier"]});
             self.commit_remotely(firm, "parties.registered.1", &json!({ "profile": profile }));
         }
-        let (seller, buyer) = (party(SELLER), party(BUYER));
-        let (order, leg) = (self.order(), json!({"from": place(), "to": place(), "mode": "rail"}));
-        let ordered = json!({"number": "A1", "seller": seller, "lines": lines(),
-            "delivery": {"incoterm": "DAP", "place": place(), "by": "2026-03-20T12:00:00.000Z"}});
+        let (seller, buyer) = (firm_party(SELLER), firm_party(BUYER));
+        let (order, leg) = (
+            self.order(),
+            json!({"from": sample_place(), "to": sample_place(), "mode": "rail"}),
+        );
+        let ordered = json!({"number": "A1", "seller": seller, "lines": order_lines(),
+            "delivery": {"incoterm": "DAP", "place": sample_place(), "by": "2026-03-20T12:00:00.000Z"}});
         self.commit_remotely(BUYER, "marketplace.ordered.1", &ordered);
         self.commit_remotely(
             SELLER,
@@ -106,16 +109,16 @@ impl OfflineNode {
     }
 
     fn order(&self) -> Subject {
-        Subject::owned("order", &party(BUYER), "A1").unwrap()
+        Subject::owned("order", &firm_party(BUYER), "A1").unwrap()
     }
 
     fn shipment(&self) -> Subject {
-        Subject::owned("shipment", &party(SELLER), "S1").unwrap()
+        Subject::owned("shipment", &firm_party(SELLER), "S1").unwrap()
     }
 
     fn shipment_event(&self, member: &str, value: Value) -> Value {
         let at = json!({"time": self.now, "zone": "+01:00"});
-        let mut body = json!({"shipment": self.shipment(), "place": place(), "at": at});
+        let mut body = json!({"shipment": self.shipment(), "place": sample_place(), "at": at});
         body[member] = value;
         body
     }
@@ -124,14 +127,16 @@ impl OfflineNode {
     fn commit_remotely(&mut self, firm: u8, kind: &str, body: &Value) {
         let payload = Payload::parse(&kind.parse().unwrap(), &body.to_string()).unwrap();
         let subscribers = |subject: &Subject| Some(self.states.get(subject)?.subscribers().to_vec());
-        let access = payload.access_set_with_subscribers(&party(firm), subscribers).unwrap();
+        let access = payload
+            .access_set_with_subscribers(&firm_party(firm), subscribers)
+            .unwrap();
         let at = BlockContext {
             height: 1,
             time: self.now,
             alliance: &self.alliance,
         };
         for subject in access.subjects() {
-            let state = systems::preview(self.states.get(&subject), &subject, &party(firm), &payload, &at);
+            let state = systems::preview(self.states.get(&subject), &subject, &firm_party(firm), &payload, &at);
             self.states.insert(subject, state);
         }
     }
@@ -173,7 +178,9 @@ impl OfflineNode {
         let driver = std::cell::RefCell::new(&mut self.driver);
         let expected = |subject: &Subject| driver.borrow_mut().pending_entry(subject).unwrap();
         let subscribers = |subject: &Subject| Some(expected(subject)?.state.subscribers().to_vec());
-        let access = payload.access_set_with_subscribers(&party(firm), subscribers).unwrap();
+        let access = payload
+            .access_set_with_subscribers(&firm_party(firm), subscribers)
+            .unwrap();
         let moved = access.writes.iter().filter(|write| write.access == Access::Exclusive);
         let turn = |subject: &Subject| expected(subject).map_or(0, |entry| entry.turn);
         let seen = moved.map(|write| (write.subject.clone(), turn(&write.subject)));
@@ -181,7 +188,7 @@ impl OfflineNode {
             seen: seen.collect(),
             network: *driver.borrow().chain.network(),
             kind: payload.kind(),
-            party: party(firm),
+            party: firm_party(firm),
             subjects: access.subjects(),
             reads: access.reads.clone(),
             refers: access.refers.clone(),
@@ -191,31 +198,31 @@ impl OfflineNode {
             body: payload.body(),
             commits: Vec::new(),
         };
-        draft.sign(&key(firm)).unwrap()
+        draft.sign(&firm_key(firm)).unwrap()
     }
 }
 
-fn place() -> Value {
+fn sample_place() -> Value {
     json!({"name": "Duisburg", "locode": "DEDUI"})
 }
 
-fn lines() -> Value {
-    json!([{"product": format!("product:{}:P", party(SELLER)), "quantity": {"value": 1, "scale": 0, "unit": "H87"}}])
+fn order_lines() -> Value {
+    json!([{"product": format!("product:{}:P", firm_party(SELLER)), "quantity": {"value": 1, "scale": 0, "unit": "H87"}}])
 }
 
 /// Accepting a handover needs the order's state, but no credit file.
 #[test]
 fn offline_carrier_accepts_handover_and_departs() {
     let mut node = OfflineNode::new("moves-on");
-    let (now, seller, order, shipment) = (node.now, party(SELLER), node.order(), node.shipment());
+    let (now, seller, order, shipment) = (node.now, firm_party(SELLER), node.order(), node.shipment());
     for firm in [SELLER, BUYER, CARRIER] {
-        node.receive_evidence(&Subject::party(&party(firm)));
+        node.receive_evidence(&Subject::party(&firm_party(firm)));
     }
     node.receive_evidence(&shipment);
     let mut offer = node.shipment_event("packages", json!(1));
-    offer["to"] = json!({"party": party(CARRIER)});
+    offer["to"] = json!({"party": firm_party(CARRIER)});
     let offer = node.sign(SELLER, "logistics.handover-offered.1", &offer);
-    let results = node.driver.chain.check(now, &[Candidate::read(offer.clone())]);
+    let results = node.driver.chain.check(now, &[Candidate::parse(offer.clone())]);
     assert_eq!(results.unwrap(), [Ok(())]);
     node.driver.chain.store.save_pending(&offer).unwrap();
     let unknown = node.driver.chain.unknown_subscribers(now, &seller).unwrap();
@@ -231,7 +238,7 @@ fn offline_carrier_accepts_handover_and_departs() {
     let departed = node.sign(CARRIER, "logistics.departed.1", &departed);
     // The order and the credit files of both sides.
     assert_eq!(departed.subjects().len(), 4);
-    let results = node.driver.chain.check(now, &[Candidate::read(departed)]).unwrap();
+    let results = node.driver.chain.check(now, &[Candidate::parse(departed)]).unwrap();
     assert_eq!(results, [Ok(())]);
 }
 
@@ -239,15 +246,15 @@ fn offline_carrier_accepts_handover_and_departs() {
 #[test]
 fn new_subscriber_supersedes_pending_record() {
     let mut node = OfflineNode::new("signed-again");
-    let (order, seller, buyer) = (node.order(), party(SELLER), party(BUYER));
+    let (order, seller, buyer) = (node.order(), firm_party(SELLER), firm_party(BUYER));
     node.sync_subject(&order);
     let invoice = json!({"number": "R1", "order": order, "due": "2026-04-01T12:00:00.000Z"});
     let invoice = node.sign(SELLER, "marketplace.invoiced.1", &invoice);
     node.driver.chain.store.save_pending(&invoice).unwrap();
     assert!(node.driver.chain.superseded_records().unwrap().is_empty());
     let clause = json!({"when": {"short": {}}, "owes": {"in-proportion": {"times": 10_000, "cap": 10_000}}});
-    let offer = json!({"number": "K1", "order": order, "buyer": buyer, "seller": seller, "lines": lines(),
-        "incoterm": "DAP", "place": place(), "by": "2026-03-20T12:00:00.000Z", "clauses": [clause], "dispute_days": 10, "law": "DE", "forum": "Duisburg"});
+    let offer = json!({"number": "K1", "order": order, "buyer": buyer, "seller": seller, "lines": order_lines(),
+        "incoterm": "DAP", "place": sample_place(), "by": "2026-03-20T12:00:00.000Z", "clauses": [clause], "dispute_days": 10, "law": "DE", "forum": "Duisburg"});
     node.commit_remotely(BUYER, "contracts.offered.1", &offer);
     let contract = Subject::owned("contract", &buyer, "K1").unwrap();
     node.commit_remotely(

@@ -8,9 +8,9 @@ use systems::RuleSet;
 use tracing::info;
 
 /// In `meta`: the set under which this node proposes the first block. Ledgers of the first release have none.
-const INITIAL: &str = "initial-rules";
+const INITIAL_RULES_KEY: &str = "initial-rules";
 /// In `meta`: the latest set that the operator has approved.
-const APPROVED: &str = "approved-rules";
+const APPROVED_RULES_KEY: &str = "approved-rules";
 
 /// The rule sets of a ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,16 +40,16 @@ impl RuleStatus {
         };
         let current = match store.rule_set_at(height)? {
             Some(set) => set,
-            None => stored(INITIAL)?,
+            None => stored(INITIAL_RULES_KEY)?,
         };
-        let approved = stored(APPROVED)?.max(current);
+        let approved = stored(APPROVED_RULES_KEY)?.max(current);
         Ok(Self { current, approved })
     }
 }
 
 /// Starts a new ledger under the newest rule set, within the caller's transaction.
 pub fn begin_with_newest(store: &Store) -> Result<()> {
-    store.set_meta(INITIAL, &RuleSet::NEWEST.hash().0)
+    store.set_meta(INITIAL_RULES_KEY, &RuleSet::NEWEST.hash().0)
 }
 
 impl Chain {
@@ -61,7 +61,7 @@ impl Chain {
     /// Saves the operator's approval of a set.
     pub fn approve(&mut self, set: RuleSet) -> Result<()> {
         if set > self.rules.approved {
-            self.store.set_meta(APPROVED, &set.hash().0)?;
+            self.store.set_meta(APPROVED_RULES_KEY, &set.hash().0)?;
             self.rules.approved = set;
             info!(rules = %set.hash(), "rule set approved");
         }
@@ -93,9 +93,9 @@ impl Chain {
 
     /// Records a switch within the transaction of the set's first block; the headers then supersede `meta`.
     pub(super) fn save_switch(&self, set: RuleSet) -> Result<()> {
-        self.store.delete_meta(INITIAL)?;
+        self.store.delete_meta(INITIAL_RULES_KEY)?;
         if set >= self.rules.approved {
-            self.store.delete_meta(APPROVED)?;
+            self.store.delete_meta(APPROVED_RULES_KEY)?;
         }
         self.store.require_rule_set(set)
     }

@@ -3,7 +3,7 @@
 
 use super::message::PeerRefusal;
 use crate::chain::PeerRecordVerdict;
-use crate::chain::execute::{Candidate, violation};
+use crate::chain::execute::{Candidate, node_violation};
 use crate::error::Result;
 use crate::runtime::Driver;
 use crate::store::Store;
@@ -37,7 +37,7 @@ pub struct RecordSender {
     pub node: PublicKey,
 }
 
-fn refusal(record: &Record, against: Vec<Hash>, why: Violation) -> PeerRefusal {
+fn peer_refusal(record: &Record, against: Vec<Hash>, why: Violation) -> PeerRefusal {
     PeerRefusal {
         against,
         field: why.field,
@@ -57,7 +57,7 @@ fn precheck(
     if store.has_record(&record.id())? {
         return Ok(Some(Ok(())));
     }
-    let refused = |rule, field, value: String| Ok(Some(Err(violation(rule, field, &value))));
+    let refused = |rule, field, value: String| Ok(Some(Err(node_violation(rule, field, &value))));
     if *record.party() != from.party {
         return refused("exchange.not-theirs", "party", record.party().to_string());
     }
@@ -72,17 +72,17 @@ fn precheck(
 /// # Errors
 /// On storage errors; none of the records is then stored.
 pub fn import_records(driver: &mut Driver, from: &RecordSender, records: Vec<Candidate>) -> Result<ImportResult> {
-    let now = driver.time();
+    let now = driver.wall_time();
     let mut result = ImportResult::default();
     let mut unknown = Vec::new();
     let from_peer = |record: &&Record| *record.party() == from.party;
-    let mut count = driver.chain.store.pending()?.iter().filter(from_peer).count();
+    let mut count = driver.chain.store.pending_records()?.iter().filter(from_peer).count();
     let mut seen = BTreeSet::new();
     // Deduplicate within the message.
     for candidate in records.into_iter().filter(|one| seen.insert(one.record.id())) {
         match precheck(&driver.chain.store, from, &candidate.record, count)? {
             Some(Ok(())) => result.have.push(candidate.record.id()),
-            Some(Err(why)) => result.refusal.push(refusal(&candidate.record, Vec::new(), why)),
+            Some(Err(why)) => result.refusal.push(peer_refusal(&candidate.record, Vec::new(), why)),
             None => {
                 count += 1;
                 unknown.push(candidate);
@@ -120,7 +120,7 @@ pub fn import_records(driver: &mut Driver, from: &RecordSender, records: Vec<Can
                             store.save_conflict(record, &from.node, first, now)?;
                             result.changed = true;
                         }
-                        result.refusal.push(refusal(record, against, violation));
+                        result.refusal.push(peer_refusal(record, against, violation));
                     }
                 }
                 Ok(())

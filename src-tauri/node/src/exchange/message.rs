@@ -23,7 +23,7 @@ const MAX_REFUSAL_CHARS: usize = 200;
 const MAX_REFUSAL_ITEMS: usize = 16;
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-enum Form {
+enum FormatTag {
     #[serde(rename = "sealroad-exchange.1")]
     One,
 }
@@ -92,9 +92,9 @@ pub struct ExchangeMessage {
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wire {
+struct WireMessage {
     evidence: Vec<Box<RawValue>>,
-    form: Form,
+    form: FormatTag,
     have: Vec<Hash>,
     not_kept: Vec<PeerRefusal>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -112,13 +112,13 @@ struct Wire {
 #[error("not an exchange: {0}")]
 pub struct MalformedExchange(pub String);
 
-fn malformed(error: impl ToString) -> MalformedExchange {
+fn malformed_error(error: impl ToString) -> MalformedExchange {
     MalformedExchange(error.to_string())
 }
 
-fn raw(bytes: &[u8]) -> Result<Box<RawValue>, MalformedExchange> {
-    let text = std::str::from_utf8(bytes).map_err(malformed)?;
-    RawValue::from_string(text.to_owned()).map_err(malformed)
+fn to_raw_json(bytes: &[u8]) -> Result<Box<RawValue>, MalformedExchange> {
+    let text = std::str::from_utf8(bytes).map_err(malformed_error)?;
+    RawValue::from_string(text.to_owned()).map_err(malformed_error)
 }
 
 impl ExchangeMessage {
@@ -138,9 +138,13 @@ impl ExchangeMessage {
     /// # Errors
     /// If a record or evidence file is not JSON, which ours always are.
     pub fn to_bytes(&self) -> Result<Vec<u8>, MalformedExchange> {
-        let wire = Wire {
-            evidence: self.evidence.iter().map(|file| raw(file)).collect::<Result<_, _>>()?,
-            form: Form::One,
+        let wire = WireMessage {
+            evidence: self
+                .evidence
+                .iter()
+                .map(|file| to_raw_json(file))
+                .collect::<Result<_, _>>()?,
+            form: FormatTag::One,
             have: self.have.clone(),
             not_kept: self.refused.clone(),
             opened: self.opened.clone(),
@@ -148,12 +152,12 @@ impl ExchangeMessage {
             records: self
                 .records
                 .iter()
-                .map(|record| raw(record.bytes()))
+                .map(|record| to_raw_json(record.bytes()))
                 .collect::<Result<_, _>>()?,
             restored: self.restored,
             wanted: self.wanted.clone(),
         };
-        serde_json::to_vec(&wire).map_err(malformed)
+        serde_json::to_vec(&wire).map_err(malformed_error)
     }
 
     /// Decodes a message and enforces its limits.
@@ -161,7 +165,7 @@ impl ExchangeMessage {
     /// # Errors
     /// If it is malformed or exceeds a limit.
     pub fn parse(bytes: &[u8]) -> Result<Self, MalformedExchange> {
-        let wire: Wire = serde_json::from_slice(bytes).map_err(malformed)?;
+        let wire: WireMessage = serde_json::from_slice(bytes).map_err(malformed_error)?;
         let listed = [
             wire.have.len(),
             wire.not_kept.len(),
@@ -173,12 +177,12 @@ impl ExchangeMessage {
             || listed.iter().any(|length| *length > MAX_LIST_ITEMS)
             || wire.openings.len() > MAX_OPENINGS
         {
-            return Err(malformed("more than a message may hold"));
+            return Err(malformed_error("more than a message may hold"));
         }
         let records = wire
             .records
             .iter()
-            .map(|one| Record::parse(one.get().as_bytes()).map_err(malformed));
+            .map(|one| Record::parse(one.get().as_bytes()).map_err(malformed_error));
         Ok(Self {
             records: records.collect::<Result<_, _>>()?,
             evidence: wire.evidence.iter().map(|one| one.get().as_bytes().to_vec()).collect(),

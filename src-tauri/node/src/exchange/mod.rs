@@ -6,7 +6,7 @@ mod message;
 
 pub use message::{ExchangeMessage, MAX_OPENINGS, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
 
-use crate::chain::execute::{Candidate, violation};
+use crate::chain::execute::{Candidate, node_violation};
 use crate::chain::{InvalidatedRecords, encode_violation};
 use crate::error::Result;
 use crate::light::evidence_cache::is_valid_proof;
@@ -55,18 +55,18 @@ pub struct PeerCopy {
 }
 
 /// Whether a record is signed by a party or names it.
-fn involves(record: &Record, party: &Party, name: &str) -> bool {
+fn involves_party(record: &Record, party: &Party, name: &str) -> bool {
     record.party() == party || record.text().contains(name)
 }
 
 /// Whether a record names a party or answers a record that involves it.
 fn is_addressed_to(store: &Store, waiting: &[Record], record: &Record, party: &Party, name: &str) -> Result<bool> {
-    if involves(record, party, name) {
+    if involves_party(record, party, name) {
         return Ok(true);
     }
     for id in record.refers() {
         let answered = store.find_record(waiting, id)?;
-        if answered.is_some_and(|answered| involves(&answered, party, name)) {
+        if answered.is_some_and(|answered| involves_party(&answered, party, name)) {
             return Ok(true);
         }
     }
@@ -84,7 +84,7 @@ fn select_records(
     max_bytes: usize,
 ) -> Result<Vec<Record>> {
     let party = &contact.party;
-    let waiting = store.pending()?;
+    let waiting = store.pending_records()?;
     let held = store
         .peer_copies()?
         .into_iter()
@@ -173,7 +173,7 @@ impl Node {
         let (mut candidates, mut forged) = (Vec::new(), Vec::new());
         for (record, good) in message.records.into_iter().zip(good) {
             match good {
-                true => candidates.push(Candidate::read(record)),
+                true => candidates.push(Candidate::parse(record)),
                 false => forged.push(PeerRefusal {
                     against: Vec::new(),
                     field: "proof.proofValue".to_owned(),
@@ -195,7 +195,7 @@ impl Node {
         };
         let have = message.have;
         let (imported, held) = self.with_driver(move |driver| {
-            let now = driver.time();
+            let now = driver.wall_time();
             adopt_proved_states(driver, &proved)?;
             let held = import::note_peer_copies(driver, &from.node, &have, now)?;
             let mut imported = import::import_records(driver, &from, candidates)?;
@@ -297,7 +297,7 @@ impl Node {
 }
 
 fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) -> Result<bool> {
-    let now = driver.time();
+    let now = driver.wall_time();
     let store = &driver.chain.store;
     let Some(found) = store
         .conflicting_records()?
@@ -311,12 +311,12 @@ fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) 
         if !accept_peer {
             return store.dismiss_conflict(conflicting);
         }
-        let waiting = store.pending()?;
+        let waiting = store.pending_records()?;
         let mut invalidated = InvalidatedRecords::new(store, &waiting);
         for record in &waiting {
             let is_invalidated = invalidated.visit(record)?.is_some() || record.id() == found.against;
             if is_invalidated && record.party() != found.record.party() {
-                let why = violation("exchange.yielded", "", &conflicting.to_string());
+                let why = node_violation("exchange.yielded", "", &conflicting.to_string());
                 store.save_rejected(record, &encode_violation(&why), now)?;
                 invalidated.invalidate_current(&());
             }
@@ -331,7 +331,7 @@ fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) 
         }
     }
     if accept_peer {
-        let candidate = Candidate::read(found.record.clone());
+        let candidate = Candidate::parse(found.record.clone());
         let from = RecordSender {
             party: *found.record.party(),
             node: found.node,

@@ -3,7 +3,7 @@
 use super::offers::is_public;
 use super::{AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, StagedRecords, member_party, read_state};
 use crate::chain::Chain;
-use crate::chain::execute::violation;
+use crate::chain::execute::node_violation;
 use crate::error::Result;
 use crate::store::{HashedSubject, RecordPosition, Store, SubjectRow};
 use crate::types::Outcome;
@@ -174,7 +174,7 @@ impl LightClient {
         let authors: BTreeSet<&Party> = records.iter().map(|(record, _)| record.party()).collect();
         let mut authors = authors.into_iter().map(Subject::party);
         if store.is_offered(subject)? {
-            if !self.concerns(subject, records) {
+            if !self.is_relevant(subject, records) {
                 // Follow only a listing's direct links; going further would reach all goods on the ledger.
                 let links = links.iter().filter(|_| subject.as_str().starts_with("listing:"));
                 return authors
@@ -220,7 +220,7 @@ impl LightClient {
         if !self.hinted.remove(subject) || store.synced_height(subject)?.is_some() {
             return Ok(true);
         }
-        let relevant = self.concerns(subject, records) && store.count_followed()?.0 < MAX_FOLLOWED;
+        let relevant = self.is_relevant(subject, records) && store.count_followed()?.0 < MAX_FOLLOWED;
         if let Some(party) = member_party(subject).filter(|_| relevant) {
             // A member's profile is in its party subject.
             store.follow(&Subject::party(&party))?;
@@ -242,7 +242,7 @@ impl LightClient {
     /// without them.
     fn expired_records(&self, store: &Store) -> Result<Vec<(Record, Violation)>> {
         let mut lapsed = Vec::new();
-        for record in store.pending()? {
+        for record in store.pending_records()? {
             if record.until() >= self.trusted.time() {
                 continue;
             }
@@ -256,7 +256,7 @@ impl LightClient {
             if store.synced_height(subject)? == Some(self.trusted.height())
                 && store.record_number(&record.id())?.is_none()
             {
-                let refused = violation("node.too-late", "until", &record.until().to_string());
+                let refused = node_violation("node.too-late", "until", &record.until().to_string());
                 lapsed.push((record, refused));
             }
         }

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 /// The cache folder's name.
-const FOLDER: &str = "carried";
+const CACHE_DIR: &str = "carried";
 /// Maximum subjects that are cached on request.
 const MAX_SUBJECTS: usize = 512;
 /// Maximum files in the cache, including those received from peers.
@@ -44,7 +44,7 @@ impl EvidenceCache {
     /// The cache of a data folder.
     pub fn for_folder(folder: &Path) -> Self {
         Self {
-            folder: folder.join(FOLDER),
+            folder: folder.join(CACHE_DIR),
             fetch_state: Mutex::default(),
         }
     }

@@ -7,10 +7,10 @@ use ledger::{Hash, Trusted};
 use serde::{Deserialize, Serialize};
 use std::path::{Path, PathBuf};
 
-const FILE: &str = "head.json";
+const MARK_FILE: &str = "head.json";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Mark {
+struct StoredMark {
     block: Hash,
     height: u64,
 }
@@ -19,7 +19,7 @@ struct Mark {
 #[derive(Debug)]
 pub struct HighWaterMark {
     path: PathBuf,
-    mark: Option<Mark>,
+    mark: Option<StoredMark>,
 }
 
 impl HighWaterMark {
@@ -28,9 +28,9 @@ impl HighWaterMark {
     /// # Errors
     /// If it cannot be read or parsed.
     pub fn open(folder: &Path) -> Result<Self> {
-        let path = folder.join(FILE);
+        let path = folder.join(MARK_FILE);
         let mark = match std::fs::read(&path) {
-            Ok(bytes) => Some(serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(FILE, error))?),
+            Ok(bytes) => Some(serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(MARK_FILE, error))?),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => None,
             Err(error) => return Err(NodeError::io_at("read", &path)(error)),
         };
@@ -42,7 +42,7 @@ impl HighWaterMark {
     /// # Errors
     /// The file cannot be removed.
     pub fn clear(folder: &Path) -> Result<()> {
-        match std::fs::remove_file(folder.join(FILE)) {
+        match std::fs::remove_file(folder.join(MARK_FILE)) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(NodeError::io("remove the floor")(error)),
             _ => Ok(()),
         }
@@ -67,7 +67,7 @@ impl HighWaterMark {
     /// If the write fails.
     pub fn raise(&mut self, trusted: &Trusted) -> Result<()> {
         let Some(header) = trusted.header() else { return Ok(()) };
-        let mark = Mark {
+        let mark = StoredMark {
             block: header.id(),
             height: header.height,
         };

@@ -85,7 +85,7 @@ impl LightClient {
         store.set_meta("genesis", &trusted.genesis().to_bytes())?;
         store.save_trusted(trusted)?;
         // Earlier blocks matter only through the subjects we will follow.
-        store.save_scanned(trusted.height())?;
+        store.save_scanned_height(trusted.height())?;
         // Offers are relevant to all nodes, however old they are.
         store.save_offers_listed(0)?;
         save_checkpoint_validators(&store, trusted.genesis(), trusted)?;
@@ -97,7 +97,7 @@ impl LightClient {
     /// # Errors
     /// On storage errors.
     pub fn open(chain: &Chain, folder: &Path) -> Result<Option<Self>> {
-        let Some(trusted) = chain.store.trusted()? else {
+        let Some(trusted) = chain.store.trusted_state()? else {
             return Ok(None);
         };
         chain.store.retry_too_new()?;
@@ -108,7 +108,7 @@ impl LightClient {
             wanted: BTreeSet::new(),
             hinted: BTreeSet::new(),
             party: None,
-            step: chain.store.step()?,
+            step: chain.store.response_sequence()?,
             trusted,
         }))
     }
@@ -119,7 +119,7 @@ impl LightClient {
     }
 
     /// Why this node is halted, if it is.
-    pub fn halt(&self) -> Option<Halt> {
+    pub fn halt_reason(&self) -> Option<Halt> {
         if self.fork.is_some() {
             return Some(Halt::Fork);
         }
@@ -134,7 +134,7 @@ impl LightClient {
     }
 
     /// The sequence number of the latest response that contained records.
-    pub const fn step(&self) -> u64 {
+    pub const fn response_sequence(&self) -> u64 {
         self.step
     }
 
@@ -170,7 +170,7 @@ impl LightClient {
             // Below the high-water mark, either the peer lags or we were restored from a backup; wait for a peer that
             // is further ahead.
             if self.high_water_mark.allows(last) {
-                self.trust(chain, &next)?;
+                self.save_trusted(chain, &next)?;
             }
         }
         Ok(failed.map_or(Ok(self.trusted.height() != before), Err))
@@ -204,7 +204,7 @@ impl LightClient {
         newest.is_some_and(|newest| self.verify_steps(newest.time, response).1.is_none())
     }
 
-    fn trust(&mut self, chain: &mut Chain, steps: &[Trusted]) -> Result<()> {
+    fn save_trusted(&mut self, chain: &mut Chain, steps: &[Trusted]) -> Result<()> {
         let Some(newest) = steps.last() else { return Ok(()) };
         chain.store.begin()?;
         let saved = steps.iter().try_for_each(|step| chain.store.save_trusted(step));
@@ -240,7 +240,7 @@ impl LightClient {
         }
         let genesis = chain.genesis.clone();
         save_checkpoint_validators(&chain.store, &genesis, &trusted)?;
-        self.trust(chain, &[trusted])
+        self.save_trusted(chain, &[trusted])
     }
 
     /// Follows these subjects and requests them next.
@@ -315,7 +315,7 @@ impl LightClient {
     }
 
     /// Whether a hinted subject concerns us: it governs the network, or one of its records names us.
-    fn concerns(&self, subject: &Subject, records: &[(Record, RecordPosition)]) -> bool {
+    fn is_relevant(&self, subject: &Subject, records: &[(Record, RecordPosition)]) -> bool {
         let party = self.party.as_ref().map(ToString::to_string);
         let named = |party: String| records.iter().any(|(record, _)| record.text().contains(&party));
         subject.as_str().starts_with("alliance:") || party.is_some_and(named)
@@ -333,7 +333,7 @@ impl LightClient {
     /// On storage errors.
     pub fn watch_outbox(&mut self, store: &Store) -> Result<()> {
         // Follow every subject a record writes; once it is confirmed, any omitted one would be stale.
-        let pending = store.pending()?;
+        let pending = store.pending_records()?;
         let subjects = pending.iter().flat_map(Record::subjects);
         let subjects: Vec<Subject> = subjects
             .filter(|subject| !self.is_foreign_credit_file(subject))

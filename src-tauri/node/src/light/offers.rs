@@ -29,7 +29,7 @@ fn insert_offers(store: &Store, offers: &[Offer]) -> Result<()> {
     let mut capacity = MAX_FOLLOWED.saturating_sub(store.count_offered()?);
     let mut listings: BTreeMap<Party, u64> = BTreeMap::new();
     for Offer { changed, subject } in offers {
-        match (store.synced_height(subject)?, seller(subject)) {
+        match (store.synced_height(subject)?, listing_seller(subject)) {
             (Some(seen), _) if seen < *changed => store.mark_for_refetch(subject)?,
             (None, Some(seller)) if capacity > 0 => {
                 let listings = match listings.entry(seller) {
@@ -49,7 +49,7 @@ fn insert_offers(store: &Store, offers: &[Offer]) -> Result<()> {
 }
 
 /// The seller, if the subject is a listing.
-fn seller(subject: &Subject) -> Option<Party> {
+fn listing_seller(subject: &Subject) -> Option<Party> {
     subject.owner().filter(|_| subject.as_str().starts_with("listing:"))
 }
 

@@ -1,11 +1,11 @@
 //! Writes and restores backups of the ledger.
 
 use crate::error::{NodeError, Result};
-use crate::folder::{RESTORED, RESTORING, finish_restore, rename};
+use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::LocalStore;
-use crate::store::{LEDGER, Store, flush_drive_cache};
+use crate::store::{LEDGER_FILE, Store, flush_drive_cache};
 use rusqlite::Connection;
 use rusqlite::backup::Backup;
 use std::path::{Path, PathBuf};
@@ -27,7 +27,7 @@ pub fn write(folder: &Path, to: &Path) -> Result<()> {
     let draft = temp_path(to);
     let _absent = std::fs::remove_dir_all(&draft);
     std::fs::create_dir_all(&draft).map_err(NodeError::io_at("make", &draft))?;
-    copy_database(&folder.join(LEDGER), &draft.join(LEDGER))?;
+    copy_database(&folder.join(LEDGER_FILE), &draft.join(LEDGER_FILE))?;
     for name in COMPANION_FILES {
         let from = folder.join(name);
         match name {
@@ -38,13 +38,13 @@ pub fn write(folder: &Path, to: &Path) -> Result<()> {
     }
     copy_documents(folder, &draft)?;
     let report = crate::fsck(&draft)?;
-    if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER) {
+    if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER_FILE) {
         return Err(NodeError::damaged(
-            LEDGER,
+            LEDGER_FILE,
             format!("the backup does not read back: {}", fault.description),
         ));
     }
-    rename(&draft, to)?;
+    rename_durably(&draft, to)?;
     info!(to = %to.display(), "backup written");
     Ok(())
 }
@@ -57,7 +57,7 @@ fn temp_path(to: &Path) -> PathBuf {
 
 /// Copies the complete documents, still sealed. Partial downloads are fetched again.
 fn copy_documents(from: &Path, to: &Path) -> Result<()> {
-    let (from, to) = (BlobStore::at(from), BlobStore::at(to));
+    let (from, to) = (BlobStore::in_folder(from), BlobStore::in_folder(to));
     for hash in from.list()? {
         // A damaged document is reported by fsck and must not prevent the backup.
         if let Ok(Some(bytes)) = from.get(&hash) {
@@ -85,20 +85,23 @@ fn copy_database(from: &Path, to: &Path) -> Result<()> {
 /// # Errors
 /// [`NodeError::LedgerExists`], [`NodeError::NoLedger`], or the backup is damaged.
 pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -> Result<()> {
-    if folder.join(LEDGER).exists() {
+    if folder.join(LEDGER_FILE).exists() {
         return Err(NodeError::LedgerExists(folder.to_path_buf()));
     }
-    Store::reader(backup)?;
+    Store::open_read_only(backup)?;
     let report = crate::fsck(backup)?;
-    if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER) {
-        return Err(NodeError::damaged(LEDGER, format!("the backup: {}", fault.description)));
+    if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER_FILE) {
+        return Err(NodeError::damaged(
+            LEDGER_FILE,
+            format!("the backup: {}", fault.description),
+        ));
     }
-    let staged = folder.join(RESTORING);
+    let staged = folder.join(RESTORING_DIR);
     let _left_over = std::fs::remove_dir_all(&staged);
-    if folder.join(RESTORED).exists() {
+    if folder.join(RESTORED_DIR).exists() {
         // An earlier restore was interrupted in its last step and is replaced. Rename it first, so that a half-deleted
         // copy never passes for a complete one.
-        rename(&folder.join(RESTORED), &staged)?;
+        rename_durably(&folder.join(RESTORED_DIR), &staged)?;
         let _left_over = std::fs::remove_dir_all(&staged);
     }
     if let Err(error) = stage_restore(backup, folder, &staged, local_store) {
@@ -106,7 +109,7 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
         let _left_over = std::fs::remove_dir_all(&staged);
         return Err(error);
     }
-    rename(&staged, &folder.join(RESTORED))?;
+    rename_durably(&staged, &folder.join(RESTORED_DIR))?;
     info!(from = %backup.display(), "restoring backup");
     finish_restore(folder)
 }
@@ -133,11 +136,11 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
     // Views of another ledger would be wrong; they are rebuilt.
     let _absent = std::fs::remove_file(folder.join("views.db"));
     let draft = staged.join("ledger.part");
-    std::fs::copy(backup.join(LEDGER), &draft).map_err(NodeError::io("copy the ledger"))?;
+    std::fs::copy(backup.join(LEDGER_FILE), &draft).map_err(NodeError::io("copy the ledger"))?;
     std::fs::File::open(&draft)
         .and_then(|file| file.sync_all())
         .map_err(NodeError::io("save the ledger"))?;
-    rename(&draft, &staged.join(LEDGER))
+    rename_durably(&draft, &staged.join(LEDGER_FILE))
 }
 
 /// The backup predates opening the network and has no membership, so anyone could write to it. It is restored as a
@@ -145,7 +148,7 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
 fn retire_invitation(folder: &Path) -> Result<()> {
     match Invitation::load(folder)? {
         Some(invitation) if invitation.is_sole_local_validator(folder) => {
-            rename(&folder.join(INVITATION_FILE), &folder.join(OLD_INVITATION))
+            rename_durably(&folder.join(INVITATION_FILE), &folder.join(OLD_INVITATION))
         }
         _ => Ok(()),
     }
@@ -158,7 +161,7 @@ mod tests {
     use ledger::Hash;
     use std::sync::atomic::{AtomicBool, Ordering};
 
-    const TABLE: &[&str] = &["CREATE TABLE t(bytes BLOB)"];
+    const TEST_SCHEMA: &[&str] = &["CREATE TABLE t(bytes BLOB)"];
 
     fn temp_dir() -> PathBuf {
         let name = format!("sealroad-backup-{}", Hash::of(&crate::random::<8>().unwrap()));
@@ -169,9 +172,9 @@ mod tests {
 
     #[test]
     fn copy_finishes_during_concurrent_writes() {
-        const WRITES: usize = 300_000;
+        const WRITE_COUNT: usize = 300_000;
         let folder = temp_dir();
-        let writer = open_database(&folder.join("from"), "test", 1, TABLE).unwrap();
+        let writer = open_database(&folder.join("from"), "test", 1, TEST_SCHEMA).unwrap();
         // More pages than an incremental copy would take in one step.
         writer
             .execute("INSERT INTO t VALUES(zeroblob(40000000)), (0)", [])
@@ -185,20 +188,20 @@ mod tests {
                     writer.execute(sql, [number.to_string()]).unwrap();
                     !copied.load(Ordering::Relaxed)
                 };
-                (0..WRITES).take_while(write).count()
+                (0..WRITE_COUNT).take_while(write).count()
             });
             copy_database(&folder.join("from"), &folder.join("to")).unwrap();
             copied.store(true, Ordering::Relaxed);
             writing.join().unwrap()
         });
         std::fs::remove_dir_all(&folder).unwrap();
-        assert!(writes < WRITES, "the copy ended only when the writing did");
+        assert!(writes < WRITE_COUNT, "the copy ended only when the writing did");
     }
 
     #[test]
     fn databases_use_full_fsync() {
         let folder = temp_dir();
-        let database = open_database(&folder.join("db"), "test", 1, TABLE).unwrap();
+        let database = open_database(&folder.join("db"), "test", 1, TEST_SCHEMA).unwrap();
         let full: bool = database
             .pragma_query_value(None, "fullfsync", |row| row.get(0))
             .unwrap();

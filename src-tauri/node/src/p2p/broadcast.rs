@@ -41,8 +41,8 @@ impl ValidatorLinks {
         net: Arc<Transport>,
         validators: Arc<ValidatorDirectory>,
     ) -> Result<(Self, JoinHandle<()>)> {
-        let peers = validators.others().into_iter();
-        let links = peers.map(|peer| (peer, net.link(peer, Path::Consensus))).collect();
+        let peers = validators.other_node_keys().into_iter();
+        let links = peers.map(|peer| (peer, net.open_link(peer, Path::Consensus))).collect();
         let (fetch, wanted) = sync_channel(MAX_QUEUED_FETCHES);
         let thread = std::thread::Builder::new()
             .name("fetch".to_owned())
@@ -66,7 +66,7 @@ impl ValidatorLinks {
         let mut links = self.links.lock();
         links
             .entry(peer)
-            .or_insert_with(|| self.transport.link(peer, Path::Consensus));
+            .or_insert_with(|| self.transport.open_link(peer, Path::Consensus));
     }
 
     /// Closes the link to a peer.
@@ -112,8 +112,10 @@ impl Broadcast for ValidatorLinks {
         }
     }
 
-    fn blame(&self, peer: PublicKey, what: &'static str) {
-        self.transport.book().blame(peer, what, FORGERY_PENALTY, Instant::now());
+    fn penalise(&self, peer: PublicKey, what: &'static str) {
+        self.transport
+            .book()
+            .penalise(peer, what, FORGERY_PENALTY, Instant::now());
     }
 
     fn report_offence(&self, proof: DoubleVote) {
@@ -126,7 +128,7 @@ impl Broadcast for ValidatorLinks {
 
     fn connected_peers(&self) -> usize {
         let (book, now) = (self.transport.book(), Instant::now());
-        let peers = self.validators.others().into_iter();
+        let peers = self.validators.other_node_keys().into_iter();
         peers
             .filter(|peer| book.presence(peer, now) == Presence::Online)
             .count()
@@ -143,7 +145,7 @@ fn fetch_loop(node: &Weak<Node>, net: &Transport, wanted: &Receiver<(PublicKey, 
         let Some(node) = node.upgrade() else { return };
         let Ok(frames) = decode_frames(&body, crate::bft::message::MAX_MESSAGE_BYTES) else {
             net.book()
-                .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
+                .penalise(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
             continue;
         };
         for frame in frames {
@@ -155,7 +157,7 @@ fn fetch_loop(node: &Weak<Node>, net: &Transport, wanted: &Receiver<(PublicKey, 
                 }
                 _ => net
                     .book()
-                    .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now()),
+                    .penalise(peer, "block.unreadable", FORGERY_PENALTY, Instant::now()),
             }
         }
     }

@@ -89,7 +89,7 @@ pub fn start(
                     WakeReason::NewWork => scheduler.mark_all_due(),
                     WakeReason::Continue => {}
                 }
-                match scheduler.round() {
+                match scheduler.start_due_sessions() {
                     Some(next) => delay = next,
                     None => break,
                 }
@@ -108,7 +108,7 @@ impl Scheduler {
     }
 
     /// Starts the sessions that are due; returns the time to wait, or `None` if the node was dropped.
-    fn round(&mut self) -> Option<Duration> {
+    fn start_due_sessions(&mut self) -> Option<Duration> {
         let node = self.node.upgrade()?;
         self.reap_sessions();
         let contacts = self.context.contacts.all();
@@ -249,7 +249,7 @@ impl SessionContext {
             let Ok(mut incoming) = ExchangeMessage::parse(&response) else {
                 self.transport
                     .book()
-                    .blame(contact.node, "net.unreadable", UNREADABLE_PENALTY, Instant::now());
+                    .penalise(contact.node, "net.unreadable", UNREADABLE_PENALTY, Instant::now());
                 return Ok(None);
             };
             self.contacts.update_status(node, contact.node, &incoming)?;
@@ -262,13 +262,13 @@ impl SessionContext {
             if let Some(code) = outcome.fault {
                 self.transport
                     .book()
-                    .blame(contact.node, code, FORGERY_PENALTY, Instant::now());
+                    .penalise(contact.node, code, FORGERY_PENALTY, Instant::now());
             }
             if misbehaved {
                 let now = Instant::now();
                 self.transport
                     .book()
-                    .blame(contact.node, BAD_OPENING, UNREADABLE_PENALTY, now);
+                    .penalise(contact.node, BAD_OPENING, UNREADABLE_PENALTY, now);
             }
             if outcome.changed {
                 self.contacts.mark_changed();

@@ -63,7 +63,7 @@ impl ChunkRequest {
 
 /// Serves a chunk of our document to an authorised reader; others cannot learn whether we have it. Product pictures are
 /// public.
-pub fn serve(attachments: &AttachmentIndex, contact: &Contact, query: &str) -> Result<Reply> {
+pub fn serve_chunk(attachments: &AttachmentIndex, contact: &Contact, query: &str) -> Result<Reply> {
     let ChunkRequest { hash, offset, length } = match ChunkRequest::parse(query) {
         Ok(request) => request,
         Err(what) => return Ok(malformed_reply(what)),
@@ -133,7 +133,7 @@ pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<
                 if before.elapsed() < delay {
                     downloader.retry_at.clear();
                 }
-                delay = downloader.round();
+                delay = downloader.run_round();
             }
         })
         .map_err(NodeError::io("start the thread documents"))
@@ -142,11 +142,11 @@ pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<
 impl Downloader {
     /// Fetches one chunk from each author, so that none delays the others for longer than that. Returns the time to
     /// wait.
-    fn round(&mut self) -> Duration {
+    fn run_round(&mut self) -> Duration {
         let Some(attachments) = self.contacts.attachments() else {
             return IDLE_INTERVAL;
         };
-        let missing = attachments.missing();
+        let missing = attachments.pending_downloads();
         let named: BTreeSet<(Party, Hash)> = missing
             .iter()
             .map(|attachment| (attachment.author, attachment.document.hash))
@@ -181,7 +181,7 @@ impl Downloader {
             }
         }
         if attachments
-            .missing()
+            .pending_downloads()
             .iter()
             .any(|attachment| !self.is_deferred(attachment))
         {
@@ -295,7 +295,7 @@ impl Downloader {
         }
         self.transport
             .book()
-            .blame(source, code, BAD_DATA_PENALTY, Instant::now());
+            .penalise(source, code, BAD_DATA_PENALTY, Instant::now());
         DownloadFailure::BadData(code)
     }
 }

@@ -23,7 +23,7 @@ impl Poller {
         let Some(peer) = self.next_validator() else {
             return false;
         };
-        self.sync.set_validators(self.validators.nodes());
+        self.sync.set_validators(self.validators.node_keys());
         let mut access = node;
         // After a storage error the next round requests it again.
         let Ok(first) = self.sync.begin(&mut access, peer, waiting) else {
@@ -50,7 +50,7 @@ impl Poller {
                 self.validators.note_height(peer, peer_height, own_height);
             }
             if let Some((code, points)) = answered.blame {
-                self.transport.book().blame(peer, code, points, Instant::now());
+                self.transport.book().penalise(peer, code, points, Instant::now());
                 return false;
             }
             next = answered.next;
@@ -103,7 +103,7 @@ impl ProofClient {
     fn fetch(&self, what: &str, subject: &Subject, verify: ProofVerifier) -> Result<Vec<u8>> {
         let node = self.node.upgrade().ok_or(NodeError::Stopped)?;
         let first = self.rotation.fetch_add(1, Ordering::Relaxed);
-        let validators = self.validators.others();
+        let validators = self.validators.other_node_keys();
         let mut answered = false;
         for at in 0..validators.len() {
             let Some(peer) = validators.get((first + at) % validators.len()) else {
@@ -136,7 +136,7 @@ impl ProofClient {
                 true => ("light.old-evidence", 0),
                 false => ("light.bad-evidence", UNREADABLE_PENALTY),
             };
-            self.transport.book().blame(*peer, code, points, Instant::now());
+            self.transport.book().penalise(*peer, code, points, Instant::now());
         }
         Err(match answered {
             true => NodeError::Unknown(subject.to_string()),

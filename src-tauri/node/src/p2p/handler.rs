@@ -3,7 +3,7 @@
 use super::contacts::Contacts;
 use super::documents;
 use super::validators::ValidatorDirectory;
-use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, records};
+use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
 use crate::error::{NodeError, Result};
 use crate::runtime::Node;
 use bytes::Bytes;
@@ -34,14 +34,14 @@ impl RequestHandler {
     }
 
     /// Handles a contact's direct exchange.
-    fn exchange(&self, node: &Node, from: &PublicKey, body: &Bytes) -> Result<Reply> {
+    fn handle_exchange(&self, node: &Node, from: &PublicKey, body: &Bytes) -> Result<Reply> {
         let Some(contact) = self.contacts.get(from) else {
             return Ok(Reply::refused(403, "exchange.stranger", "nobody introduced you here"));
         };
         self.contacts.handle_exchange(node, &contact, body)
     }
 
-    fn consensus(&self, node: &Node, from: PublicKey, body: &Bytes) -> Result<Reply> {
+    fn handle_consensus(&self, node: &Node, from: PublicKey, body: &Bytes) -> Result<Reply> {
         let Ok(frames) = decode_frames(body, MAX_MESSAGE_BYTES) else {
             return Ok(malformed_reply("frames"));
         };
@@ -62,9 +62,9 @@ impl RequestHandler {
     }
 
     /// Serves a document chunk to a contact.
-    fn document(&self, from: &PublicKey, query: &str) -> Result<Reply> {
+    fn serve_document(&self, from: &PublicKey, query: &str) -> Result<Reply> {
         match (self.contacts.get(from), self.contacts.attachments()) {
-            (Some(contact), Some(attachments)) => documents::serve(&attachments, &contact, query),
+            (Some(contact), Some(attachments)) => documents::serve_chunk(&attachments, &contact, query),
             (None, _) => Ok(Reply::refused(403, "exchange.stranger", "nobody introduced you here")),
             (_, None) => Ok(Reply::refused(404, "net.not-served", "this node does not serve it")),
         }
@@ -92,16 +92,16 @@ impl PeerService for RequestHandler {
             return Reply::refused(404, "net.not-served", "this node does not serve it");
         }
         let answered = match request.path {
-            Path::Exchange => self.exchange(&node, &from, &request.body),
-            Path::Documents => self.document(&from, &request.query),
-            Path::Consensus => self.consensus(&node, from, &request.body),
+            Path::Exchange => self.handle_exchange(&node, &from, &request.body),
+            Path::Documents => self.serve_document(&from, &request.query),
+            Path::Consensus => self.handle_consensus(&node, from, &request.body),
             Path::Records => submit_records(&node, &request.body),
             Path::RecordStatus => record_status(&node, &request.body),
-            Path::Head => head(&node),
-            Path::Blocks => blocks(&node, &request.query),
-            Path::Evidence => evidence(&node, &request.query),
-            Path::Light => headers(&node, &request.body),
-            Path::Follow => follow(&node, &request.body),
+            Path::Head => serve_head(&node),
+            Path::Blocks => serve_blocks(&node, &request.query),
+            Path::Evidence => serve_evidence(&node, &request.query),
+            Path::Light => serve_headers(&node, &request.body),
+            Path::Follow => serve_page(&node, &request.body),
             Path::RecordsWanted | Path::Peers => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
@@ -126,7 +126,7 @@ pub fn malformed_reply(what: &str) -> Reply {
 }
 
 fn submit_records(node: &Node, body: &Bytes) -> Result<Reply> {
-    let Ok(records) = records(body) else {
+    let Ok(records) = parse_records(body) else {
         return Ok(malformed_reply("records"));
     };
     node.submit_remote(records)?;
@@ -147,7 +147,7 @@ fn record_status(node: &Node, body: &Bytes) -> Result<Reply> {
     Ok(Reply::whole(body))
 }
 
-fn head(node: &Node) -> Result<Reply> {
+fn serve_head(node: &Node) -> Result<Reply> {
     let height = node.head().map_or(0, |head| head.height);
     let Some((header, certificate)) = node
         .block(height)?
@@ -170,7 +170,7 @@ pub fn query_param<'a>(query: &'a str, name: &str) -> Option<&'a str> {
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-fn blocks(node: &Node, query: &str) -> Result<Reply> {
+fn serve_blocks(node: &Node, query: &str) -> Result<Reply> {
     let Some(from) = query_param(query, "from").and_then(|text| text.parse().ok()) else {
         return Ok(malformed_reply("from"));
     };
@@ -182,16 +182,16 @@ fn blocks(node: &Node, query: &str) -> Result<Reply> {
     Ok(Reply::whole(encode_frames(frames.iter())))
 }
 
-fn headers(node: &Node, body: &Bytes) -> Result<Reply> {
+fn serve_headers(node: &Node, body: &Bytes) -> Result<Reply> {
     let Ok(request) = serde_json::from_slice::<HeadersRequest>(body) else {
         return Ok(malformed_reply("question"));
     };
-    let response = crate::runtime::light::server::headers(node, &request)?;
+    let response = crate::runtime::light::server::serve_headers(node, &request)?;
     let body = serde_json::to_vec(&response).map_err(|error| NodeError::Unknown(error.to_string()))?;
     Ok(Reply::whole(body))
 }
 
-fn follow(node: &Node, body: &Bytes) -> Result<Reply> {
+fn serve_page(node: &Node, body: &Bytes) -> Result<Reply> {
     let request = serde_json::from_slice::<PageRequest>(body).ok();
     let fits = |request: &PageRequest| {
         request.subjects.len() <= SUBJECTS && request.parties.len() <= PARTIES && request.keys.len() <= 8 * KEYS
@@ -199,14 +199,14 @@ fn follow(node: &Node, body: &Bytes) -> Result<Reply> {
     let Some(request) = request.filter(fits) else {
         return Ok(malformed_reply("question"));
     };
-    let Some(page) = crate::runtime::light::server::page(node, request)? else {
+    let Some(page) = crate::runtime::light::server::serve_page(node, request)? else {
         return Ok(Reply::refused(503, "net.no-block", "no block yet"));
     };
     let body = page.to_bytes().map_err(|error| NodeError::Unknown(error.to_string()))?;
     Ok(Reply::whole(body))
 }
 
-fn evidence(node: &Node, query: &str) -> Result<Reply> {
+fn serve_evidence(node: &Node, query: &str) -> Result<Reply> {
     let subject_param = |name: &str| query_param(query, name).and_then(|text| text.parse::<Subject>().ok());
     let file = match (subject_param("subject"), subject_param("standing")) {
         (Some(subject), _) => node.evidence(&subject, Vec::new())?,

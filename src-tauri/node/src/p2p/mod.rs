@@ -84,7 +84,7 @@ impl Network {
         let max_exchanges = config.limits.max_exchanges;
         let net = Arc::new(Transport::start(config, Arc::new(handler))?);
         for validator in &membership.validators {
-            invite(&net, validator.node, &validator.addresses)?;
+            add_configured_peer(&net, validator.node, &validator.addresses)?;
         }
         let (links, fetching) = ValidatorLinks::start(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators))?;
         let links = Arc::new(links);
@@ -136,7 +136,7 @@ impl Network {
     pub fn set_validators(&self, descriptors: &[ValidatorDescriptor]) -> Result<()> {
         let others = descriptors.iter().filter(|validator| validator.node != self.key);
         for validator in others.filter(|validator| !self.validators.is_known(validator)) {
-            invite(&self.transport, validator.node, &validator.addresses)?;
+            add_configured_peer(&self.transport, validator.node, &validator.addresses)?;
             self.links.add(validator.node);
         }
         for removed in self.validators.replace(descriptors) {
@@ -152,7 +152,7 @@ impl Network {
     /// Whether the validator with this vote key is online.
     #[must_use]
     pub fn presence(&self, vote: &PublicKey) -> Presence {
-        match self.validators.nodes().get(vote) {
+        match self.validators.node_keys().get(vote) {
             // If we cannot listen, we can send to the others but receive nothing.
             Some(node) if *node == self.key && self.address().is_some() => Presence::Online,
             Some(node) if *node == self.key => Presence::Untried,
@@ -165,7 +165,7 @@ impl Network {
     /// stopped announcing its height.
     #[must_use]
     pub fn is_behind(&self, vote: &PublicKey) -> bool {
-        let nodes = self.validators.nodes();
+        let nodes = self.validators.node_keys();
         let node = nodes.get(vote).filter(|node| **node != self.key);
         node.is_some_and(|node| self.validators.is_behind(node))
     }
@@ -176,7 +176,7 @@ impl Network {
     /// If they do not fit in the peer book.
     pub fn set_contacts(&self, contacts: Vec<Contact>) -> Result<()> {
         for contact in &contacts {
-            invite(&self.transport, contact.node, &contact.addresses)?;
+            add_configured_peer(&self.transport, contact.node, &contact.addresses)?;
         }
         self.contacts.set(contacts);
         Ok(())
@@ -279,7 +279,7 @@ impl Drop for Network {
 }
 
 /// Adds a configured peer to the book, evicting unknown peers if it is full.
-fn invite(net: &Transport, node: PublicKey, addresses: &[Address]) -> Result<()> {
+fn add_configured_peer(net: &Transport, node: PublicKey, addresses: &[Address]) -> Result<()> {
     net.book()
         .invite(node, addresses, Instant::now())
         .map_err(|error| NodeError::Unknown(error.to_string()))

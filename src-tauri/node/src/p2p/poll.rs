@@ -61,25 +61,25 @@ pub struct WakeSignal {
 }
 
 impl WakeSignal {
-    fn state(&self) -> MutexGuard<'_, SignalState> {
+    fn lock_state(&self) -> MutexGuard<'_, SignalState> {
         self.state.lock()
     }
 
     /// Signals new work.
     pub fn notify(&self) {
-        self.state().new_work = true;
+        self.lock_state().new_work = true;
         self.changed.notify_all();
     }
 
     /// Signals that a task has finished, without new work.
     pub fn notify_task_done(&self) {
-        self.state().task_done = true;
+        self.lock_state().task_done = true;
         self.changed.notify_all();
     }
 
     /// Signals the thread to stop.
     pub fn stop(&self) {
-        self.state().stopped = true;
+        self.lock_state().stopped = true;
         self.changed.notify_all();
     }
 
@@ -91,7 +91,7 @@ impl WakeSignal {
     /// Waits for a signal or the timeout and returns the reason.
     pub fn wait_for_reason(&self, timeout: Duration) -> WakeReason {
         let waiting = |state: &mut SignalState| !state.new_work && !state.task_done && !state.stopped;
-        let mut state = self.state();
+        let mut state = self.lock_state();
         self.changed.wait_while_for(&mut state, waiting, timeout);
         state.task_done = false;
         let new_work = std::mem::take(&mut state.new_work);
@@ -156,7 +156,7 @@ pub fn start(
     let mut poll = Poller {
         node,
         transport: net,
-        sync: SyncRound::new(party, validators.nodes()),
+        sync: SyncRound::new(party, validators.node_keys()),
         started: Instant::now(),
         validators,
         last_synced: None,
@@ -172,7 +172,7 @@ pub fn start(
         .spawn(move || {
             let mut delay = Duration::ZERO;
             while signal.wait(delay) {
-                match poll.round() {
+                match poll.run_round() {
                     Some(next) => delay = next,
                     None => return,
                 }
@@ -208,10 +208,10 @@ fn next_batch(waiting: &[Record], submitted_at: &BTreeMap<Hash, Instant>, max_by
 
 impl Poller {
     /// Runs one polling round; returns the time to wait, or `None` if the node was dropped.
-    fn round(&mut self) -> Option<Duration> {
+    fn run_round(&mut self) -> Option<Duration> {
         let node = self.node.upgrade()?;
         let light = node.is_light().ok()?;
-        if !light && (self.validators.others().is_empty() || self.validators.is_reachable()) {
+        if !light && (self.validators.other_node_keys().is_empty() || self.validators.is_reachable()) {
             // The validators push to us, but a single one could be hiding the others, so poll the head anyway.
             self.poll_head(&node);
             return Some(IDLE_INTERVAL);
@@ -263,7 +263,7 @@ impl Poller {
     /// newer or our clock is wrong.
     fn catch_up(&mut self, node: &Node) {
         let mut synced = false;
-        for _ in self.validators.others() {
+        for _ in self.validators.other_node_keys() {
             synced |= self.sync_once(node, true);
             if !self.was_offline() {
                 return;
@@ -276,14 +276,14 @@ impl Poller {
 
     /// The next validator to query.
     pub fn next_validator(&mut self) -> Option<PublicKey> {
-        self.request_rotation.advance(&self.validators.others())
+        self.request_rotation.advance(&self.validators.other_node_keys())
     }
 
     fn submit_outbox(&mut self, waiting: &[Record]) {
         self.submitted_at
             .retain(|id, _| waiting.iter().any(|record| record.id() == *id));
         let mut accepted = Vec::new();
-        let validators = self.validators.others();
+        let validators = self.validators.other_node_keys();
         for _ in &validators {
             let Some(to) = self.submit_rotation.advance(&validators) else {
                 break;
@@ -333,7 +333,9 @@ impl Poller {
             return;
         };
         let Ok(newest) = serde_json::from_slice::<HeadResponse>(&body) else {
-            self.transport.book().blame(peer, "net.unreadable", 20, Instant::now());
+            self.transport
+                .book()
+                .penalise(peer, "net.unreadable", 20, Instant::now());
             return;
         };
         let height = newest.header.height;
@@ -351,7 +353,7 @@ mod tests {
     use super::*;
     use ledger::{RecordDraft, SecretKey, Subject, Time};
 
-    fn record(nonce: u8, length: usize) -> Record {
+    fn sized_record(nonce: u8, length: usize) -> Record {
         let key = SecretKey::from_seed(&[7; 32]);
         let party = Party::of(key.public());
         let draft = RecordDraft {
@@ -373,7 +375,7 @@ mod tests {
 
     #[test]
     fn batch_fits_in_one_request() {
-        let waiting = vec![record(0, 60_000); MAX_RECORDS_PER_REQUEST];
+        let waiting = vec![sized_record(0, 60_000); MAX_RECORDS_PER_REQUEST];
         let together = next_batch(&waiting, &BTreeMap::new(), max_request_bytes());
         assert!(encode_records(&together).len() <= max_request_bytes());
         assert!(
@@ -389,7 +391,7 @@ mod tests {
 
     #[test]
     fn new_records_take_priority_over_resubmissions() {
-        let waiting = [1, 2, 3].map(|nonce| record(nonce, 10));
+        let waiting = [1, 2, 3].map(|nonce| sized_record(nonce, 10));
         let long_ago = Instant::now().checked_sub(RESUBMIT_DELAY).unwrap();
         let submitted_at = BTreeMap::from([(waiting[0].id(), long_ago)]);
         let two = waiting[1..].iter().map(|record| record.bytes().len() + 1).sum();

@@ -44,7 +44,7 @@ impl ValidatorDirectory {
     }
 
     /// The node keys of the other validators.
-    pub fn others(&self) -> Vec<PublicKey> {
+    pub fn other_node_keys(&self) -> Vec<PublicKey> {
         let descriptors = self.descriptors();
         let nodes = descriptors.iter().map(|validator| validator.node);
         nodes.filter(|node| *node != self.own).collect()
@@ -95,7 +95,7 @@ impl ValidatorDirectory {
     }
 
     /// All node keys, by vote key.
-    pub fn nodes(&self) -> BTreeMap<PublicKey, PublicKey> {
+    pub fn node_keys(&self) -> BTreeMap<PublicKey, PublicKey> {
         self.descriptors()
             .iter()
             .map(|validator| (validator.vote, validator.node))
@@ -104,7 +104,7 @@ impl ValidatorDirectory {
 
     /// Replaces the list; returns the node keys of the removed validators.
     pub fn replace(&self, descriptors: &[ValidatorDescriptor]) -> Vec<PublicKey> {
-        let before = self.others();
+        let before = self.other_node_keys();
         *self.descriptors.write() = descriptors.to_vec();
         let removed: Vec<PublicKey> = before.into_iter().filter(|node| !self.has(node)).collect();
         let mut reports = self.reports.write();

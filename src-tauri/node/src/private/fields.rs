@@ -257,7 +257,9 @@ impl PrivateFields {
 
     /// The record and name of each opening that a peer has not acknowledged, newest first.
     fn queued_for(&self, node: &PublicKey) -> Result<Vec<(Hash, String)>> {
-        let keys = self.local_store.newest(&queue_space(&node.to_string()), MAX_EXAMINED)?;
+        let keys = self
+            .local_store
+            .newest_keys(&queue_space(&node.to_string()), MAX_EXAMINED)?;
         let read = |key: String| {
             let (record, name) = key.split_once(' ')?;
             Some((record.parse().ok()?, name.to_owned()))
@@ -296,7 +298,7 @@ impl PrivateFields {
             if self.openings(&opening.record)?.contains(&opening) {
                 return Ok(Ok(()));
             }
-            let verdict = self.admit(author, &opening, &mut used_bytes);
+            let verdict = self.check_admissible(author, &opening, &mut used_bytes);
             if verdict.is_ok() {
                 accepted.push((*author, opening));
             }
@@ -310,7 +312,7 @@ impl PrivateFields {
     }
 
     /// Checks an opening's form, readers and quota; the error is the first failed rule.
-    fn admit(&self, author: &Party, opening: &Opening, used_bytes: &mut u64) -> OpeningCheck {
+    fn check_admissible(&self, author: &Party, opening: &Opening, used_bytes: &mut u64) -> OpeningCheck {
         let private = PrivateValue::from_opening(opening).filter(|private| private.readers.contains(author));
         let private = private.ok_or("documents.bad-opening")?;
         if !private.readers.contains(&self.own_party) {
@@ -337,7 +339,7 @@ mod tests {
     }
 
     /// A price opening that two parties may read.
-    fn price(record: u8, readers: [Party; 2]) -> Opening {
+    fn price_opening(record: u8, readers: [Party; 2]) -> Opening {
         let readers: Vec<Party> = BTreeSet::from(readers).into_iter().collect();
         let value = json!(10 * i64::from(record));
         Opening {
@@ -351,7 +353,7 @@ mod tests {
     #[test]
     fn private_value_rejects_malformed_forms() {
         let [us, them] = [party(1), party(2)];
-        let good = price(1, [us, them]);
+        let good = price_opening(1, [us, them]);
         let readers = good.value["readers"].clone();
         let turned = json!([readers[1], readers[0]]);
         let long = "x".repeat(MAX_VALUE_BYTES);
@@ -394,11 +396,14 @@ mod tests {
         };
         let (first, second) = (desktop(11, buyer), desktop(12, buyer));
         fields
-            .save_own(&us, vec![price(1, [us, buyer]), price(2, [us, other])])
+            .save_own(&us, vec![price_opening(1, [us, buyer]), price_opening(2, [us, other])])
             .unwrap();
         // The buyer's desktops may have lost what the buyer disclosed to us; other firms' fields are theirs to
         // disclose.
-        let readable = [(buyer, price(3, [us, buyer])), (other, price(4, [other, buyer]))];
+        let readable = [
+            (buyer, price_opening(3, [us, buyer])),
+            (other, price_opening(4, [other, buyer])),
+        ];
         fields.add(readable.into_iter()).unwrap();
         fields.requeue_all(&first, None).unwrap();
         assert_eq!(due(&first), BTreeSet::from([1, 3]));
@@ -410,7 +415,7 @@ mod tests {
         fields.on_verdicts(&first, verdicts.to_vec()).unwrap();
         fields.requeue_all(&first, None).unwrap();
         assert_eq!(due(&first), BTreeSet::new());
-        fields.save_own(&us, vec![price(5, [us, buyer])]).unwrap();
+        fields.save_own(&us, vec![price_opening(5, [us, buyer])]).unwrap();
         assert_eq!(due(&first), BTreeSet::from([5]));
         // One peer is added later, and the other is restored from a backup.
         fields.requeue_all(&second, None).unwrap();

@@ -43,7 +43,7 @@ pub fn is_known_record(node: &Node, id: &Hash) -> Result<bool> {
 fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>> {
     node.read(|store| match store.record_number(id)? {
         Some(number) => Ok(Some(store.stored_record(number)?.record)),
-        None if store.is_pending(id)? => Ok(store.pending()?.into_iter().find(|record| record.id() == *id)),
+        None if store.is_pending(id)? => Ok(store.pending_records()?.into_iter().find(|record| record.id() == *id)),
         None => Ok(None),
     })
 }

@@ -4,14 +4,14 @@
 //! module holds what the modes share and the transitions between them.
 
 use crate::bft::{BftAction, BftEvent, BftNode, Now, PeerHeights};
-use crate::chain::execute::{Candidate, violation};
+use crate::chain::execute::{Candidate, node_violation};
 use crate::chain::{Chain, begin_with_newest};
 use crate::clock::Clock;
 use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::failpoint::Failpoint;
 use crate::light::LightClient;
 use crate::runtime::solo::SoloVoter;
-use crate::store::{REFETCHED, Store, StoredBlock, VoteStore};
+use crate::store::{REFETCHED_KEY, Store, StoredBlock, VoteStore};
 use crate::types::Outcome;
 use consensus::Timeouts;
 use ledger::{Genesis, Hash, Party, Record, SecretKey, ValidatorSet};
@@ -111,7 +111,7 @@ impl Driver {
         begin_with_newest(&store)?;
         transaction.execute("INSERT INTO meta VALUES('genesis', ?1)", [genesis.to_bytes()])?;
         if refetched {
-            transaction.execute("INSERT INTO meta VALUES(?1, x'')", [REFETCHED])?;
+            transaction.execute("INSERT INTO meta VALUES(?1, x'')", [REFETCHED_KEY])?;
         }
         transaction.commit()?;
         Ok(())
@@ -126,7 +126,7 @@ impl Driver {
         let light = LightClient::open(&chain, &config.folder)?;
         let mut driver = Self {
             chain,
-            halt: light.as_ref().and_then(LightClient::halt),
+            halt: light.as_ref().and_then(LightClient::halt_reason),
             mode: light.map_or(Mode::Solo(None), |light| Mode::Light(Box::new(light))),
             settled: Vec::new(),
             party: None,
@@ -165,7 +165,7 @@ impl Driver {
     /// # Errors
     /// On storage errors.
     pub fn records(&self, height: u64) -> Result<Vec<Record>> {
-        match self.chain.store.block_row(height)? {
+        match self.chain.store.read_block_row(height)? {
             Some(row) => self.chain.store.block_records(&row),
             None => Ok(Vec::new()),
         }
@@ -195,8 +195,8 @@ impl Driver {
 
     /// The height and round being decided, in BFT mode.
     #[must_use]
-    pub fn deciding(&self) -> Option<(u64, u32)> {
-        self.bft()?.deciding()
+    pub fn active_round(&self) -> Option<(u64, u32)> {
+        self.bft()?.active_round()
     }
 
     /// The heights that other validators report, in BFT mode.
@@ -221,7 +221,7 @@ impl Driver {
     }
 
     /// The wall-clock time.
-    pub fn time(&self) -> ledger::Time {
+    pub fn wall_time(&self) -> ledger::Time {
         self.config.clock.now()
     }
 
@@ -290,7 +290,7 @@ impl Driver {
     }
 
     /// Stores our records in the outbox before any other processing. Returns the outcomes of those already decided.
-    pub fn persist(&mut self, candidates: &[Arc<Candidate>]) -> Result<HashMap<Hash, Outcome>> {
+    pub fn persist_candidates(&mut self, candidates: &[Arc<Candidate>]) -> Result<HashMap<Hash, Outcome>> {
         let outcomes = self.save_to_outbox(candidates)?;
         let ids = candidates.iter().map(|candidate| candidate.record.id());
         let confirmed = ids.zip(outcomes).filter(|(_, outcome)| *outcome != Outcome::Signed);
@@ -331,14 +331,14 @@ impl Driver {
     /// On storage errors.
     pub fn reject_lapsed(&mut self) -> Result<()> {
         let Some(head) = self.chain.head else { return Ok(()) };
-        let pending = self.chain.store.pending()?;
+        let pending = self.chain.store.pending_records()?;
         if pending.is_empty() {
             return Ok(());
         }
         let superseded = self.chain.superseded_records()?;
         let mut refused: HashMap<Hash, Violation> = superseded.into_iter().map(|(one, why)| (one.id(), why)).collect();
         for record in pending.iter().filter(|record| record.until() < head.time) {
-            let why = violation("node.too-late", "until", &record.until().to_string());
+            let why = node_violation("node.too-late", "until", &record.until().to_string());
             refused.insert(record.id(), why);
         }
         self.reject(&refused)
@@ -349,7 +349,7 @@ impl Driver {
         if refused.is_empty() {
             return Ok(());
         }
-        let pending = self.chain.store.pending()?.into_iter();
+        let pending = self.chain.store.pending_records()?.into_iter();
         let refused = pending.filter_map(|record| Some((refused.get(&record.id())?.clone(), record)));
         let refused = refused.map(|(why, record)| (record, why)).collect();
         let now = self.config.clock.now();
@@ -376,9 +376,9 @@ impl Driver {
         let Mode::Bft(bft) = &self.mode else {
             return Ok(Vec::new());
         };
-        let waiting = self.chain.store.pending()?.into_iter();
+        let waiting = self.chain.store.pending_records()?.into_iter();
         let missing = waiting.filter(|record| !bft.is_in_mempool(record));
-        Ok(missing.map(|record| Arc::new(Candidate::read(record))).collect())
+        Ok(missing.map(|record| Arc::new(Candidate::parse(record))).collect())
     }
 
     /// Sets the party that owns this node; records that name it are followed from now on.

@@ -34,7 +34,7 @@ impl Node {
         NodeMetrics {
             height: head.map_or(0, |head| head.height),
             block_time: head.map(|head| head.time),
-            halt: self.halted(),
+            halt: self.halt_reason(),
             outbox_len: self.read(Store::pending_count).ok(),
             mempool_len: gauges.mempool_len,
             round: gauges.round,

@@ -12,8 +12,8 @@ use crate::runtime::receipt::{BatchTicket, SubmitResult, Ticket};
 use crate::runtime::retry::RetryQueue;
 use crate::runtime::waiters::ReceiptWaiters;
 use crate::runtime::workers::{
-    Broadcast, DeferredReply, Origin, ProofProvider, SharedState, Submission, Work, Writer, checkpoint_loop,
-    into_submission, publish, verify_loop,
+    Broadcast, DeferredReply, Origin, ProofProvider, SharedState, Submission, WorkItem, Writer, checkpoint_loop,
+    into_submission, publish_status, verify_loop,
 };
 use crate::store::Store;
 use crate::types::{CommitEvent, Head};
@@ -71,7 +71,7 @@ pub struct Node {
     pub(crate) folder: PathBuf,
     genesis: Genesis,
     submissions: Mutex<Option<Sender<Submission>>>,
-    work: SyncSender<Work>,
+    work: SyncSender<WorkItem>,
     pub(crate) shared: Arc<SharedState>,
     readers: Mutex<Vec<Store>>,
     pub(crate) views: Arc<Views>,
@@ -122,7 +122,7 @@ impl Node {
         let genesis = driver.chain.genesis.clone();
         info!(folder = %path.display(), network = %genesis.network(), height = driver.height(), mode = driver.mode.name(), "node started");
         let shared = Arc::new(SharedState::default());
-        publish(&driver, &shared);
+        publish_status(&driver, &shared);
         let views = Arc::new(Views::open(&path)?);
         let backlog = Arc::new(AtomicUsize::new(0));
         let random = StdRng::from_seed(crate::random()?);
@@ -130,11 +130,11 @@ impl Node {
         let (submissions, submissions_in) = channel();
         let (checkpoint, checkpoint_requests) = sync_channel(1);
         let mut threads = vec![
-            spawn("verifier", {
+            spawn_named("verifier", {
                 let (work, backlog) = (work.clone(), Arc::clone(&backlog));
                 move || verify_loop(random, &submissions_in, &work, &backlog)
             })?,
-            spawn("writer", {
+            spawn_named("writer", {
                 let (shared, views) = (Arc::clone(&shared), has_views.then(|| Arc::clone(&views)));
                 let started = Instant::now();
                 move || {
@@ -150,14 +150,14 @@ impl Node {
                     writer.run(&work_in);
                 }
             })?,
-            spawn("checkpointer", {
+            spawn_named("checkpointer", {
                 let folder = path.clone();
                 move || checkpoint_loop(&folder, &checkpoint_requests)
             })?,
         ];
         if has_views {
             let views = Arc::clone(&views);
-            threads.push(spawn("views", move || views.run_indexer())?);
+            threads.push(spawn_named("views", move || views.run_indexer())?);
         }
         Ok(Self {
             folder: path,
@@ -178,8 +178,8 @@ impl Node {
     ///
     /// # Errors
     /// If the node has stopped.
-    pub fn deciding(&self) -> Result<Option<(u64, u32)>> {
-        self.with_driver(|driver| Ok(driver.deciding()))
+    pub fn active_round(&self) -> Result<Option<(u64, u32)>> {
+        self.with_driver(|driver| Ok(driver.active_round()))
     }
 
     /// The heights that other validators report; `None` in solo mode.
@@ -228,7 +228,7 @@ impl Node {
             Ok(submission) => self.enqueue(submission),
             Err(message) => self
                 .work
-                .send(Work::Message(from, *message))
+                .send(WorkItem::Message(from, *message))
                 .map_err(|_| NodeError::Stopped),
         }
     }
@@ -300,14 +300,14 @@ impl Node {
             // The caller may have hung up.
             Box::new(move || drop(answer.send(answered)))
         });
-        self.work.send(Work::Call(ask)).map_err(|_| NodeError::Stopped)?;
+        self.work.send(WorkItem::Call(ask)).map_err(|_| NodeError::Stopped)?;
         receiver.recv().map_err(|_| NodeError::Stopped)?
     }
 
     /// Runs a closure on a pooled read connection.
     pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
         let store = self.readers.lock().pop();
-        let store = store.map_or_else(|| Store::reader(&self.folder), Ok)?;
+        let store = store.map_or_else(|| Store::open_read_only(&self.folder), Ok)?;
         let answer = operation(&store);
         self.readers.lock().push(store);
         answer
@@ -321,7 +321,7 @@ impl Node {
 
     /// Why no new records are confirmed; `None` in normal operation.
     #[must_use]
-    pub fn halted(&self) -> Option<Halt> {
+    pub fn halt_reason(&self) -> Option<Halt> {
         *self.shared.halt.read()
     }
 
@@ -357,7 +357,7 @@ impl Node {
 
     /// Registers a listener that is called for each new block once the views show it.
     pub fn on_commit(&self, listener: Box<dyn Fn(&CommitEvent) + Send + Sync>) {
-        self.views.listen(listener);
+        self.views.add_listener(listener);
     }
 
     /// A page of a table.
@@ -403,7 +403,7 @@ impl Node {
     /// The position that the views should reach: the head height, or a light node's latest sync step.
     fn views_target(&self) -> u64 {
         // After a read error, fall back to the head height.
-        let step = self.read(|store| store.light.then(|| store.step()).transpose());
+        let step = self.read(|store| store.light.then(|| store.response_sequence()).transpose());
         let head = || self.head().map_or(0, |head| head.height);
         step.ok().flatten().unwrap_or_else(head)
     }
@@ -447,7 +447,7 @@ impl Drop for Node {
     }
 }
 
-fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<JoinHandle<()>> {
+fn spawn_named(name: &str, run: impl FnOnce() + Send + 'static) -> Result<JoinHandle<()>> {
     std::thread::Builder::new()
         .name(name.to_owned())
         .spawn(run)

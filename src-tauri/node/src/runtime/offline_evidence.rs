@@ -28,7 +28,7 @@ impl Node {
     /// Refreshes one outdated entry of the evidence cache. Returns false if none is outdated or the fetch fails.
     pub(crate) fn refresh_evidence_cache(&self) -> Result<bool> {
         let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
-        let step = self.read(Store::step)?;
+        let step = self.read(Store::response_sequence)?;
         let Some(subject) = self.evidence_cache().next_to_fetch(step, count) else {
             return Ok(false);
         };
@@ -70,7 +70,7 @@ fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Ve
 pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Result<()> {
     let anchor = ledger::Anchor::of(driver.chain.genesis.clone());
     let (mut named, mut proved) = (Vec::new(), BTreeSet::new());
-    for record in driver.chain.store.pending()? {
+    for record in driver.chain.store.pending_records()? {
         named.extend(record.subjects().iter().chain(record.reads()).cloned());
     }
     while let Some(subject) = named.pop() {

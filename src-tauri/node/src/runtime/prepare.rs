@@ -4,7 +4,7 @@ use crate::error::{NodeError, Result};
 use crate::folder::DataFolder;
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
-use crate::store::{LEDGER, Store};
+use crate::store::{LEDGER_FILE, Store};
 use ledger::Genesis;
 use std::path::Path;
 
@@ -42,14 +42,14 @@ impl Node {
 
 /// Converts a light node's ledger into a full node's, containing only the genesis and the outbox.
 fn convert_to_full_node(folder: &Path) -> Result<()> {
-    if !folder.join(LEDGER).exists() {
+    if !folder.join(LEDGER_FILE).exists() {
         return Ok(());
     }
     let store = Store::open(folder)?;
     if !store.light {
         return Ok(());
     }
-    let (genesis, pending, rejected) = (store.genesis()?, store.pending()?, store.rejected_records()?);
+    let (genesis, pending, rejected) = (store.genesis()?, store.pending_records()?, store.rejected_records()?);
     let genesis = genesis.ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?;
     drop(store);
     // Built in a subfolder and then swapped in, so that a crash loses no signed record.
@@ -64,10 +64,10 @@ fn convert_to_full_node(folder: &Path) -> Result<()> {
         .iter()
         .try_for_each(|one| full_store.save_rejected(&one.record, &one.violation, one.at))?;
     drop(full_store);
-    crate::store::checkpoint(&staging.join(LEDGER))?;
+    crate::store::checkpoint(&staging.join(LEDGER_FILE))?;
     for log_file in ["ledger.db-wal", "ledger.db-shm"] {
         let _none = std::fs::remove_file(folder.join(log_file));
     }
-    crate::folder::rename(&staging.join(LEDGER), &folder.join(LEDGER))?;
+    crate::folder::rename_durably(&staging.join(LEDGER_FILE), &folder.join(LEDGER_FILE))?;
     std::fs::remove_dir_all(&staging).map_err(failed(&staging))
 }

@@ -16,7 +16,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn check(&self, records: &[Record]) -> Result<Vec<Result<(), Violation>>> {
-        let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::read).collect();
+        let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::parse).collect();
         self.with_driver(move |driver| driver.check(&candidates))
     }
 
@@ -58,7 +58,7 @@ impl Node {
             return Ok(BTreeMap::new());
         }
         self.with_driver(|driver| {
-            let now = driver.time();
+            let now = driver.wall_time();
             driver.chain.pending_entries(now)
         })
     }
@@ -72,7 +72,7 @@ impl Node {
         let after = match self.pending_entries() {
             Ok(after) => after,
             // A node that has stopped validates nothing, and still shows what is confirmed.
-            Err(_) if self.halted().is_some() => BTreeMap::new(),
+            Err(_) if self.halt_reason().is_some() => BTreeMap::new(),
             Err(error) => return Err(error),
         };
         self.read(|ledger| self.views.with_outbox(ledger, &outbox, &after, query))
@@ -87,7 +87,7 @@ impl Node {
             return Ok(BTreeMap::new());
         }
         self.with_driver(|driver| {
-            let now = driver.time();
+            let now = driver.wall_time();
             driver.chain.awaited_confirmations(now)
         })
     }
@@ -189,7 +189,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn outbox(&self) -> Result<Vec<Record>> {
-        self.read(Store::pending)
+        self.read(Store::pending_records)
     }
 
     /// The evidence about a subject, as canonical bytes; for an unknown subject, a proof of absence.
@@ -227,14 +227,14 @@ impl Node {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn inclusion(&self, id: &Hash) -> Result<Option<(InclusionProof, Header, CommitCertificate)>> {
+    pub fn inclusion_proof(&self, id: &Hash) -> Result<Option<(InclusionProof, Header, CommitCertificate)>> {
         self.read(|store| {
             let Some(number) = store.record_number(id)? else {
                 return Ok(None);
             };
             let (block, index) = store.position_of(number)?;
             let stored = store.block(block.height)?;
-            let proof = match store.position(number)? {
+            let proof = match store.record_position(number)? {
                 Some(place) => stored.as_ref().map(|stored| InclusionProof {
                     index: place.index,
                     count: stored.header.records_count,

@@ -83,7 +83,7 @@ impl RetryQueue {
         }
         let mut refused = std::mem::take(&mut self.refused);
         // After a storage error the record is refused again on its next attempt.
-        let waiting = driver.chain.store.pending().unwrap_or_default();
+        let waiting = driver.chain.store.pending_records().unwrap_or_default();
         let mut pending_subjects: HashSet<&Subject> = HashSet::new();
         for record in &waiting {
             let id = record.id();

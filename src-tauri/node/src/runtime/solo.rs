@@ -26,7 +26,7 @@ impl SoloVoter {
     /// Votes for a stored block and stores its certificate.
     fn certify(&self, chain: &Chain, header: &Header) -> Result<()> {
         let vote = self.vote(chain, header)?;
-        chain.failpoint(SavePoint::AfterVote);
+        chain.hit_failpoint(SavePoint::AfterVote);
         let signatures = vec![CommitSignature {
             key: self.key.public(),
             signature: vote.signature,
@@ -42,7 +42,7 @@ impl SoloVoter {
             NodeError::damaged("votes.db", format!("the vote for block {}: {error}", header.height))
         })?;
         chain.store.set_certificate(&certificate)?;
-        chain.failpoint(SavePoint::AfterCertificate);
+        chain.hit_failpoint(SavePoint::AfterCertificate);
         Ok(())
     }
 
@@ -159,8 +159,8 @@ impl Driver {
         if self.halt.is_some() || !matches!(self.mode, Mode::Solo(_)) {
             return Ok(());
         }
-        let pending = self.chain.store.pending()?;
-        let candidates: Vec<Arc<Candidate>> = pending.into_iter().map(|one| Arc::new(Candidate::read(one))).collect();
+        let pending = self.chain.store.pending_records()?;
+        let candidates: Vec<Arc<Candidate>> = pending.into_iter().map(|one| Arc::new(Candidate::parse(one))).collect();
         for chunk in block_sized_chunks(&candidates) {
             self.produce_block(chunk)?;
         }

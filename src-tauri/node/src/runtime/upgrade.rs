@@ -51,7 +51,7 @@ impl Node {
     pub fn approving_weight(&self, set: RuleSet) -> Result<Option<u64>> {
         self.with_driver(move |driver| {
             let agreement = driver.bft();
-            Ok(agreement.map(|agreement| agreement.approvals.weight(&driver.chain, set)))
+            Ok(agreement.map(|agreement| agreement.approvals.approving_weight(&driver.chain, set)))
         })
     }
 

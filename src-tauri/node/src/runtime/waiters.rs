@@ -89,7 +89,7 @@ impl ReceiptWaiters {
     }
 
     /// Records these outcomes and replies to callers whose batch is complete.
-    pub fn settle(&mut self, outcomes: &[(Hash, Outcome)]) {
+    pub fn record_outcomes(&mut self, outcomes: &[(Hash, Outcome)]) {
         if self.waiters_by_record.is_empty() {
             return;
         }
@@ -124,7 +124,7 @@ impl ReceiptWaiters {
     }
 
     /// The earliest deadline.
-    pub fn next(&self) -> u64 {
+    pub fn next_deadline(&self) -> u64 {
         self.waiters
             .values()
             .map(|waiter| waiter.deadline)

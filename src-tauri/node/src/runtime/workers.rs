@@ -3,13 +3,13 @@
 use crate::bft::message::{DecidedBlock, PeerMessage};
 use crate::bft::{BftAction, BftEvent, BftNode, Now, Recipient};
 use crate::chain::MAX_BLOCK_RECORDS;
-use crate::chain::execute::{Candidate, violation};
+use crate::chain::execute::{Candidate, node_violation};
 use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::receipt::{Receipt, SubmitResult};
 use crate::runtime::retry::RetryQueue;
 use crate::runtime::waiters::{ReceiptWaiters, known_receipt};
-use crate::store::LEDGER;
+use crate::store::LEDGER_FILE;
 use crate::types::{Head, Outcome};
 use crate::views::Views;
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, PublicKey, Record};
@@ -54,7 +54,7 @@ pub struct VerifiedBatch {
 }
 
 impl VerifiedBatch {
-    fn bytes(&self) -> usize {
+    fn byte_len(&self) -> usize {
         let candidates = self.candidates.iter().flatten();
         candidates.map(|candidate| candidate.record.bytes().len()).sum()
     }
@@ -64,7 +64,7 @@ impl VerifiedBatch {
 pub type DeferredReply = Box<dyn FnOnce() + Send>;
 
 /// A work item for the writer thread.
-pub enum Work {
+pub enum WorkItem {
     Batches(Vec<VerifiedBatch>),
     Message(PublicKey, PeerMessage),
     Call(Box<dyn FnOnce(&mut Driver) -> DeferredReply + Send>),
@@ -76,7 +76,7 @@ pub trait Broadcast: Send + Sync {
     /// Sends a message to all other validators or to one node.
     fn send(&self, to: Recipient, message: PeerMessage);
     /// Penalises a node for misbehaviour.
-    fn blame(&self, peer: PublicKey, what: &'static str);
+    fn penalise(&self, peer: PublicKey, what: &'static str);
     /// Reports that a validator voted twice.
     fn report_offence(&self, proof: DoubleVote);
     /// The number of other validators that are online.
@@ -122,7 +122,7 @@ pub struct Gauges {
 fn publish_gauges(driver: &Driver, shared: &SharedState) {
     let gauges = Gauges {
         mempool_len: driver.bft().map_or(0, BftNode::mempool_len),
-        round: driver.deciding().map(|(_, round)| round),
+        round: driver.active_round().map(|(_, round)| round),
         validators: driver.validators().validators().len(),
     };
     let before = std::mem::replace(&mut *shared.gauges.write(), gauges);
@@ -132,7 +132,7 @@ fn publish_gauges(driver: &Driver, shared: &SharedState) {
 }
 
 /// Publishes the driver's head, halt reason, rule status and gauges.
-pub fn publish(driver: &Driver, shared: &SharedState) {
+pub fn publish_status(driver: &Driver, shared: &SharedState) {
     publish_gauges(driver, shared);
     *shared.head.write() = driver.chain.head;
     let before = std::mem::replace(&mut *shared.halt.write(), driver.halt);
@@ -153,7 +153,7 @@ const VERIFY_BATCH: usize = 1024;
 pub fn verify_loop(
     mut random: StdRng,
     submissions: &Receiver<Submission>,
-    work: &SyncSender<Work>,
+    work: &SyncSender<WorkItem>,
     backlog: &AtomicUsize,
 ) {
     let mut next = None;
@@ -187,19 +187,19 @@ pub fn verify_loop(
                 .collect(),
             origin: submission.origin,
         });
-        if work.send(Work::Batches(checked.collect())).is_err() {
+        if work.send(WorkItem::Batches(checked.collect())).is_err() {
             return;
         }
     }
     // The writer may have exited already.
-    let _gone = work.send(Work::Stop);
+    let _gone = work.send(WorkItem::Stop);
 }
 
 fn to_candidate(record: Record, good: bool) -> Result<Arc<Candidate>, Receipt> {
     if good {
-        return Ok(Arc::new(Candidate::read(record)));
+        return Ok(Arc::new(Candidate::parse(record)));
     }
-    let outcome = Outcome::Refused(violation(
+    let outcome = Outcome::Refused(node_violation(
         "node.bad-signature",
         "proof.proofValue",
         &record.id().to_string(),
@@ -215,11 +215,11 @@ const IDLE_FLUSH_DELAY: Duration = Duration::from_secs(2);
 
 /// Publishes the driver's state and passes the newest blocks' changes to the views.
 fn publish_changes(driver: &mut Driver, shared: &SharedState, views: Option<&Views>) {
-    publish(driver, shared);
+    publish_status(driver, shared);
     let fresh = driver.chain.recent_changes.drain(..);
     if let Some(views) = views {
         let height = match &driver.mode {
-            Mode::Light(light) => light.step(),
+            Mode::Light(light) => light.response_sequence(),
             Mode::Solo(_) | Mode::Bft(_) => driver.chain.head.map_or(0, |head| head.height),
         };
         views.notify_height(height, fresh);
@@ -231,7 +231,7 @@ fn publish_changes(driver: &mut Driver, shared: &SharedState, views: Option<&Vie
 /// Failures are only logged: the writer's own checkpoint, which starts once the log has grown further, retries or reports
 /// them.
 pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>) {
-    let opened = Connection::open(folder.join(LEDGER));
+    let opened = Connection::open(folder.join(LEDGER_FILE));
     let Ok(connection) = opened.inspect_err(|error| warn!(%error, "background checkpoints are off")) else {
         return;
     };
@@ -266,29 +266,29 @@ pub struct Writer<'a> {
 
 impl Writer<'_> {
     /// Processes work until it receives a stop.
-    pub fn run(mut self, work: &Receiver<Work>) {
+    pub fn run(mut self, work: &Receiver<WorkItem>) {
         let mut written = 0;
         loop {
             publish_gauges(&self.driver, self.shared);
             let timeout = self.wait_timeout();
             let got = work.recv_timeout(timeout);
             match got {
-                Ok(Work::Batches(group)) => {
-                    written += group.iter().map(VerifiedBatch::bytes).sum::<usize>();
+                Ok(WorkItem::Batches(group)) => {
+                    written += group.iter().map(VerifiedBatch::byte_len).sum::<usize>();
                     self.handle_batches(group);
                     // If a checkpoint is still running, retry after the next batch.
                     if written >= CHECKPOINT_INTERVAL_BYTES && self.checkpoint.try_send(()).is_ok() {
                         written = 0;
                     }
                 }
-                Ok(Work::Message(from, message)) => self.handle_event(BftEvent::Message { from, message }),
-                Ok(Work::Call(ask)) => {
+                Ok(WorkItem::Message(from, message)) => self.handle_event(BftEvent::Message { from, message }),
+                Ok(WorkItem::Call(ask)) => {
                     let answer = ask(&mut self.driver);
-                    self.waiters.settle(&std::mem::take(&mut self.driver.settled));
+                    self.waiters.record_outcomes(&std::mem::take(&mut self.driver.settled));
                     self.after_change();
                     answer();
                 }
-                Ok(Work::Stop) | Err(RecvTimeoutError::Disconnected) => break,
+                Ok(WorkItem::Stop) | Err(RecvTimeoutError::Disconnected) => break,
                 Err(RecvTimeoutError::Timeout) if self.driver.bft().is_some() => self.handle_event(BftEvent::Tick),
                 Err(RecvTimeoutError::Timeout) => {
                     self.waiters.expire(self.now().millis);
@@ -312,10 +312,10 @@ impl Writer<'_> {
     fn wait_timeout(&self) -> Duration {
         let now = self.now();
         let Some(bft) = self.driver.bft() else {
-            let until_deadline = Duration::from_millis(self.waiters.next().saturating_sub(now.millis));
+            let until_deadline = Duration::from_millis(self.waiters.next_deadline().saturating_sub(now.millis));
             return IDLE_FLUSH_DELAY.min(until_deadline);
         };
-        let wake = bft.next_wake(&self.driver.chain, now).min(self.waiters.next());
+        let wake = bft.next_wake(&self.driver.chain, now).min(self.waiters.next_deadline());
         Duration::from_millis(wake.saturating_sub(now.millis).min(1_000))
     }
 
@@ -323,7 +323,7 @@ impl Writer<'_> {
         if let Err(error) = self.driver.flush() {
             error!(%error, "failed to flush the subject index");
             self.driver.halt = Some(Halt::Damaged);
-            publish(&self.driver, self.shared);
+            publish_status(&self.driver, self.shared);
         }
     }
 
@@ -345,12 +345,12 @@ impl Writer<'_> {
             warn_on_error("reject lapsed records", self.driver.reject_lapsed());
             self.after_change();
         } else if self.driver.halt != halt {
-            publish(&self.driver, self.shared);
+            publish_status(&self.driver, self.shared);
         }
         for action in actions {
             self.execute_action(action);
         }
-        self.waiters.settle(&std::mem::take(&mut self.driver.settled));
+        self.waiters.record_outcomes(&std::mem::take(&mut self.driver.settled));
         self.waiters.expire(now.millis);
         let refused = self.waiters.take_refused();
         if !refused.is_empty() {
@@ -372,7 +372,7 @@ impl Writer<'_> {
         let broadcast = self.shared.broadcast.get();
         match action {
             BftAction::Settled(outcomes) => {
-                self.waiters.settle(&outcomes);
+                self.waiters.record_outcomes(&outcomes);
                 self.retries.on_outcomes(&self.driver, &outcomes, self.now().millis);
             }
             BftAction::Send(to, message) => {
@@ -387,7 +387,7 @@ impl Writer<'_> {
             }
             BftAction::Blame(peer, what) => {
                 if let Some(broadcast) = broadcast {
-                    broadcast.blame(peer, what);
+                    broadcast.penalise(peer, what);
                 }
             }
         }
@@ -411,7 +411,7 @@ impl Writer<'_> {
         match checked.origin {
             Origin::Local(answer) => {
                 let mut all = self.retries.dependencies_of(&self.driver, &candidates);
-                let stored = self.driver.persist(&candidates);
+                let stored = self.driver.persist_candidates(&candidates);
                 let receipts = checked.candidates.iter().map(|one| match one {
                     Ok(candidate) => known_receipt(&stored, candidate),
                     Err(receipt) => Some(receipt.clone()),
@@ -504,7 +504,7 @@ fn confirm_solo(driver: &mut Driver, group: Vec<VerifiedBatch>) -> Vec<Box<dyn F
     let mut answers: Vec<Box<dyn FnOnce()>> = Vec::with_capacity(callers.len());
     for (receipts, origin) in callers {
         let answer = match &mut outcomes {
-            Ok(outcomes) => Ok(receipts.into_iter().map(|one| receipt(one, outcomes)).collect()),
+            Ok(outcomes) => Ok(receipts.into_iter().map(|one| resolve_receipt(one, outcomes)).collect()),
             Err(error) => Err(clone_error(error)),
         };
         if let Origin::Local(caller) = origin {
@@ -517,7 +517,7 @@ fn confirm_solo(driver: &mut Driver, group: Vec<VerifiedBatch>) -> Vec<Box<dyn F
     answers
 }
 
-fn receipt(one: Result<Hash, Receipt>, outcomes: &mut impl Iterator<Item = Outcome>) -> Receipt {
+fn resolve_receipt(one: Result<Hash, Receipt>, outcomes: &mut impl Iterator<Item = Outcome>) -> Receipt {
     one.map_or_else(
         |receipt| receipt,
         |id| Receipt {

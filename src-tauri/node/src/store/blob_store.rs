@@ -2,7 +2,7 @@
 //! sealed except product pictures, which are public to anyone who sees their listing.
 
 use crate::error::{NodeError, Result};
-use crate::folder::{DataFolder, rename};
+use crate::folder::{DataFolder, rename_durably};
 use ledger::Hash;
 use ledger::sealing::{self, SealError};
 use rand::SeedableRng;
@@ -49,12 +49,12 @@ impl BlobStore {
     /// The blob store of a data folder.
     #[must_use]
     pub fn for_folder(folder: &DataFolder) -> Self {
-        Self::at(folder.path())
+        Self::in_folder(folder.path())
     }
 
     /// The blob store of the data folder at this path.
     #[must_use]
-    pub fn at(folder: &Path) -> Self {
+    pub fn in_folder(folder: &Path) -> Self {
         Self(folder.join("documents"))
     }
 
@@ -139,7 +139,7 @@ impl BlobStore {
     /// # Errors
     /// It cannot be deleted.
     pub fn delete(&self, hash: &Hash) -> Result<()> {
-        remove(&self.path(hash), hash)?;
+        remove_if_exists(&self.path(hash), hash)?;
         self.delete_partial(hash)
     }
 
@@ -148,7 +148,7 @@ impl BlobStore {
     /// # Errors
     /// If the file cannot be deleted.
     pub fn delete_partial(&self, hash: &Hash) -> Result<()> {
-        remove(&self.partial_path(hash), hash)
+        remove_if_exists(&self.partial_path(hash), hash)
     }
 
     fn partial_path(&self, hash: &Hash) -> PathBuf {
@@ -193,7 +193,7 @@ impl BlobStore {
         let path = self.path(hash);
         std::fs::create_dir_all(path.parent().unwrap_or(&self.0))
             .map_err(NodeError::io(format!("make the folder of document {hash}")))?;
-        rename(&partial, &path)?;
+        rename_durably(&partial, &path)?;
         Ok(true)
     }
 
@@ -229,7 +229,7 @@ impl BlobStore {
     }
 }
 
-fn remove(path: &Path, hash: &Hash) -> Result<()> {
+fn remove_if_exists(path: &Path, hash: &Hash) -> Result<()> {
     match std::fs::remove_file(path) {
         Err(error) if error.kind() != ErrorKind::NotFound => {
             Err(NodeError::io(format!("delete document {hash}"))(error))
@@ -261,7 +261,7 @@ mod tests {
     #[test]
     fn bad_download_leaves_existing_document_intact() {
         let folder = std::env::temp_dir().join(format!("sealroad-pieces-{}", std::process::id()));
-        let documents = BlobStore::at(&folder);
+        let documents = BlobStore::in_folder(&folder);
         let hash = documents.put(b"a bill of lading").unwrap();
         documents.append_chunk(&hash, b"junk").unwrap();
         assert!(!documents.finish_download(&hash).unwrap());

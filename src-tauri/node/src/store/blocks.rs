@@ -1,6 +1,6 @@
 //! Stores and reads blocks, their records and their certificates.
 
-use super::{LEDGER, Sql, Store, hash_column, signed, unsigned};
+use super::{LEDGER_FILE, Sql, Store, from_sql_int, hash_column, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::{CommitCertificate, Hash, Header, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
@@ -49,13 +49,13 @@ pub struct BlockRow {
     pub count: u64,
 }
 
-fn block_row(row: &Row<'_>) -> rusqlite::Result<BlockRow> {
+fn read_block_row(row: &Row<'_>) -> rusqlite::Result<BlockRow> {
     Ok(BlockRow {
-        height: unsigned(row.get(0)?),
+        height: from_sql_int(row.get(0)?),
         id: hash_column(row, 1)?,
         time: Time::from_millis(row.get(2)?).unwrap_or(Time::MIN),
-        first: unsigned(row.get(3)?),
-        count: unsigned(row.get(4)?),
+        first: from_sql_int(row.get(3)?),
+        count: from_sql_int(row.get(4)?),
     })
 }
 
@@ -69,14 +69,14 @@ impl Store {
     pub(crate) fn newest_block(&self, certified: bool) -> Result<Option<BlockRow>> {
         let condition = if certified { "WHERE certificate IS NOT NULL" } else { "" };
         let sql = format!("SELECT {BLOCK_COLUMNS} FROM blocks {condition} ORDER BY height DESC LIMIT 1");
-        Ok(self.connection.query_first(&sql, [], block_row).optional()?)
+        Ok(self.connection.query_first(&sql, [], read_block_row).optional()?)
     }
 
-    pub(crate) fn block_row(&self, height: u64) -> Result<Option<BlockRow>> {
+    pub(crate) fn read_block_row(&self, height: u64) -> Result<Option<BlockRow>> {
         let sql = format!("SELECT {BLOCK_COLUMNS} FROM blocks WHERE height = ?1");
         Ok(self
             .connection
-            .query_first(&sql, [signed(height)], block_row)
+            .query_first(&sql, [to_sql_int(height)], read_block_row)
             .optional()?)
     }
 
@@ -86,7 +86,7 @@ impl Store {
             format!("SELECT {BLOCK_COLUMNS} FROM blocks WHERE first <= ?1 AND count > 0 ORDER BY first DESC LIMIT 1");
         Ok(self
             .connection
-            .query_first(&sql, [signed(number)], block_row)
+            .query_first(&sql, [to_sql_int(number)], read_block_row)
             .optional()?)
     }
 
@@ -95,7 +95,7 @@ impl Store {
             .connection
             .query_first(
                 "SELECT header, certificate FROM blocks WHERE height = ?1",
-                [signed(height)],
+                [to_sql_int(height)],
                 |row| row.try_into(),
             )
             .optional()?;
@@ -107,9 +107,9 @@ impl Store {
     pub(crate) fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>> {
         let sql = "SELECT height, header, certificate FROM blocks WHERE height < ?1 AND certificate IS NOT NULL ORDER BY height DESC LIMIT ?2";
         self.connection
-            .query_all(sql, params![below.map_or(i64::MAX, signed), limit], |row| {
+            .query_all(sql, params![below.map_or(i64::MAX, to_sql_int), limit], |row| {
                 let (height, header, certificate): (i64, Vec<u8>, Option<Vec<u8>>) = row.try_into()?;
-                parse_block(unsigned(height), &header, certificate.as_deref())
+                parse_block(from_sql_int(height), &header, certificate.as_deref())
             })
     }
 
@@ -125,11 +125,11 @@ impl Store {
         self.connection.execute_cached(
             sql,
             params![
-                signed(header.height),
+                to_sql_int(header.height),
                 header.id().as_bytes(),
                 header.time.millis(),
-                signed(first),
-                signed(header.records_count),
+                to_sql_int(first),
+                to_sql_int(header.records_count),
                 header.to_bytes(),
                 certificate.map(CommitCertificate::to_bytes)
             ],
@@ -149,7 +149,7 @@ impl Store {
         let mut chunk_first = first;
         for (number, record) in (first..).zip(records) {
             if chunk.len() >= CHUNK_BYTES {
-                insert_body.execute(params![signed(chunk_first), chunk])?;
+                insert_body.execute(params![to_sql_int(chunk_first), chunk])?;
                 chunk.clear();
                 chunk_first = number;
             }
@@ -159,7 +159,7 @@ impl Store {
             chunk.extend_from_slice(record.bytes());
         }
         if !chunk.is_empty() {
-            insert_body.execute(params![signed(chunk_first), chunk])?;
+            insert_body.execute(params![to_sql_int(chunk_first), chunk])?;
         }
         Ok(())
     }
@@ -186,7 +186,7 @@ impl Store {
             return self.insert_ids(first, records);
         }
         self.connection
-            .execute("DELETE FROM bodies WHERE first >= ?1", [signed(first)])?;
+            .execute("DELETE FROM bodies WHERE first >= ?1", [to_sql_int(first)])?;
         self.insert_records(first, records)
     }
 
@@ -202,7 +202,7 @@ impl Store {
         let saved = self
             .connection
             .prepare_cached("UPDATE blocks SET certificate = ?2 WHERE height = ?1")
-            .and_then(|mut update| update.execute(params![signed(certificate.height), certificate.to_bytes()]));
+            .and_then(|mut update| update.execute(params![to_sql_int(certificate.height), certificate.to_bytes()]));
         self.connection.execute_batch("PRAGMA synchronous=FULL")?;
         saved?;
         Ok(())
@@ -211,11 +211,11 @@ impl Store {
     /// The number of the confirmed record with this id.
     pub(crate) fn record_number(&self, id: &Hash) -> Result<Option<u64>> {
         self.ids.refresh(&self.connection)?;
-        self.look_up(id)
+        self.find_record_number(id)
     }
 
-    fn look_up(&self, id: &Hash) -> Result<Option<u64>> {
-        for number in self.ids.numbers(&self.connection, id)? {
+    fn find_record_number(&self, id: &Hash) -> Result<Option<u64>> {
+        for number in self.ids.candidate_numbers(&self.connection, id)? {
             if self.records_from(number, 1)?.first().map(Record::id) == Some(*id) {
                 return Ok(Some(number));
             }
@@ -226,7 +226,7 @@ impl Store {
     /// Whether the id index maps `id` to `number`.
     pub(crate) fn is_indexed(&self, id: &Hash, number: u64) -> Result<bool> {
         self.ids.refresh(&self.connection)?;
-        Ok(self.ids.numbers(&self.connection, id)?.contains(&number))
+        Ok(self.ids.candidate_numbers(&self.connection, id)?.contains(&number))
     }
 
     /// The eight-byte id prefix under which the record with this number is indexed.
@@ -241,7 +241,7 @@ impl Store {
         let mut found = HashMap::new();
         self.ids.refresh(&self.connection)?;
         for id in ids {
-            if let Some(number) = self.look_up(&id)? {
+            if let Some(number) = self.find_record_number(&id)? {
                 found.insert(id, number);
             }
         }
@@ -250,10 +250,10 @@ impl Store {
 
     /// The block and index of the record with this number.
     pub(crate) fn position_of(&self, number: u64) -> Result<(BlockRow, u32)> {
-        let damaged = || NodeError::damaged(LEDGER, format!("record number {number} is in no block"));
+        let damaged = || NodeError::damaged(LEDGER_FILE, format!("record number {number} is in no block"));
         if self.light {
-            let place = self.position(number)?.ok_or_else(damaged)?;
-            let block = self.block_row(place.height)?.ok_or_else(damaged)?;
+            let place = self.record_position(number)?.ok_or_else(damaged)?;
+            let block = self.read_block_row(place.height)?.ok_or_else(damaged)?;
             return Ok((block, u32::try_from(place.index).unwrap_or(u32::MAX)));
         }
         let block = self
@@ -314,14 +314,14 @@ impl Store {
         let mut statement = self.connection.prepare_cached(
             "SELECT first, body FROM bodies WHERE first >= (SELECT max(first) FROM bodies WHERE first <= ?1) AND first < ?2 ORDER BY first",
         )?;
-        let mut rows = statement.query(params![signed(first), signed(first.saturating_add(count))])?;
+        let mut rows = statement.query(params![to_sql_int(first), to_sql_int(first.saturating_add(count))])?;
         while let Some(row) = rows.next()? {
-            let chunk_first = unsigned(row.get(0)?);
+            let chunk_first = from_sql_int(row.get(0)?);
             let body = row
                 .get_ref(1)?
                 .as_blob()
-                .map_err(|error| NodeError::damaged(LEDGER, error))?;
-            for (number, line) in (chunk_first..).zip(lines(body)) {
+                .map_err(|error| NodeError::damaged(LEDGER_FILE, error))?;
+            for (number, line) in (chunk_first..).zip(split_records(body)) {
                 if number >= first && number < first.saturating_add(count) {
                     each(number, line);
                 }
@@ -351,7 +351,7 @@ impl Store {
             Some(height) => {
                 let sql = "SELECT first, first + count FROM blocks WHERE height = ?1 AND certificate IS NOT NULL";
                 self.connection
-                    .query_first(sql, [signed(height)], bounds)
+                    .query_first(sql, [to_sql_int(height)], bounds)
                     .optional()?
                     .unwrap_or((None, None))
             }
@@ -365,27 +365,27 @@ impl Store {
                 )?
             }
         };
-        Ok((unsigned(first.unwrap_or(0)), unsigned(end.unwrap_or(0))))
+        Ok((from_sql_int(first.unwrap_or(0)), from_sql_int(end.unwrap_or(0))))
     }
 }
 
 /// Splits a chunk or a message into its records, one per line.
-pub fn lines(joined: &[u8]) -> impl Iterator<Item = &[u8]> {
+pub fn split_records(joined: &[u8]) -> impl Iterator<Item = &[u8]> {
     let ends = memchr::memchr_iter(b'\n', joined).chain([joined.len()]);
     ends.scan(0, |start, end| joined.get(std::mem::replace(start, end + 1)..end))
 }
 
 fn parse_record(number: u64, line: &[u8]) -> Result<Record> {
-    Record::parse(line).map_err(|error| NodeError::damaged(LEDGER, format!("record number {number}: {error}")))
+    Record::parse(line).map_err(|error| NodeError::damaged(LEDGER_FILE, format!("record number {number}: {error}")))
 }
 
 fn missing_record(number: u64) -> NodeError {
-    NodeError::damaged(LEDGER, format!("record number {number} is missing"))
+    NodeError::damaged(LEDGER_FILE, format!("record number {number} is missing"))
 }
 
 fn parse_block(height: u64, header: &[u8], certificate: Option<&[u8]>) -> Result<StoredBlock> {
     let damaged = |what: &str, error: &dyn std::fmt::Display| {
-        NodeError::damaged(LEDGER, format!("{what} of block {height}: {error}"))
+        NodeError::damaged(LEDGER_FILE, format!("{what} of block {height}: {error}"))
     };
     let header = Header::parse(header).map_err(|error| damaged("header", &error))?;
     let certificate = certificate

@@ -80,7 +80,7 @@ mod tests {
     use ledger::Hash;
 
     fn test_key(seed: u64) -> i64 {
-        crate::store::hash_index::prefix(&Hash::of(&seed.to_le_bytes()))
+        crate::store::hash_index::hash_prefix(&Hash::of(&seed.to_le_bytes()))
     }
 
     #[test]

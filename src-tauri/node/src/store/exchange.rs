@@ -1,6 +1,6 @@
 //! Stores the state of direct exchange: peers' copies of pending records, conflicting records and rejected records.
 
-use super::{LEDGER, Sql, Store, hash_column};
+use super::{LEDGER_FILE, Sql, Store, hash_column};
 use crate::error::{NodeError, Result};
 use ledger::{Hash, PublicKey, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
@@ -32,11 +32,11 @@ pub struct RejectedRecord {
 }
 
 fn parse_record(bytes: &[u8], what: &str) -> Result<Record> {
-    Record::parse(bytes).map_err(|error| NodeError::damaged(LEDGER, format!("{what}: {error}")))
+    Record::parse(bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, format!("{what}: {error}")))
 }
 
 fn parse_node_key(bytes: [u8; 32]) -> Result<PublicKey> {
-    PublicKey::from_bytes(bytes).map_err(|error| NodeError::damaged(LEDGER, format!("key of a node: {error}")))
+    PublicKey::from_bytes(bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, format!("key of a node: {error}")))
 }
 
 fn time_column(row: &Row<'_>, column: usize) -> rusqlite::Result<Time> {

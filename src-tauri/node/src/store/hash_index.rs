@@ -5,7 +5,7 @@
 //! merged into the sorted table in bulk.
 
 use super::bloom::BloomFilter;
-use super::{signed, unsigned};
+use super::{from_sql_int, to_sql_int};
 use ledger::Hash;
 use rusqlite::Connection;
 use std::cell::{Cell, RefCell};
@@ -17,7 +17,7 @@ const MERGE_THRESHOLD: u64 = 131_072;
 const FILTER_THRESHOLD: u32 = 16_384;
 
 /// The key stored for a hash: its first eight bytes. Callers must check the full hash of each match.
-pub(super) fn prefix(hash: &Hash) -> i64 {
+pub(super) fn hash_prefix(hash: &Hash) -> i64 {
     let [a, b, c, d, e, f, g, h, ..] = *hash.as_bytes();
     i64::from_be_bytes([a, b, c, d, e, f, g, h])
 }
@@ -72,7 +72,7 @@ impl RecentCache {
         let others = self.collisions.range((prefix, i64::MIN)..=(prefix, i64::MAX));
         // Collisions are consulted only after a hit.
         let others = first.map(|_| others.map(|(_, number)| number)).into_iter().flatten();
-        first.into_iter().chain(others).map(|number| unsigned(*number))
+        first.into_iter().chain(others).map(|number| from_sql_int(*number))
     }
 }
 
@@ -111,12 +111,12 @@ impl HashIndex {
         };
         self.written.set(true);
         self.cache_is_current.set(false);
-        if signed(lowest) < self.cache.borrow().next {
+        if to_sql_int(lowest) < self.cache.borrow().next {
             self.clear_cache();
         }
         let mut add = file.prepare_cached(&self.add)?;
         for (hash, number) in new {
-            add.execute([signed(*number), prefix(hash)])?;
+            add.execute([to_sql_int(*number), hash_prefix(hash)])?;
         }
         self.merge(file, greatest + 1)
     }
@@ -126,7 +126,7 @@ impl HashIndex {
         let first: Option<i64> = file
             .prepare_cached(&self.first_recent_sql)?
             .query_row([], |row| row.get(0))?;
-        if first.is_some_and(|first| next.saturating_sub(unsigned(first)) >= self.merge_threshold) {
+        if first.is_some_and(|first| next.saturating_sub(from_sql_int(first)) >= self.merge_threshold) {
             self.written.set(true);
             if let Some(filter) = self.filter.borrow_mut().as_mut() {
                 filter.add(file, &self.recent_prefixes_sql)?;
@@ -180,12 +180,12 @@ impl HashIndex {
     }
 
     /// The candidate numbers for a hash, oldest first. Call [`HashIndex::refresh`] before.
-    pub(super) fn numbers(&self, file: &Connection, hash: &Hash) -> rusqlite::Result<Vec<u64>> {
-        let prefix = prefix(hash);
+    pub(super) fn candidate_numbers(&self, file: &Connection, hash: &Hash) -> rusqlite::Result<Vec<u64>> {
+        let prefix = hash_prefix(hash);
         let mut numbers = Vec::new();
         if self.may_be_sorted(file, prefix)? {
             let mut statement = file.prepare_cached(&self.lookup_sql)?;
-            let found = statement.query_map([prefix], |row| Ok(unsigned(row.get(0)?)))?;
+            let found = statement.query_map([prefix], |row| Ok(from_sql_int(row.get(0)?)))?;
             numbers = found.collect::<rusqlite::Result<Vec<u64>>>()?;
         }
         numbers.extend(self.cache.borrow().numbers(prefix));
@@ -207,17 +207,17 @@ impl HashIndex {
     /// The prefix under which a number is indexed, if any.
     pub(super) fn prefix_of(&self, file: &Connection, number: u64) -> rusqlite::Result<Option<i64>> {
         let mut statement = file.prepare_cached(&self.prefix_sql)?;
-        let mut rows = statement.query([signed(number)])?;
+        let mut rows = statement.query([to_sql_int(number)])?;
         rows.next()?.map(|row| row.get(0)).transpose()
     }
 
     /// Notes that the transaction was committed.
-    pub(super) fn committed(&self) {
+    pub(super) fn on_commit(&self) {
         self.written.set(false);
     }
 
     /// Notes that the transaction was rolled back.
-    pub(super) fn rolled_back(&self) {
+    pub(super) fn on_rollback(&self) {
         if self.written.replace(false) {
             self.clear_cache();
         }
@@ -232,7 +232,7 @@ impl HashIndex {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::{LEDGER, LEDGER_MIGRATIONS, Store};
+    use crate::store::{LEDGER_FILE, LEDGER_MIGRATIONS, Store};
     use rusqlite::params;
     use std::collections::BTreeMap;
     use std::path::PathBuf;
@@ -254,7 +254,7 @@ mod tests {
     }
 
     /// A unique hash; every fifth shares the same prefix.
-    fn hash(number: u64) -> Hash {
+    fn colliding_hash(number: u64) -> Hash {
         let mut bytes = Hash::of(&number.to_be_bytes()).0;
         if number.is_multiple_of(5) {
             bytes[..8].copy_from_slice(&Hash::of(b"alike").0[..8]);
@@ -272,7 +272,10 @@ mod tests {
 
     fn is_found(index: &HashIndex, file: &Connection, number: u64) -> bool {
         index.refresh(file).unwrap();
-        index.numbers(file, &hash(number)).unwrap().contains(&number)
+        index
+            .candidate_numbers(file, &colliding_hash(number))
+            .unwrap()
+            .contains(&number)
     }
 
     #[test]
@@ -280,7 +283,7 @@ mod tests {
         let folder = TempFolder::new("model");
         let store = Store::open(&folder.0).unwrap();
         let (writer, reader) = (small_index(true), small_index(false));
-        let other = Store::reader(&folder.0).unwrap().connection;
+        let other = Store::open_read_only(&folder.0).unwrap().connection;
         let file = &store.connection;
         let (mut committed, mut next) = (BTreeMap::new(), 0);
         for step in 0_u64..200 {
@@ -295,7 +298,7 @@ mod tests {
             };
             // Look-ups may happen in the middle of a transaction's inserts.
             for batch in order.chunks(1 + usize::from(seed[5] % 8)) {
-                let batch: Vec<(Hash, u64)> = batch.iter().map(|number| (hash(*number), *number)).collect();
+                let batch: Vec<(Hash, u64)> = batch.iter().map(|number| (colliding_hash(*number), *number)).collect();
                 writer.add(file, &batch).unwrap();
                 assert!(seed[6].is_multiple_of(2) || is_found(&writer, file, batch[0].1));
             }
@@ -304,11 +307,11 @@ mod tests {
             }
             if seed[3].is_multiple_of(3) {
                 store.roll_back().unwrap();
-                writer.rolled_back();
+                writer.on_rollback();
                 assert!(!fresh.iter().any(|number| is_found(&writer, file, *number)));
             } else {
                 store.commit().unwrap();
-                writer.committed();
+                writer.on_commit();
                 next += fresh.len() as u64;
                 committed.extend(fresh.into_iter().map(|number| (number, ())));
             }
@@ -326,7 +329,7 @@ mod tests {
                         "{number} after step {step}, by a reader"
                     );
                     let begins = writer.prefix_of(file, number).unwrap();
-                    assert_eq!(begins, expected.then(|| prefix(&hash(number))));
+                    assert_eq!(begins, expected.then(|| hash_prefix(&colliding_hash(number))));
                 }
             }
         }
@@ -340,7 +343,7 @@ mod tests {
     fn subjects_are_found_after_schema_migration() {
         let folder = TempFolder::new("older");
         let subjects: Vec<ledger::Subject> = (0..40).map(|at| format!("container:{at}").parse().unwrap()).collect();
-        let file = Connection::open(folder.0.join(LEDGER)).unwrap();
+        let file = Connection::open(folder.0.join(LEDGER_FILE)).unwrap();
         for (step, sql) in (1_i64..).zip(&LEDGER_MIGRATIONS[..4]) {
             file.execute_batch(sql).unwrap();
             file.pragma_update(None, "user_version", step).unwrap();

@@ -1,15 +1,15 @@
 //! Storage specific to light nodes: the trusted state, the followed subjects and the positions of single records.
 
-use super::{LEDGER, Sql, Store, signed, unsigned};
+use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::light::{Certified, Fork};
 use ledger::{CommitCertificate, Hash, Header, Subject, Time, Trusted, merkle};
 use rusqlite::{OptionalExtension, params};
 
-pub(super) const TRUSTED: &str = "trusted";
-const SCANNED: &str = "scanned";
-const OFFERED: &str = "offered";
-const FORK: &str = "fork";
+pub(super) const TRUSTED_KEY: &str = "trusted";
+const SCANNED_HEIGHT_KEY: &str = "scanned";
+const OFFERS_HEIGHT_KEY: &str = "offered";
+const FORK_KEY: &str = "fork";
 /// The `meta` key prefix for subjects whose state this program is too old to read.
 const TOO_NEW_PREFIX: &str = "newer ";
 
@@ -26,15 +26,15 @@ pub struct RecordPosition {
 
 impl Store {
     /// A light node's trusted state; `None` on a full node.
-    pub(crate) fn trusted(&self) -> Result<Option<Trusted>> {
-        self.meta(TRUSTED)?
-            .map(|bytes| Trusted::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
+    pub(crate) fn trusted_state(&self) -> Result<Option<Trusted>> {
+        self.meta(TRUSTED_KEY)?
+            .map(|bytes| Trusted::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, error)))
             .transpose()
     }
 
     /// Saves the trusted state and prunes older headers that no stored record or validator set needs.
     pub(crate) fn save_trusted(&self, trusted: &Trusted) -> Result<()> {
-        self.set_meta(TRUSTED, &trusted.to_bytes())?;
+        self.set_meta(TRUSTED_KEY, &trusted.to_bytes())?;
         let (Some(header), Some(commit)) = (trusted.header(), trusted.commit()) else {
             return Ok(());
         };
@@ -42,7 +42,7 @@ impl Store {
             "DELETE FROM blocks WHERE certificate IS NOT NULL AND height < ?1
                  AND NOT EXISTS(SELECT 1 FROM places WHERE places.height = blocks.height)
                  AND NOT EXISTS(SELECT 1 FROM sets WHERE sets.height = blocks.height + 1)",
-            [signed(header.height)],
+            [to_sql_int(header.height)],
         )?;
         self.save_header(header, Some(commit))?;
         if header.next_validators != header.validators {
@@ -57,7 +57,7 @@ impl Store {
             "INSERT INTO blocks(height, id, time, first, count, header, certificate) VALUES(?1, ?2, ?3, 0, 0, ?4, ?5)
                  ON CONFLICT(height) DO UPDATE SET certificate = coalesce(certificate, ?5)",
             params![
-                signed(header.height),
+                to_sql_int(header.height),
                 header.id().as_bytes(),
                 header.time.millis(),
                 header.to_bytes(),
@@ -74,39 +74,42 @@ impl Store {
     }
 
     /// The height up to which blocks were scanned for subjects that concern us.
-    pub(crate) fn scanned(&self) -> Result<u64> {
-        Ok(self.meta_height(SCANNED)?.unwrap_or(0))
+    pub(crate) fn scanned_height(&self) -> Result<u64> {
+        Ok(self.meta_height(SCANNED_HEIGHT_KEY)?.unwrap_or(0))
     }
 
     /// The height up to which all changed offers were listed.
     pub(crate) fn offers_listed(&self) -> Result<u64> {
-        Ok(self.meta_height(OFFERED)?.unwrap_or(0))
+        Ok(self.meta_height(OFFERS_HEIGHT_KEY)?.unwrap_or(0))
     }
 
     /// Whether both heights are stored and not above the trusted height; a higher one would suppress scanning for a
     /// long time.
     pub(crate) fn scan_heights_are_valid(&self, trusted: u64) -> Result<bool> {
-        let marks = [self.meta_height(SCANNED)?, self.meta_height(OFFERED)?];
+        let marks = [
+            self.meta_height(SCANNED_HEIGHT_KEY)?,
+            self.meta_height(OFFERS_HEIGHT_KEY)?,
+        ];
         Ok(marks.iter().all(|mark| mark.is_some_and(|mark| mark <= trusted)))
     }
 
-    pub(crate) fn save_scanned(&self, height: u64) -> Result<()> {
-        self.set_meta(SCANNED, &height.to_be_bytes())
+    pub(crate) fn save_scanned_height(&self, height: u64) -> Result<()> {
+        self.set_meta(SCANNED_HEIGHT_KEY, &height.to_be_bytes())
     }
 
     pub(crate) fn save_offers_listed(&self, height: u64) -> Result<()> {
-        self.set_meta(OFFERED, &height.to_be_bytes())
+        self.set_meta(OFFERS_HEIGHT_KEY, &height.to_be_bytes())
     }
 
     /// The fork that halted this node.
     pub(crate) fn fork(&self) -> Result<Option<Fork>> {
-        self.meta(FORK)?
-            .map(|bytes| Fork::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
+        self.meta(FORK_KEY)?
+            .map(|bytes| Fork::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, error)))
             .transpose()
     }
 
     pub(crate) fn save_fork(&self, fork: &Fork) -> Result<()> {
-        self.set_meta(FORK, &fork.to_bytes())
+        self.set_meta(FORK_KEY, &fork.to_bytes())
     }
 
     /// Follows a subject as one that concerns us, even if it was followed only as an offer.
@@ -133,9 +136,9 @@ impl Store {
                  ON CONFLICT DO UPDATE SET seen = ?2, at = ?3, step = coalesce(?4, step), value = coalesce(?5, value)",
             params![
                 subject.as_str(),
-                signed(height),
+                to_sql_int(height),
                 now.millis(),
-                fresh.map(|(step, _)| signed(step)),
+                fresh.map(|(step, _)| to_sql_int(step)),
                 fresh.map(|(_, value)| value.0)
             ],
         )?;
@@ -183,7 +186,7 @@ impl Store {
     }
 
     /// The sequence number of the latest response that contained records.
-    pub(crate) fn step(&self) -> Result<u64> {
+    pub(crate) fn response_sequence(&self) -> Result<u64> {
         self.connection
             .query_u64("SELECT coalesce(max(step), 0) FROM followed", [])
     }
@@ -192,11 +195,11 @@ impl Store {
     pub(crate) fn updated_after(&self, step: u64, limit: u32) -> Result<Vec<(Subject, u64)>> {
         self.connection.query_all(
             "SELECT subject, step FROM followed WHERE step > ?1 ORDER BY step LIMIT ?2",
-            params![signed(step), limit],
+            params![to_sql_int(step), limit],
             |row| {
                 let subject: String = row.get(0)?;
                 let step: i64 = row.get(1)?;
-                Ok((parse_subject(&subject)?, unsigned(step)))
+                Ok((parse_subject(&subject)?, from_sql_int(step)))
             },
         )
     }
@@ -206,7 +209,7 @@ impl Store {
         let seen: Option<i64> = self
             .connection
             .query_optional("SELECT seen FROM followed WHERE subject = ?1", [subject.as_str()])?;
-        Ok(seen.map(unsigned))
+        Ok(seen.map(from_sql_int))
     }
 
     /// Subjects that concern us and were last refreshed before `since`, oldest first.
@@ -224,11 +227,11 @@ impl Store {
             [],
             |row| row.try_into(),
         )?;
-        Ok((unsigned(counts.0), unsigned(counts.1)))
+        Ok((from_sql_int(counts.0), from_sql_int(counts.1)))
     }
 
     /// All followed subjects, including offers.
-    pub(crate) fn followed(&self) -> Result<Vec<Subject>> {
+    pub(crate) fn followed_subjects(&self) -> Result<Vec<Subject>> {
         self.query_subjects("SELECT subject FROM followed", [])
     }
 
@@ -245,18 +248,23 @@ impl Store {
         let path: Vec<u8> = place.path.iter().flat_map(|hash| hash.0).collect();
         self.connection.execute_cached(
             "INSERT INTO places VALUES(?1, ?2, ?3, ?4)",
-            params![signed(number), signed(place.height), signed(place.index), path],
+            params![
+                to_sql_int(number),
+                to_sql_int(place.height),
+                to_sql_int(place.index),
+                path
+            ],
         )?;
         Ok(())
     }
 
     /// The position of the record with this number.
-    pub(crate) fn position(&self, number: u64) -> Result<Option<RecordPosition>> {
+    pub(crate) fn record_position(&self, number: u64) -> Result<Option<RecordPosition>> {
         let row: Option<(i64, i64, Vec<u8>)> = self
             .connection
             .query_first(
                 "SELECT height, place, path FROM places WHERE number = ?1",
-                [signed(number)],
+                [to_sql_int(number)],
                 |row| row.try_into(),
             )
             .optional()?;
@@ -264,13 +272,13 @@ impl Store {
             let (path, over) = path.as_chunks::<32>();
             if !over.is_empty() {
                 return Err(NodeError::damaged(
-                    LEDGER,
+                    LEDGER_FILE,
                     format!("the place of record number {number}"),
                 ));
             }
             Ok(RecordPosition {
-                height: unsigned(height),
-                index: unsigned(index),
+                height: from_sql_int(height),
+                index: from_sql_int(index),
                 path: path.iter().map(|hash| Hash(*hash)).collect(),
             })
         })
@@ -278,10 +286,10 @@ impl Store {
     }
 
     /// The heights of all stored headers.
-    pub(crate) fn heights(&self) -> Result<Vec<u64>> {
+    pub(crate) fn header_heights(&self) -> Result<Vec<u64>> {
         self.connection
             .query_all("SELECT height FROM blocks ORDER BY height", [], |row| {
-                Ok(unsigned(row.get(0)?))
+                Ok(from_sql_int(row.get(0)?))
             })
     }
 
@@ -289,7 +297,7 @@ impl Store {
     pub(crate) fn positioned_numbers(&self) -> Result<Vec<u64>> {
         self.connection
             .query_all("SELECT number FROM places ORDER BY number", [], |row| {
-                Ok(unsigned(row.get(0)?))
+                Ok(from_sql_int(row.get(0)?))
             })
     }
 
@@ -310,30 +318,30 @@ impl Store {
     ) -> Result<(Vec<u64>, u64)> {
         const FROM_WHERE_SQL: &str =
             "FROM places JOIN blocks USING(height) WHERE time >= ?1 AND time < ?2 AND height BETWEEN ?3 AND ?4";
-        let (bottom, top) = (height.map_or(0, signed), height.map_or(i64::MAX, signed));
+        let (bottom, top) = (height.map_or(0, to_sql_int), height.map_or(i64::MAX, to_sql_int));
         let (from, to) = (from.map_or(i64::MIN, Time::millis), to.map_or(i64::MAX, Time::millis));
         let total: i64 = self.connection.query_value(
             &format!("SELECT count(*) {FROM_WHERE_SQL}"),
             params![from, to, bottom, top],
         )?;
         let sql = format!("SELECT number {FROM_WHERE_SQL} ORDER BY height DESC, place DESC LIMIT ?5 OFFSET ?6");
-        let values = params![from, to, bottom, top, limit, signed(offset)];
+        let values = params![from, to, bottom, top, limit, to_sql_int(offset)];
         let numbers = self
             .connection
-            .query_all(&sql, values, |row| Ok(unsigned(row.get(0)?)))?;
-        Ok((numbers, unsigned(total)))
+            .query_all(&sql, values, |row| Ok(from_sql_int(row.get(0)?)))?;
+        Ok((numbers, from_sql_int(total)))
     }
 
     /// The newest header with its certificate.
-    pub(crate) fn newest(&self) -> Result<Option<Certified>> {
+    pub(crate) fn newest_certified(&self) -> Result<Option<Certified>> {
         let Some(row) = self.newest_block(true)? else {
             return Ok(None);
         };
-        self.certified(row.height)
+        self.certified_header(row.height)
     }
 
     /// The header of a height with its certificate.
-    pub(crate) fn certified(&self, height: u64) -> Result<Option<Certified>> {
+    pub(crate) fn certified_header(&self, height: u64) -> Result<Option<Certified>> {
         let block = self.block(height)?;
         Ok(block.and_then(|block| {
             Some(Certified {
@@ -353,7 +361,7 @@ impl Store {
 
 pub(super) fn parse_subject(text: &str) -> Result<Subject> {
     text.parse()
-        .map_err(|error| NodeError::damaged(LEDGER, format!("followed subject {text}: {error}")))
+        .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("followed subject {text}: {error}")))
 }
 
 #[cfg(test)]

@@ -11,10 +11,10 @@ use serde_json::Value;
 use std::path::Path;
 
 /// Namespace and key of the time of the last restore from a backup.
-const RESTORED: (&str, &str) = ("desk", "restored");
+const RESTORED_AT_KEY: (&str, &str) = ("desk", "restored");
 
 /// Key that marks a vote key as generated in this folder and not yet used.
-pub const FRESH_VOTE: &str = "fresh-vote";
+pub const FRESH_VOTE_MARKER: &str = "fresh-vote";
 
 /// Records that a folder's local store was restored now, and clears the unused-vote-key marker, as that key may have
 /// signed since. Does nothing if there is no store.
@@ -28,10 +28,15 @@ pub fn note_restored(folder: &Path) -> Result<()> {
     }
     let now = SystemClock.now();
     let connection = Connection::open(file)?;
-    connection.execute("DELETE FROM desk WHERE key = ?1", [FRESH_VOTE])?;
+    connection.execute("DELETE FROM desk WHERE key = ?1", [FRESH_VOTE_MARKER])?;
     connection.execute(
         "INSERT OR REPLACE INTO desk VALUES(?1, ?2, ?3, ?4)",
-        params![RESTORED.0, RESTORED.1, serde_json::json!(now).to_string(), now.millis()],
+        params![
+            RESTORED_AT_KEY.0,
+            RESTORED_AT_KEY.1,
+            serde_json::json!(now).to_string(),
+            now.millis()
+        ],
     )?;
     Ok(())
 }
@@ -128,7 +133,11 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn note_ledger_lost(&self) -> Result<()> {
-        self.put(RESTORED.0, RESTORED.1, &serde_json::json!(SystemClock.now()))
+        self.put(
+            RESTORED_AT_KEY.0,
+            RESTORED_AT_KEY.1,
+            &serde_json::json!(SystemClock.now()),
+        )
     }
 
     /// When the store was last restored from a backup or lost its ledger, if ever.
@@ -136,7 +145,7 @@ impl LocalStore {
     /// # Errors
     /// If the read fails.
     pub fn restored_at(&self) -> Result<Option<Time>> {
-        let at = self.get(RESTORED.0, RESTORED.1)?;
+        let at = self.get(RESTORED_AT_KEY.0, RESTORED_AT_KEY.1)?;
         Ok(at.and_then(|at| serde_json::from_value(at).ok()))
     }
 
@@ -193,7 +202,7 @@ impl LocalStore {
     ///
     /// # Errors
     /// If the read fails.
-    pub fn newest(&self, space: &str, limit: u32) -> Result<Vec<String>> {
+    pub fn newest_keys(&self, space: &str, limit: u32) -> Result<Vec<String>> {
         let sql = "SELECT key FROM desk WHERE space = ?1 ORDER BY changed DESC, key LIMIT ?2";
         self.connection().query_column(sql, params![space, limit])
     }

@@ -17,7 +17,7 @@ mod tree;
 mod validator_sets;
 mod votes;
 
-pub use blocks::{BlockRow, StoredBlock, StoredRecord, lines};
+pub use blocks::{BlockRow, StoredBlock, StoredRecord, split_records};
 pub use exchange::{ConflictingRecord, RejectedRecord};
 pub use light::RecordPosition;
 pub(crate) use sql::Sql;
@@ -46,11 +46,11 @@ const LEDGER_MIGRATIONS: &[&str] = &[
     include_str!("ledger-6.sql"),
 ];
 /// File name of the ledger.
-pub const LEDGER: &str = "ledger.db";
+pub const LEDGER_FILE: &str = "ledger.db";
 /// File name of the vote log.
-pub const VOTES: &str = "votes.db";
+pub const VOTES_FILE: &str = "votes.db";
 /// The `meta` key that marks a ledger whose blocks are being refetched.
-pub const REFETCHED: &str = "refetched";
+pub const REFETCHED_KEY: &str = "refetched";
 
 /// Page size in bytes. Measured with four validators on two cores: 8 KiB took a tenth less CPU per record than 4 KiB
 /// (half as many writes), and 16 KiB a twentieth less (more is written with each small change). Existing files retain
@@ -70,10 +70,10 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
     check_schema_version(&connection, file, form)?;
     connection
         .pragma_update(None, "page_size", PAGE_BYTES)
-        .map_err(|error| as_damage(file, error))?;
+        .map_err(|error| map_corruption(file, error))?;
     connection
         .pragma_update(None, "journal_mode", "WAL")
-        .map_err(|error| as_damage(file, error))?;
+        .map_err(|error| map_corruption(file, error))?;
     connection.pragma_update(None, "synchronous", "FULL")?;
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
@@ -82,7 +82,7 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
     // on disk. A reader may prevent the truncation, which is harmless.
     connection
         .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))
-        .map_err(|error| as_damage(file, error))?;
+        .map_err(|error| map_corruption(file, error))?;
     enable_stable_plans(&connection)?;
     connection.set_prepared_statement_cache_capacity(64);
     let found = schema_version(&connection)?;
@@ -108,7 +108,7 @@ pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connect
         path,
         OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX,
     )
-    .map_err(|error| as_damage(file, error))?;
+    .map_err(|error| map_corruption(file, error))?;
     check_schema_version(&connection, file, form)?;
     // A reader does not migrate; an older version here means that the file was never finished.
     let found = schema_version(&connection)?;
@@ -175,9 +175,9 @@ fn schema_version(connection: &Connection) -> Result<i64, rusqlite::Error> {
 }
 
 fn check_schema_version(connection: &Connection, file: &'static str, known: i64) -> Result<()> {
-    let found = schema_version(connection).map_err(|error| as_damage(file, error))?;
+    let found = schema_version(connection).map_err(|error| map_corruption(file, error))?;
     let known = match file {
-        LEDGER => rule_sets::format_for_rule_set(systems::RuleSet::NEWEST),
+        LEDGER_FILE => rule_sets::format_for_rule_set(systems::RuleSet::NEWEST),
         _ => known,
     };
     if found > known {
@@ -189,7 +189,7 @@ fn check_schema_version(connection: &Connection, file: &'static str, known: i64)
     }
 }
 
-fn as_damage(file: &'static str, error: rusqlite::Error) -> NodeError {
+fn map_corruption(file: &'static str, error: rusqlite::Error) -> NodeError {
     match error.sqlite_error_code() {
         Some(rusqlite::ErrorCode::NotADatabase | rusqlite::ErrorCode::DatabaseCorrupt) => {
             NodeError::damaged(file, error)
@@ -217,9 +217,9 @@ impl Store {
     /// See [`open_database`].
     pub fn open(folder: &Path) -> Result<Self> {
         resync_wal(&folder.join("ledger.db-wal"))?;
-        let path = folder.join(LEDGER);
+        let path = folder.join(LEDGER_FILE);
         Self::from_connection(
-            open_database(&path, LEDGER, LEDGER_SCHEMA_VERSION, LEDGER_MIGRATIONS)?,
+            open_database(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION, LEDGER_MIGRATIONS)?,
             true,
         )
     }
@@ -231,7 +231,7 @@ impl Store {
             ids: HashIndex::new("records", "recent_records", writes),
             keys: HashIndex::new("keys", "recent_keys", writes),
         };
-        store.light = store.meta(light::TRUSTED)?.is_some();
+        store.light = store.meta(light::TRUSTED_KEY)?.is_some();
         Ok(store)
     }
 
@@ -239,12 +239,12 @@ impl Store {
     ///
     /// # Errors
     /// [`NodeError::NoLedger`] when there is none.
-    pub fn reader(folder: &Path) -> Result<Self> {
-        let path = folder.join(LEDGER);
+    pub fn open_read_only(folder: &Path) -> Result<Self> {
+        let path = folder.join(LEDGER_FILE);
         if !path.exists() {
             return Err(NodeError::NoLedger(folder.to_path_buf()));
         }
-        Self::from_connection(open_reader(&path, LEDGER, LEDGER_SCHEMA_VERSION)?, false)
+        Self::from_connection(open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?, false)
     }
 
     /// Disables checkpoints on this connection: the WAL may have a hole on disk, and pages checkpointed from after the
@@ -279,15 +279,15 @@ impl Store {
             self.roll_back()?;
             return Err(error.into());
         }
-        self.ids.committed();
-        self.keys.committed();
+        self.ids.on_commit();
+        self.keys.on_commit();
         Ok(())
     }
 
     /// Rolls back the open transaction, if any; some failures have ended it already.
     pub(crate) fn roll_back(&self) -> Result<()> {
-        self.ids.rolled_back();
-        self.keys.rolled_back();
+        self.ids.on_rollback();
+        self.keys.on_rollback();
         if self.connection.is_autocommit() {
             return Ok(());
         }
@@ -297,7 +297,7 @@ impl Store {
     /// A value of `meta`.
     pub(crate) fn meta(&self, key: &str) -> Result<Option<Vec<u8>>> {
         // This is the first query after opening, so a damaged file is reported here.
-        let named = |error| as_damage(LEDGER, error);
+        let named = |error| map_corruption(LEDGER_FILE, error);
         let mut statement = self
             .connection
             .prepare_cached("SELECT value FROM meta WHERE key = ?1")
@@ -321,11 +321,11 @@ impl Store {
 
     /// Whether the ledger was lost and is still refetching its blocks to catch up with the peers.
     pub(crate) fn is_refetching(&self) -> Result<bool> {
-        Ok(self.meta(REFETCHED)?.is_some())
+        Ok(self.meta(REFETCHED_KEY)?.is_some())
     }
 
     pub(crate) fn end_refetching(&self) -> Result<()> {
-        self.delete_meta(REFETCHED)
+        self.delete_meta(REFETCHED_KEY)
     }
 
     /// The genesis document, if the ledger has been created.
@@ -334,7 +334,7 @@ impl Store {
     /// If the stored document is invalid.
     pub fn genesis(&self) -> Result<Option<Genesis>> {
         self.meta("genesis")?
-            .map(|bytes| Genesis::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
+            .map(|bytes| Genesis::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, error)))
             .transpose()
     }
 }
@@ -344,11 +344,11 @@ pub(crate) fn hash_column(row: &rusqlite::Row<'_>, column: usize) -> rusqlite::R
 }
 
 /// Converts to SQLite's signed integers; our values never reach 2^63.
-pub(crate) fn signed(value: u64) -> i64 {
+pub(crate) fn to_sql_int(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }
 
 /// Converts back. A negative value is damage for `fsck` to report, not a reason to stop reading.
-pub(crate) fn unsigned(value: i64) -> u64 {
+pub(crate) fn from_sql_int(value: i64) -> u64 {
     u64::try_from(value).unwrap_or(0)
 }

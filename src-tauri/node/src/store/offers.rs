@@ -2,7 +2,7 @@
 //! follow them in addition to their own firms' subjects.
 
 use super::light::parse_subject;
-use super::{Sql, Store, signed, unsigned};
+use super::{Sql, Store, from_sql_int, to_sql_int};
 use crate::error::Result;
 use ledger::light::page::{OFFERS, Offer, OffersRequest};
 use ledger::{Party, Subject};
@@ -17,15 +17,18 @@ impl Store {
                OR name >= 'product:' AND name < 'product;')
              AND changed > ?1 AND changed <= ?2 AND (changed < ?2 OR name > ?3) ORDER BY changed DESC, name LIMIT ?4";
         let after = request.after.as_ref();
-        let (height, name) = after.map_or((i64::MAX, ""), |last| (signed(last.changed), last.subject.as_str()));
+        let (height, name) = after.map_or((i64::MAX, ""), |last| (to_sql_int(last.changed), last.subject.as_str()));
         let page_size = u32::try_from(OFFERS).unwrap_or(u32::MAX);
-        self.connection
-            .query_all(sql, params![signed(request.above), height, name, page_size], |row| {
+        self.connection.query_all(
+            sql,
+            params![to_sql_int(request.above), height, name, page_size],
+            |row| {
                 Ok(Offer {
-                    changed: unsigned(row.get(0)?),
+                    changed: from_sql_int(row.get(0)?),
                     subject: parse_subject(&row.get::<_, String>(1)?)?,
                 })
-            })
+            },
+        )
     }
 
     /// Starts following an offered subject, unless it is already followed.

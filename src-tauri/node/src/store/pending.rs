@@ -1,6 +1,6 @@
 //! Persists the outbox: records signed on this node that are not confirmed yet.
 
-use super::{LEDGER, Sql, Store};
+use super::{LEDGER_FILE, Sql, Store};
 use crate::error::{NodeError, Result};
 use ledger::{Hash, Record};
 use rusqlite::params;
@@ -15,11 +15,11 @@ impl Store {
     }
 
     /// The outbox records in signing order.
-    pub(crate) fn pending(&self) -> Result<Vec<Record>> {
+    pub(crate) fn pending_records(&self) -> Result<Vec<Record>> {
         self.connection
             .query_all("SELECT record FROM pending ORDER BY place", [], |row| {
                 Record::parse(&row.get::<_, Vec<u8>>(0)?)
-                    .map_err(|error| NodeError::damaged(LEDGER, format!("outbox: {error}")))
+                    .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("outbox: {error}")))
             })
     }
 

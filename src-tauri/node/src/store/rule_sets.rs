@@ -1,7 +1,7 @@
 //! Reads the rule set of a stored block, and maintains the format number that keeps older programs from opening a
 //! ledger they cannot validate.
 
-use super::{LEDGER, LEDGER_SCHEMA_VERSION, Sql, Store, schema_version, signed};
+use super::{LEDGER_FILE, LEDGER_SCHEMA_VERSION, Sql, Store, schema_version, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::Hash;
 use serde::Deserialize;
@@ -27,10 +27,10 @@ impl Store {
     /// newest set it has.
     pub(crate) fn rule_set_at(&self, height: u64) -> Result<Option<RuleSet>> {
         let sql = "SELECT header FROM blocks WHERE height = ?1";
-        let header: Option<Vec<u8>> = self.connection.query_optional(sql, [signed(height)])?;
+        let header: Option<Vec<u8>> = self.connection.query_optional(sql, [to_sql_int(height)])?;
         let Some(header) = header else { return Ok(None) };
         let named: HeaderRules = serde_json::from_slice(&header)
-            .map_err(|error| NodeError::damaged(LEDGER, format!("the header of block {height}: {error}")))?;
+            .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("the header of block {height}: {error}")))?;
         let unknown = if self.light { RuleSet::NEWEST } else { RuleSet::One };
         Ok(Some(RuleSet::from_hash(&named.rules).unwrap_or(unknown)))
     }

@@ -1,6 +1,6 @@
 //! Runs a cached SQL statement and reads its result in one call.
 
-use super::unsigned;
+use super::from_sql_int;
 use crate::error::NodeError;
 use rusqlite::types::FromSql;
 use rusqlite::{Connection, OptionalExtension, Params, Result, Row};
@@ -38,7 +38,7 @@ pub(crate) trait Sql {
 
     /// A count, height or sequence number.
     fn query_u64(&self, sql: &str, params: impl Params) -> Result<u64, NodeError> {
-        Ok(unsigned(self.query_value(sql, params)?))
+        Ok(from_sql_int(self.query_value(sql, params)?))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Persists subjects: the state of each, and the list of records that wrote it.
 
-use super::{LEDGER, Sql, Store, signed, unsigned};
+use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
@@ -57,8 +57,8 @@ impl Store {
         let mut key_of = self
             .connection
             .prepare_cached("SELECT key = ?2 FROM subjects WHERE number = ?1")?;
-        for number in self.keys.numbers(&self.connection, key)? {
-            let same = key_of.query_row(params![signed(number), key.as_bytes()], |row| row.get(0));
+        for number in self.keys.candidate_numbers(&self.connection, key)? {
+            let same = key_of.query_row(params![to_sql_int(number), key.as_bytes()], |row| row.get(0));
             if same.optional()?.unwrap_or(false) {
                 return Ok(Some(number));
             }
@@ -73,18 +73,18 @@ impl Store {
         let mut statement = self
             .connection
             .prepare_cached("SELECT number, count, turn, changed, frontier, state FROM subjects WHERE number = ?1")?;
-        let mut rows = statement.query([signed(number)])?;
+        let mut rows = statement.query([to_sql_int(number)])?;
         let Some(row) = rows.next()? else { return Ok(None) };
-        let damaged = |part: &str| NodeError::damaged(LEDGER, format!("{part} of subject {subject}"));
+        let damaged = |part: &str| NodeError::damaged(LEDGER_FILE, format!("{part} of subject {subject}"));
         let frontier: Vec<u8> = row.get(4)?;
         let state = row.get_ref(5)?.as_blob().map_err(|_| damaged("state"))?;
         Ok(Some(SubjectRow {
-            number: unsigned(row.get(0)?),
+            number: from_sql_int(row.get(0)?),
             entry: Entry {
                 state: Arc::new(State::parse(state).map_err(|_| damaged("state"))?),
-                count: unsigned(row.get(1)?),
-                turn: unsigned(row.get(2)?),
-                changed: unsigned(row.get(3)?),
+                count: from_sql_int(row.get(1)?),
+                turn: from_sql_int(row.get(2)?),
+                changed: from_sql_int(row.get(3)?),
             },
             frontier: Frontier::from_bytes(&frontier).ok_or_else(|| damaged("frontier"))?,
         }))
@@ -96,12 +96,12 @@ impl Store {
             return Ok(None);
         };
         let sql = format!("SELECT {column} FROM subjects WHERE number = ?1");
-        Ok(self.connection.query_optional(&sql, [signed(number)])?)
+        Ok(self.connection.query_optional(&sql, [to_sql_int(number)])?)
     }
 
     /// The height at which the subject with an index key last changed.
     pub(crate) fn changed_at(&self, key: &Hash) -> Result<Option<u64>> {
-        Ok(self.subject_column::<i64>("changed", key)?.map(unsigned))
+        Ok(self.subject_column::<i64>("changed", key)?.map(from_sql_int))
     }
 
     pub(crate) fn newest_subject_number(&self) -> Result<u64> {
@@ -123,11 +123,11 @@ impl Store {
             .prepare_cached("INSERT INTO subjects VALUES(?1, ?7, ?8, ?2, ?3, ?4, ?5, ?6)")?;
         let mut created = Vec::new();
         for (subject, row, hashed) in subjects {
-            let (number, frontier) = (signed(row.number), row.frontier.to_bytes());
+            let (number, frontier) = (to_sql_int(row.number), row.frontier.to_bytes());
             let Entry {
                 count, turn, changed, ..
             } = row.entry;
-            let (count, turn, changed) = (signed(count), signed(turn), signed(changed));
+            let (count, turn, changed) = (to_sql_int(count), to_sql_int(turn), to_sql_int(changed));
             if row.number <= newest
                 && update.execute(params![number, count, turn, changed, frontier, hashed.state])? > 0
             {
@@ -148,7 +148,7 @@ impl Store {
             .flat_map(|(record, touched)| {
                 touched
                     .iter()
-                    .map(move |(subject, place)| [*subject, *place, record].map(signed))
+                    .map(move |(subject, place)| [*subject, *place, record].map(to_sql_int))
             })
             .collect();
         sorted.sort_unstable(); // neighbours share pages
@@ -171,8 +171,8 @@ impl Store {
     pub(crate) fn record_numbers(&self, subject: u64, from: u64, limit: u32) -> Result<Vec<u64>> {
         self.connection.query_all(
             "SELECT record FROM touches WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3",
-            params![signed(subject), signed(from), limit],
-            |row| Ok(unsigned(row.get(0)?)),
+            params![to_sql_int(subject), to_sql_int(from), limit],
+            |row| Ok(from_sql_int(row.get(0)?)),
         )
     }
 
@@ -181,10 +181,10 @@ impl Store {
         let sql = "SELECT place, record FROM touches WHERE subject = ?1 ORDER BY place";
         let rows: Vec<(i64, i64)> = self
             .connection
-            .query_all(sql, [signed(subject)], |row| Ok((row.get(0)?, row.get(1)?)))?;
+            .query_all(sql, [to_sql_int(subject)], |row| Ok((row.get(0)?, row.get(1)?)))?;
         let in_order = (0..).zip(&rows).all(|(place, (found, _))| place == *found);
         Ok(if in_order {
-            rows.into_iter().map(|(_, record)| unsigned(record)).collect()
+            rows.into_iter().map(|(_, record)| from_sql_int(record)).collect()
         } else {
             Vec::new()
         })

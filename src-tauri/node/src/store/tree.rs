@@ -4,7 +4,7 @@
 //! periodically; `meta.tree` holds the flushed height. After a crash the subjects of the later blocks are reapplied,
 //! and the root must match the head's header.
 
-use super::{LEDGER, Sql, Store, signed, unsigned};
+use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::Hash;
 use ledger::index::{IndexStore, NibblePath, Node, UpdateBatch};
@@ -53,7 +53,7 @@ impl IndexStore for CachedTree<'_> {
         let Some(bytes) = self.store.tree_bytes(&path.to_bytes())? else {
             return Ok(None);
         };
-        let node = Node::from_bytes(&bytes).map_err(|error| NodeError::damaged(LEDGER, error))?;
+        let node = Node::from_bytes(&bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, error))?;
         self.cache.clean.borrow_mut().put(*path, node.clone());
         Ok(Some(node))
     }
@@ -74,7 +74,7 @@ impl TreeCache {
     ///
     /// # Errors
     /// A stored node cannot be read.
-    pub fn update(&self, store: &Store, changes: &[(Hash, Hash)]) -> Result<UpdateBatch> {
+    pub fn compute_update(&self, store: &Store, changes: &[(Hash, Hash)]) -> Result<UpdateBatch> {
         ledger::index::update(&CachedTree { cache: self, store }, changes)
     }
 
@@ -132,7 +132,7 @@ impl TreeCache {
         for (path, node) in nodes {
             insert.execute(params![path.to_bytes(), node.to_bytes()])?;
         }
-        store.set_meta("tree", &signed(height).to_be_bytes())
+        store.set_meta("tree", &to_sql_int(height).to_be_bytes())
     }
 
     /// Marks the dirty nodes clean, after the transaction that wrote them has committed.
@@ -165,6 +165,6 @@ impl Store {
     /// The height up to which the tree is flushed.
     pub(crate) fn tree_height(&self) -> Result<u64> {
         let bytes = self.meta("tree")?.and_then(|bytes| <[u8; 8]>::try_from(bytes).ok());
-        Ok(bytes.map_or(0, |bytes| unsigned(i64::from_be_bytes(bytes))))
+        Ok(bytes.map_or(0, |bytes| from_sql_int(i64::from_be_bytes(bytes))))
     }
 }

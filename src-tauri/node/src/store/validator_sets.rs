@@ -1,12 +1,12 @@
 //! Persists the validator sets decided after genesis.
 
-use super::{LEDGER, Sql, Store, signed, unsigned};
+use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::{SetChange, ValidatorSet};
 use rusqlite::params;
 
 fn parse(bytes: &[u8]) -> Result<ValidatorSet> {
-    serde_json::from_slice(bytes).map_err(|error| NodeError::damaged(LEDGER, format!("a validator set: {error}")))
+    serde_json::from_slice(bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, format!("a validator set: {error}")))
 }
 
 impl Store {
@@ -14,7 +14,7 @@ impl Store {
     pub(crate) fn validators_at(&self, height: u64) -> Result<Option<ValidatorSet>> {
         let bytes: Option<Vec<u8>> = self.connection.query_optional(
             "SELECT validators FROM sets WHERE height <= ?1 ORDER BY height DESC LIMIT 1",
-            [signed(height)],
+            [to_sql_int(height)],
         )?;
         bytes.map(|bytes| parse(&bytes)).transpose()
     }
@@ -28,7 +28,7 @@ impl Store {
     pub(crate) fn save_validators(&self, height: u64, set: &ValidatorSet) -> Result<()> {
         self.connection.execute_cached(
             "INSERT INTO sets VALUES(?1, ?2)",
-            params![signed(height), set.to_bytes()],
+            params![to_sql_int(height), set.to_bytes()],
         )?;
         Ok(())
     }
@@ -37,14 +37,14 @@ impl Store {
     pub(crate) fn set_changes(&self, from: u64, to: u64, limit: u32) -> Result<Vec<SetChange>> {
         self.connection.query_all(
             "SELECT height, validators FROM sets WHERE height > ?1 AND height <= ?2 ORDER BY height LIMIT ?3",
-            params![signed(from + 1), signed(to), limit],
+            params![to_sql_int(from + 1), to_sql_int(to), limit],
             |row| {
                 let height: i64 = row.get(0)?;
                 let bytes: Vec<u8> = row.get(1)?;
-                let height = unsigned(height) - 1;
+                let height = from_sql_int(height) - 1;
                 let missing = || {
                     NodeError::damaged(
-                        LEDGER,
+                        LEDGER_FILE,
                         format!("block {height}, which changes the validators, is missing"),
                     )
                 };

@@ -1,7 +1,7 @@
 //! Persists this validator's signed votes and consensus write-ahead log (`votes.db`). It is written before a
 //! certificate is made, and never backed up or restored.
 
-use super::{Sql, VOTES, hash_column, open_database, open_reader, resync_wal, signed, unsigned};
+use super::{Sql, VOTES_FILE, from_sql_int, hash_column, open_database, open_reader, resync_wal, to_sql_int};
 use crate::error::{NodeError, Result};
 use consensus::WalEntry;
 use ledger::{Hash, Record};
@@ -43,10 +43,10 @@ pub struct VoteStore(Connection);
 
 fn open(folder: &Path) -> Result<Connection> {
     resync_wal(&folder.join("votes.db-wal"))?;
-    open_database(&folder.join(VOTES), VOTES, FORMAT_VERSION, MIGRATIONS)
+    open_database(&folder.join(VOTES_FILE), VOTES_FILE, FORMAT_VERSION, MIGRATIONS)
 }
 
-fn nothing_signed(connection: &Connection) -> rusqlite::Result<bool> {
+fn has_no_signatures(connection: &Connection) -> rusqlite::Result<bool> {
     let sql = "SELECT NOT EXISTS(SELECT 1 FROM votes) AND NOT EXISTS(SELECT 1 FROM log)";
     connection.query_value(sql, [])
 }
@@ -63,14 +63,14 @@ fn is_unfinished(path: &Path) -> rusqlite::Result<bool> {
         // Format 1 has no log, only votes.
         return has("SELECT NOT EXISTS(SELECT 1 FROM floor) AND NOT EXISTS(SELECT 1 FROM votes)");
     }
-    Ok(has("SELECT NOT EXISTS(SELECT 1 FROM floor)")? && nothing_signed(&connection)?)
+    Ok(has("SELECT NOT EXISTS(SELECT 1 FROM floor)")? && has_no_signatures(&connection)?)
 }
 
 impl VoteStore {
     /// Whether the file exists. A file with no network id and no signatures, left by an interrupted creation, does not
     /// count.
     pub fn exists(folder: &Path) -> bool {
-        let path = folder.join(VOTES);
+        let path = folder.join(VOTES_FILE);
         path.exists() && !is_unfinished(&path).unwrap_or(false)
     }
 
@@ -81,12 +81,12 @@ impl VoteStore {
     pub fn create(folder: &Path, network: &Hash, floor: u64) -> Result<Self> {
         let mut connection = open(folder)?;
         let transaction = connection.transaction()?;
-        if nothing_signed(&transaction)? {
+        if has_no_signatures(&transaction)? {
             // Remove what an interrupted creation left behind.
             transaction.execute("DELETE FROM floor", [])?;
             transaction.execute(
                 "INSERT INTO floor VALUES(?1, ?2)",
-                params![network.as_bytes(), signed(floor)],
+                params![network.as_bytes(), to_sql_int(floor)],
             )?;
         }
         transaction.commit()?;
@@ -105,17 +105,20 @@ impl VoteStore {
     ///
     /// # Errors
     /// It is missing, damaged, or belongs to another network.
-    pub fn reader(folder: &Path, network: &Hash) -> Result<Self> {
-        Self::from_connection(open_reader(&folder.join(VOTES), VOTES, FORMAT_VERSION)?, network)
+    pub fn open_read_only(folder: &Path, network: &Hash) -> Result<Self> {
+        Self::from_connection(
+            open_reader(&folder.join(VOTES_FILE), VOTES_FILE, FORMAT_VERSION)?,
+            network,
+        )
     }
 
     fn from_connection(connection: Connection, network: &Hash) -> Result<Self> {
         let found = connection
             .query_row("SELECT network FROM floor", [], |row| hash_column(row, 0))
             .optional()?
-            .ok_or_else(|| NodeError::damaged(VOTES, "it does not say of which network it is"))?;
+            .ok_or_else(|| NodeError::damaged(VOTES_FILE, "it does not say of which network it is"))?;
         if found != *network {
-            return Err(NodeError::damaged(VOTES, format!("it belongs to network {found}")));
+            return Err(NodeError::damaged(VOTES_FILE, format!("it belongs to network {found}")));
         }
         Ok(Self(connection))
     }
@@ -139,7 +142,7 @@ impl VoteStore {
     pub fn required_heights(&self, newest: u64) -> Result<std::ops::RangeInclusive<u64>> {
         let floor: i64 = self.0.query_value("SELECT coalesce(max(height), 0) FROM floor", [])?;
         let oldest_retained = self.highest_height()?.max(newest).saturating_sub(RETAINED_HEIGHTS - 1);
-        Ok((unsigned(floor) + 1).max(oldest_retained)..=newest)
+        Ok((from_sql_int(floor) + 1).max(oldest_retained)..=newest)
     }
 
     /// The result of SQLite's integrity check: `ok`, or the first problem.
@@ -157,7 +160,7 @@ impl VoteStore {
     pub fn vote_at(&self, height: u64) -> Result<Option<Vote>> {
         let vote = self.0.query_first(
             "SELECT round, block, signature FROM votes WHERE height = ?1",
-            [signed(height)],
+            [to_sql_int(height)],
             |row| {
                 Ok(Vote {
                     height,
@@ -177,12 +180,17 @@ impl VoteStore {
     pub fn save(&self, vote: &Vote) -> Result<()> {
         self.0.execute_cached(
             "INSERT INTO votes VALUES(?1, ?2, ?3, ?4)",
-            params![signed(vote.height), vote.round, vote.block.as_bytes(), vote.signature],
+            params![
+                to_sql_int(vote.height),
+                vote.round,
+                vote.block.as_bytes(),
+                vote.signature
+            ],
         )?;
         if vote.height.is_multiple_of(RETAINED_HEIGHTS) {
             self.0.execute(
                 "DELETE FROM votes WHERE height < ?1",
-                [signed(vote.height.saturating_sub(RETAINED_HEIGHTS))],
+                [to_sql_int(vote.height.saturating_sub(RETAINED_HEIGHTS))],
             )?;
         }
         Ok(())
@@ -192,7 +200,7 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn floor(&self) -> Result<u64> {
+    pub fn signing_floor(&self) -> Result<u64> {
         self.0.query_u64("SELECT coalesce(max(height), 0) FROM floor", [])
     }
 
@@ -207,7 +215,7 @@ impl VoteStore {
     /// # Errors
     /// It cannot be saved.
     pub fn set_floor(&self, height: u64) -> Result<()> {
-        self.0.execute("UPDATE floor SET height = ?1", [signed(height)])?;
+        self.0.execute("UPDATE floor SET height = ?1", [to_sql_int(height)])?;
         Ok(())
     }
 
@@ -219,13 +227,13 @@ impl VoteStore {
     pub fn save_log(&mut self, height: u64, entries: &[WalEntry], bodies: &[(Hash, Arc<Vec<Record>>)]) -> Result<()> {
         let transaction = self.0.transaction()?;
         {
-            let settled = [signed(height)];
+            let settled = [to_sql_int(height)];
             transaction.execute_cached("DELETE FROM log WHERE height < ?1", settled)?;
             transaction.execute_cached("DELETE FROM bodies WHERE height < ?1", settled)?;
             let mut insert = transaction.prepare_cached("INSERT INTO log(height, entry) VALUES(?1, ?2)")?;
             for entry in entries {
                 let bytes = serde_json::to_vec(entry).map_err(|error| NodeError::Unknown(error.to_string()))?;
-                insert.execute(params![signed(height), bytes])?;
+                insert.execute(params![to_sql_int(height), bytes])?;
             }
         }
         for (block, records) in bodies {
@@ -238,11 +246,14 @@ impl VoteStore {
     ///
     /// # Errors
     /// It cannot be read or is corrupt; nothing may then be signed at this height.
-    pub fn log(&self, height: u64) -> Result<Vec<WalEntry>> {
+    pub fn load_log(&self, height: u64) -> Result<Vec<WalEntry>> {
         self.0.query_all(
             "SELECT entry FROM log WHERE height = ?1 ORDER BY place",
-            [signed(height)],
-            |row| serde_json::from_slice(&row.get::<_, Vec<u8>>(0)?).map_err(|error| NodeError::damaged(VOTES, error)),
+            [to_sql_int(height)],
+            |row| {
+                serde_json::from_slice(&row.get::<_, Vec<u8>>(0)?)
+                    .map_err(|error| NodeError::damaged(VOTES_FILE, error))
+            },
         )
     }
 
@@ -264,7 +275,7 @@ impl VoteStore {
     pub fn note_seen(&mut self, height: u64) -> Result<()> {
         let transaction = self.0.transaction()?;
         transaction.execute("DELETE FROM seen", [])?;
-        transaction.execute("INSERT INTO seen VALUES(?1)", [signed(height)])?;
+        transaction.execute("INSERT INTO seen VALUES(?1)", [to_sql_int(height)])?;
         Ok(transaction.commit()?)
     }
 }
@@ -280,7 +291,7 @@ fn save_body(transaction: &Connection, height: u64, block: &Hash, records: &[Rec
     let blank = ZeroBlob(length as u64);
     let inserted = transaction.execute_cached(
         "INSERT OR IGNORE INTO bodies VALUES(?1, ?2, ?3)",
-        params![block.as_bytes(), signed(height), blank],
+        params![block.as_bytes(), to_sql_int(height), blank],
     )?;
     if inserted == 0 {
         return Ok(());

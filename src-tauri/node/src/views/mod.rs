@@ -15,7 +15,7 @@ pub use query::{RowPage, RowQuery};
 
 use crate::chain::execute::BlockChanges;
 use crate::error::{NodeError, Result, warn_on_error};
-use crate::store::{Store, open_database, open_reader, signed, unsigned};
+use crate::store::{Store, from_sql_int, open_database, open_reader, to_sql_int};
 use crate::types::CommitEvent;
 use ledger::{Hash, Record, Subject, Time};
 use parking_lot::{Condvar, Mutex, MutexGuard, RwLock};
@@ -28,7 +28,7 @@ use systems::logistics::summary::counts_packages;
 use systems::view::Row;
 use tracing::{error, info};
 
-const FILE: &str = "views.db";
+const VIEWS_FILE: &str = "views.db";
 /// Marker file written next to a views.db that could not be read.
 const DAMAGED_MARKER: &str = "views.damaged";
 const SCHEMA: &str = include_str!("views.sql");
@@ -44,10 +44,10 @@ const MAX_QUEUED_BLOCKS: usize = 16;
 /// Subjects per transaction on a light node; one sync response has fewer.
 const LIGHT_SUBJECTS_PER_BATCH: u32 = 2_048;
 
-type Listener = Box<dyn Fn(&CommitEvent) + Send + Sync>;
+type CommitListener = Box<dyn Fn(&CommitEvent) + Send + Sync>;
 
 #[derive(Default)]
-struct Progress {
+struct IndexProgress {
     /// Newest height of the ledger.
     target_height: u64,
     /// The known changes of blocks above `indexed_height`, in order.
@@ -64,9 +64,9 @@ struct Progress {
 /// The views of a ledger.
 pub struct Views {
     folder: PathBuf,
-    progress: Mutex<Progress>,
+    progress: Mutex<IndexProgress>,
     progress_changed: Condvar,
-    listeners: RwLock<Vec<Listener>>,
+    listeners: RwLock<Vec<CommitListener>>,
     readers: Mutex<Vec<Connection>>,
     /// Held while rows are written, so that the indexer never times out behind an outbox query.
     write_lock: Mutex<()>,
@@ -94,14 +94,14 @@ pub fn code_hash() -> String {
 impl Views {
     /// Opens the views, rebuilding them if they are missing, damaged, or from another ledger or code version.
     pub fn open(folder: &Path) -> Result<Self> {
-        let ledger = Store::reader(folder)?;
+        let ledger = Store::open_read_only(folder)?;
         let network = ledger
             .genesis()?
             .ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?
             .network();
         // A light node has no blocks; it counts the sync responses that delivered records.
         let newest = match ledger.light {
-            true => ledger.step()?,
+            true => ledger.response_sequence()?,
             false => ledger.newest_block(true)?.map_or(0, |block| block.height),
         };
         let indexed_height = match stored_height(folder, &network) {
@@ -114,10 +114,10 @@ impl Views {
         };
         Ok(Self {
             folder: folder.to_path_buf(),
-            progress: Mutex::new(Progress {
+            progress: Mutex::new(IndexProgress {
                 target_height: newest,
                 indexed_height,
-                ..Progress::default()
+                ..IndexProgress::default()
             }),
             progress_changed: Condvar::new(),
             listeners: RwLock::new(Vec::new()),
@@ -126,7 +126,7 @@ impl Views {
         })
     }
 
-    fn progress(&self) -> MutexGuard<'_, Progress> {
+    fn progress(&self) -> MutexGuard<'_, IndexProgress> {
         self.progress.lock()
     }
 
@@ -165,7 +165,7 @@ impl Views {
         progress.waiters -= 1;
     }
 
-    pub fn listen(&self, listener: Listener) {
+    pub fn add_listener(&self, listener: CommitListener) {
         self.listeners.write().push(listener);
     }
 
@@ -195,10 +195,10 @@ impl Views {
     }
 
     /// Waits for the next batch; after a burst, lets more blocks accumulate first.
-    fn next_batch(&self, after_burst: bool) -> Option<Batch> {
+    fn next_batch(&self, after_burst: bool) -> Option<IndexBatch> {
         let mut progress = self.progress();
         if after_burst {
-            let unhurried = |progress: &mut Progress| {
+            let unhurried = |progress: &mut IndexProgress| {
                 !(progress.stopped || progress.waiters > 0 || progress.queued.len() >= MAX_QUEUED_BLOCKS / 2)
             };
             self.progress_changed
@@ -215,7 +215,7 @@ impl Views {
             next += u64::from(block.is_some());
             fresh.extend(block);
         }
-        (!progress.stopped).then_some(Batch {
+        (!progress.stopped).then_some(IndexBatch {
             indexed_height,
             target_height,
             fresh,
@@ -223,7 +223,7 @@ impl Views {
     }
 
     /// Indexes a batch of blocks, rewriting the row of each subject they wrote.
-    fn index_batch(&self, connections: &mut Option<Connections>, batch: Batch) -> Result<CommitEvent> {
+    fn index_batch(&self, connections: &mut Option<Connections>, batch: IndexBatch) -> Result<CommitEvent> {
         let connections = match connections {
             Some(connections) => connections,
             None => connections.insert(Connections::open(&self.folder)?),
@@ -247,7 +247,7 @@ impl Views {
         // Packing comes first: the location of lots depends on it.
         rows.index_packing(&marking)?;
         rows.write(&touched)?;
-        transaction.execute("UPDATE progress SET height = ?1", [signed(height)])?;
+        transaction.execute("UPDATE progress SET height = ?1", [to_sql_int(height)])?;
         transaction.commit()?;
         Ok(CommitEvent {
             height,
@@ -268,7 +268,7 @@ impl Views {
     fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
         let lock = || self.readers.lock();
         let reader = lock().pop();
-        let reader = reader.map_or_else(|| open_reader(&self.folder.join(FILE), FILE, 1), Ok)?;
+        let reader = reader.map_or_else(|| open_reader(&self.folder.join(VIEWS_FILE), VIEWS_FILE, 1), Ok)?;
         let result = run_query(&reader);
         if let Err(NodeError::Damaged { .. } | NodeError::Database(_)) = &result {
             self.mark_damaged();
@@ -292,7 +292,7 @@ impl Views {
 }
 
 /// The next range of heights to index.
-struct Batch {
+struct IndexBatch {
     indexed_height: u64,
     target_height: u64,
     /// The known changes of the blocks right after `indexed_height`.
@@ -307,13 +307,13 @@ struct Connections {
 
 impl Connections {
     fn open(folder: &Path) -> Result<Self> {
-        let views = open_database(&folder.join(FILE), FILE, 1, &[SCHEMA])?;
+        let views = open_database(&folder.join(VIEWS_FILE), VIEWS_FILE, 1, &[SCHEMA])?;
         views.pragma_update(None, "synchronous", "NORMAL")?; // derived data: lost commits are only redone
         views.pragma_update(None, "cache_size", -16384)?;
         // Allow the maximum number of index segments before a merge, because each merge rewrites them.
         views.execute("INSERT INTO search(search, rank) VALUES('automerge', 16)", [])?;
         Ok(Self {
-            ledger: Store::reader(folder)?,
+            ledger: Store::open_read_only(folder)?,
             views,
         })
     }
@@ -355,7 +355,7 @@ fn read_blocks(ledger: &Store, indexed_height: u64, target_height: u64) -> Resul
         changes.height += 1;
         let height = changes.height;
         let block = ledger
-            .block_row(height)?
+            .read_block_row(height)?
             .ok_or_else(|| NodeError::Unknown(format!("block {height}")))?;
         for record in ledger.block_records(&block)? {
             for subject in record.subjects() {
@@ -401,23 +401,23 @@ fn read_synced(ledger: &Store, indexed_height: u64) -> Result<ChangeSet> {
 
 /// The height of the views on disk, if they are intact and match this network and code.
 fn stored_height(folder: &Path, network: &Hash) -> Option<u64> {
-    let path = folder.join(FILE);
+    let path = folder.join(VIEWS_FILE);
     if !path.exists() {
         return None;
     }
-    let views = open_reader(&path, FILE, 1).ok()?;
+    let views = open_reader(&path, VIEWS_FILE, 1).ok()?;
     let (height, found_code, found): (i64, String, Vec<u8>) = views
         .query_row("SELECT height, code, network FROM progress", [], |row| row.try_into())
         .ok()?;
     (!folder.join(DAMAGED_MARKER).exists() && found_code == code_hash() && found == network.as_bytes())
-        .then(|| unsigned(height))
+        .then(|| from_sql_int(height))
 }
 
 fn recreate(folder: &Path, network: &Hash) -> Result<()> {
     for name in [
-        FILE.to_owned(),
-        format!("{FILE}-wal"),
-        format!("{FILE}-shm"),
+        VIEWS_FILE.to_owned(),
+        format!("{VIEWS_FILE}-wal"),
+        format!("{VIEWS_FILE}-shm"),
         DAMAGED_MARKER.to_owned(),
     ] {
         let path = folder.join(&name);
@@ -425,7 +425,7 @@ fn recreate(folder: &Path, network: &Hash) -> Result<()> {
             std::fs::remove_file(&path).map_err(NodeError::io(format!("remove {name}")))?;
         }
     }
-    let views = open_database(&folder.join(FILE), FILE, 1, &[SCHEMA])?;
+    let views = open_database(&folder.join(VIEWS_FILE), VIEWS_FILE, 1, &[SCHEMA])?;
     views.execute(
         "INSERT INTO progress VALUES(0, ?1, ?2)",
         params![code_hash(), network.as_bytes()],

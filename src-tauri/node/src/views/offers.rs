@@ -6,7 +6,7 @@ use ledger::Subject;
 use rusqlite::{Connection, params};
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::state::ListingState;
-use systems::marketplace::view::backings;
+use systems::marketplace::view::claim_backings;
 use systems::{Lookup, State};
 
 /// The stored name of a claim's topic.
@@ -28,7 +28,7 @@ pub fn hs_code(listing: &ListingState, lookup: &Lookup<'_>) -> Option<String> {
 }
 
 /// Writes the filter columns of the listing with this row id.
-pub fn write(
+pub fn write_filters(
     views: &Connection,
     id: i64,
     subject: &Subject,
@@ -61,7 +61,7 @@ fn write_backings(
     views.execute_cached("DELETE FROM backed WHERE offer = ?1", [id])?;
     let sql = "INSERT INTO backed(offer, evidence, about, since, until) VALUES(?1, ?2, ?3, ?4, ?5)";
     let mut insert = views.prepare_cached(sql)?;
-    for backing in backings(subject, listing, lookup) {
+    for backing in claim_backings(subject, listing, lookup) {
         // Evidence that backs nothing now may do so after later records. It is stored with empty times, which match no
         // time.
         let times = backing

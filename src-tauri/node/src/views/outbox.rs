@@ -2,7 +2,7 @@
 //! back.
 
 use super::rows::{RowWriter, TouchedSubjects};
-use super::{FILE, RowPage, RowQuery, Views, query, recalls};
+use super::{RowPage, RowQuery, VIEWS_FILE, Views, query, recalls};
 use crate::error::Result;
 use crate::store::{Store, open_writer};
 use ledger::{Record, Subject};
@@ -91,7 +91,7 @@ impl Views {
             return self.read(|views| run_query(&Tables(views)));
         }
         let _writing = self.write_lock.lock();
-        let mut views = open_writer(&self.folder.join(FILE))?;
+        let mut views = open_writer(&self.folder.join(VIEWS_FILE))?;
         views.busy_timeout(BUSY_TIMEOUT)?;
         views.set_prepared_statement_cache_capacity(64);
         let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;

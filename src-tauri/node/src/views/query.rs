@@ -55,19 +55,19 @@ pub struct RowPage {
 
 /// Matches late rows. Times are stored as RFC 3339 in UTC with three decimals, so they sort as text. A shipment without
 /// an agreed date is late once its ETA is past.
-const LATE: &str = "(due <> '' OR type = 'shipment' AND expected <> '')
+const LATE_CONDITION: &str = "(due <> '' OR type = 'shipment' AND expected <> '')
     AND (iif(due = '', expected, due) < ? OR due <> '' AND expected > due)
     AND (type = 'invoice' OR type = 'shipment' AND status NOT IN ('delivered', 'cancelled')
     OR type || ' ' || status IN ('order agreed', 'filing requested', 'finance drawn'))";
 /// Matches rows that lapse when their due date passes.
-const EXPIRED: &str = "due <> '' AND due < ?
+const EXPIRED_CONDITION: &str = "due <> '' AND due < ?
     AND type || ' ' || status IN ('certificate ok', 'guarantee offered', 'guarantee standing', 'inquiry asked')";
 /// The chips that are not a status, with their conditions; `?` is the current time.
-const CHIPS: [(&str, &str); 11] = [
+const CHIP_CONDITIONS: [(&str, &str); 11] = [
     ("all", "1"),
     ("active", "status NOT IN ('archived', 'cancelled')"),
-    ("late", LATE),
-    ("expired", EXPIRED),
+    ("late", LATE_CONDITION),
+    ("expired", EXPIRED_CONDITION),
     ("exception", "exceptions > 0"),
     ("discrepancy", "discrepancy"),
     ("single-sourced", "single"),
@@ -85,11 +85,11 @@ const DORMANT_CONDITION: &str = "at < ? AND due < ?
 /// Time after its last record and its due date at which a row is dormant: half a year, in milliseconds.
 const DORMANT_AFTER_MILLIS: i64 = 182 * 24 * 60 * 60 * 1000;
 /// Shipped goods are where their shipment is. Only sorting by place needs this for rows outside the page.
-const PLACE: &str =
+const PLACE_SQL: &str =
     "coalesce((SELECT carrying.place FROM rows AS carrying WHERE carrying.subject = rows.shipment), place)";
 
 /// The reader's counterparty; for a certificate, its holder.
-const COUNTERPARTY: &str = "iif(type = 'certificate' OR instr(subject, ?) > 0, other, owner)";
+const COUNTERPARTY_SQL: &str = "iif(type = 'certificate' OR instr(subject, ?) > 0, other, owner)";
 
 /// A condition with its values.
 #[derive(Clone, Default)]
@@ -115,14 +115,14 @@ pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage> {
     };
     let chips = count_chips(views, &base, &query.now)?;
     let chip = if query.chip.is_empty() { "all" } else { &query.chip };
-    let chosen = match CHIPS.iter().find(|(name, _)| *name == chip) {
+    let chosen = match CHIP_CONDITIONS.iter().find(|(name, _)| *name == chip) {
         Some((_, sql)) => base.and(sql, now_params(sql, &query.now)),
         None => base.and("status = ?", [Value::from(chip.to_owned())]),
     };
     let total = chips.get(chip).copied().unwrap_or(0);
     let (column, reader) = match query.sort.as_str() {
-        "place" => (PLACE, None),
-        "other" => (COUNTERPARTY, Some(Value::from(reader_did(query)))),
+        "place" => (PLACE_SQL, None),
+        "other" => (COUNTERPARTY_SQL, Some(Value::from(reader_did(query)))),
         "bill_of_lading" => ("row ->> 'bill_of_lading'", None),
         "reference" => ("row ->> 'reference'", None),
         "hs" => ("row ->> 'hs'", None),
@@ -252,7 +252,7 @@ fn now_params(sql: &str, now: &str) -> Vec<Value> {
 /// Counts rows per status and per chip in one pass.
 fn count_chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<String, u32>> {
     // FILTER short-circuits; a sum would evaluate every term for each row.
-    let counts = CHIPS
+    let counts = CHIP_CONDITIONS
         .map(|(_, sql)| format!("count(*) FILTER (WHERE {sql})"))
         .join(", ");
     let sql = format!(
@@ -263,14 +263,14 @@ fn count_chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeM
     let values = now_params(&counts, now).into_iter().chain(base.values.iter().cloned());
     let mut found = statement.query(params_from_iter(values))?;
     let mut chips = BTreeMap::new();
-    let mut sums = [0; CHIPS.len()];
+    let mut sums = [0; CHIP_CONDITIONS.len()];
     while let Some(row) = found.next()? {
         chips.insert(row.get(0)?, row.get(1)?);
         for (place, sum) in sums.iter_mut().enumerate() {
             *sum += row.get::<_, u32>(place + 2)?;
         }
     }
-    chips.extend(CHIPS.iter().map(|(name, _)| (*name).to_owned()).zip(sums));
+    chips.extend(CHIP_CONDITIONS.iter().map(|(name, _)| (*name).to_owned()).zip(sums));
     Ok(chips)
 }
 

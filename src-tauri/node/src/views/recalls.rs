@@ -10,7 +10,7 @@ use rusqlite::Connection;
 use systems::State;
 use systems::view::Row;
 
-fn of_type<'a>(links: &'a [Subject], prefix: &'a str) -> impl Iterator<Item = &'a Subject> {
+fn links_of_type<'a>(links: &'a [Subject], prefix: &'a str) -> impl Iterator<Item = &'a Subject> {
     links.iter().filter(move |link| link.as_str().starts_with(prefix))
 }
 
@@ -20,7 +20,7 @@ fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Sub
 }
 
 /// Notes that `derived` is made of, or holds, `source`.
-pub fn link(views: &Connection, derived: &Subject, source: &Subject) -> Result<()> {
+pub fn insert_link(views: &Connection, derived: &Subject, source: &Subject) -> Result<()> {
     let sql = "INSERT OR IGNORE INTO sources(derived, source) VALUES(?1, ?2)";
     let pair = [derived.as_str(), source.as_str()];
     views.execute_cached(sql, pair)?;
@@ -30,17 +30,19 @@ pub fn link(views: &Connection, derived: &Subject, source: &Subject) -> Result<(
 /// Notes the sources of a new lot or item. An item reaches its product through its lot.
 pub fn link_sources(views: &Connection, subject: &Subject, state: &State) -> Result<()> {
     let sources: Vec<&Subject> = match state {
-        State::Lot(lot) => of_type(&lot.links, "lot:")
-            .chain(of_type(&lot.links, "product:"))
+        State::Lot(lot) => links_of_type(&lot.links, "lot:")
+            .chain(links_of_type(&lot.links, "product:"))
             .collect(),
-        State::Serial(item) => of_type(&item.links, "lot:").collect(),
+        State::Serial(item) => links_of_type(&item.links, "lot:").collect(),
         _ => Vec::new(),
     };
-    sources.into_iter().try_for_each(|source| link(views, subject, source))
+    sources
+        .into_iter()
+        .try_for_each(|source| insert_link(views, subject, source))
 }
 
 /// Adds recalls inherited from other rows to a row; returns its value for the `recall` column.
-pub fn inherit(views: &Connection, subject: &Subject, state: &State, row: &mut Row) -> Result<&'static str> {
+pub fn inherit_recalls(views: &Connection, subject: &Subject, state: &State, row: &mut Row) -> Result<&'static str> {
     let (own, product) = match state {
         State::Lot(lot) => (!lot.standing.recalls.is_empty(), None),
         State::Serial(item) => (!item.standing.recalls.is_empty(), None),
@@ -71,10 +73,10 @@ pub fn dependants(views: &Connection, subject: &Subject, state: &State, recall: 
     let mut found = query_subjects(views, "SELECT derived FROM sources WHERE source = ?1", subject)?;
     let (links, lot, counts) = match state {
         State::Lot(lot) => (&lot.links, Some(subject), !recall.is_empty()),
-        State::Serial(item) => (&item.links, of_type(&item.links, "lot:").next(), recall == "own"),
+        State::Serial(item) => (&item.links, links_of_type(&item.links, "lot:").next(), recall == "own"),
         _ => return Ok(found),
     };
-    let (Some(product), Some(lot)) = (of_type(links, "product:").next(), lot) else {
+    let (Some(product), Some(lot)) = (links_of_type(links, "product:").next(), lot) else {
         return Ok(found);
     };
     let sql = match counts {

@@ -1,7 +1,7 @@
 //! Writes the table row and search text of each changed subject to the views.
 
 use super::terms::{join_languages, search_text};
-use super::{FILE, offers, recalls};
+use super::{VIEWS_FILE, offers, recalls};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
@@ -13,11 +13,11 @@ use systems::logistics::plan::plan_of;
 use systems::logistics::state::ShipmentState;
 use systems::logistics::summary;
 use systems::shared::goods::PartyRef;
-use systems::view::{Row, all_packed, has_generated_number, name_of, packing};
+use systems::view::{Row, has_generated_number, is_fully_packed, name_of, packing_of};
 use systems::{Entry, Payload, State};
 
 /// SQL condition for rows on which no party can act any more.
-const CLOSED: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
+const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
     'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled')
     OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy";
 
@@ -127,19 +127,19 @@ impl<'a> RowWriter<'a> {
                 let at = found.at.to_string();
                 count.execute(params![found.shipment.as_str(), at, found.packages, self.ledger.light])?;
             }
-            let Some(packing) = packing(payload) else { continue };
+            let Some(packing) = packing_of(payload) else { continue };
             for text in &packing.marks {
                 mark.execute(params![text, packing.shipment.as_str()])?;
             }
             for goods in &packing.goods {
-                recalls::link(self.views, &packing.shipment, goods)?;
+                recalls::insert_link(self.views, &packing.shipment, goods)?;
             }
         }
         Ok(())
     }
 
     /// The shipment that a lot was packed into, if there is exactly one.
-    fn packed_into(&self, lot: &Subject) -> Result<Option<String>> {
+    fn containing_shipment(&self, lot: &Subject) -> Result<Option<String>> {
         let sql =
             "SELECT derived FROM sources WHERE source = ?1 AND derived BETWEEN 'shipment:' AND 'shipment;' LIMIT 2";
         let found: Vec<String> = self.views.query_column(sql, [lot.as_str()])?;
@@ -165,7 +165,7 @@ impl<'a> RowWriter<'a> {
     /// Subjects whose rows refer to a touched subject that was amended, or was missing when they were written. A light
     /// node receives listings before their product and seller; a full node never sees a reference before its target.
     fn referring_subjects(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>> {
-        let mut referring = self.renamed_in(touched)?;
+        let mut referring = self.affected_by_renames(touched)?;
         for subject in touched.keys().filter(|_| self.ledger.light) {
             let sql = "DELETE FROM awaited WHERE missing = ?1 RETURNING subject";
             let found: Vec<String> = self.views.query_column(sql, [subject.as_str()])?;
@@ -251,10 +251,10 @@ impl<'a> RowWriter<'a> {
                     .is_some_and(has_generated_number);
                 row.generated_number = generated.then_some(true);
             }
-            state if all_packed(state) => row.shipment = self.packed_into(subject)?,
+            state if is_fully_packed(state) => row.shipment = self.containing_shipment(subject)?,
             _ => {}
         }
-        let recall = recalls::inherit(self.views, subject, &entry.state, &mut row)?;
+        let recall = recalls::inherit_recalls(self.views, subject, &entry.state, &mut row)?;
         let names = join_languages(&row.name);
         let after = search_text(subject, &row, &entry.state, &names, &terms, &|other| self.state(other));
         let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
@@ -263,7 +263,7 @@ impl<'a> RowWriter<'a> {
             self.stale.borrow_mut().extend(dependants);
         }
         if let State::Listing(listing) = &*entry.state {
-            offers::write(self.views, id, subject, listing, &|other| self.state(other))?;
+            offers::write_filters(self.views, id, subject, listing, &|other| self.state(other))?;
         }
         self.save_participants(id, &participants(subject, &entry.state))?;
         for missing in &*self.missing.borrow() {
@@ -279,7 +279,7 @@ impl<'a> RowWriter<'a> {
     /// and the numbers of its current plan.
     fn complete_shipment(&self, row: &mut Row, shipment: &ShipmentState) -> Result<Vec<String>> {
         let mut bodies = Vec::new();
-        for id in summary::records(shipment) {
+        for id in summary::required_records(shipment) {
             bodies.extend(self.body_of(&id)?);
         }
         let counted: Option<Option<u32>> = self
@@ -301,7 +301,7 @@ impl<'a> RowWriter<'a> {
 
     /// Subjects whose rows show the name of one that was just amended. Amendments are rare, so there is no reverse
     /// index.
-    fn renamed_in(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>> {
+    fn affected_by_renames(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>> {
         let renames = |record: &Record| RENAMING_KINDS.contains(&record.kind().as_str());
         let amended = touched
             .iter()
@@ -324,7 +324,8 @@ impl<'a> RowWriter<'a> {
             return Ok(());
         }
         self.views.execute_cached("DELETE FROM parts WHERE id = ?1", [id])?;
-        let sql = format!("INSERT INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED})");
+        let sql =
+            format!("INSERT INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED_CONDITION})");
         let mut insert = self.views.prepare_cached(&sql)?;
         for party in parts {
             insert.execute(params![party.to_string(), id])?;
@@ -334,7 +335,7 @@ impl<'a> RowWriter<'a> {
 
     /// Inserts a row, or replaces the one with `id`; returns the id.
     fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str, words: &str) -> Result<i64> {
-        let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(FILE, error))?;
+        let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(VIEWS_FILE, error))?;
         let sql = if id.is_some() {
             "UPDATE rows SET type = ?3, number = ?4, name = ?5, status = ?6, place = ?7, at = ?8, due = ?9, owner = ?10, quantity = ?11,
                code = ?12, row = ?13, words = ?14, expected = ?15, exceptions = ?16,

@@ -14,7 +14,7 @@ fn is_ideograph(c: char) -> bool {
     matches!(c, '\u{3400}'..='\u{4DBF}' | '\u{4E00}'..='\u{9FFF}')
 }
 
-fn padded(one: char, two: Option<char>) -> String {
+fn pad_short_form(one: char, two: Option<char>) -> String {
     match two {
         Some(two) => [PAD, one, two].iter().collect(),
         None => [PAD, PAD, one].iter().collect(),
@@ -22,7 +22,7 @@ fn padded(one: char, two: Option<char>) -> String {
 }
 
 /// The short forms under which `words` (lower case) are indexed.
-pub fn forms(words: &str) -> String {
+pub fn short_forms(words: &str) -> String {
     let mut forms = BTreeSet::new();
     for word in words.split(|c: char| !c.is_alphanumeric()) {
         let chars: Vec<char> = word.chars().collect();
@@ -31,9 +31,9 @@ pub fn forms(words: &str) -> String {
             if !begins {
                 continue;
             }
-            forms.insert(padded(one, None));
+            forms.insert(pad_short_form(one, None));
             if let Some(&two) = chars.get(place + 1) {
-                forms.insert(padded(one, Some(two)));
+                forms.insert(pad_short_form(one, Some(two)));
             }
         }
     }
@@ -47,15 +47,15 @@ pub fn query_term(word: &str) -> Option<String> {
     }
     let mut chars = word.chars().filter(|c| c.is_alphanumeric());
     let one = chars.next()?;
-    Some(padded(one, chars.next()))
+    Some(pad_short_form(one, chars.next()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn finds(words: &str, query_word: &str) -> bool {
-        let all = format!("{words} {}", forms(words));
+    fn query_matches(words: &str, query_word: &str) -> bool {
+        let all = format!("{words} {}", short_forms(words));
         query_term(query_word).is_some_and(|term| all.contains(&term))
     }
 
@@ -78,7 +78,7 @@ mod tests {
             ("anything", "-", false),
             ("anything", "\u{1}\u{1}a", true),
         ] {
-            assert_eq!(finds(words, word), expected, "{word} in {words}");
+            assert_eq!(query_matches(words, word), expected, "{word} in {words}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Stores opaque snapshots of the app's folds over a subject's records, so that it can resume them after a restart.
 
-use super::{FILE, Views};
+use super::{VIEWS_FILE, Views};
 use crate::error::Result;
 use crate::store::{Sql, open_writer};
 use ledger::Subject;
@@ -19,7 +19,7 @@ impl Views {
 
     /// Saves a snapshot, replacing the previous one.
     pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<()> {
-        open_writer(&self.folder.join(FILE))?.execute(
+        open_writer(&self.folder.join(VIEWS_FILE))?.execute(
             "INSERT OR REPLACE INTO folded VALUES(?1, ?2, ?3)",
             params![subject.as_str(), code, body],
         )?;

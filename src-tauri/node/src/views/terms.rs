@@ -62,6 +62,6 @@ pub fn search_text(
         }
     }
     let words = words.join(" ").to_lowercase();
-    let short = short::forms(&words);
+    let short = short::short_forms(&words);
     format!("{words} {short}")
 }

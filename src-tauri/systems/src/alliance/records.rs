@@ -43,7 +43,7 @@ impl RecordBody for MemberVoted {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&Subject::member(&self.party));
+        access.writes_commuting(&Subject::member(&self.party));
         Ok(())
     }
 }
@@ -114,7 +114,7 @@ impl RecordBody for ValidatorsProposed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&Subject::validators());
+        access.writes_commuting(&Subject::validators());
         Ok(())
     }
 }
@@ -136,7 +136,7 @@ impl RecordBody for ValidatorsVoted {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&Subject::validators());
+        access.writes_commuting(&Subject::validators());
         access.refers.push(self.proposal);
         Ok(())
     }
@@ -157,7 +157,7 @@ impl RecordBody for DoubleVoted {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&Subject::validator(self.proof.key()));
+        access.writes_commuting(&Subject::validator(self.proof.key()));
         Ok(())
     }
 }

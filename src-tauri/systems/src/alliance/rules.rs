@@ -71,7 +71,7 @@ fn require_operator(meta: &RecordMeta<'_>, ctx: &Context<'_>) -> Result<()> {
 fn check_member_vote(meta: &RecordMeta<'_>, record: &MemberVoted, ctx: &Context<'_>) -> Result<()> {
     require_operator(meta, ctx)?;
     let member = member_state(&Subject::member(&record.party), ctx);
-    let before = member.and_then(|member| member.vote(meta.party));
+    let before = member.and_then(|member| member.vote_of(meta.party));
     let current = member.map_or(MemberStatus::Proposed, |member| member.standing);
     // An operator withdraws its earlier vote by voting for the current status.
     let wanted = before.map_or(current, MemberStatus::from);
@@ -150,7 +150,7 @@ fn check_proposal_vote(meta: &RecordMeta<'_>, record: &ValidatorsVoted, ctx: &Co
     let proposal = validators_state(ctx)
         .and_then(|validators| validators.open_proposal(&record.proposal, ctx.time))
         .ok_or_else(|| Violation::new("alliance.proposal-unknown", "proposal"))?;
-    let is_change = proposal.vote(meta.party) != Some(record.approve);
+    let is_change = proposal.vote_of(meta.party) != Some(record.approve);
     require(is_change, "alliance.vote-unchanged", "approve")
 }
 

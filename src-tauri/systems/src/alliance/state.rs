@@ -191,7 +191,7 @@ fn insert_sorted(list: &mut Vec<Party>, party: &Party) {
 impl MemberState {
     /// The latest vote of `party`, if it still counts.
     #[must_use]
-    pub fn vote(&self, party: &Party) -> Option<MemberVote> {
+    pub fn vote_of(&self, party: &Party) -> Option<MemberVote> {
         let vote = self.votes.iter().find(|vote| vote.party == *party);
         vote.map(|vote| vote.standing)
     }
@@ -217,7 +217,7 @@ impl MemberState {
             });
             next.votes.sort_by_key(|vote| vote.party);
         }
-        let weight_for = |wanted| weight_where(set, |party| next.vote(party) == Some(wanted));
+        let weight_for = |wanted| weight_where(set, |party| next.vote_of(party) == Some(wanted));
         let total = set.weight();
         if more_than_two_thirds(weight_for(MemberVote::Authority), total) {
             next.decide(MemberStatus::Authority);
@@ -265,7 +265,7 @@ impl Proposal {
 
     /// The latest vote of `party`.
     #[must_use]
-    pub fn vote(&self, party: &Party) -> Option<bool> {
+    pub fn vote_of(&self, party: &Party) -> Option<bool> {
         let (yes, no) = (self.yes.binary_search(party), self.no.binary_search(party));
         yes.map(|_| true).or(no.map(|_| false)).ok()
     }
@@ -278,19 +278,19 @@ impl Proposal {
 
     /// Weight of those for it and of those against it.
     #[must_use]
-    pub fn weights(&self, set: &ValidatorSet) -> (u64, u64) {
+    pub fn tally(&self, set: &ValidatorSet) -> (u64, u64) {
         let of = |list: &[Party]| weight_where(set, |party| list.binary_search(party).is_ok());
         (of(&self.yes), of(&self.no))
     }
 
     fn passes(&self, set: &ValidatorSet) -> bool {
-        more_than_two_thirds(self.weights(set).0, set.weight())
+        more_than_two_thirds(self.tally(set).0, set.weight())
     }
 
     /// Whether it was withdrawn, or can no longer reach a quorum.
     fn fails(&self, set: &ValidatorSet) -> bool {
-        let rest = set.weight().saturating_sub(self.weights(set).1);
-        self.vote(&self.by) == Some(false) || !more_than_two_thirds(rest, set.weight())
+        let rest = set.weight().saturating_sub(self.tally(set).1);
+        self.vote_of(&self.by) == Some(false) || !more_than_two_thirds(rest, set.weight())
     }
 }
 

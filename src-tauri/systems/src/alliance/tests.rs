@@ -6,7 +6,7 @@ mod offences;
 mod size_and_views;
 mod validators;
 
-use crate::testing::{Scenario, Step, World, key, profile, run_scenario_in};
+use crate::testing::{Scenario, Step, World, profile, run_scenario_in, secret_key};
 use serde_json::{Value, json};
 
 /// A scenario with the test ledger it runs on.
@@ -24,7 +24,7 @@ fn expect_value(subject: &str, pointer: &str, expected: Value) -> Step {
     Step("", "", "is", json!({"of": subject, "at": pointer, "is": expected}), "")
 }
 
-fn registers(who: &'static str, rule: &'static str) -> Step {
+fn register_step(who: &'static str, rule: &'static str) -> Step {
     Step("", who, "parties.registered", json!({"profile": profile(who)}), rule)
 }
 
@@ -32,11 +32,11 @@ fn updates_profile(who: &'static str, rule: &'static str) -> Step {
     Step("", who, "parties.updated", json!({"profile": profile(who)}), rule)
 }
 
-fn admits(who: &'static str, member: &str, rule: &'static str) -> Step {
+fn admit_step(who: &'static str, member: &str, rule: &'static str) -> Step {
     votes_on_member(who, member, "admitted", rule)
 }
 
-fn suspends(who: &'static str, member: &str, rule: &'static str) -> Step {
+fn suspend_step(who: &'static str, member: &str, rule: &'static str) -> Step {
     votes_on_member(who, member, "suspended", rule)
 }
 
@@ -51,17 +51,17 @@ fn expect_status(member: &str, status: &str) -> Step {
 }
 
 /// The changes, sorted by key: vote key, party, weight.
-fn changes(of: &[(&str, &str, u64)]) -> Value {
+fn sorted_changes(of: &[(&str, &str, u64)]) -> Value {
     let mut sorted = of.to_vec();
-    sorted.sort_by_key(|(vote_key, ..)| key(vote_key).public());
+    sorted.sort_by_key(|(vote_key, ..)| secret_key(vote_key).public());
     sorted
         .into_iter()
         .map(|(vote_key, party, weight)| json!({"key": format!("@{vote_key}"), "party": format!("@{party}"), "weight": weight}))
         .collect()
 }
 
-fn proposes(label: &'static str, who: &'static str, of: &[(&str, &str, u64)], rule: &'static str) -> Step {
-    let body = json!({"changes": changes(of), "reason": "r"});
+fn propose_step(label: &'static str, who: &'static str, of: &[(&str, &str, u64)], rule: &'static str) -> Step {
+    let body = json!({"changes": sorted_changes(of), "reason": "r"});
     Step(label, who, "alliance.validators-proposed", body, rule)
 }
 
@@ -96,7 +96,7 @@ fn activate_set() -> Step {
     Step("", "", "in-force", Value::Null, "")
 }
 
-fn days_pass(days: i64) -> Step {
+fn advance_days(days: i64) -> Step {
     Step("", "", "days-pass", json!(days), "")
 }
 

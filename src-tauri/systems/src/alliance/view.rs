@@ -122,7 +122,7 @@ pub const fn status_name(status: MemberStatus) -> &'static str {
 
 /// The view of a member from its state and its records, oldest first.
 #[must_use]
-pub fn member(subject: &Subject, entry: &Entry, history: &[CommittedRecord<'_>]) -> Option<MemberView> {
+pub fn member_view(subject: &Subject, entry: &Entry, history: &[CommittedRecord<'_>]) -> Option<MemberView> {
     let State::Member(member) = entry.state.as_ref() else {
         return None;
     };
@@ -148,7 +148,7 @@ pub fn member(subject: &Subject, entry: &Entry, history: &[CommittedRecord<'_>])
 /// Builds the validators view from the active set, the state of `alliance:validators` and its records, oldest first;
 /// `time` is the current witnessed time. Without a state the genesis set applies.
 #[must_use]
-pub fn validators(
+pub fn validators_view(
     in_force: &ValidatorSet,
     state: Option<&ValidatorsState>,
     history: &[CommittedRecord<'_>],
@@ -181,7 +181,7 @@ fn proposal_view(proposal: &Proposal, set: &ValidatorSet, history: &[CommittedRe
         Some(Payload::ValidatorsProposed(record)) => record.reason.clone(),
         _ => String::new(),
     };
-    let (yes_weight, no_weight) = proposal.weights(set);
+    let (yes_weight, no_weight) = proposal.tally(set);
     let texts = |list: &[ledger::Party]| list.iter().map(ToString::to_string).collect();
     ProposalView {
         id: proposal.id.to_string(),
@@ -199,7 +199,7 @@ fn proposal_view(proposal: &Proposal, set: &ValidatorSet, history: &[CommittedRe
 
 /// Builds the view of a validator's double votes from its state.
 #[must_use]
-pub fn offences(subject: &Subject, entry: &Entry) -> Option<OffencesView> {
+pub fn offences_view(subject: &Subject, entry: &Entry) -> Option<OffencesView> {
     let State::Validator(validator) = entry.state.as_ref() else {
         return None;
     };

@@ -52,7 +52,7 @@ impl ContractState {
 
     /// The amount claimed on a clause and not yet met.
     #[must_use]
-    pub fn outstanding(&self, term: &Term) -> Bps {
+    pub fn outstanding_share(&self, term: &Term) -> Bps {
         let worth = self.claim_value(term).map_or(0, |worth| worth.share.0);
         Bps(worth.saturating_sub(term.met.0))
     }
@@ -60,7 +60,7 @@ impl ContractState {
     /// The unmet amounts due on a clause: the part due before the newest claim, and the whole claim once it can no
     /// longer be disputed.
     #[must_use]
-    pub fn due(&self, term: &Term) -> [Option<Due>; 2] {
+    pub fn amounts_due(&self, term: &Term) -> [Option<Due>; 2] {
         let Some((claim, worth)) = term.claim.as_ref().zip(self.claim_value(term)) else {
             return [None; 2];
         };

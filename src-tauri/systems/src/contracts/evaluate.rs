@@ -9,8 +9,8 @@ use ledger::{Hash, Party, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
-const MINUTE: i64 = 60 * 1000;
-const DAY: i64 = 24 * 60 * MINUTE;
+const MINUTE_MILLIS: i64 = 60 * 1000;
+const DAY_MILLIS: i64 = 24 * 60 * MINUTE_MILLIS;
 
 /// Which parties' reports an evaluation trusts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -115,7 +115,7 @@ pub enum Step {
 
 /// Evaluates a clause at a time, trusting all reports.
 #[must_use]
-pub fn outcome(term: &Term, contract: &ContractState, at: Time) -> Outcome {
+pub fn clause_outcome(term: &Term, contract: &ContractState, at: Time) -> Outcome {
     evaluate_clause(term, contract, at, TrustLevel::All)
 }
 
@@ -205,7 +205,7 @@ impl Evaluator<'_> {
     /// reports their arrival, so that trusting fewer reports never shortens a delay.
     fn complete_delivery_time(&self, outcome: &mut Outcome) -> Option<Time> {
         let goods = &self.contract.goods;
-        let complete = goods.missing().all(|missing| missing == 0);
+        let complete = goods.missing_quantities().all(|missing| missing == 0);
         let shipments = self.contract.shipments.iter();
         let shipments = shipments.filter(|sent| sent.found > 0 || (!complete && sent.counted.is_none()));
         let (mut awaited, own): (Vec<&TrackedShipment>, Vec<&TrackedShipment>) =
@@ -280,7 +280,7 @@ impl Evaluator<'_> {
             outcome.records.push(hold.record);
         }
         if sum > 0 {
-            let minutes = sum / MINUTE;
+            let minutes = sum / MINUTE_MILLIS;
             outcome.steps.push(Step::Held { minutes, still });
             outcome.grows &= !still;
         }
@@ -331,7 +331,7 @@ impl Evaluator<'_> {
             outcome.steps.push(Step::Uncounted {});
             return 0;
         }
-        self.value_bps(&goods.missing().collect::<Vec<_>>(), outcome)
+        self.value_bps(&goods.missing_quantities().collect::<Vec<_>>(), outcome)
     }
 
     /// Converts quantities per line to basis points of the goods' value.
@@ -382,7 +382,7 @@ impl Evaluator<'_> {
 
 /// Counts started days, less the days of grace.
 fn chargeable_days(late: i64, grace: u8, outcome: &mut Outcome) -> u32 {
-    let started = u32::try_from((late.max(0) + DAY - 1) / DAY).unwrap_or(u32::MAX);
+    let started = u32::try_from((late.max(0) + DAY_MILLIS - 1) / DAY_MILLIS).unwrap_or(u32::MAX);
     let free = started.min(u32::from(grace));
     if started > 0 {
         outcome.steps.push(Step::Days { started, free });

@@ -59,17 +59,17 @@ impl ContractState {
         // filings.
         let buyers = record.filing.owner().filter(|owner| *owner == self.buyer);
         let buyers = buyers.map(|buyer| fingerprint(&Subject::party(&buyer)));
-        if record.decision.holds() && self.holds.len() >= hold_limit(rules) {
+        if record.decision.holds_goods() && self.holds.len() >= hold_limit(rules) {
             self.free_hold_slot(now, rules);
         }
         let full = self.holds.len() >= hold_limit(rules);
         // If the list is full, the previous hold stays open in place of the new one.
-        if !full || refused || !record.decision.holds() {
+        if !full || refused || !record.decision.holds_goods() {
             let ends = |hold: &&mut Hold| hold.filing == filing || Some(&hold.filing) == buyers.as_ref();
             let open = self.holds.iter_mut().filter(|hold| hold.until.is_none());
             open.filter(ends).for_each(|hold| hold.until = Some(at));
         }
-        if record.decision.holds() && !full {
+        if record.decision.holds_goods() && !full {
             // The declarant is the party at fault. If that is the buyer, the hold is excused.
             let by_buyer = buyers.filter(|_| record.at_fault);
             self.holds.push(Hold {
@@ -95,7 +95,7 @@ impl ContractState {
                     self.holds.remove(place);
                 }
             }
-            RuleSet::Two => self.condense(now),
+            RuleSet::Two => self.condense_holds(now),
         }
     }
 
@@ -127,7 +127,7 @@ impl ContractState {
     /// Frees a slot by adding a final hold to the next one, or else by dropping one that counts against the seller.
     /// Takes the first option that changes no calculation, now or for a claim. Times between the two holds are no
     /// longer exact, so every calculation is flagged as condensed.
-    fn condense(&mut self, now: Time) {
+    fn condense_holds(&mut self, now: Time) {
         self.condensed = true;
         let without = |place: usize| {
             let mut next = self.clone();

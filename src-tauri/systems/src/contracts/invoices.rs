@@ -70,7 +70,7 @@ impl Invoice {
     }
 
     /// If it is paid: by how many milliseconds it was late, as seen at `at` or after its payment.
-    fn paid_late(&self, at: Option<Time>) -> Option<i64> {
+    fn payment_delay(&self, at: Option<Time>) -> Option<i64> {
         let paid = self.paid?.at;
         Some(at.map_or(paid, |at| at.min(paid)).millis() - self.due.millis())
     }
@@ -78,7 +78,7 @@ impl Invoice {
 
 impl ContractState {
     /// Counts the invoices not confirmed as paid in full.
-    pub(super) fn open_invoices(&self) -> usize {
+    pub(super) fn count_open_invoices(&self) -> usize {
         self.invoices.iter().filter(|known| known.paid.is_none()).count()
     }
 
@@ -90,7 +90,7 @@ impl ContractState {
 
     pub(super) fn track_invoice(&mut self, meta: &RecordMeta<'_>, record: &Invoiced, rules: RuleSet) {
         // If a clause depends on invoices, validation has already rejected this one.
-        if self.open_invoices() >= MAX_OPEN_INVOICES {
+        if self.count_open_invoices() >= MAX_OPEN_INVOICES {
             return;
         }
         if self.invoices.len() >= invoice_limit(rules)
@@ -119,7 +119,7 @@ impl ContractState {
     fn paid_invoices(&self, at: Option<Time>, trust: TrustLevel) -> BTreeSet<(i64, usize)> {
         let places = self.invoices.iter().enumerate();
         let owed = places.filter(|(_, known)| known.is_owed(trust));
-        owed.filter_map(|(place, known)| Some((known.paid_late(at)?, place)))
+        owed.filter_map(|(place, known)| Some((known.payment_delay(at)?, place)))
             .collect()
     }
 

@@ -53,7 +53,7 @@ pub struct EventReport {
 
 impl EventReport {
     /// The report after its author's correction; `None` if the event did not occur.
-    fn corrected(self, record: &Corrected) -> Option<Self> {
+    fn with_correction(self, record: &Corrected) -> Option<Self> {
         if self.record != record.record {
             return Some(self);
         }
@@ -136,9 +136,9 @@ impl TrackedShipment {
                 .as_ref()
                 .map_or(self.here, |at| place.is_same(&StoredPlace::from_place(at)));
         }
-        self.moved = self.moved.and_then(|report| report.corrected(record));
+        self.moved = self.moved.and_then(|report| report.with_correction(record));
         self.here &= self.moved.is_some();
-        self.had = self.had.and_then(|report| report.corrected(record));
+        self.had = self.had.and_then(|report| report.with_correction(record));
     }
 
     /// Applies a goods receipt. A recount corrects the quantity but not the arrival date, unless nothing had been
@@ -200,7 +200,7 @@ impl Goods {
     }
 
     /// The undelivered quantity of each line.
-    pub(super) fn missing(&self) -> impl Iterator<Item = i64> {
+    pub(super) fn missing_quantities(&self) -> impl Iterator<Item = i64> {
         let came = self.ordered.iter().zip(&self.received);
         came.map(|(ordered, came)| (ordered - came).max(0))
     }
@@ -278,7 +278,7 @@ impl ContractState {
                 }
             }
             Payload::OrderDeclined(_) if self.ended.is_none() => {
-                self.left = self.side(meta.party);
+                self.left = self.side_of(meta.party);
                 self.cancel(now);
             }
             Payload::ChangeAnswered(record) => record
@@ -325,7 +325,7 @@ impl ContractState {
     /// Tracks a shipment planned by either side, unless it is a return.
     fn track_shipment(&mut self, meta: &RecordMeta<'_>, record: &ShipmentPlanned) {
         let shipment = own_subject("shipment", meta.party, &record.number).ok();
-        let relevant = self.side(meta.party).is_some() && record.consignee != PartyRef::Party(self.seller);
+        let relevant = self.side_of(meta.party).is_some() && record.consignee != PartyRef::Party(self.seller);
         let has_capacity = self.ended.is_none() && self.shipments.len() < MAX_SHIPMENTS;
         let Some(shipment) = shipment.filter(|_| relevant && has_capacity) else {
             return;
@@ -375,7 +375,7 @@ impl ContractState {
     }
 
     /// Counts this inspector's failed inspections, except the one that `record` restates.
-    pub(super) fn other_failures(&self, inspector: &Party, record: &Inspected) -> usize {
+    pub(super) fn count_other_failures(&self, inspector: &Party, record: &Inspected) -> usize {
         let (about, at) = (fingerprint(&record.about), record.at.time);
         let other = |known: &&FailedInspection| known.by == *inspector && (&known.about, known.at) != (&about, at);
         self.failed.iter().filter(other).count()
@@ -386,7 +386,7 @@ impl ContractState {
         // Restating an inspection corrects it; a later inspection does not undo an earlier failure.
         self.failed
             .retain(|known| (&known.about, known.at, &known.by) != (&about, at, meta.party));
-        let found = self.other_failures(meta.party, record);
+        let found = self.count_other_failures(meta.party, record);
         if record.outcome == Outcome::Failed && found < failure_limit(rules) && self.is_inspector(meta.party) {
             let (by, record) = (*meta.party, meta.id);
             self.failed.push(FailedInspection { about, at, by, record });

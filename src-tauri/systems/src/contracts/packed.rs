@@ -13,8 +13,8 @@ use ledger::{Hash, Party, Time};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
 use serde_json::{Map, Value};
 
-const PACKED: &str = "packed";
-const LISTS: [&str; 4] = ["failed", "holds", "invoices", "shipments"];
+const PACKED_FIELD: &str = "packed";
+const PACKED_LISTS: [&str; 4] = ["failed", "holds", "invoices", "shipments"];
 /// Bytes of a time: milliseconds until the year 9999.
 const TIME_BYTES: usize = 6;
 /// Bytes of an amount below 2^53.
@@ -51,41 +51,41 @@ impl ContractState {
 
     /// The state as JSON with the lists expanded, for display.
     #[must_use]
-    pub fn unpacked(&self) -> Value {
+    pub fn to_unpacked_json(&self) -> Value {
         Self::serialize(self, serde_json::value::Serializer).unwrap_or_default()
     }
 
     fn pack(&self) -> Vec<u8> {
         let mut out = Writer(Vec::new());
-        out.flags([self.condensed]);
-        out.list(&self.failed, |out, failure| {
+        out.write_flags([self.condensed]);
+        out.write_list(&self.failed, |out, failure| {
             let inspector = self.inspectors().position(|named| *named == failure.by);
-            out.count(inspector.unwrap_or_default());
-            out.fingerprint(&failure.about);
-            out.time(failure.at);
+            out.write_count(inspector.unwrap_or_default());
+            out.write_fingerprint(&failure.about);
+            out.write_time(failure.at);
             out.0.extend(failure.record.0);
         });
-        out.list(&self.holds, Writer::hold);
-        out.list(&self.invoices, Writer::invoice);
-        out.list(&self.shipments, Writer::shipment);
+        out.write_list(&self.holds, Writer::write_hold);
+        out.write_list(&self.invoices, Writer::write_invoice);
+        out.write_list(&self.shipments, Writer::write_shipment);
         out.0
     }
 
     /// None unless these are exactly the bytes that [`pack`](Self::pack) writes.
     fn unpack(mut self, bytes: &[u8]) -> Option<Self> {
         let mut from = Reader(bytes);
-        [self.condensed] = from.flags()?;
-        self.failed = from.list(|from| {
+        [self.condensed] = from.read_flags()?;
+        self.failed = from.read_list(|from| {
             Some(FailedInspection {
-                by: *self.inspectors().nth(from.count()?)?,
-                about: from.fingerprint()?,
-                at: from.time()?,
-                record: Hash(from.bytes()?),
+                by: *self.inspectors().nth(from.read_count()?)?,
+                about: from.read_fingerprint()?,
+                at: from.read_time()?,
+                record: Hash(from.read_bytes()?),
             })
         })?;
-        self.holds = from.list(Reader::hold)?;
-        self.invoices = from.list(Reader::invoice)?;
-        self.shipments = from.list(Reader::shipment)?;
+        self.holds = from.read_list(Reader::read_hold)?;
+        self.invoices = from.read_list(Reader::read_invoice)?;
+        self.shipments = from.read_list(Reader::read_shipment)?;
         (self.needs_packing() && self.pack() == bytes).then_some(self)
     }
 }
@@ -96,11 +96,11 @@ impl Serialize for ContractState {
         if !self.needs_packing() {
             return Self::serialize(self, to);
         }
-        let Value::Object(mut members) = self.unpacked() else {
+        let Value::Object(mut members) = self.to_unpacked_json() else {
             return Err(ser::Error::custom("a contract is an object"));
         };
-        members.retain(|name, _| !LISTS.contains(&name.as_str()));
-        members.insert(PACKED.to_owned(), to_base64(&self.pack()).into());
+        members.retain(|name, _| !PACKED_LISTS.contains(&name.as_str()));
+        members.insert(PACKED_FIELD.to_owned(), to_base64(&self.pack()).into());
         members.serialize(to)
     }
 }
@@ -108,8 +108,8 @@ impl Serialize for ContractState {
 impl<'de> Deserialize<'de> for ContractState {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let mut members = Map::<String, Value>::deserialize(from)?;
-        let packed = members.remove(PACKED);
-        for list in LISTS.into_iter().filter(|_| packed.is_some()) {
+        let packed = members.remove(PACKED_FIELD);
+        for list in PACKED_LISTS.into_iter().filter(|_| packed.is_some()) {
             if members.insert(list.to_owned(), Value::Array(Vec::new())).is_some() {
                 return Err(de::Error::duplicate_field(list));
             }
@@ -129,55 +129,55 @@ impl<'de> Deserialize<'de> for ContractState {
 struct Writer(Vec<u8>);
 
 impl Writer {
-    fn flags<const N: usize>(&mut self, flags: [bool; N]) {
+    fn write_flags<const N: usize>(&mut self, flags: [bool; N]) {
         let bits = flags.into_iter().enumerate();
         self.0.push(bits.map(|(bit, set)| u8::from(set) << bit).sum());
     }
 
-    fn count(&mut self, count: usize) {
+    fn write_count(&mut self, count: usize) {
         self.0.push(u8::try_from(count).unwrap_or(u8::MAX));
     }
 
-    fn list<T>(&mut self, items: &[T], write: impl Fn(&mut Self, &T)) {
-        self.count(items.len());
+    fn write_list<T>(&mut self, items: &[T], write: impl Fn(&mut Self, &T)) {
+        self.write_count(items.len());
         items.iter().for_each(|item| write(self, item));
     }
 
-    fn number(&mut self, number: i64, bytes: usize) {
+    fn write_number(&mut self, number: i64, bytes: usize) {
         self.0.extend(&number.to_be_bytes()[8 - bytes..]);
     }
 
-    fn time(&mut self, time: Time) {
-        self.number(time.millis(), TIME_BYTES);
+    fn write_time(&mut self, time: Time) {
+        self.write_number(time.millis(), TIME_BYTES);
     }
 
-    fn fingerprint(&mut self, fingerprint: &str) {
+    fn write_fingerprint(&mut self, fingerprint: &str) {
         self.0
             .extend(u128::from_str_radix(fingerprint, 16).unwrap_or_default().to_be_bytes());
     }
 
-    fn hold(&mut self, hold: &Hold) {
-        self.flags([hold.apart, hold.until.is_some()]);
-        self.time(hold.from);
+    fn write_hold(&mut self, hold: &Hold) {
+        self.write_flags([hold.apart, hold.until.is_some()]);
+        self.write_time(hold.from);
         self.0.extend(hold.record.0);
         match hold.until {
-            Some(until) => self.time(until),
-            None => self.fingerprint(&hold.filing),
+            Some(until) => self.write_time(until),
+            None => self.write_fingerprint(&hold.filing),
         }
     }
 
-    fn invoice(&mut self, invoice: &Invoice) {
+    fn write_invoice(&mut self, invoice: &Invoice) {
         let payment = invoice.paid.or(invoice.sent);
-        self.flags([invoice.denied, payment.is_some(), invoice.paid.is_some()]);
-        self.fingerprint(&invoice.invoice);
-        self.time(invoice.due);
-        payment.into_iter().for_each(|payment| self.time(payment.at));
+        self.write_flags([invoice.denied, payment.is_some(), invoice.paid.is_some()]);
+        self.write_fingerprint(&invoice.invoice);
+        self.write_time(invoice.due);
+        payment.into_iter().for_each(|payment| self.write_time(payment.at));
     }
 
-    fn shipment(&mut self, tracked: &TrackedShipment) {
+    fn write_shipment(&mut self, tracked: &TrackedShipment) {
         let reports = [tracked.counted, tracked.had, tracked.moved];
         let [counted, had, moved] = reports.map(|report| report.is_some());
-        self.flags([
+        self.write_flags([
             tracked.here,
             tracked.own,
             tracked.planned,
@@ -186,11 +186,11 @@ impl Writer {
             had,
             moved,
         ]);
-        self.fingerprint(&tracked.shipment);
-        self.number(tracked.found, AMOUNT_BYTES);
-        tracked.confirmed.into_iter().for_each(|at| self.time(at));
+        self.write_fingerprint(&tracked.shipment);
+        self.write_number(tracked.found, AMOUNT_BYTES);
+        tracked.confirmed.into_iter().for_each(|at| self.write_time(at));
         for report in reports.into_iter().flatten() {
-            self.time(report.at);
+            self.write_time(report.at);
             self.0.extend(report.record.0);
         }
     }
@@ -200,65 +200,65 @@ impl Writer {
 struct Reader<'a>(&'a [u8]);
 
 impl Reader<'_> {
-    fn bytes<const N: usize>(&mut self) -> Option<[u8; N]> {
+    fn read_bytes<const N: usize>(&mut self) -> Option<[u8; N]> {
         let (first, rest) = self.0.split_first_chunk()?;
         self.0 = rest;
         Some(*first)
     }
 
-    fn flags<const N: usize>(&mut self) -> Option<[bool; N]> {
-        let [bits] = self.bytes::<1>()?;
+    fn read_flags<const N: usize>(&mut self) -> Option<[bool; N]> {
+        let [bits] = self.read_bytes::<1>()?;
         Some(std::array::from_fn(|bit| (bits >> bit) & 1 == 1))
     }
 
-    fn count(&mut self) -> Option<usize> {
-        self.bytes::<1>().map(|[count]| usize::from(count))
+    fn read_count(&mut self) -> Option<usize> {
+        self.read_bytes::<1>().map(|[count]| usize::from(count))
     }
 
-    fn list<T>(&mut self, read: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
-        (0..self.count()?).map(|_| read(self)).collect()
+    fn read_list<T>(&mut self, read: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
+        (0..self.read_count()?).map(|_| read(self)).collect()
     }
 
-    fn optional<T>(&mut self, present: bool, read: impl Fn(&mut Self) -> Option<T>) -> Option<Option<T>> {
+    fn read_optional<T>(&mut self, present: bool, read: impl Fn(&mut Self) -> Option<T>) -> Option<Option<T>> {
         if present { read(self).map(Some) } else { Some(None) }
     }
 
-    fn number<const N: usize>(&mut self) -> Option<i64> {
-        let bytes = self.bytes::<N>()?.into_iter();
+    fn read_number<const N: usize>(&mut self) -> Option<i64> {
+        let bytes = self.read_bytes::<N>()?.into_iter();
         Some(bytes.fold(0, |number, byte| (number << 8) | i64::from(byte)))
     }
 
-    fn time(&mut self) -> Option<Time> {
-        Time::from_millis(self.number::<TIME_BYTES>()?).ok()
+    fn read_time(&mut self) -> Option<Time> {
+        Time::from_millis(self.read_number::<TIME_BYTES>()?).ok()
     }
 
-    fn fingerprint(&mut self) -> Option<String> {
-        Some(format!("{:032x}", u128::from_be_bytes(self.bytes()?)))
+    fn read_fingerprint(&mut self) -> Option<String> {
+        Some(format!("{:032x}", u128::from_be_bytes(self.read_bytes()?)))
     }
 
-    fn report(&mut self) -> Option<EventReport> {
+    fn read_report(&mut self) -> Option<EventReport> {
         Some(EventReport {
-            at: self.time()?,
-            record: Hash(self.bytes()?),
+            at: self.read_time()?,
+            record: Hash(self.read_bytes()?),
         })
     }
 
-    fn hold(&mut self) -> Option<Hold> {
-        let [apart, ended] = self.flags()?;
+    fn read_hold(&mut self) -> Option<Hold> {
+        let [apart, ended] = self.read_flags()?;
         Some(Hold {
             apart,
-            from: self.time()?,
-            record: Hash(self.bytes()?),
-            until: self.optional(ended, Self::time)?,
-            filing: self.optional(!ended, Self::fingerprint)?.unwrap_or_default(),
+            from: self.read_time()?,
+            record: Hash(self.read_bytes()?),
+            until: self.read_optional(ended, Self::read_time)?,
+            filing: self.read_optional(!ended, Self::read_fingerprint)?.unwrap_or_default(),
         })
     }
 
-    fn invoice(&mut self) -> Option<Invoice> {
-        let [denied, has_payment, confirmed] = self.flags()?;
-        let (invoice, due) = (self.fingerprint()?, self.time()?);
+    fn read_invoice(&mut self) -> Option<Invoice> {
+        let [denied, has_payment, confirmed] = self.read_flags()?;
+        let (invoice, due) = (self.read_fingerprint()?, self.read_time()?);
         let payment = self
-            .optional(has_payment, Self::time)?
+            .read_optional(has_payment, Self::read_time)?
             .map(|at| Payment { at, record: None });
         Some(Invoice {
             denied,
@@ -270,18 +270,18 @@ impl Reader<'_> {
         })
     }
 
-    fn shipment(&mut self) -> Option<TrackedShipment> {
-        let [here, own, planned, confirmed, counted, had, moved] = self.flags()?;
+    fn read_shipment(&mut self) -> Option<TrackedShipment> {
+        let [here, own, planned, confirmed, counted, had, moved] = self.read_flags()?;
         Some(TrackedShipment {
             here,
             own,
             planned,
-            shipment: self.fingerprint()?,
-            found: self.number::<AMOUNT_BYTES>()?,
-            confirmed: self.optional(confirmed, Self::time)?,
-            counted: self.optional(counted, Self::report)?,
-            had: self.optional(had, Self::report)?,
-            moved: self.optional(moved, Self::report)?,
+            shipment: self.read_fingerprint()?,
+            found: self.read_number::<AMOUNT_BYTES>()?,
+            confirmed: self.read_optional(confirmed, Self::read_time)?,
+            counted: self.read_optional(counted, Self::read_report)?,
+            had: self.read_optional(had, Self::read_report)?,
+            moved: self.read_optional(moved, Self::read_report)?,
         })
     }
 }

@@ -224,8 +224,8 @@ impl RecordBody for ContractAccepted {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
-        access.commuting(&self.order);
+        access.writes_commuting(&self.contract);
+        access.writes_commuting(&self.order);
         Ok(())
     }
 }
@@ -245,7 +245,7 @@ impl RecordBody for ContractDeclined {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
+        access.writes_commuting(&self.contract);
         Ok(())
     }
 }
@@ -274,7 +274,7 @@ impl RecordBody for CertificateShown {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
+        access.writes_commuting(&self.contract);
         self.certificates.iter().for_each(|shown| access.reads(shown));
         Ok(())
     }
@@ -305,7 +305,7 @@ impl RecordBody for ContractClaimed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
+        access.writes_commuting(&self.contract);
         Ok(())
     }
 
@@ -348,7 +348,7 @@ impl RecordBody for ClaimDisputed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
+        access.writes_commuting(&self.contract);
         access.refers.push(self.claim);
         Ok(())
     }
@@ -385,7 +385,7 @@ impl RecordBody for SettlementOffered {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
+        access.writes_commuting(&self.contract);
         access.refers.push(self.claim);
         Ok(())
     }
@@ -409,7 +409,7 @@ impl RecordBody for SettlementAccepted {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
+        access.writes_commuting(&self.contract);
         access.refers.push(self.offer);
         Ok(())
     }
@@ -437,7 +437,7 @@ impl RecordBody for ObligationMet {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.contract);
+        access.writes_commuting(&self.contract);
         Ok(())
     }
 

@@ -28,7 +28,7 @@ const CERTIFICATE_OVERHEAD_BYTES: usize = 75;
 /// Extra bytes of a clause whose inspection failed.
 const INSPECTION_OVERHEAD_BYTES: usize = 440;
 /// Bytes of a line with the greatest amounts.
-const LINE_BYTES: usize = 92;
+const MAX_LINE_BYTES: usize = 92;
 
 /// Validates a record against the rules of the contracts system.
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
@@ -54,7 +54,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 
 /// The contract a record is about, at this stage.
 fn contract_at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> Result<&'a ContractState> {
-    match ctx.existing(subject, "contract")? {
+    match ctx.require_state(subject, "contract")? {
         State::Contract(contract) => {
             require(contract.stage == stage, "contracts.stage", "contract")?;
             Ok(contract)
@@ -64,7 +64,7 @@ fn contract_at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> 
 }
 
 fn author_side(meta: &RecordMeta<'_>, contract: &ContractState) -> Result<Side> {
-    let side = contract.side(meta.party);
+    let side = contract.side_of(meta.party);
     side.ok_or_else(|| Violation::new("contracts.stranger", "contract"))
 }
 
@@ -89,13 +89,13 @@ pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: u
         };
         ledger::canonical::to_bytes(clause).map_or(MAX_TERMS_BYTES, |bytes| bytes.len() + CLAIM_OVERHEAD_BYTES + more)
     };
-    let size = clauses.map(bytes).sum::<usize>() + lines * LINE_BYTES;
+    let size = clauses.map(bytes).sum::<usize>() + lines * MAX_LINE_BYTES;
     require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")
 }
 
 /// An order that has no contract yet.
 fn order_without_contract<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<OrderFacts<'a>> {
-    let order = ctx.existing(subject, "order")?.order();
+    let order = ctx.require_state(subject, "order")?.order();
     let order = order.ok_or_else(|| Violation::subject_type("order"))?;
     require(order.contract.is_none(), "contracts.one", "order")?;
     Ok(order)
@@ -158,7 +158,7 @@ fn check_certificates(meta: &RecordMeta<'_>, record: &CertificateShown, ctx: &Co
             let covers = facts.scope.first().is_some_and(|goods| facts.covers(goods, ctx.time));
             from && covers && facts.standard == standard
         };
-        let facts = ctx.existing(subject, &field)?.certificate().filter(good);
+        let facts = ctx.require_state(subject, &field)?.certificate().filter(good);
         let facts = facts.ok_or_else(|| Violation::new("contracts.certificate", field))?;
         scope.extend(facts.scope.iter().map(fingerprint));
     }
@@ -190,7 +190,7 @@ fn open_claim(contract: &ContractState, found: impl Fn(&Claim) -> bool) -> Optio
         .terms
         .iter()
         .filter_map(|term| Some((term, term.claim.as_ref()?)));
-    let mut open = claims.filter(|(term, claim)| claim.settled.is_none() && contract.outstanding(term) > Bps(0));
+    let mut open = claims.filter(|(term, claim)| claim.settled.is_none() && contract.outstanding_share(term) > Bps(0));
     open.find(|(_, claim)| found(claim))
 }
 
@@ -241,7 +241,7 @@ fn check_obligation_met(meta: &RecordMeta<'_>, record: &ObligationMet, ctx: &Con
     require_creditor(meta, contract, term)?;
     let obligation = matches!(term.clause.when, Condition::Due { .. }) && term.met == Bps(0);
     require(
-        obligation || contract.outstanding(term) > Bps(0),
+        obligation || contract.outstanding_share(term) > Bps(0),
         "contracts.nothing-due",
         "clause",
     )
@@ -253,10 +253,10 @@ fn check_inspection(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>
     let Some(State::Contract(contract)) = contract else {
         return Ok(());
     };
-    let allowed = contract.side(meta.party).is_some() || contract.is_inspector(meta.party);
+    let allowed = contract.side_of(meta.party).is_some() || contract.is_inspector(meta.party);
     require(allowed, "contracts.inspector", "contract")?;
     let rules = ctx.alliance.rules;
-    let full = contract.other_failures(meta.party, record) >= failure_limit(rules);
+    let full = contract.count_other_failures(meta.party, record) >= failure_limit(rules);
     let lost = rules >= RuleSet::Two && record.outcome == Outcome::Failed && full;
     require(!lost, "contracts.inspections-full", "contract")
 }
@@ -272,7 +272,7 @@ fn contract_of<'a>(order: &Subject, ctx: &Context<'a>) -> Option<&'a ContractSta
 /// Rejects an invoice that a clause on late payment could not track.
 fn check_invoice(record: &Invoiced, ctx: &Context<'_>) -> Result<()> {
     let full = |contract: &ContractState| {
-        contract.payment_terms().next().is_some() && contract.open_invoices() >= MAX_OPEN_INVOICES
+        contract.payment_terms().next().is_some() && contract.count_open_invoices() >= MAX_OPEN_INVOICES
     };
     let missed = ctx.alliance.rules >= RuleSet::Two && contract_of(&record.order, ctx).is_some_and(full);
     require(!missed, "contracts.invoices-full", "order")

@@ -1,6 +1,6 @@
 //! The ledger state of a contract, with its clauses and claims.
 
-use super::evaluate::{Outcome, outcome};
+use super::evaluate::{Outcome, clause_outcome};
 use super::holds::Hold;
 use super::invoices::Invoice;
 use super::observations::{FailedInspection, Goods, TrackedShipment};
@@ -15,7 +15,7 @@ use crate::shared::subject_state::SubjectState;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 
-const DAY: i64 = 24 * 60 * 60 * 1000;
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// The lifecycle stage of a contract.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -178,7 +178,7 @@ impl ContractState {
 
     /// The side of a party, if it is a party to the contract.
     #[must_use]
-    pub fn side(&self, party: &Party) -> Option<Side> {
+    pub fn side_of(&self, party: &Party) -> Option<Side> {
         [Side::Buyer, Side::Seller]
             .into_iter()
             .find(|side| self.party(*side) == party)
@@ -197,7 +197,7 @@ impl ContractState {
 
     /// The end of the dispute period for a claim made now.
     fn dispute_deadline(&self, now: Time) -> Time {
-        now.plus_millis(i64::from(self.dispute_days) * DAY)
+        now.plus_millis(i64::from(self.dispute_days) * DAY_MILLIS)
     }
 
     /// Re-evaluates claims that can still be disputed. If the uncontested value rises, the dispute period restarts;
@@ -309,7 +309,7 @@ impl SubjectState for ContractState {
                 }
             }
             Payload::SettlementOffered(record) => {
-                let by = self.side(meta.party);
+                let by = self.side_of(meta.party);
                 let claim = next.claim_mut(|claim| claim.record == record.claim);
                 if let Some((claim, by)) = claim.zip(by) {
                     let (record, share) = (meta.id, record.share);
@@ -339,7 +339,7 @@ impl SubjectState for ContractState {
 
     /// The total accrued under its clauses, in basis points of its value.
     fn summary(&self, now: Time) -> Option<(&'static str, i64)> {
-        let outcomes = self.terms.iter().map(|term| outcome(term, self, now));
+        let outcomes = self.terms.iter().map(|term| clause_outcome(term, self, now));
         let add = |(owed, grows): (i64, bool), one: Outcome| (owed + i64::from(one.share.0), grows || one.grows);
         let summary = match outcomes.fold((0, false), add) {
             (0, _) => ("nothing-owed", 0),
@@ -355,7 +355,7 @@ impl SubjectState for ContractState {
             buyer: self.buyer,
             seller: self.seller,
             binding: self.stage == Stage::Binding,
-            due: self.terms.iter().map(|term| self.due(term)).collect(),
+            due: self.terms.iter().map(|term| self.amounts_due(term)).collect(),
         })
     }
 }

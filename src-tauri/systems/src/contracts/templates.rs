@@ -29,23 +29,23 @@ pub fn templates(now: Time, by: Time, inspector: Party) -> Vec<Template> {
         debtor: Side::Buyer,
         by: in_a_week,
     };
-    let all = in_proportion();
+    let all = proportional_penalty();
     #[rustfmt::skip]
     let list = [
-        (["Deliver by the agreed day", "按期交货", "Lieferung bis zum vereinbarten Tag"], late(0, false), once(200)),
-        (["Late, for each day", "逾期按日计罚", "Verspätung, je Tag"], late(2, false), per_day(20)),
-        (["Late, without time at customs", "逾期按日计罚（海关扣留除外）", "Verspätung, ohne Zeiten beim Zoll"], late(2, true), per_day(20)),
+        (["Deliver by the agreed day", "按期交货", "Lieferung bis zum vereinbarten Tag"], late(0, false), one_off_penalty(200)),
+        (["Late, for each day", "逾期按日计罚", "Verspätung, je Tag"], late(2, false), daily_penalty(20)),
+        (["Late, without time at customs", "逾期按日计罚（海关扣留除外）", "Verspätung, ohne Zeiten beim Zoll"], late(2, true), daily_penalty(20)),
         (["Missing goods", "短缺", "Fehlmenge"], Condition::Short {}, all.clone()),
         (["Rejected goods", "拒收", "Zurückgewiesene Ware"], Condition::Rejected {}, all),
-        (["Failed inspection", "检验不合格", "Prüfung nicht bestanden"], Condition::Failed { inspector }, once(200)),
-        (["Missing certificate", "缺少证书", "Fehlendes Zertifikat"], Condition::Uncertified { standard, issuer, by }, once(300)),
-        (["Buyer pays late", "买方逾期付款", "Käufer zahlt zu spät"], Condition::Unpaid { grace: 3 }, per_day(3)),
-        (["Deposit", "预付款", "Anzahlung"], deposit, once(2_000)),
+        (["Failed inspection", "检验不合格", "Prüfung nicht bestanden"], Condition::Failed { inspector }, one_off_penalty(200)),
+        (["Missing certificate", "缺少证书", "Fehlendes Zertifikat"], Condition::Uncertified { standard, issuer, by }, one_off_penalty(300)),
+        (["Buyer pays late", "买方逾期付款", "Käufer zahlt zu spät"], Condition::Unpaid { grace: 3 }, daily_penalty(3)),
+        (["Deposit", "预付款", "Anzahlung"], deposit, one_off_penalty(2_000)),
     ];
-    list.into_iter().map(template).collect()
+    list.into_iter().map(build_template).collect()
 }
 
-fn template(([en, zh, de], when, owes): ([&str; 3], Condition, ClauseAmount)) -> Template {
+fn build_template(([en, zh, de], when, owes): ([&str; 3], Condition, ClauseAmount)) -> Template {
     Template {
         name: LocalText {
             en: Some(en.to_owned()),
@@ -56,11 +56,11 @@ fn template(([en, zh, de], when, owes): ([&str; 3], Condition, ClauseAmount)) ->
     }
 }
 
-const fn once(share: u32) -> ClauseAmount {
+const fn one_off_penalty(share: u32) -> ClauseAmount {
     ClauseAmount::Once { share: Bps(share) }
 }
 
-const fn per_day(share: u32) -> ClauseAmount {
+const fn daily_penalty(share: u32) -> ClauseAmount {
     ClauseAmount::PerDay {
         share: Bps(share),
         cap: Bps(500),
@@ -68,7 +68,7 @@ const fn per_day(share: u32) -> ClauseAmount {
 }
 
 /// The whole value of the goods that are missing.
-const fn in_proportion() -> ClauseAmount {
+const fn proportional_penalty() -> ClauseAmount {
     ClauseAmount::InProportion {
         times: Bps::WHOLE,
         cap: Bps::WHOLE,

@@ -1,6 +1,6 @@
 //! Builds the UI views of contracts, their clauses and their claims.
 
-use super::evaluate::{Outcome, Step, TrustLevel, evaluate_clause, outcome};
+use super::evaluate::{Outcome, Step, TrustLevel, clause_outcome, evaluate_clause};
 use super::observations::fingerprint;
 use super::records::{Clause, Condition, ContractOffered, DisputeReason};
 use super::state::{ContractState, Stage, Term};
@@ -11,7 +11,7 @@ use crate::shared::money::Bps;
 use crate::shared::places;
 use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
-use crate::shared::state_parts::{number, owner};
+use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};
 use serde::Serialize;
@@ -160,7 +160,7 @@ pub struct EarlierClaim {
 
 /// The view of a contract at a time, from its state and its records, oldest first.
 #[must_use]
-pub fn contract(
+pub fn contract_view(
     subject: &Subject,
     entry: &Entry,
     history: &[CommittedRecord<'_>],
@@ -176,8 +176,8 @@ pub fn contract(
     let clause = |(place, term)| clause_view(state, (place, term), history, at, lookup);
     Some(ContractView {
         subject: subject.to_string(),
-        number: number(subject),
-        owner: owner(subject),
+        number: subject_number(subject),
+        owner: subject_owner(subject),
         order: state.order()?.to_string(),
         buyer: state.buyer.to_string(),
         seller: state.seller.to_string(),
@@ -209,7 +209,7 @@ fn clause_view(
 ) -> ClauseView {
     let (by, when) = (state.by, &term.clause.when);
     let (by_all, by_others) = (
-        |at| outcome(term, state, at),
+        |at| clause_outcome(term, state, at),
         |at| evaluate_clause(term, state, at, TrustLevel::Independent),
     );
     let (now, without) = (by_all(at), by_others(at));
@@ -220,8 +220,8 @@ fn clause_view(
     let newest = term.claim.as_ref().map(|claim| claim.record);
     ClauseView {
         clause: term.clause.clone(),
-        title: wording::title(when),
-        text: wording::clause(
+        title: wording::clause_title(when),
+        text: wording::clause_text(
             &term.clause,
             &Delivery {
                 by,
@@ -295,7 +295,11 @@ fn explain_outcome(when: &Condition, mut outcome: Outcome, history: &[CommittedR
     outcome.records.extend(corrections);
     let of_invoice = invoice_records(&outcome, history);
     outcome.records.extend(of_invoice);
-    let lines = outcome.steps.iter().map(|step| wording::step(when, step)).collect();
+    let lines = outcome
+        .steps
+        .iter()
+        .map(|step| wording::step_text(when, step))
+        .collect();
     ExplainedOutcome {
         outcome,
         lines,
@@ -322,7 +326,7 @@ fn claim_view(
         record: claim.record.to_string(),
         claimed: claimed.unwrap_or(claim.share),
         share: worth.share,
-        stage: match state.outstanding(term) {
+        stage: match state.outstanding_share(term) {
             Bps(0) => ClaimStage::Met,
             _ if worth.disputed => ClaimStage::Disputed,
             _ if worth.until <= at => ClaimStage::Due,
@@ -336,16 +340,16 @@ fn claim_view(
             by: state.party(offer.by).to_string(),
             share: offer.share,
         }),
-        reckoned: explain_outcome(&term.clause.when, outcome(term, state, claim.as_of), history),
+        reckoned: explain_outcome(&term.clause.when, clause_outcome(term, state, claim.as_of), history),
     })
 }
 
 /// Fills in a contract's table row: place, deadline and status. A dispute or claim takes precedence over the stage.
-pub(crate) fn row(row: &mut Row, state: &ContractState, lookup: &Lookup<'_>) {
+pub(crate) fn fill_row(row: &mut Row, state: &ContractState, lookup: &Lookup<'_>) {
     row.set_counterparty([&state.seller, &state.buyer].map(Subject::party), lookup);
     row.place = Some(places::localised_name(&state.place));
     row.due = Some(state.by.to_string());
-    let open = state.terms.iter().filter(|term| state.outstanding(term) > Bps(0));
+    let open = state.terms.iter().filter(|term| state.outstanding_share(term) > Bps(0));
     let disputed = open
         .filter_map(|term| state.claim_value(term))
         .map(|worth| worth.disputed)

@@ -48,7 +48,7 @@ impl From<Trilingual> for LocalText {
 
 /// The short title of a clause.
 #[must_use]
-pub fn title(when: &Condition) -> LocalText {
+pub fn clause_title(when: &Condition) -> LocalText {
     let text = match when {
         Condition::Late { .. } => trilingual!("Late delivery", "逾期交货", "Verspätete Lieferung"),
         Condition::Unpaid { .. } => trilingual!("Late payment", "逾期付款", "Verspätete Zahlung"),
@@ -66,16 +66,16 @@ pub fn title(when: &Condition) -> LocalText {
 
 /// Formats a share as a percentage.
 #[must_use]
-pub fn share(share: Bps) -> LocalText {
-    Trilingual(percent(share)).into()
+pub fn share_text(share: Bps) -> LocalText {
+    Trilingual(format_percent(share)).into()
 }
 
 /// The legal text of a clause, with party names resolved through `lookup`.
 #[must_use]
-pub fn clause(clause: &Clause, delivery: &Delivery<'_>, lookup: &Lookup<'_>) -> LocalText {
+pub fn clause_text(clause: &Clause, delivery: &Delivery<'_>, lookup: &Lookup<'_>) -> LocalText {
     if let (Condition::Due { debtor, by }, ClauseAmount::Once { share }) = (&clause.when, &clause.owes) {
         let [en, zh, de] = side_name(*debtor);
-        let ([at, at_zh, at_de], [part, _, part_de]) = (format_time(*by), percent(*share));
+        let ([at, at_zh, at_de], [part, _, part_de]) = (format_time(*by), format_percent(*share));
         let text = trilingual!(
             "The {en} pays {part} of the contract value by {at}.",
             "{zh}应于{at_zh}前支付合同总价的{part}。",
@@ -149,7 +149,7 @@ fn amount_text(clause: &Clause) -> Trilingual {
     };
     match &clause.owes {
         ClauseAmount::Once { share } => {
-            let [share, _, share_de] = percent(*share);
+            let [share, _, share_de] = format_percent(*share);
             trilingual!(
                 "the {en} owes {share} of the contract value.",
                 "{zh}应支付合同总价{share}的违约金。",
@@ -157,7 +157,7 @@ fn amount_text(clause: &Clause) -> Trilingual {
             )
         }
         ClauseAmount::PerDay { share, cap } => {
-            let ([share, _, share_de], [cap, _, cap_de]) = (percent(*share), percent(*cap));
+            let ([share, _, share_de], [cap, _, cap_de]) = (format_percent(*share), format_percent(*cap));
             trilingual!(
                 "the {en} owes {share} of the contract value for each started day of delay, at most {cap} in all.",
                 "每逾期一日（不足一日按一日计），{zh}应支付合同总价{share}的违约金，累计不超过{cap}。",
@@ -168,7 +168,7 @@ fn amount_text(clause: &Clause) -> Trilingual {
             let [value, value_zh, value_de] = match *times {
                 Bps::WHOLE => ["the value", "价值", "den Wert"].map(str::to_owned),
                 times => {
-                    let [times, _, times_de] = percent(times);
+                    let [times, _, times_de] = format_percent(times);
                     [
                         format!("{times} of the value"),
                         format!("价值的{times}"),
@@ -189,7 +189,7 @@ fn amount_text(clause: &Clause) -> Trilingual {
 
 /// The text for a cap; a cap of the whole contract value is omitted.
 fn cap_text(cap: Bps) -> Trilingual {
-    let [en, _, de] = percent(cap);
+    let [en, _, de] = format_percent(cap);
     match cap {
         Bps::WHOLE => trilingual!(".", "。", "."),
         _ => trilingual!(
@@ -232,7 +232,7 @@ fn exclusions_text(when: &Condition) -> Trilingual {
 
 /// The text of one calculation step.
 #[must_use]
-pub fn step(when: &Condition, step: &Step) -> LocalText {
+pub fn step_text(when: &Condition, step: &Step) -> LocalText {
     let text = match *step {
         Step::Came { at } => event_text(when, format_time(at)),
         Step::Open { at } => pending_text(when, format_time(at)),
@@ -262,10 +262,10 @@ pub fn step(when: &Condition, step: &Step) -> LocalText {
         ),
         Step::Part { share } => shortage_text(when, share),
         Step::Each { count, share, makes } => {
-            let ([share, _, share_de], [makes, _, makes_de]) = (percent(share), percent(makes));
+            let ([share, _, share_de], [makes, _, makes_de]) = (format_percent(share), format_percent(makes));
             // Days are counted in ones, goods in basis points.
             let [count, _, count_de] = match when {
-                Condition::Short {} | Condition::Rejected {} => percent(Bps(count)),
+                Condition::Short {} | Condition::Rejected {} => format_percent(Bps(count)),
                 _ => [count.to_string(), String::new(), count.to_string()],
             };
             trilingual!(
@@ -275,7 +275,7 @@ pub fn step(when: &Condition, step: &Step) -> LocalText {
             )
         }
         Step::Cap { share } => {
-            let [en, _, de] = percent(share);
+            let [en, _, de] = format_percent(share);
             trilingual!("At most {en}.", "最高{en}。", "Höchstens {de}.")
         }
         Step::Met {} => trilingual!(
@@ -362,7 +362,7 @@ fn hold_text(minutes: i64, still: bool) -> Trilingual {
 }
 
 fn shortage_text(when: &Condition, share: Bps) -> Trilingual {
-    let [en, _, de] = percent(share);
+    let [en, _, de] = format_percent(share);
     match when {
         Condition::Rejected {} => trilingual!(
             "{en} of the goods were rejected.",
@@ -385,7 +385,7 @@ const fn side_name(side: Side) -> [&'static str; 3] {
 }
 
 /// Formats basis points as a percentage without trailing zeros.
-fn percent(share: Bps) -> [String; 3] {
+fn format_percent(share: Bps) -> [String; 3] {
     let (whole, part) = (share.0 / 100, share.0 % 100);
     let part = format!("{part:02}");
     let number = match part.trim_end_matches('0') {

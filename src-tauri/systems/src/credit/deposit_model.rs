@@ -29,7 +29,7 @@ use ts_rs::TS;
 mod tests;
 mod wording;
 
-pub use wording::note;
+pub use wording::threshold_note;
 
 /// 100 % in millionths.
 pub const WHOLE: i64 = 1_000_000;
@@ -80,7 +80,7 @@ impl Trade {
 
     /// The expected future trade lost by a breach, as numerator and denominator. With r = `rate_numerator` / q it is
     /// p(U − C) / 2r.
-    fn risk(&self) -> (i128, i128) {
+    fn expected_loss(&self) -> (i128, i128) {
         let at_risk = i128::from(self.worth - self.cost) * i128::from(self.survival) * i128::from(self.detection);
         (at_risk, 2 * i128::from(WHOLE) * i128::from(self.rate_numerator()))
     }
@@ -93,11 +93,11 @@ impl Trade {
 
 /// Computes whether a deposit is needed and how large; `None` if a parameter is out of range.
 #[must_use]
-pub fn propose(trade: &Trade) -> Option<DepositProposal> {
+pub fn propose_deposit(trade: &Trade) -> Option<DepositProposal> {
     if !trade.is_valid() {
         return None;
     }
-    let (risk, by) = trade.risk();
+    let (risk, by) = trade.expected_loss();
     // A breach gains U/2 more than performing; this is the part that the risk does not outweigh, over the same
     // denominator.
     let missing = i128::from(trade.worth) * by / 2 - risk;
@@ -149,7 +149,12 @@ pub struct DepositPoint {
 
 /// Samples the deposit while one parameter goes from one value to another in `steps` steps.
 #[must_use]
-pub fn curve(trade: &Trade, parameter: CurveParameter, (from, to): (i64, i64), steps: u16) -> Vec<DepositPoint> {
+pub fn deposit_curve(
+    trade: &Trade,
+    parameter: CurveParameter,
+    (from, to): (i64, i64),
+    steps: u16,
+) -> Vec<DepositPoint> {
     let steps = i64::from(steps.clamp(1, MAX_CURVE_STEPS));
     let point = |step: i64| {
         let way = (i128::from(to) - i128::from(from)) * i128::from(step) / i128::from(steps);
@@ -161,7 +166,7 @@ pub fn curve(trade: &Trade, parameter: CurveParameter, (from, to): (i64, i64), s
             CurveParameter::Survival => &mut varied.survival,
             CurveParameter::Detection => &mut varied.detection,
         } = at;
-        propose(&varied).map(|proposal| DepositPoint {
+        propose_deposit(&varied).map(|proposal| DepositPoint {
             at,
             deposit: proposal.deposit,
         })

@@ -30,7 +30,7 @@ mod read;
 #[cfg(test)]
 mod tests;
 
-pub use read::{BadLine, read};
+pub use read::{BadLine, parse_ratings};
 
 /// One party's rating of another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ pub fn rank<'a>(ratings: &[Rating<'a>]) -> Vec<(&'a str, i64)> {
         .iter()
         .map(|((source, target), rating)| (place(source), place(target), *rating > 0))
         .collect();
-    let weights = rater_weights(&neighbours(names.len(), &edges));
+    let weights = rater_weights(&adjacency_lists(names.len(), &edges));
     let scores = weighted_scores(names.len(), &edges, &weights);
     let mut ranked: Vec<(&str, i64)> = names.into_iter().zip(scores).collect();
     ranked.sort_by_key(|(name, score)| (-score, *name));
@@ -97,7 +97,7 @@ fn latest_ratings<'a>(ratings: &[Rating<'a>]) -> BTreeMap<(&'a str, &'a str), i6
 }
 
 /// The adjacency lists of mutual trust.
-fn neighbours(parties: usize, edges: &[(usize, usize, bool)]) -> Vec<Vec<usize>> {
+fn adjacency_lists(parties: usize, edges: &[(usize, usize, bool)]) -> Vec<Vec<usize>> {
     let mut adjacency = vec![Vec::new(); parties];
     // The edges are sorted by party name, and so by index.
     let trusts = |from: usize, to: usize| {

@@ -74,11 +74,11 @@ pub struct CreditAnswered {
 
 impl RecordBody for CreditAnswered {
     fn validate(&self) -> Result<()> {
-        inquiry(&self.inquiry)
+        check_inquiry(&self.inquiry)
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.inquiry);
+        access.writes_exclusive(&self.inquiry);
         Ok(())
     }
 
@@ -91,7 +91,7 @@ impl RecordBody for CreditAnswered {
     }
 }
 
-fn inquiry(subject: &Subject) -> Result<()> {
+fn check_inquiry(subject: &Subject) -> Result<()> {
     check::subject(subject, &["inquiry"], "inquiry")
 }
 
@@ -130,7 +130,7 @@ pub struct GuaranteeOffered {
 impl RecordBody for GuaranteeOffered {
     fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
-        contract(&self.contract)?;
+        check_contract(&self.contract)?;
         money::check_share(self.cap, 1, 10_000, "cap")
     }
 
@@ -157,13 +157,13 @@ pub struct GuaranteeAccepted {
 
 impl RecordBody for GuaranteeAccepted {
     fn validate(&self) -> Result<()> {
-        guarantee(&self.guarantee)?;
-        contract(&self.contract)
+        check_guarantee(&self.guarantee)?;
+        check_contract(&self.contract)
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.guarantee);
-        access.commuting(&self.contract);
+        access.writes_exclusive(&self.guarantee);
+        access.writes_commuting(&self.contract);
         Ok(())
     }
 
@@ -189,13 +189,13 @@ pub struct GuaranteeCalled {
 
 impl RecordBody for GuaranteeCalled {
     fn validate(&self) -> Result<()> {
-        guarantee(&self.guarantee)?;
+        check_guarantee(&self.guarantee)?;
         money::check_share(self.met, 0, 10_000, "met")?;
         money::check_share(self.share, 1, 10_000, "share")
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.guarantee);
+        access.writes_exclusive(&self.guarantee);
         Ok(())
     }
 
@@ -233,7 +233,7 @@ pub struct FinanceRequested {
 impl RecordBody for FinanceRequested {
     fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
-        invoice(&self.invoice)?;
+        check_invoice(&self.invoice)?;
         check::list(&self.lenders, 1, MAX_LENDERS, "lenders")?;
         check::sorted(&self.lenders, "lenders")
     }
@@ -270,7 +270,7 @@ pub struct FinanceOffered {
 
 impl RecordBody for FinanceOffered {
     fn validate(&self) -> Result<()> {
-        finance(&self.finance)?;
+        check_finance(&self.finance)?;
         money::check_share(self.advance, 1, 10_000, "advance")?;
         // The buyer's payment must cover both advance and fee.
         money::check_share(self.fee, 0, 10_000 - self.advance.0, "fee")
@@ -278,7 +278,7 @@ impl RecordBody for FinanceOffered {
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting, so that an offer blocks neither other lenders nor the seller's acceptance of another offer.
-        access.commuting(&self.finance);
+        access.writes_commuting(&self.finance);
         Ok(())
     }
 }
@@ -303,14 +303,14 @@ pub struct FinanceAccepted {
 
 impl RecordBody for FinanceAccepted {
     fn validate(&self) -> Result<()> {
-        finance(&self.finance)?;
-        invoice(&self.invoice)
+        check_finance(&self.finance)?;
+        check_invoice(&self.invoice)
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.finance);
+        access.writes_exclusive(&self.finance);
         // Exclusive, so that only the first of two pledges of an invoice is committed, wherever they were signed.
-        access.exclusive(&self.invoice);
+        access.writes_exclusive(&self.invoice);
         access.refers.push(self.offer);
         Ok(())
     }
@@ -354,34 +354,34 @@ pub struct FinanceEnded {
     pub finance: Subject,
 }
 
-fn guarantee(subject: &Subject) -> Result<()> {
+fn check_guarantee(subject: &Subject) -> Result<()> {
     check::subject(subject, &["guarantee"], "guarantee")
 }
 
-fn finance(subject: &Subject) -> Result<()> {
+fn check_finance(subject: &Subject) -> Result<()> {
     check::subject(subject, &["finance"], "finance")
 }
 
-fn contract(subject: &Subject) -> Result<()> {
+fn check_contract(subject: &Subject) -> Result<()> {
     check::subject(subject, &["contract"], "contract")
 }
 
-fn invoice(subject: &Subject) -> Result<()> {
+fn check_invoice(subject: &Subject) -> Result<()> {
     check::subject(subject, &["invoice"], "invoice")
 }
 
 /// Implements `RecordBody` for records that advance one subject exclusively, optionally with a time, and propagate to
 /// its subscribers.
 macro_rules! exclusive_bodies {
-    ($($kind:ident($subject:ident $(, $at:ident)?)),+ $(,)?) => {
+    ($($kind:ident($subject:ident, $check:ident $(, $at:ident)?)),+ $(,)?) => {
         $(impl RecordBody for $kind {
             fn validate(&self) -> Result<()> {
                 $(check::event_time(&self.$at, "at")?;)?
-                $subject(&self.$subject)
+                $check(&self.$subject)
             }
 
             fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-                access.exclusive(&self.$subject);
+                access.writes_exclusive(&self.$subject);
                 Ok(())
             }
 
@@ -397,9 +397,9 @@ macro_rules! exclusive_bodies {
 }
 
 exclusive_bodies! {
-    CreditRead(inquiry),
-    GuaranteeReleased(guarantee),
-    FinanceDrawn(finance, at),
-    FinanceRepaid(finance, at),
-    FinanceEnded(finance),
+    CreditRead(inquiry, check_inquiry),
+    GuaranteeReleased(guarantee, check_guarantee),
+    FinanceDrawn(finance, check_finance, at),
+    FinanceRepaid(finance, check_finance, at),
+    FinanceEnded(finance, check_finance),
 }

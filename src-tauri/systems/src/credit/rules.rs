@@ -55,7 +55,7 @@ fn check_inquiry(meta: &RecordMeta<'_>, record: &CreditInquired, ctx: &Context<'
 }
 
 fn inquiry_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InquiryState> {
-    match ctx.existing(subject, "inquiry")? {
+    match ctx.require_state(subject, "inquiry")? {
         State::Inquiry(inquiry) => Ok(inquiry),
         _ => Err(Violation::subject_type("inquiry")),
     }
@@ -82,14 +82,14 @@ fn check_receipt(meta: &RecordMeta<'_>, record: &CreditRead, ctx: &Context<'_>) 
 }
 
 fn guarantee_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a GuaranteeState> {
-    match ctx.existing(subject, "guarantee")? {
+    match ctx.require_state(subject, "guarantee")? {
         State::Guarantee(guarantee) => Ok(guarantee),
         _ => Err(Violation::subject_type("guarantee")),
     }
 }
 
 fn contract_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<ContractFacts<'a>> {
-    let contract = ctx.existing(subject, "contract")?.contract();
+    let contract = ctx.require_state(subject, "contract")?.contract();
     contract.ok_or_else(|| Violation::subject_type("contract"))
 }
 
@@ -153,14 +153,14 @@ fn check_guarantee_release(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Conte
 }
 
 fn finance_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FinanceState> {
-    match ctx.existing(subject, "finance")? {
+    match ctx.require_state(subject, "finance")? {
         State::Finance(finance) => Ok(finance),
         _ => Err(Violation::subject_type("finance")),
     }
 }
 
 fn invoice_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<InvoiceFacts<'a>> {
-    let invoice = ctx.existing(subject, "invoice")?.invoice();
+    let invoice = ctx.require_state(subject, "invoice")?.invoice();
     invoice.ok_or_else(|| Violation::subject_type("invoice"))
 }
 

@@ -49,22 +49,22 @@ use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// The name of the model described above. A different calculation needs a different name.
-pub const MODEL: &str = "score-1";
+pub const MODEL_NAME: &str = "score-1";
 
 /// The full weight of one promise.
-const ONE: i64 = 1_000_000;
+const FULL_WEIGHT: i64 = 1_000_000;
 /// The prior: promises honoured, and promises in total.
-const PRIOR: [i64; 2] = [4 * ONE, 20 * ONE];
+const PRIOR: [i64; 2] = [4 * FULL_WEIGHT, 20 * FULL_WEIGHT];
 /// The maximum weight that one partner can contribute.
-const MAX_PARTNER_WEIGHT: i64 = 4 * ONE;
+const MAX_PARTNER_WEIGHT: i64 = 4 * FULL_WEIGHT;
 /// The weight of a broken promise relative to an honoured one.
 const BROKEN_FACTOR: i64 = 3;
 /// A day in milliseconds.
-const DAY: i64 = 24 * 60 * 60 * 1000;
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// The age at which a promise counts half.
-const HALF_LIFE: i64 = 730 * DAY;
+const HALF_LIFE: i64 = 730 * DAY_MILLIS;
 /// The age at which negative marks expire: five years, ignoring leap days.
-const FAULT_RETENTION: i64 = 1_825 * DAY;
+const FAULT_RETENTION: i64 = 1_825 * DAY_MILLIS;
 
 /// The block as of which a score is computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,7 +130,7 @@ enum Reason {
 #[must_use]
 pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf) -> Score {
     let sums = weighing::totals_by_reason(profile, side, graph, as_of.time);
-    let (mut honoured, mut broken, mut faults, mut before) = (0, 0, 0, points(0, 0));
+    let (mut honoured, mut broken, mut faults, mut before) = (0, 0, 0, score_from_weights(0, 0));
     let mut parts = vec![ScoreComponent {
         points: before,
         reason: wording::base_reason(),
@@ -142,19 +142,19 @@ pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf)
             Reason::Mark(_) if sum.weight > 0 => (broken, faults) = (broken + sum.weight, faults + sum.times),
             _ => {}
         }
-        let after = points(honoured, broken);
+        let after = score_from_weights(honoured, broken);
         sum.records.sort_unstable();
         sum.records.dedup();
         parts.push(ScoreComponent {
             points: after - before,
-            reason: wording::reason(reason, sum.times),
+            reason: wording::reason_text(reason, sum.times),
             records: sum.records,
         });
         before = after;
     }
     Score {
         score: before,
-        model: MODEL.to_owned(),
+        model: MODEL_NAME.to_owned(),
         as_of: as_of.height,
         side,
         faults,
@@ -175,7 +175,7 @@ pub const fn overall_side(merchant: &Score, buyer: &Score) -> Side {
 }
 
 /// The score for the given weights of honoured and broken promises, in [`ONE`]s.
-fn points(honoured: i64, broken: i64) -> i32 {
+fn score_from_weights(honoured: i64, broken: i64) -> i32 {
     let [good, all] = PRIOR.map(i128::from);
     let (honoured, broken) = (i128::from(honoured), i128::from(broken));
     let start = 1000 * good / all;
@@ -186,6 +186,6 @@ fn points(honoured: i64, broken: i64) -> i32 {
 /// The weight of a promise after decay.
 fn decayed_weight(recorded_at: Time, now: Time) -> i64 {
     let age = now.millis().saturating_sub(recorded_at.millis()).max(0);
-    let halved = ONE >> (age / HALF_LIFE).min(62);
-    halved - halved / 2 * (age % HALF_LIFE / DAY) / (HALF_LIFE / DAY)
+    let halved = FULL_WEIGHT >> (age / HALF_LIFE).min(62);
+    halved - halved / 2 * (age % HALF_LIFE / DAY_MILLIS) / (HALF_LIFE / DAY_MILLIS)
 }

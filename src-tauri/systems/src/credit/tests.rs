@@ -16,15 +16,15 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// Noon of a day in 2026, for deadlines after the scenarios start.
-fn until(month: u32, day: u32) -> Value {
+fn deadline(month: u32, day: u32) -> Value {
     json!(format!("2026-{month:02}-{day:02}T12:00:00.000Z"))
 }
 
-fn step(who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
-    labelled("", who, name, body, rule)
+fn credit_step(who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
+    labelled_step("", who, name, body, rule)
 }
 
-fn labelled(label: &'static str, who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
+fn labelled_step(label: &'static str, who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
     let kind = ["credit", name].join(".");
     Step(label, who, kind.leak(), body, rule)
 }
@@ -38,14 +38,14 @@ fn advance_days(many: i64) -> Step {
 }
 
 fn inquiry_body(number: &str, about: &str) -> Value {
-    json!({"number": number, "about": about, "purpose": "trade", "until": until(3, 8)})
+    json!({"number": number, "about": about, "purpose": "trade", "until": deadline(3, 8)})
 }
 
-fn consent(inquiry: &str) -> Value {
+fn consent_body(inquiry: &str) -> Value {
     json!({"inquiry": inquiry, "consent": true, "as_of": 2, "~": {"report": {"score": 700}}})
 }
 
-fn refusal(inquiry: &str) -> Value {
+fn refusal_body(inquiry: &str) -> Value {
     json!({"inquiry": inquiry, "consent": false})
 }
 
@@ -55,7 +55,7 @@ fn with_member(mut body: Value, member: &str, value: Value) -> Value {
     body
 }
 
-fn without(mut body: Value, member: &str) -> Value {
+fn without_member(mut body: Value, member: &str) -> Value {
     body.as_object_mut().unwrap().remove(member);
     body
 }
@@ -63,28 +63,28 @@ fn without(mut body: Value, member: &str) -> Value {
 fn inquiry_validation() -> Scenario {
     let one = || inquiry_body("1", "@M");
     let steps = vec![
-        step("B", "inquired", inquiry_body("1", "@B"), "credit.own-report"),
-        step(
+        credit_step("B", "inquired", inquiry_body("1", "@B"), "credit.own-report"),
+        credit_step(
             "B",
             "inquired",
-            with_member(one(), "until", until(2, 28)),
+            with_member(one(), "until", deadline(2, 28)),
             "credit.over",
         ),
-        step("B", "inquired", inquiry_body("1", "@T"), "shared.no-such-subject"),
-        step("B", "inquired", inquiry_body("", "@M"), "shared.text-length"),
-        step(
+        credit_step("B", "inquired", inquiry_body("1", "@T"), "shared.no-such-subject"),
+        credit_step("B", "inquired", inquiry_body("", "@M"), "shared.text-length"),
+        credit_step(
             "B",
             "inquired",
             with_member(one(), "purpose", json!("curiosity")),
             "shared.body",
         ),
-        step("B", "inquired", without(one(), "purpose"), "shared.body"),
+        credit_step("B", "inquired", without_member(one(), "purpose"), "shared.body"),
         // M has never traded, but can still be asked.
-        step("B", "inquired", one(), ""),
+        credit_step("B", "inquired", one(), ""),
         expect_value("credit:@M:self", "/since", Value::Null),
         expect_value("inquiry:@B:1", "/stage", json!("asked")),
-        step("B", "inquired", one(), "shared.already-exists"),
-        step("C", "inquired", one(), ""),
+        credit_step("B", "inquired", one(), "shared.already-exists"),
+        credit_step("C", "inquired", one(), ""),
     ];
     Scenario("an inquiry names its addressee, purpose and expiry", steps)
 }
@@ -92,44 +92,49 @@ fn inquiry_validation() -> Scenario {
 fn answers_and_receipts() -> Scenario {
     let inquiry_subject = "inquiry:@B:1";
     let steps = vec![
-        step("B", "inquired", inquiry_body("1", "@M"), ""),
-        step("C", "answered", consent(inquiry_subject), "credit.not-asked"),
-        step("B", "answered", consent(inquiry_subject), "credit.not-asked"),
-        step("M", "answered", consent("credit:@M:self"), "shared.subject-type"),
-        step("M", "answered", consent("inquiry:@B:9"), "shared.no-such-subject"),
-        step("M", "answered", without(consent(inquiry_subject), "~"), "credit.report"),
-        step(
+        credit_step("B", "inquired", inquiry_body("1", "@M"), ""),
+        credit_step("C", "answered", consent_body(inquiry_subject), "credit.not-asked"),
+        credit_step("B", "answered", consent_body(inquiry_subject), "credit.not-asked"),
+        credit_step("M", "answered", consent_body("credit:@M:self"), "shared.subject-type"),
+        credit_step("M", "answered", consent_body("inquiry:@B:9"), "shared.no-such-subject"),
+        credit_step(
             "M",
             "answered",
-            without(consent(inquiry_subject), "as_of"),
+            without_member(consent_body(inquiry_subject), "~"),
             "credit.report",
         ),
-        step(
+        credit_step(
             "M",
             "answered",
-            with_member(consent(inquiry_subject), "as_of", json!(99)),
+            without_member(consent_body(inquiry_subject), "as_of"),
             "credit.report",
         ),
-        step(
+        credit_step(
             "M",
             "answered",
-            with_member(refusal(inquiry_subject), "as_of", json!(2)),
+            with_member(consent_body(inquiry_subject), "as_of", json!(99)),
             "credit.report",
         ),
-        step(
+        credit_step(
             "M",
             "answered",
-            with_member(consent(inquiry_subject), "consent", json!(false)),
+            with_member(refusal_body(inquiry_subject), "as_of", json!(2)),
             "credit.report",
         ),
-        step("B", "read", json!({"inquiry": inquiry_subject}), "credit.stage"),
-        step("M", "answered", consent(inquiry_subject), ""),
+        credit_step(
+            "M",
+            "answered",
+            with_member(consent_body(inquiry_subject), "consent", json!(false)),
+            "credit.report",
+        ),
+        credit_step("B", "read", json!({"inquiry": inquiry_subject}), "credit.stage"),
+        credit_step("M", "answered", consent_body(inquiry_subject), ""),
         expect_value(inquiry_subject, "/stage", json!("consented")),
-        step("M", "answered", refusal(inquiry_subject), "credit.stage"),
-        step("M", "read", json!({"inquiry": inquiry_subject}), "shared.not-yours"),
-        step("C", "read", json!({"inquiry": inquiry_subject}), "shared.not-yours"),
-        step("B", "read", json!({"inquiry": inquiry_subject}), ""),
-        step("B", "read", json!({"inquiry": inquiry_subject}), "credit.stage"),
+        credit_step("M", "answered", refusal_body(inquiry_subject), "credit.stage"),
+        credit_step("M", "read", json!({"inquiry": inquiry_subject}), "shared.not-yours"),
+        credit_step("C", "read", json!({"inquiry": inquiry_subject}), "shared.not-yours"),
+        credit_step("B", "read", json!({"inquiry": inquiry_subject}), ""),
+        credit_step("B", "read", json!({"inquiry": inquiry_subject}), "credit.stage"),
         expect_value(inquiry_subject, "/stage", json!("read")),
     ];
     Scenario(
@@ -145,27 +150,27 @@ fn short_deadline_inquiry(number: &str) -> Value {
 
 fn unanswered_inquiries() -> Scenario {
     let steps = vec![
-        step("B", "inquired", inquiry_body("1", "@M"), ""),
-        step("B", "inquired", inquiry_body("2", "@M"), "credit.asked"),
-        step("M", "answered", refusal("inquiry:@B:1"), ""),
-        step("B", "inquired", inquiry_body("2", "@M"), ""),
+        credit_step("B", "inquired", inquiry_body("1", "@M"), ""),
+        credit_step("B", "inquired", inquiry_body("2", "@M"), "credit.asked"),
+        credit_step("M", "answered", refusal_body("inquiry:@B:1"), ""),
+        credit_step("B", "inquired", inquiry_body("2", "@M"), ""),
         expect_value("inquiry:@B:1", "/stage", json!("refused")),
-        step("M", "answered", consent("inquiry:@B:1"), "credit.stage"),
-        step("B", "read", json!({"inquiry": "inquiry:@B:1"}), "credit.stage"),
+        credit_step("M", "answered", consent_body("inquiry:@B:1"), "credit.stage"),
+        credit_step("B", "read", json!({"inquiry": "inquiry:@B:1"}), "credit.stage"),
         advance_days(8),
-        step("M", "answered", consent("inquiry:@B:2"), "credit.over"),
-        step("B", "inquired", short_deadline_inquiry("3"), ""),
+        credit_step("M", "answered", consent_body("inquiry:@B:2"), "credit.over"),
+        credit_step("B", "inquired", short_deadline_inquiry("3"), ""),
         // The wait applies however short the deadline was.
-        step("B", "inquired", short_deadline_inquiry("4"), "credit.asked"),
+        credit_step("B", "inquired", short_deadline_inquiry("4"), "credit.asked"),
     ];
     Scenario("an answer is optional, and a late one is rejected", steps)
 }
 
 fn first_trade_date() -> Scenario {
-    let mut steps = vec![step("B", "inquired", inquiry_body("1", "@M"), "")];
-    steps.extend(trade::agreed());
+    let mut steps = vec![credit_step("B", "inquired", inquiry_body("1", "@M"), "")];
+    steps.extend(trade::agreed_steps());
     for file in ["credit:@M:self", "credit:@B:self"] {
-        steps.push(expect_value(file, "/since", json!(World::now())));
+        steps.push(expect_value(file, "/since", json!(World::start_time())));
         steps.push(expect_value(file, "/settled", json!(0)));
     }
     Scenario("a credit file records when its party began trading", steps)
@@ -209,18 +214,24 @@ fn subject_history<'a>(world: &'a World, subject: &Subject) -> Vec<CommittedReco
         record,
         payload,
         height: *height,
-        time: World::now(),
+        time: World::start_time(),
     };
     of.map(view).collect()
 }
 
 #[test]
 fn credit_file_receives_trade_records_and_lists_inquiries() {
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(25));
-    steps.push(labelled("", "B", "inquired", inquiry_body("1", "@M"), ""));
-    steps.push(labelled("", "C", "inquired", inquiry_body("2", "@M"), ""));
-    steps.push(labelled("answer", "M", "answered", consent("inquiry:@B:1"), ""));
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(25));
+    steps.push(labelled_step("", "B", "inquired", inquiry_body("1", "@M"), ""));
+    steps.push(labelled_step("", "C", "inquired", inquiry_body("2", "@M"), ""));
+    steps.push(labelled_step(
+        "answer",
+        "M",
+        "answered",
+        consent_body("inquiry:@B:1"),
+        "",
+    ));
     let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a trade", steps));
     let file = world.subject("credit:@M:self");
     let history = subject_history(&world, &file);
@@ -235,8 +246,8 @@ fn credit_file_receives_trade_records_and_lists_inquiries() {
     let row = row.for_reader(&party("M"));
     assert_eq!((row.name.en.as_deref(), row.status.as_str()), (Some("B"), "consented"));
 
-    let seen = |now: Time| view::credit_file(&file, &world.entries[&file], &history, now).unwrap();
-    let now = World::now().plus_millis(8 * 24 * 60 * 60 * 1000);
+    let seen = |now: Time| view::credit_file_view(&file, &world.entries[&file], &history, now).unwrap();
+    let now = World::start_time().plus_millis(8 * 24 * 60 * 60 * 1000);
     let log = seen(now).inquiries;
     let summary: Vec<_> = log
         .iter()
@@ -264,7 +275,7 @@ fn report_and_amount_are_disclosed_to_their_readers() {
         let payload = world.payload(kind, body).unwrap();
         payload.readers(&party("M"), &|_: &Subject| None)
     };
-    let report = readers("credit.answered", &refusal("inquiry:@B:1"));
+    let report = readers("credit.answered", &refusal_body("inquiry:@B:1"));
     assert_eq!(report, BTreeSet::from([party("M"), party("B")]));
     let request = json!({"number": "F1", "invoice": "invoice:@M:R1", "lenders": ["@E"]});
     let amount = readers("credit.finance-asked", &request);
@@ -288,7 +299,7 @@ fn guarantee_call_is_limited_to_amount_due_and_cap() {
         debtor: party("M"),
         links: Vec::new(),
         stage: GuaranteeStage::Standing,
-        until: World::now(),
+        until: World::start_time(),
     };
     // 150 of the cap were called for clause 0. Cases: clause, share called, (debtor, amount due, amount met), expected
     // rule.
@@ -319,7 +330,7 @@ fn guarantee_call_is_limited_to_amount_due_and_cap() {
             debtor: party(debtor),
             share: Bps(share),
             met: Bps(met),
-            from: World::now(),
+            from: World::start_time(),
         });
         let outcome = check_callable(&guarantee, &call, due);
         assert_eq!(
@@ -338,7 +349,7 @@ fn only_acknowledged_unpledged_open_invoices_are_lendable() {
         order: &order,
         payer: &payer,
         owed: true,
-        due: World::now(),
+        due: World::start_time(),
         paid: false,
         settled: false,
         pledged: None,
@@ -359,7 +370,7 @@ fn only_acknowledged_unpledged_open_invoices_are_lendable() {
         ),
     ];
     for (invoice, later, rule) in cases {
-        let outcome = check_lendable(&invoice, World::now().plus_millis(later));
+        let outcome = check_lendable(&invoice, World::start_time().plus_millis(later));
         assert_eq!(
             outcome.err().map_or("", |violation| violation.rule),
             rule,

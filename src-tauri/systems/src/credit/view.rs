@@ -8,16 +8,16 @@ use crate::shared::goods::PartyRef;
 use crate::shared::money::Bps;
 use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
-use crate::shared::state_parts::{number, owner, subject_of};
+use crate::shared::state_parts::{subject_number, subject_of, subject_owner};
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
-const DAY: i64 = 24 * 60 * 60 * 1000;
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// Adverse information is shown for at most five years (Credit Reporting Regulation of China, in force 15 March 2013,
 /// Article 16). Inquiries and refusals may be adverse.
-const MAX_DISPLAY_AGE: i64 = 5 * 365 * DAY;
+const MAX_DISPLAY_AGE: i64 = 5 * 365 * DAY_MILLIS;
 
 /// A party's credit file, without its score.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
@@ -157,7 +157,7 @@ pub struct FinanceOfferView {
 
 /// The view of a credit file from its state and its records, oldest first.
 #[must_use]
-pub fn credit_file(
+pub fn credit_file_view(
     subject: &Subject,
     entry: &Entry,
     history: &[CommittedRecord<'_>],
@@ -169,20 +169,20 @@ pub fn credit_file(
     let first = now.plus_millis(-MAX_DISPLAY_AGE);
     Some(CreditFileView {
         subject: subject.to_string(),
-        party: owner(subject),
+        party: subject_owner(subject),
         settled: file.settled,
         since: file.since.map(|since| since.to_string()),
-        inquiries: inquiries(history.iter().filter(|history| history.time >= first), now),
+        inquiries: inquiry_views(history.iter().filter(|history| history.time >= first), now),
     })
 }
 
 /// The view of an inquiry from its records, oldest first.
 #[must_use]
-pub fn inquiry(history: &[CommittedRecord<'_>], now: Time) -> Option<InquiryView> {
-    inquiries(history.iter(), now).into_iter().next()
+pub fn inquiry_view(history: &[CommittedRecord<'_>], now: Time) -> Option<InquiryView> {
+    inquiry_views(history.iter(), now).into_iter().next()
 }
 
-fn inquiries<'a>(history: impl Iterator<Item = &'a CommittedRecord<'a>>, now: Time) -> Vec<InquiryView> {
+fn inquiry_views<'a>(history: impl Iterator<Item = &'a CommittedRecord<'a>>, now: Time) -> Vec<InquiryView> {
     let mut found = Vec::new();
     for history in history {
         match history.payload {
@@ -234,7 +234,7 @@ fn apply_answer(view: &mut InquiryView, history: &CommittedRecord<'_>, record: &
 
 /// The view of a guarantee from its state and its contract's.
 #[must_use]
-pub fn guarantee(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>) -> Option<GuaranteeView> {
+pub fn guarantee_view(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>) -> Option<GuaranteeView> {
     let State::Guarantee(guarantee) = entry.state.as_ref() else {
         return None;
     };
@@ -256,8 +256,8 @@ pub fn guarantee(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_
     });
     Some(GuaranteeView {
         subject: subject.to_string(),
-        number: number(subject),
-        guarantor: owner(subject),
+        number: subject_number(subject),
+        guarantor: subject_owner(subject),
         debtor: guarantee.debtor.to_string(),
         creditor: guarantee.creditor.to_string(),
         contract: guarantee.contract.to_string(),
@@ -276,7 +276,7 @@ pub fn guarantee(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_
 
 /// The view of a financing from its state, its invoice's and its order's.
 #[must_use]
-pub fn finance(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>) -> Option<FinanceView> {
+pub fn finance_view(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>) -> Option<FinanceView> {
     let State::Finance(finance) = entry.state.as_ref() else {
         return None;
     };
@@ -291,8 +291,8 @@ pub fn finance(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>)
     let late = due.filter(|_| finance.stage == FinanceStage::Drawn);
     Some(FinanceView {
         subject: subject.to_string(),
-        number: number(subject),
-        seller: owner(subject),
+        number: subject_number(subject),
+        seller: subject_owner(subject),
         invoice: finance.invoice.to_string(),
         payer: invoice.map(|invoice| invoice.payer.clone()),
         due: due.map(|due| due.to_string()),
@@ -301,12 +301,12 @@ pub fn finance(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>)
         stage: finance.stage,
         obstacle: obstacle.map(str::to_owned),
         lenders: finance.lenders.iter().map(ToString::to_string).collect(),
-        offers: offers(finance, now),
+        offers: offer_views(finance, now),
         arrears: late.map_or(0, |due| started_days(due, now)),
     })
 }
 
-fn offers(finance: &FinanceState, now: Time) -> Vec<FinanceOfferView> {
+fn offer_views(finance: &FinanceState, now: Time) -> Vec<FinanceOfferView> {
     let view = finance.offers.iter().map(|offer| FinanceOfferView {
         record: offer.record.to_string(),
         lender: offer.lender.to_string(),
@@ -321,11 +321,11 @@ fn offers(finance: &FinanceState, now: Time) -> Vec<FinanceOfferView> {
 /// The number of started days since a time.
 fn started_days(since: Time, now: Time) -> i64 {
     let past = now.millis().saturating_sub(since.millis());
-    past.max(0).saturating_add(DAY - 1) / DAY
+    past.max(0).saturating_add(DAY_MILLIS - 1) / DAY_MILLIS
 }
 
 /// Fills in the table row of a credit subject: counterparty, stage and deadline.
-pub(crate) fn row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
+pub(crate) fn fill_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
     let (about, stage, due) = match state {
         State::Inquiry(inquiry) => (
             inquiry.links.first().cloned(),

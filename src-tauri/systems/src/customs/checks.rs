@@ -71,7 +71,7 @@ pub struct Finding {
 }
 
 /// The names of all checks. Their messages are in `locales/*/customs-checks.json`, under `check.what`.
-pub const CHECKS: &[&str] = &[
+pub const CHECK_NAMES: &[&str] = &[
     "amount",
     "arithmetic",
     "certificate",
@@ -186,7 +186,7 @@ impl<'a> Checker<'a> {
         })
     }
 
-    fn add(&mut self, level: FindingLevel, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+    fn add_finding(&mut self, level: FindingLevel, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
         let at = self.findings.len();
         self.findings.push(FindingDraft {
             code,
@@ -200,18 +200,18 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports two fields that cannot both be true.
-    fn contradiction(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
-        self.add(FindingLevel::Contradiction, code, field)
+    fn report_contradiction(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+        self.add_finding(FindingLevel::Contradiction, code, field)
     }
 
     /// Reports missing data.
-    fn missing(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
-        self.add(FindingLevel::Missing, code, field)
+    fn report_missing(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+        self.add_finding(FindingLevel::Missing, code, field)
     }
 
     /// Reports something that may be correct but needs review.
-    fn warning(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
-        self.add(FindingLevel::Look, code, field)
+    fn report_warning(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+        self.add_finding(FindingLevel::Look, code, field)
     }
 }
 
@@ -229,13 +229,13 @@ impl FindingDraft {
     }
 
     /// Adds a message argument that is the same in every language.
-    fn with(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
+    fn with_arg(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
         self.with_text(name, LocalText::in_all_languages(&value.to_string()))
     }
 
     /// Adds the number of the line at index `at`.
     fn with_line(&mut self, number: Option<u32>, at: usize) -> &mut Self {
-        self.with("line", pairs::line_number(number, at))
+        self.with_arg("line", pairs::line_number(number, at))
     }
 
     /// Adds an amount, mass or quantity. German gets a decimal comma, since 1.250 kg would read as more than a tonne.
@@ -249,7 +249,7 @@ impl FindingDraft {
     fn with_country(&mut self, name: &'static str, code: &str) -> &mut Self {
         self.with_text(
             name,
-            places::country(code).unwrap_or_else(|| LocalText::in_all_languages(code)),
+            places::country_name(code).unwrap_or_else(|| LocalText::in_all_languages(code)),
         )
     }
 
@@ -263,7 +263,7 @@ impl FindingDraft {
         let mut records: Vec<Hash> = cells
             .into_iter()
             .flatten()
-            .filter_map(|field| documents.record(field))
+            .filter_map(|field| documents.source_record(field))
             .collect();
         records.sort_unstable();
         records.dedup();

@@ -106,34 +106,34 @@ pub struct LandedCost {
 /// Calculates the landed cost of a consignment that arrives on `day`.
 #[must_use]
 pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> LandedCost {
-    let goods = sum(consignment.goods.iter().map(|line| line.value));
+    let goods = saturating_sum(consignment.goods.iter().map(|line| line.value));
     let small = packs
         .eu
         .low_value
         .iter()
         .any(|limit| limit.rule.is_in_force(day) && goods <= limit.cents);
-    let mut charges = duties(consignment, goods, day, packs);
-    let before_tax = sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges)));
+    let mut charges = duty_charges(consignment, goods, day, packs);
+    let before_tax = saturating_sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges)));
     let open =
         |scheme: &&VatScheme| scheme.rule.is_in_force(day) && (!scheme.low_value || small && consignment.consumer);
     let mut schemes = packs.eu.vat_schemes.iter().filter(open).rev();
     // If the requested VAT scheme does not apply, use the ordinary one, which is listed last.
     let ordinary = schemes.next();
     let scheme = schemes.find(|scheme| scheme.code == consignment.vat).or(ordinary);
-    charges.extend(scheme.map(|scheme| vat(scheme, consignment, before_tax, day, packs)));
+    charges.extend(scheme.map(|scheme| vat_charge(scheme, consignment, before_tax, day, packs)));
     if small {
-        charges.extend(fees(consignment, day, packs));
+        charges.extend(fee_charges(consignment, day, packs));
     }
     LandedCost {
         goods,
         freight: consignment.freight,
-        total: sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges))),
+        total: saturating_sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges))),
         complete: charges.iter().all(|charge| charge.amount.is_some()),
         charges,
     }
 }
 
-fn sum(cents: impl Iterator<Item = i64>) -> i64 {
+fn saturating_sum(cents: impl Iterator<Item = i64>) -> i64 {
     cents.fold(0, i64::saturating_add)
 }
 
@@ -179,7 +179,7 @@ fn count_items<'a>(consignment: &Consignment, lines: impl Iterator<Item = &'a Go
 }
 
 /// Each line takes the first duty that applies; lines with the same duty are calculated together.
-fn duties(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) -> Vec<Charge> {
+fn duty_charges(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) -> Vec<Charge> {
     let mut lines: BTreeMap<usize, Vec<&Goods>> = BTreeMap::new();
     for line in &consignment.goods {
         let fits = |duty: &Duty| {
@@ -221,11 +221,11 @@ fn duties(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) -> Vec
 /// 71).
 fn ad_valorem_duty(line: &Goods, freight: i64, goods: i64) -> Option<i64> {
     let freight =
-        Decimal::from_minor(freight, 0).share(Decimal::from_minor(line.value, 0), Decimal::from_minor(goods, 0));
+        Decimal::from_minor(freight, 0).pro_rata(Decimal::from_minor(line.value, 0), Decimal::from_minor(goods, 0));
     Some(line.rate?.of(line.value.saturating_add(freight.to_minor(0)?)))
 }
 
-fn vat(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Day, packs: &Packs) -> Charge {
+fn vat_charge(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Day, packs: &Packs) -> Charge {
     let known = |rate: &&VatRate| rate.rule.is_in_force(day) && rate.country == consignment.destination;
     let rate = packs.eu.vat_rates.iter().find(known).map(|rate| rate.rate);
     Charge {
@@ -235,7 +235,7 @@ fn vat(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Day, pack
     }
 }
 
-fn fees(consignment: &Consignment, day: Day, packs: &Packs) -> Vec<Charge> {
+fn fee_charges(consignment: &Consignment, day: Day, packs: &Packs) -> Vec<Charge> {
     let here = |fee: &Fee| {
         fee.country
             .as_ref()
@@ -304,7 +304,7 @@ impl Consignment {
         };
         Some(Self {
             destination: declaration.destination.clone()?,
-            consumer: declaration.for_consumer(),
+            consumer: declaration.is_for_consumer(),
             vat: vat.map_or("F53", String::as_str).to_owned(),
             freight: freight.to_minor(2)?,
             inland: inland.to_minor(2).filter(|inland| *inland != 0),

@@ -392,26 +392,26 @@ pub struct Packs {
     pub words: KeywordRules,
 }
 
-static BUNDLED: LazyLock<Packs> = LazyLock::new(|| {
+static BUNDLED_PACKS: LazyLock<Packs> = LazyLock::new(|| {
     // An unparsable file fails the tests; at run time its rules are left out.
     Packs {
-        eu: serde_json::from_str(EU).unwrap_or_default(),
-        cn: serde_json::from_str(CN).unwrap_or_default(),
-        bases: serde_json::from_str(BASES).unwrap_or_default(),
-        words: serde_json::from_str(KEYWORDS).unwrap_or_default(),
+        eu: serde_json::from_str(EU_IMPORT_JSON).unwrap_or_default(),
+        cn: serde_json::from_str(CN_EXPORT_JSON).unwrap_or_default(),
+        bases: serde_json::from_str(LEGAL_BASES_JSON).unwrap_or_default(),
+        words: serde_json::from_str(KEYWORDS_JSON).unwrap_or_default(),
     }
 });
 
-pub(super) const EU: &str = include_str!("../../../../assets/rules/eu-import.json");
-pub(super) const CN: &str = include_str!("../../../../assets/rules/cn-export.json");
-pub(super) const BASES: &str = include_str!("../../../../assets/rules/decisions.json");
-pub(super) const KEYWORDS: &str = include_str!("../../../../assets/rules/goods-words.json");
+pub(super) const EU_IMPORT_JSON: &str = include_str!("../../../../assets/rules/eu-import.json");
+pub(super) const CN_EXPORT_JSON: &str = include_str!("../../../../assets/rules/cn-export.json");
+pub(super) const LEGAL_BASES_JSON: &str = include_str!("../../../../assets/rules/decisions.json");
+pub(super) const KEYWORDS_JSON: &str = include_str!("../../../../assets/rules/goods-words.json");
 
 impl Packs {
     /// The bundled packs.
     #[must_use]
     pub fn bundled() -> &'static Self {
-        &BUNDLED
+        &BUNDLED_PACKS
     }
 
     /// The edition name that a declaration cites, such as `eu-2026-11-01`: the area and the day of the last rule

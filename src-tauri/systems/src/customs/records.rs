@@ -179,7 +179,7 @@ impl RecordBody for FilingMade {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("filing", author, &self.number)?);
-        access.commuting(&self.shipment);
+        access.writes_commuting(&self.shipment);
         self.declaration.declare_access(author, access)
     }
 
@@ -213,7 +213,7 @@ impl RecordBody for FilingAmended {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.filing);
+        access.writes_exclusive(&self.filing);
         self.declaration.declare_access(author, access)
     }
 
@@ -240,7 +240,7 @@ impl RecordBody for FilingWithdrawn {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.filing);
+        access.writes_exclusive(&self.filing);
         Ok(())
     }
 
@@ -272,7 +272,7 @@ impl RecordBody for DocumentRequested {
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting, like the answers, so concurrent records by officers and the declarant do not conflict.
-        access.commuting(&self.filing);
+        access.writes_commuting(&self.filing);
         Ok(())
     }
 }
@@ -299,7 +299,7 @@ impl RecordBody for DocumentSupplied {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.filing);
+        access.writes_commuting(&self.filing);
         access.refers.push(self.request);
         self.certificates
             .iter()
@@ -336,7 +336,7 @@ pub enum Decision {
 impl Decision {
     /// Whether the goods stay where they are.
     #[must_use]
-    pub const fn holds(self) -> bool {
+    pub const fn holds_goods(self) -> bool {
         !matches!(self, Self::Release)
     }
 
@@ -378,7 +378,11 @@ impl RecordBody for CustomsDecided {
         check_filing(&self.filing)?;
         check::text(&self.basis, 1, 200, "basis")?;
         check::local_text(&self.reason, 500, "reason")?;
-        require(!self.at_fault || self.decision.holds(), "customs.fault", "at_fault")?;
+        require(
+            !self.at_fault || self.decision.holds_goods(),
+            "customs.fault",
+            "at_fault",
+        )?;
         if let Some(place) = &self.place {
             check::place(place, "place")?;
         }
@@ -386,7 +390,7 @@ impl RecordBody for CustomsDecided {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.filing);
+        access.writes_exclusive(&self.filing);
         access.refers.push(self.declaration);
         Ok(())
     }
@@ -421,7 +425,7 @@ impl RecordBody for DecisionAppealed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.filing);
+        access.writes_commuting(&self.filing);
         access.refers.push(self.decision);
         Ok(())
     }
@@ -453,7 +457,7 @@ impl RecordBody for AppealAnswered {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.filing);
+        access.writes_exclusive(&self.filing);
         access.refers.extend([self.appeal, self.decision]);
         Ok(())
     }

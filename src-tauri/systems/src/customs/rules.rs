@@ -26,7 +26,7 @@ const MAX_DECISIONS: usize = 16;
 /// The longest deadline for an answer: 180 days.
 const MAX_ANSWER_MILLIS: i64 = 180 * 24 * 60 * 60 * 1000;
 /// The appeal period: 60 days, the longer of those in China and in EU member states.
-const APPEAL_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
+const APPEAL_PERIOD_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
 
 /// Validates a record against the rules of the customs system.
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
@@ -48,7 +48,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 
 /// The filing a record is about.
 fn filing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState> {
-    match ctx.existing(subject, "filing")? {
+    match ctx.require_state(subject, "filing")? {
         State::Filing(filing) => Ok(filing),
         _ => Err(Violation::subject_type("filing")),
     }
@@ -83,7 +83,7 @@ fn require_stage(filing: &FilingState, good: bool) -> Result<()> {
 }
 
 fn check_new_filing(meta: &RecordMeta<'_>, record: &FilingMade, ctx: &Context<'_>) -> Result<()> {
-    let shipment = ctx.existing(&record.shipment, "shipment")?.shipment();
+    let shipment = ctx.require_state(&record.shipment, "shipment")?.shipment();
     let shipment = shipment.ok_or_else(|| Violation::subject_type("shipment"))?;
     let planner = record.shipment.owner();
     let named = |party: &Party| {
@@ -144,7 +144,7 @@ fn check_certificate_limit<'a>(links: &'a [Subject], more: impl Iterator<Item = 
 
 fn check_request(meta: &RecordMeta<'_>, record: &DocumentRequested, ctx: &Context<'_>) -> Result<()> {
     let filing = authority_filing(meta, &record.filing, ctx)?;
-    require_stage(filing, filing.ended().is_none())?;
+    require_stage(filing, filing.ended_at().is_none())?;
     let latest = ctx.time.plus_millis(MAX_ANSWER_MILLIS);
     let good = ctx.time < record.until && record.until <= latest;
     require(good, "customs.deadline", "until").map_err(|wrong| wrong.with("latest", latest))?;
@@ -164,7 +164,7 @@ fn check_supply(meta: &RecordMeta<'_>, record: &DocumentSupplied, ctx: &Context<
 
 fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<'_>) -> Result<()> {
     let filing = authority_filing(meta, &record.filing, ctx)?;
-    require_stage(filing, filing.ended().is_none())?;
+    require_stage(filing, filing.ended_at().is_none())?;
     require(
         record.declaration == filing.declaration,
         "customs.superseded",
@@ -186,11 +186,11 @@ fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<
 fn check_appeal(meta: &RecordMeta<'_>, record: &DecisionAppealed, ctx: &Context<'_>) -> Result<()> {
     let filing = declarant_filing(meta, &record.filing, ctx)?;
     let appealable = |decision: &&DecisionEntry| {
-        decision.record == record.decision && decision.decision.holds() && decision.appeal.is_none()
+        decision.record == record.decision && decision.decision.holds_goods() && decision.appeal.is_none()
     };
     let decision = filing.decisions.iter().find(appealable);
     let decision = decision.ok_or_else(|| Violation::new("customs.appeal-unknown", "decision"))?;
-    let until = decision.told.plus_millis(APPEAL_MILLIS);
+    let until = decision.told.plus_millis(APPEAL_PERIOD_MILLIS);
     require(ctx.time <= until, "customs.appeal-late", "decision").map_err(|wrong| wrong.with("until", until))
 }
 

@@ -159,7 +159,7 @@ fn millis_between(from: Time, to: Time) -> i64 {
 }
 
 impl FilingState {
-    fn filed(meta: &RecordMeta<'_>, record: &FilingMade, at: &BlockContext<'_>) -> Self {
+    fn from_filing(meta: &RecordMeta<'_>, record: &FilingMade, at: &BlockContext<'_>) -> Self {
         let mut filing = Self {
             arrived: None,
             authority: None,
@@ -218,7 +218,7 @@ impl FilingState {
 
     /// When the case ended, if nothing more is to be decided.
     #[must_use]
-    pub fn ended(&self) -> Option<Time> {
+    pub fn ended_at(&self) -> Option<Time> {
         let final_decision = self.decision_in_force().filter(|in_force| in_force.decision.is_final());
         self.withdrawn.or(final_decision.map(|value| value.told))
     }
@@ -237,7 +237,7 @@ impl FilingState {
     /// Milliseconds spent waiting for the final decision, as of `now`.
     #[must_use]
     pub fn waiting_millis(&self, now: Time) -> i64 {
-        millis_between(self.decidable_since(), self.ended().unwrap_or(now))
+        millis_between(self.decidable_since(), self.ended_at().unwrap_or(now))
     }
 
     /// Milliseconds for which the goods were inspected, held or detained, as of `now`.
@@ -308,7 +308,7 @@ impl FilingState {
 impl SubjectState for FilingState {
     fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::FilingMade(record) if type_of(subject) == "filing" => Some(Self::filed(meta, record, at)),
+            Payload::FilingMade(record) if type_of(subject) == "filing" => Some(Self::from_filing(meta, record, at)),
             _ => None,
         }
     }
@@ -363,11 +363,11 @@ impl SubjectState for FilingState {
 
     fn filing(&self) -> Option<FilingFacts<'_>> {
         let in_force = self.decision_in_force();
-        let holds = in_force.filter(|in_force| in_force.decision.holds());
+        let holds = in_force.filter(|in_force| in_force.decision.holds_goods());
         Some(FilingFacts {
             shipment: &self.shipment,
             authority: self.authority,
-            released: in_force.is_some_and(|in_force| !in_force.decision.holds()),
+            released: in_force.is_some_and(|in_force| !in_force.decision.holds_goods()),
             held: holds.map(|in_force| in_force.record),
         })
     }

@@ -21,25 +21,25 @@ fn declaration() -> Value {
         "lines": [line], "rules": "eu-2026-11-01"})
 }
 
-fn filing(number: &str, declaration: Value) -> Value {
-    json!({"number": number, "shipment": SHIPMENT, "declaration": declaration, "~": values()})
+fn filing_body(number: &str, declaration: Value) -> Value {
+    json!({"number": number, "shipment": SHIPMENT, "declaration": declaration, "~": private_values()})
 }
 
 /// Private fields of a declaration.
-fn values() -> Value {
+fn private_values() -> Value {
     json!({"values": {"currency": "EUR", "freight": 500, "lines": [14_000]}})
 }
 
-fn files(label: &'static str, who: &'static str, number: &str, rule: &'static str) -> Step {
-    Step(label, who, "customs.filed", filing(number, declaration()), rule)
+fn filing_step(label: &'static str, who: &'static str, number: &str, rule: &'static str) -> Step {
+    Step(label, who, "customs.filed", filing_body(number, declaration()), rule)
 }
 
-fn amends(label: &'static str, declaration: Value, rule: &'static str) -> Step {
-    let body = json!({"filing": FILING, "declaration": declaration, "reason": "Typed wrongly", "~": values()});
+fn amendment_step(label: &'static str, declaration: Value, rule: &'static str) -> Step {
+    let body = json!({"filing": FILING, "declaration": declaration, "reason": "Typed wrongly", "~": private_values()});
     Step(label, "M", "customs.amended", body, rule)
 }
 
-fn withdraws(who: &'static str, rule: &'static str) -> Step {
+fn withdrawal_step(who: &'static str, rule: &'static str) -> Step {
     let body = json!({"filing": FILING, "reason": "The buyer declares"});
     Step("", who, "customs.withdrawn", body, rule)
 }
@@ -51,39 +51,39 @@ fn requests_document(label: &'static str, by: u32, rule: &'static str) -> Step {
     Step(label, "D", "customs.requested", body, rule)
 }
 
-fn supplies(who: &'static str, request: &str, certificates: Value, rule: &'static str) -> Step {
+fn supply_step(who: &'static str, request: &str, certificates: Value, rule: &'static str) -> Step {
     let body = json!({"filing": FILING, "request": format!("#{request}"), "certificates": certificates});
     Step("", who, "customs.supplied", body, rule)
 }
 
 /// A decision on the first version, on a day of January.
-fn decision(decision: &str, on: u32) -> Value {
+fn decision_body(decision: &str, on: u32) -> Value {
     json!({"filing": FILING, "declaration": "#filed", "decision": decision, "basis": "Regulation (EU) No 952/2013, Article 188",
         "reason": {"en": "Random check"}, "at_fault": false, "at": day(on)})
 }
 
-fn decides(label: &'static str, what: &str, on: u32, rule: &'static str) -> Step {
-    Step(label, "D", "customs.decided", decision(what, on), rule)
+fn decision_step(label: &'static str, what: &str, on: u32, rule: &'static str) -> Step {
+    Step(label, "D", "customs.decided", decision_body(what, on), rule)
 }
 
-fn appeals(label: &'static str, decision: &str, rule: &'static str) -> Step {
+fn appeal_step(label: &'static str, decision: &str, rule: &'static str) -> Step {
     let body = json!({"filing": FILING, "decision": format!("#{decision}"), "grounds": {"en": "The code is right"}});
     Step(label, "M", "customs.appealed", body, rule)
 }
 
-fn answers(who: &'static str, appeal: &str, decision: &str, upheld: bool, rule: &'static str) -> Step {
+fn appeal_answer_step(who: &'static str, appeal: &str, decision: &str, upheld: bool, rule: &'static str) -> Step {
     let (appeal, decision) = (format!("#{appeal}"), format!("#{decision}"));
     let body = json!({"filing": FILING, "appeal": appeal, "decision": decision, "upheld": upheld, "reason": {"en": "Looked at again"}});
     Step("", who, "customs.appeal-answered", body, rule)
 }
 
 /// The alliance votes on a party's membership status.
-fn votes(member: &str, status: &str) -> Step {
+fn membership_vote_step(member: &str, status: &str) -> Step {
     let body = json!({"party": format!("@{member}"), "standing": status, "reason": "r"});
     Step("", "M", "alliance.member-voted", body, "")
 }
 
-fn days_pass(days: i64) -> Step {
+fn advance_days(days: i64) -> Step {
     Step("", "", "days-pass", json!(days), "")
 }
 
@@ -105,15 +105,15 @@ fn expect_held_by(decision: Value) -> Step {
 
 /// A scenario that starts with packed goods.
 fn packed_scenario(description: &'static str, more: Vec<Step>) -> Scenario {
-    let mut steps = trade::packed();
+    let mut steps = trade::packed_steps();
     steps.extend(more);
     Scenario(description, steps)
 }
 
 /// A scenario that starts with packed and declared goods (`filed`).
 fn filed_scenario(description: &'static str, more: Vec<Step>) -> Scenario {
-    let mut steps = trade::packed();
-    steps.push(files("filed", "M", "F1", ""));
+    let mut steps = trade::packed_steps();
+    steps.push(filing_step("filed", "M", "F1", ""));
     steps.extend(more);
     Scenario(description, steps)
 }

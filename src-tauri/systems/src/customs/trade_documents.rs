@@ -423,7 +423,7 @@ impl DeclarationDocument {
 
     /// Whether a consumer bought the goods; inferred from the regime if not stated.
     #[must_use]
-    pub fn for_consumer(&self) -> bool {
+    pub fn is_for_consumer(&self) -> bool {
         let retail = matches!(self.regime, None | Some(Regime::EuH7 | Regime::Cn9610));
         self.consumer.unwrap_or(retail)
     }
@@ -432,7 +432,7 @@ impl DeclarationDocument {
 impl TradeDocuments {
     /// The record that the field at this path comes from.
     #[must_use]
-    pub fn record(&self, field: &str) -> Option<Hash> {
+    pub fn source_record(&self, field: &str) -> Option<Hash> {
         let mut path = field.split('.');
         let section = path.next()?;
         let at: usize = path.next().and_then(|index| index.parse().ok()).unwrap_or_default();

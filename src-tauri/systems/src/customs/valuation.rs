@@ -45,7 +45,7 @@ pub enum Cost {
 }
 
 /// The costs that a user enters, in the order of the journey.
-const COSTS: [Cost; 9] = [
+const ENTERED_COSTS: [Cost; 9] = [
     Cost::PreCarriage,
     Cost::Loading,
     Cost::Freight,
@@ -164,7 +164,7 @@ const fn seller_pays(incoterm: Incoterm, cost: Cost) -> bool {
     }
 }
 
-fn steps(basis: Basis, incoterm: Incoterm, invoiced: Decimal, costs: &Costs, digits: u32) -> Vec<Step> {
+fn valuation_steps(basis: Basis, incoterm: Incoterm, invoiced: Decimal, costs: &Costs, digits: u32) -> Vec<Step> {
     let carriage = [Cost::Freight, Cost::Insurance, Cost::OnCarriage];
     // An invoice that itemises freight and insurance gives the amount to subtract for FOB, unless the actual costs are
     // entered.
@@ -194,7 +194,7 @@ fn steps(basis: Basis, incoterm: Incoterm, invoiced: Decimal, costs: &Costs, dig
             required: implied || entered.is_some(),
         }
     };
-    let differ = COSTS
+    let differ = ENTERED_COSTS
         .into_iter()
         .filter(|cost| seller_pays(incoterm, *cost) != basis.includes(*cost));
     invoiced.into_iter().chain(differ.map(step)).collect()
@@ -206,7 +206,7 @@ fn apportion(value: Decimal, prices: &[Decimal], digits: u32) -> Vec<Decimal> {
     let (mut priced, mut allocated) = (Decimal::ZERO, Decimal::ZERO);
     let part = |price: &Decimal| {
         priced = priced + *price;
-        let before = std::mem::replace(&mut allocated, value.share(priced, whole).rounded(digits));
+        let before = std::mem::replace(&mut allocated, value.pro_rata(priced, whole).rounded(digits));
         allocated - before
     };
     prices.iter().map(part).collect()
@@ -228,13 +228,13 @@ impl Valuation {
             currency,
             goods: prices.iter().copied().sum(),
             invoiced_freight,
-            steps: steps(basis, incoterm, invoiced_freight, &costs, digits),
+            steps: valuation_steps(basis, incoterm, invoiced_freight, &costs, digits),
             value: None,
             lines: Vec::new(),
         };
         let adjusted: Decimal = valuation.adjustments().iter().map(|step| step.amount).sum();
         let value = valuation.goods + invoiced_freight + adjusted;
-        if valuation.missing().next().is_none() && (value > Decimal::ZERO || value == valuation.goods) {
+        if valuation.missing_costs().next().is_none() && (value > Decimal::ZERO || value == valuation.goods) {
             valuation.value = Some(value);
             valuation.lines = apportion(value, &prices, digits);
         }
@@ -242,14 +242,14 @@ impl Valuation {
     }
 
     /// The required costs that have no amount.
-    pub fn missing(&self) -> impl Iterator<Item = Cost> {
+    pub fn missing_costs(&self) -> impl Iterator<Item = Cost> {
         let missing = self.steps.iter().filter(|step| step.required && step.amount.is_none());
         missing.map(|step| step.cost)
     }
 
     /// The sum of the steps for these costs; none if none of them has an amount.
     #[must_use]
-    pub fn amount(&self, costs: &[Cost]) -> Option<Decimal> {
+    pub fn sum_of(&self, costs: &[Cost]) -> Option<Decimal> {
         let steps = self.steps.iter().filter(|step| costs.contains(&step.cost));
         steps.filter_map(|step| step.amount).reduce(|sum, amount| sum + amount)
     }
@@ -284,7 +284,7 @@ impl DeclarationDocument {
 impl Cost {
     /// The cost's field path in the trade documents: `declaration.costs.on-carriage`.
     #[must_use]
-    pub fn field(self) -> String {
+    pub fn field_path(self) -> String {
         let name = serde_json::json!(self);
         format!("declaration.costs.{}", name.as_str().unwrap_or_default())
     }

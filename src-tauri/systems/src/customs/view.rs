@@ -7,7 +7,7 @@ use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use crate::shared::places;
 use crate::shared::row::Row;
-use crate::shared::state_parts::{number, owner};
+use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};
 use serde::Serialize;
@@ -145,7 +145,12 @@ pub struct FilingAppealView {
 
 /// Builds the view of a filing as of `now` from its state and its records, oldest first.
 #[must_use]
-pub fn filing(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>], now: Time) -> Option<FilingView> {
+pub fn filing_view(
+    subject: &Subject,
+    entry: &Entry,
+    committed: &[CommittedRecord<'_>],
+    now: Time,
+) -> Option<FilingView> {
     let State::Filing(state) = entry.state.as_ref() else {
         return None;
     };
@@ -166,14 +171,14 @@ pub fn filing(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>
     });
     Some(FilingView {
         subject: subject.to_string(),
-        number: number(subject),
-        owner: owner(subject),
+        number: subject_number(subject),
+        owner: subject_owner(subject),
         shipment: state.shipment.to_string(),
         status: state.status(),
         declaration: amended.unwrap_or(&first.declaration).clone(),
-        versions: versions(&committed),
-        requests: requests(state, &committed),
-        decisions: decisions(state, &committed),
+        versions: version_views(&committed),
+        requests: request_views(state, &committed),
+        decisions: decision_views(state, &committed),
         withdrawn,
         clock: state.authority.map(|_| FilingClockView {
             since: state.decidable_since().to_string(),
@@ -186,7 +191,7 @@ pub fn filing(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>
 /// One minute in milliseconds.
 const MINUTE_MILLIS: i64 = 60_000;
 
-fn versions(committed: &[CommittedRecord<'_>]) -> Vec<FilingVersionView> {
+fn version_views(committed: &[CommittedRecord<'_>]) -> Vec<FilingVersionView> {
     let mut before: Option<&Declaration> = None;
     let mut found = Vec::new();
     for committed in committed {
@@ -278,7 +283,7 @@ fn child_keys(value: Option<&Value>) -> Vec<String> {
     }
 }
 
-fn requests(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<FilingRequestView> {
+fn request_views(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<FilingRequestView> {
     let answer = |request: Hash| {
         committed.iter().find_map(|committed| match committed.payload {
             Payload::DocumentSupplied(record) if record.request == request => Some(FilingAnswerView {
@@ -302,7 +307,7 @@ fn requests(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<Filin
     committed.iter().filter_map(view).collect()
 }
 
-fn decisions(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<FilingDecisionView> {
+fn decision_views(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<FilingDecisionView> {
     let view = |item: &CommittedRecord<'_>| {
         let Payload::CustomsDecided(record) = item.payload else {
             return None;
@@ -319,13 +324,13 @@ fn decisions(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<Fili
             place: record.place.clone(),
             at: record.at.clone(),
             until: tracked.until.map(|until| until.to_string()),
-            appeal: tracked.appeal.and_then(|appeal| self::appeal(appeal, committed)),
+            appeal: tracked.appeal.and_then(|appeal| self::appeal_view(appeal, committed)),
         })
     };
     committed.iter().filter_map(view).collect()
 }
 
-fn appeal(appeal: Hash, committed: &[CommittedRecord<'_>]) -> Option<FilingAppealView> {
+fn appeal_view(appeal: Hash, committed: &[CommittedRecord<'_>]) -> Option<FilingAppealView> {
     let appeal_record = committed.iter().find(|committed| committed.record.id() == appeal)?;
     let Payload::DecisionAppealed(record) = appeal_record.payload else {
         return None;
@@ -389,7 +394,7 @@ impl Regime {
 
 impl FilingState {
     /// Fills in the filing's row for the officer's worklist and the declarant's list.
-    pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
+    pub(crate) fn fill_row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         row.name = self.regime.name();
         row.code = Some(self.transport_document.clone());
         row.quantity = Some(Quantity {

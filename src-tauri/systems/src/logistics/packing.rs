@@ -49,7 +49,7 @@ fn check_available(
     requested: i64,
     ctx: &Context<'_>,
 ) -> Result<()> {
-    let facts = ctx.existing(&content.subject, "subject")?.goods();
+    let facts = ctx.require_state(&content.subject, "subject")?.goods();
     let facts = facts.ok_or_else(|| Violation::subject_type("subject"))?;
     let (GoodsFacts::Lot {
         made_at: made, void, ..
@@ -65,7 +65,7 @@ fn check_available(
             None
         }
         Some(before) => {
-            let state = ctx.existing(before, "received_in")?;
+            let state = ctx.require_state(before, "received_in")?;
             let delivered_to_author = state
                 .shipment()
                 .is_some_and(|facts| facts.delivered && *facts.consignee == PartyRef::Party(*meta.party));

@@ -60,7 +60,7 @@ impl ShipmentPlanned {
 }
 
 impl Amendable for ShipmentPlanned {
-    const TYPE: &'static str = "shipment";
+    const SUBJECT_TYPE: &'static str = "shipment";
     const INACTIVE: Lifecycle = Lifecycle::Cancelled;
 
     fn number(&self) -> &str {
@@ -89,7 +89,7 @@ pub const fn plan_of(payload: &Payload) -> Option<&ShipmentPlanned> {
 }
 
 pub(super) fn check(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, ctx: &Context<'_>) -> Result<()> {
-    let State::Shipment(state) = record.target(meta, ctx)? else {
+    let State::Shipment(state) = record.target_state(meta, ctx)? else {
         return Err(Violation::subject_type("details.number"));
     };
     let plan = &record.details;

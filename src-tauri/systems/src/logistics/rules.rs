@@ -36,7 +36,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 
 /// Looks up the state of the shipment that a record refers to.
 pub(super) fn shipment_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ShipmentState> {
-    match ctx.existing(subject, "shipment")? {
+    match ctx.require_state(subject, "shipment")? {
         State::Shipment(shipment) => Ok(shipment),
         _ => Err(Violation::subject_type("shipment")),
     }

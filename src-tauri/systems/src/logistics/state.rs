@@ -190,7 +190,7 @@ impl ShipmentState {
             }),
         };
         planned.apply_cargo_and_eta(record);
-        planned.relink();
+        planned.rebuild_links();
         Some(planned)
     }
 
@@ -226,7 +226,7 @@ impl ShipmentState {
         matches!(self.holder, PartyRef::Partner(_))
     }
 
-    fn relink(&mut self) {
+    fn rebuild_links(&mut self) {
         self.links.retain(is_content);
         let waiting = self.awaiting.iter().map(|open| &open.who);
         let offered = self.offer.iter().map(|offer| &offer.to);
@@ -343,7 +343,7 @@ impl ShipmentState {
             _ => next.apply_customs(meta, subject, payload),
         }
         if !next.same_parties(self) || next.links != self.links {
-            next.relink();
+            next.rebuild_links();
         }
         next
     }
@@ -376,7 +376,7 @@ impl ShipmentState {
             Payload::CustomsDecided(record) => {
                 let index = self.tells.binary_search(&record.filing).ok();
                 if let Some(held) = index.and_then(|index| self.held.get_mut(index)) {
-                    *held = record.decision.holds().then_some(meta.id);
+                    *held = record.decision.holds_goods().then_some(meta.id);
                 }
             }
             Payload::AppealAnswered(record) if record.upheld => {

@@ -49,7 +49,7 @@ pub fn package_count(payload: &Payload) -> Option<PackageCount> {
 }
 
 /// The records that [`summarise`] needs: the current plan and the open exceptions.
-pub fn records(state: &ShipmentState) -> impl Iterator<Item = Hash> + '_ {
+pub fn required_records(state: &ShipmentState) -> impl Iterator<Item = Hash> + '_ {
     let plan = state.version.map(|version| version.record);
     plan.into_iter().chain(state.exceptions.iter().map(|open| open.record))
 }

@@ -2,68 +2,74 @@
 
 mod corrections;
 
-use crate::supply_chain::tests::{goods_setup, lot, serial, with_field};
+use crate::supply_chain::tests::{goods_setup, lot_body, serial_body, with_field};
 use crate::testing::{Scenario, Step, amount, day, place, run_scenario};
 use serde_json::{Value, json};
 
 pub(crate) const SHIPMENT: &str = "shipment:@M:S";
 
-fn plan(number: &str) -> Value {
+fn plan_body(number: &str) -> Value {
     let leg = |from: &str, to: &str| json!({"from": place(from), "to": place(to), "mode": "rail"});
     json!({"number": number, "consignor": {"party": "@M"}, "consignee": {"party": "@B"},
         "legs": [leg("CNXIA", "PLMAA"), leg("PLMAA", "DEDUI")]})
 }
 
-fn packages(contents: Value) -> Value {
+fn single_carton(contents: Value) -> Value {
     json!([{"mark": "1/1", "kind": "CT", "contents": contents}])
 }
 
-fn packed(contents: Value) -> Value {
-    json!({"shipment": SHIPMENT, "packages": packages(contents), "place": place("CNXIA"), "at": day(10)})
+fn packing_body(contents: Value) -> Value {
+    json!({"shipment": SHIPMENT, "packages": single_carton(contents), "place": place("CNXIA"), "at": day(10)})
 }
 
-fn yarn(value: i64) -> Value {
+fn yarn_contents(value: i64) -> Value {
     json!([{"subject": "lot:@M:YARN", "quantity": amount(value, "KGM")}])
 }
 
-fn event(locode: &str, at: u32) -> Value {
+fn movement_body(locode: &str, at: u32) -> Value {
     json!({"shipment": SHIPMENT, "place": place(locode), "at": day(at), "mode": "rail"})
 }
 
-fn delivered(locode: &str, at: u32, packages: u32) -> Value {
+fn delivery_body(locode: &str, at: u32, packages: u32) -> Value {
     json!({"shipment": SHIPMENT, "place": place(locode), "at": day(at), "packages": packages})
 }
 
-fn offered(to: &str, at: u32) -> Value {
+fn offer_body(to: &str, at: u32) -> Value {
     json!({"shipment": SHIPMENT, "to": {"party": to}, "place": place("CNXIA"), "at": day(at), "packages": 1})
 }
 
-fn accepted(offer: &str, at: u32, packages: u32) -> Value {
+fn acceptance_body(offer: &str, at: u32, packages: u32) -> Value {
     json!({"shipment": SHIPMENT, "offer": format!("#{offer}"), "at": day(at), "packages": packages})
 }
 
-fn stated(from: Value, to: Value, at: u32) -> Value {
+fn custody_statement_body(from: Value, to: Value, at: u32) -> Value {
     json!({"shipment": SHIPMENT, "from": from, "to": to, "place": place("CNXIA"), "at": day(at), "packages": 1})
 }
 
 fn step(who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
-    labelled("", who, name, body, rule)
+    labelled_step("", who, name, body, rule)
 }
 
-fn labelled(label: &'static str, who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
+fn labelled_step(label: &'static str, who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
     let kind = ["logistics", name].join(".");
     Step(label, who, kind.leak(), body, rule)
 }
 
 fn planned_shipment() -> Vec<Step> {
     let mut steps = goods_setup();
-    steps.push(labelled("plan", "M", "shipment-planned", plan("S"), ""));
+    steps.push(labelled_step("plan", "M", "shipment-planned", plan_body("S"), ""));
     steps
 }
 
 fn packed_shipment() -> Vec<Step> {
     let mut steps = planned_shipment();
-    steps.push(labelled("packed", "M", "packed", packed(yarn(10)), ""));
+    steps.push(labelled_step(
+        "packed",
+        "M",
+        "packed",
+        packing_body(yarn_contents(10)),
+        "",
+    ));
     steps
 }
 
@@ -74,9 +80,10 @@ fn scenario(title: &'static str, mut steps: Vec<Step>, more: Vec<Step>) -> Scena
 
 fn malformed_records() -> Scenario {
     let wrong =
-        |path: &str, value: Value, rule| step("M", "shipment-planned", with_field(plan("T"), path, value), rule);
+        |path: &str, value: Value, rule| step("M", "shipment-planned", with_field(plan_body("T"), path, value), rule);
     let packing = |body: Value, rule| step("M", "packed", body, rule);
-    let package = |path: &str, value: Value, rule| packing(with_field(packed(yarn(1)), path, value), rule);
+    let package =
+        |path: &str, value: Value, rule| packing(with_field(packing_body(yarn_contents(1)), path, value), rule);
     let twice = |body: Value| json!([body["packages"][0], body["packages"][0]]);
     let two = json!([{"subject": "item:@M:COVER.1", "quantity": amount(2, "H87")}]);
     scenario(
@@ -89,7 +96,7 @@ fn malformed_records() -> Scenario {
                 "legs.0",
                 with_field(
                     with_field(
-                        plan("T")["legs"][0].clone(),
+                        plan_body("T")["legs"][0].clone(),
                         "departs",
                         json!("2026-01-02T00:00:00.000Z"),
                     ),
@@ -102,7 +109,11 @@ fn malformed_records() -> Scenario {
             wrong("tracking", json!("RR123456789CN"), "logistics.tracking"),
             package("packages.0.mark", json!("140123451122233342"), "logistics.sscc"),
             package("packages.0.kind", json!("box"), "logistics.package-kind"),
-            package("packages", twice(packed(yarn(1))), "logistics.mark-twice"),
+            package(
+                "packages",
+                twice(packing_body(yarn_contents(1))),
+                "logistics.mark-twice",
+            ),
             package("packages.0.contents", two, "logistics.item-is-one"),
             package(
                 "packages.0.contents.0.received_in",
@@ -112,7 +123,7 @@ fn malformed_records() -> Scenario {
             step(
                 "M",
                 "handover-offered",
-                with_field(offered("@C", 11), "to", json!({"partner": "partner:@M:Y"})),
+                with_field(offer_body("@C", 11), "to", json!({"partner": "partner:@M:Y"})),
                 "logistics.offer-needs-key",
             ),
         ],
@@ -120,7 +131,7 @@ fn malformed_records() -> Scenario {
 }
 
 #[expect(clippy::too_many_lines, reason = "a table of cases")]
-fn packing() -> Scenario {
+fn packing_scenario() -> Scenario {
     let item = |received: Option<&str>| {
         let content = json!({"subject": "item:@M:COVER.1", "quantity": amount(1, "H87")});
         json!([received.map_or(content.clone(), |shipment| with_field(
@@ -129,63 +140,63 @@ fn packing() -> Scenario {
             json!(shipment)
         ))])
     };
-    let pack = |who, contents: Value, rule| step(who, "packed", packed(contents), rule);
+    let pack = |who, contents: Value, rule| step(who, "packed", packing_body(contents), rule);
     let undone =
         |lot: &str, record: &str| json!({"about": lot, "record": record, "reason": "did-not-occur", "note": "n"});
     let undo = undone("lot:@M:COVERS", "#covers");
     let steps = vec![
-        pack("C", yarn(1), "logistics.custody"),
+        pack("C", yarn_contents(1), "logistics.custody"),
         pack(
             "M",
-            with_field(yarn(1), "0.quantity.unit", json!("GRM")),
+            with_field(yarn_contents(1), "0.quantity.unit", json!("GRM")),
             "logistics.unit-differs",
         ),
-        pack("M", yarn(101), "logistics.left"),
+        pack("M", yarn_contents(101), "logistics.left"),
         pack(
             "M",
-            with_field(yarn(1), "0.received_in", json!("shipment:@M:T")),
+            with_field(yarn_contents(1), "0.received_in", json!("shipment:@M:T")),
             "shared.no-such-subject",
         ),
-        step("M", "shipment-planned", plan("T"), ""),
+        step("M", "shipment-planned", plan_body("T"), ""),
         pack(
             "M",
-            with_field(yarn(1), "0.received_in", json!("shipment:@M:T")),
+            with_field(yarn_contents(1), "0.received_in", json!("shipment:@M:T")),
             "logistics.not-received",
         ),
         Step(
             "",
             "M",
             "supply-chain.lot-made",
-            with_field(lot("NEW", "YARN", amount(1, "KGM")), "at", day(12)),
+            with_field(lot_body("NEW", "YARN", amount(1, "KGM")), "at", day(12)),
             "",
         ),
         pack(
             "M",
-            with_field(yarn(1), "0.subject", json!("lot:@M:NEW")),
+            with_field(yarn_contents(1), "0.subject", json!("lot:@M:NEW")),
             "shared.before-made",
         ),
-        Step("", "M", "supply-chain.serial-made", serial("1", "COVERS"), ""),
+        Step("", "M", "supply-chain.serial-made", serial_body("1", "COVERS"), ""),
         pack("M", item(None), ""),
         step(
             "M",
             "packed",
-            with_field(packed(item(None)), "shipment", json!("shipment:@M:T")),
+            with_field(packing_body(item(None)), "shipment", json!("shipment:@M:T")),
             "logistics.item-packed",
         ),
-        pack("M", yarn(100), ""),
-        pack("M", yarn(1), "logistics.left"),
+        pack("M", yarn_contents(100), ""),
+        pack("M", yarn_contents(1), "logistics.left"),
         Step("", "M", "supply-chain.corrected", undo, "supply-chain.correct-used"),
         Step(
             "gone",
             "M",
             "supply-chain.lot-made",
-            lot("GONE", "YARN", amount(1, "KGM")),
+            lot_body("GONE", "YARN", amount(1, "KGM")),
             "",
         ),
         Step("", "M", "supply-chain.corrected", undone("lot:@M:GONE", "#gone"), ""),
         pack(
             "M",
-            with_field(yarn(1), "0.subject", json!("lot:@M:GONE")),
+            with_field(yarn_contents(1), "0.subject", json!("lot:@M:GONE")),
             "logistics.never-made",
         ),
     ];
@@ -206,7 +217,7 @@ fn capacity_limit() -> Scenario {
             "",
             "M",
             "supply-chain.lot-made",
-            lot(&name(i), "YARN", amount(1, "KGM")),
+            lot_body(&name(i), "YARN", amount(1, "KGM")),
             "",
         ));
         contents.push(json!({"subject": format!("lot:@M:{}", name(i)), "quantity": amount(1, "KGM")}));
@@ -214,7 +225,7 @@ fn capacity_limit() -> Scenario {
     let body = |contents: &[Value]| {
         let of = |(i, part): (usize, &[Value])| json!({"mark": format!("{i}"), "kind": "CT", "contents": part});
         with_field(
-            packed(json!([])),
+            packing_body(json!([])),
             "packages",
             contents.chunks(30).enumerate().map(of).collect(),
         )
@@ -232,22 +243,22 @@ fn capacity_limit() -> Scenario {
     )
 }
 
-fn movement() -> Scenario {
+fn movement_scenario() -> Scenario {
     let corrected = |record: &str, reason: &str| json!({"shipment": SHIPMENT, "record": format!("#{record}"), "reason": reason, "note": "n"});
     let at = |record: &str, at: u32| with_field(corrected(record, "incorrect-entry"), "at", day(at));
     scenario(
         "the holder records departure, arrival and delivery in this order",
         planned_shipment(),
         vec![
-            step("M", "departed", event("CNXIA", 10), "logistics.stage"),
-            labelled("packed", "M", "packed", packed(yarn(10)), ""),
-            step("C", "departed", event("CNXIA", 11), "logistics.custody"),
-            step("M", "departed", event("CNXIA", 9), "logistics.time-order"),
-            step("M", "departed", event("DEHAM", 11), "logistics.elsewhere"),
-            labelled("dep", "M", "departed", event("CNXIA", 11), ""),
-            step("M", "departed", event("CNXIA", 12), "logistics.stage"),
-            labelled("arr", "M", "arrived", event("PLMAA", 20), ""),
-            step("M", "delivered", delivered("PLMAA", 20, 1), "logistics.destination"),
+            step("M", "departed", movement_body("CNXIA", 10), "logistics.stage"),
+            labelled_step("packed", "M", "packed", packing_body(yarn_contents(10)), ""),
+            step("C", "departed", movement_body("CNXIA", 11), "logistics.custody"),
+            step("M", "departed", movement_body("CNXIA", 9), "logistics.time-order"),
+            step("M", "departed", movement_body("DEHAM", 11), "logistics.elsewhere"),
+            labelled_step("dep", "M", "departed", movement_body("CNXIA", 11), ""),
+            step("M", "departed", movement_body("CNXIA", 12), "logistics.stage"),
+            labelled_step("arr", "M", "arrived", movement_body("PLMAA", 20), ""),
+            step("M", "delivered", delivery_body("PLMAA", 20, 1), "logistics.destination"),
             step(
                 "M",
                 "corrected",
@@ -264,11 +275,16 @@ fn movement() -> Scenario {
             ),
             step("M", "corrected", at("dep", 21), "logistics.time-order"),
             step("M", "corrected", corrected("arr", "did-not-occur"), ""),
-            step("M", "arrived", event("DEDUI", 10), "logistics.time-order"),
-            step("M", "arrived", event("DEDUI", 25), ""),
-            step("M", "delivered", delivered("DEDUI", 25, 2), "logistics.packages-count"),
-            labelled("pod", "M", "delivered", delivered("DEDUI", 25, 1), ""),
-            step("M", "departed", event("DEDUI", 26), "logistics.custody"),
+            step("M", "arrived", movement_body("DEDUI", 10), "logistics.time-order"),
+            step("M", "arrived", movement_body("DEDUI", 25), ""),
+            step(
+                "M",
+                "delivered",
+                delivery_body("DEDUI", 25, 2),
+                "logistics.packages-count",
+            ),
+            labelled_step("pod", "M", "delivered", delivery_body("DEDUI", 25, 1), ""),
+            step("M", "departed", movement_body("DEDUI", 26), "logistics.custody"),
             step(
                 "C",
                 "confirmed",
@@ -286,53 +302,63 @@ fn movement() -> Scenario {
     )
 }
 
-pub(crate) fn handover() -> Scenario {
+pub(crate) fn handover_scenario() -> Scenario {
     let end = |offer: &str| json!({"shipment": SHIPMENT, "offer": format!("#{offer}"), "reason": "no wagon"});
     scenario(
         "custody passes by two signatures, and the first answer wins",
         packed_shipment(),
         vec![
-            step("M", "handover-offered", offered("@M", 11), "logistics.handover-self"),
-            step("C", "handover-offered", offered("@C", 11), "logistics.custody"),
-            labelled("o1", "M", "handover-offered", offered("@C", 11), ""),
-            step("M", "departed", event("CNXIA", 12), "logistics.offer-open"),
+            step("M", "handover-offered", offer_body("@M", 11), "logistics.handover-self"),
+            step("C", "handover-offered", offer_body("@C", 11), "logistics.custody"),
+            labelled_step("o1", "M", "handover-offered", offer_body("@C", 11), ""),
+            step("M", "departed", movement_body("CNXIA", 12), "logistics.offer-open"),
             step(
                 "B",
                 "handover-accepted",
-                accepted("o1", 11, 1),
+                acceptance_body("o1", 11, 1),
                 "logistics.offer-not-to-you",
             ),
             step("B", "handover-ended", end("o1"), "logistics.offer-not-to-you"),
             step(
                 "C",
                 "handover-accepted",
-                accepted("o1", 11, 2),
+                acceptance_body("o1", 11, 2),
                 "logistics.packages-count",
             ),
             step(
                 "C",
                 "handover-accepted",
-                accepted("o1", 11, 0),
+                acceptance_body("o1", 11, 0),
                 "logistics.remark-missing",
             ),
             step("C", "handover-ended", end("o1"), ""),
-            step("C", "handover-accepted", accepted("o1", 11, 1), "logistics.offer-gone"),
-            labelled("o2", "M", "handover-offered", offered("@C", 12), ""),
-            step("C", "handover-accepted", accepted("o2", 11, 1), "logistics.time-order"),
             step(
                 "C",
                 "handover-accepted",
-                with_field(accepted("o2", 12, 0), "remark", json!("carton crushed")),
+                acceptance_body("o1", 11, 1),
+                "logistics.offer-gone",
+            ),
+            labelled_step("o2", "M", "handover-offered", offer_body("@C", 12), ""),
+            step(
+                "C",
+                "handover-accepted",
+                acceptance_body("o2", 11, 1),
+                "logistics.time-order",
+            ),
+            step(
+                "C",
+                "handover-accepted",
+                with_field(acceptance_body("o2", 12, 0), "remark", json!("carton crushed")),
                 "",
             ),
-            step("M", "departed", event("CNXIA", 12), "logistics.custody"),
+            step("M", "departed", movement_body("CNXIA", 12), "logistics.custody"),
             step(
                 "M",
                 "packed",
-                with_field(packed(yarn(1)), "at", day(12)),
+                with_field(packing_body(yarn_contents(1)), "at", day(12)),
                 "logistics.custody",
             ),
-            step("C", "departed", event("CNXIA", 12), ""),
+            step("C", "departed", movement_body("CNXIA", 12), ""),
         ],
     )
 }
@@ -345,25 +371,40 @@ fn keyless_partner_custody() -> Scenario {
         || json!({"party": "@B"}),
     );
     let mut more = vec![
-        step("M", "custody-stated", stated(y(), m(), 11), "logistics.custody-from"),
-        step("M", "custody-stated", stated(m(), c(), 11), "logistics.both-have-keys"),
-        step("M", "custody-stated", stated(m(), m(), 11), "logistics.handover-self"),
+        step(
+            "M",
+            "custody-stated",
+            custody_statement_body(y(), m(), 11),
+            "logistics.custody-from",
+        ),
+        step(
+            "M",
+            "custody-stated",
+            custody_statement_body(m(), c(), 11),
+            "logistics.both-have-keys",
+        ),
+        step(
+            "M",
+            "custody-stated",
+            custody_statement_body(m(), m(), 11),
+            "logistics.handover-self",
+        ),
         step(
             "C",
             "custody-stated",
-            stated(m(), y(), 11),
+            custody_statement_body(m(), y(), 11),
             "logistics.custody-statement",
         ),
-        labelled("given", "M", "custody-stated", stated(m(), y(), 11), ""),
+        labelled_step("given", "M", "custody-stated", custody_statement_body(m(), y(), 11), ""),
         step(
             "C",
             "custody-stated",
-            stated(y(), c(), 11),
+            custody_statement_body(y(), c(), 11),
             "logistics.custody-statement",
         ),
-        step("M", "departed", event("CNXIA", 11), ""),
-        step("M", "arrived", event("CNXIA", 12), ""),
-        step("B", "custody-stated", stated(y(), b(), 12), ""),
+        step("M", "departed", movement_body("CNXIA", 11), ""),
+        step("M", "arrived", movement_body("CNXIA", 12), ""),
+        step("B", "custody-stated", custody_statement_body(y(), b(), 12), ""),
     ];
     // Custody alternates between the buyer and the partner until five statements are unconfirmed.
     for i in 0..4 {
@@ -371,19 +412,19 @@ fn keyless_partner_custody() -> Scenario {
         more.push(step(
             who,
             "custody-stated",
-            stated(from, to, 13),
+            custody_statement_body(from, to, 13),
             if i < 3 { "" } else { "logistics.statements-full" },
         ));
     }
     scenario("one firm alone can state custody of its goods", packed_shipment(), more)
 }
 
-fn exceptions() -> Scenario {
+fn exception_scenario() -> Scenario {
     let raised = || json!({"shipment": SHIPMENT, "code": "delay", "packages": [], "place": place("PLMAA"), "at": day(14), "note": "Gauge change"});
     let resolved = |record: &str| json!({"shipment": SHIPMENT, "exception": format!("#{record}"), "note": "moved on"});
     let mut more = vec![
         step("C", "exception-raised", raised(), "logistics.stranger"),
-        labelled("late", "B", "exception-raised", raised(), ""),
+        labelled_step("late", "B", "exception-raised", raised(), ""),
         step(
             "B",
             "exception-resolved",
@@ -413,18 +454,18 @@ fn exceptions() -> Scenario {
 
 /// The consignee may consume or forward delivered goods, up to the amount received.
 fn received_goods() -> Scenario {
-    let receive = |value: i64| with_field(yarn(value), "0.received_in", json!(SHIPMENT));
+    let receive = |value: i64| with_field(yarn_contents(value), "0.received_in", json!(SHIPMENT));
     let use_up = |value: i64| {
         json!({"inputs": [{"lot": "lot:@M:YARN", "quantity": amount(value, "KGM"), "received_in": SHIPMENT}],
             "outputs": [{"number": "DYED", "product": "product:@M:YARN", "quantity": amount(1, "KGM")}],
             "place": place("DEDUI"), "at": day(27)})
     };
-    let mut onward = plan("ON");
+    let mut onward = plan_body("ON");
     onward["consignor"] = json!({"party": "@B"});
     onward["consignee"] = json!({"party": "@C"});
     let on = |value: i64| {
         with_field(
-            with_field(packed(receive(value)), "shipment", json!("shipment:@B:ON")),
+            with_field(packing_body(receive(value)), "shipment", json!("shipment:@B:ON")),
             "at",
             day(28),
         )
@@ -440,9 +481,9 @@ fn received_goods() -> Scenario {
                 use_up(1),
                 "supply-chain.not-received",
             ),
-            step("M", "departed", event("CNXIA", 11), ""),
-            step("M", "arrived", event("DEDUI", 25), ""),
-            step("M", "delivered", delivered("DEDUI", 25, 1), ""),
+            step("M", "departed", movement_body("CNXIA", 11), ""),
+            step("M", "arrived", movement_body("DEDUI", 25), ""),
+            step("M", "delivered", delivery_body("DEDUI", 25, 1), ""),
             Step(
                 "",
                 "C",
@@ -463,12 +504,12 @@ fn received_goods() -> Scenario {
 pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
         malformed_records(),
-        packing(),
+        packing_scenario(),
         capacity_limit(),
-        movement(),
-        handover(),
+        movement_scenario(),
+        handover_scenario(),
         keyless_partner_custody(),
-        exceptions(),
+        exception_scenario(),
         received_goods(),
         corrections::correction_by_former_holder(),
     ]

@@ -6,7 +6,7 @@ use super::state::ShipmentState;
 pub use super::state::Stage;
 use crate::shared::context::{CommittedRecord, Entry};
 use crate::shared::goods::{EventTime, Mode, PartyRef, Place};
-use crate::shared::state_parts::{number, owner};
+use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
 use ledger::{Hash, Subject};
 use serde::Serialize;
@@ -142,7 +142,7 @@ pub struct ExceptionView {
 
 /// The view of a shipment from its state and its records, oldest first.
 #[must_use]
-pub fn shipment(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<ShipmentView> {
+pub fn shipment_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<ShipmentView> {
     let State::Shipment(state) = entry.state.as_ref() else {
         return None;
     };
@@ -156,8 +156,8 @@ pub fn shipment(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'
     });
     Some(ShipmentView {
         subject: subject.to_string(),
-        number: number(subject),
-        owner: owner(subject),
+        number: subject_number(subject),
+        owner: subject_owner(subject),
         consignor: state.consignor.clone(),
         consignee: state.consignee.clone(),
         holder: state.holder.clone(),
@@ -167,17 +167,17 @@ pub fn shipment(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'
         tracking: plan.tracking.clone(),
         due: plan.due.map(|due| due.to_string()),
         expected: state.current_eta().map(|expected| expected.to_string()),
-        movements: movements(subject, committed),
-        custody: custody(state, committed),
-        offer: offer(state, committed),
+        movements: movement_views(subject, committed),
+        custody: custody_chain(state, committed),
+        offer: offer_view(state, committed),
         packages: packed.flatten().cloned().collect(),
-        exceptions: exceptions(state, committed),
-        filings: state.filings().map(filing).collect(),
+        exceptions: exception_views(state, committed),
+        filings: state.filings().map(filing_view).collect(),
         plan: plan.needs_set_2().then(|| Box::new(plan.clone())),
     })
 }
 
-fn filing((filing, held): (&Subject, Option<&Hash>)) -> ShipmentFilingView {
+fn filing_view((filing, held): (&Subject, Option<&Hash>)) -> ShipmentFilingView {
     ShipmentFilingView {
         filing: filing.to_string(),
         held: held.map(ToString::to_string),
@@ -185,25 +185,25 @@ fn filing((filing, held): (&Subject, Option<&Hash>)) -> ShipmentFilingView {
 }
 
 /// Movements, oldest first, with corrections applied. Undone movements appear only in the history.
-fn movements(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<MovementView> {
+fn movement_views(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<MovementView> {
     let mut found = Vec::new();
     for committed in committed {
         let mut view = match committed.payload {
             Payload::Packed(record) if record.shipment == *subject => {
-                movement(committed, "packed", &record.place, &record.at)
+                movement_view(committed, "packed", &record.place, &record.at)
             }
             Payload::Departed(record) => {
-                let mut view = movement(committed, "departed", &record.place, &record.at);
+                let mut view = movement_view(committed, "departed", &record.place, &record.at);
                 view.mode = Some(record.mode);
                 view.conveyance.clone_from(&record.conveyance);
                 view
             }
             Payload::Arrived(record) => {
-                let mut view = movement(committed, "arrived", &record.place, &record.at);
+                let mut view = movement_view(committed, "arrived", &record.place, &record.at);
                 view.mode = Some(record.mode);
                 view
             }
-            Payload::Delivered(record) => movement(committed, "delivered", &record.place, &record.at),
+            Payload::Delivered(record) => movement_view(committed, "delivered", &record.place, &record.at),
             Payload::ShipmentCorrected(record) => {
                 let id = record.record.to_string();
                 if record.reason == CorrectionReason::DidNotOccur {
@@ -224,7 +224,7 @@ fn movements(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<Moveme
     found
 }
 
-fn movement(committed: &CommittedRecord<'_>, event: &str, place: &Place, at: &EventTime) -> MovementView {
+fn movement_view(committed: &CommittedRecord<'_>, event: &str, place: &Place, at: &EventTime) -> MovementView {
     MovementView {
         record: committed.record.id().to_string(),
         event: event.to_owned(),
@@ -238,7 +238,7 @@ fn movement(committed: &CommittedRecord<'_>, event: &str, place: &Place, at: &Ev
 }
 
 /// The chain of custody, oldest first: the planner, then each acceptance, statement and delivery.
-fn custody(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<CustodyView> {
+fn custody_chain(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<CustodyView> {
     let mut found: Vec<CustodyView> = Vec::new();
     for committed in committed {
         let author = PartyRef::Party(*committed.record.party());
@@ -271,7 +271,7 @@ fn custody(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<Cust
     found
 }
 
-fn offer(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Option<OfferView> {
+fn offer_view(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Option<OfferView> {
     let open = state.offer.as_ref()?;
     let committed = committed
         .iter()
@@ -289,7 +289,7 @@ fn offer(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Option<Off
     })
 }
 
-fn exceptions(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<ExceptionView> {
+fn exception_views(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<ExceptionView> {
     let view = |committed: &CommittedRecord<'_>| match committed.payload {
         Payload::ExceptionRaised(record) => Some(ExceptionView {
             record: committed.record.id().to_string(),

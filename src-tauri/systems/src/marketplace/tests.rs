@@ -57,7 +57,7 @@ fn override_step(mut steps: Vec<Step>, label: &str, path: &str, value: Value) ->
 }
 
 /// A goods receipt body with the given received and rejected covers.
-fn receipt(shipment: &str, received: i64, rejected: i64) -> Value {
+fn receipt_body(shipment: &str, received: i64, rejected: i64) -> Value {
     json!({"order": ORDER, "shipment": shipment, "lines": receipt_lines(received, rejected), "at": day(26)})
 }
 
@@ -71,10 +71,10 @@ fn receipt_lines(received: i64, rejected: i64) -> Value {
 
 /// The trade up to the goods receipt (label `came`): 20 covers, 2 of them rejected.
 fn steps_to_receipt() -> Vec<Step> {
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(25));
-    steps.extend(trade::delivered(26));
-    steps.push(step("came", "B", "received", receipt(SHIPMENT, 20, 2), ""));
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(25));
+    steps.extend(trade::delivery_steps(26));
+    steps.push(step("came", "B", "received", receipt_body(SHIPMENT, 20, 2), ""));
     steps
 }
 

@@ -7,9 +7,9 @@ mod invoice;
 mod listing;
 mod order;
 
-pub use claims::{ClaimBacking, ClaimStatus, ClaimView, backings, claims};
+pub use claims::{ClaimBacking, ClaimStatus, ClaimView, claim_backings, evaluate_claims};
 pub use compliance::{MissingInfo, RequiredInfo, missing_info};
 pub use filter::OfferFilter;
-pub use invoice::{InvoiceStatus, InvoiceView, PaymentView, invoice};
-pub use listing::{CertificateView, ListingView, ReplyView, ReviewView, certificate, listing, reviews};
-pub use order::{OpenChangeView, OrderLineView, OrderShipmentView, OrderView, ReturnStatus, ReturnView, order};
+pub use invoice::{InvoiceStatus, InvoiceView, PaymentView, invoice_view};
+pub use listing::{CertificateView, ListingView, ReplyView, ReviewView, certificate_view, listing_view, review_views};
+pub use order::{OpenChangeView, OrderLineView, OrderShipmentView, OrderView, ReturnStatus, ReturnView, order_view};

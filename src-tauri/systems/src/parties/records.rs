@@ -168,7 +168,7 @@ impl RecordBody for Updated {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&Subject::party(author));
+        access.writes_exclusive(&Subject::party(author));
         Ok(())
     }
 }
@@ -210,7 +210,7 @@ impl RecordBody for MandateGranted {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&Subject::party(author));
+        access.writes_exclusive(&Subject::party(author));
         Ok(())
     }
 }
@@ -249,7 +249,7 @@ impl RecordBody for MandateRevoked {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting: a lost key must be stopped at once, whatever else has changed the profile meanwhile.
-        access.commuting(&Subject::party(author));
+        access.writes_commuting(&Subject::party(author));
         Ok(())
     }
 }
@@ -277,7 +277,7 @@ impl RecordBody for RootReplaced {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting, like a revocation: a thief with the old key must not block it by changing the profile.
-        access.commuting(&Subject::party(author));
+        access.writes_commuting(&Subject::party(author));
         Ok(())
     }
 }
@@ -297,7 +297,7 @@ impl RecordBody for RecoveryNamed {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&Subject::party(author));
+        access.writes_exclusive(&Subject::party(author));
         Ok(())
     }
 }
@@ -333,7 +333,7 @@ impl RecordBody for PartnerNamed {
 }
 
 impl Amendable for PartnerNamed {
-    const TYPE: &'static str = "partner";
+    const SUBJECT_TYPE: &'static str = "partner";
     const INACTIVE: Lifecycle = Lifecycle::Archived;
 
     fn number(&self) -> &str {
@@ -359,7 +359,7 @@ impl RecordBody for PartnerLinked {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.partner);
+        access.writes_exclusive(&self.partner);
         // The author may be the party linked: its subject is read all the same, because the partner's state links to it.
         access.reads(&Subject::party(&self.party));
         Ok(())

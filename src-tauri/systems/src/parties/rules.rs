@@ -64,7 +64,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::MandateRevoked(record) => check_mandate_revoked(meta, record, ctx),
         Payload::RootReplaced(record) => check_root_replaced(meta, record, ctx),
         Payload::RecoveryNamed(record) => check_recovery_named(meta, record, ctx),
-        Payload::PartnerAmended(record) => record.target(meta, ctx).map(drop),
+        Payload::PartnerAmended(record) => record.target_state(meta, ctx).map(drop),
         Payload::PartnerLinked(record) => check_partner_linked(meta, record, ctx),
         _ => Ok(()),
     }
@@ -151,7 +151,7 @@ fn check_recovery_named(meta: &RecordMeta<'_>, record: &RecoveryNamed, ctx: &Con
 fn check_partner_linked(meta: &RecordMeta<'_>, record: &PartnerLinked, ctx: &Context<'_>) -> Result<()> {
     require(owned_by(&record.partner, meta.party), "shared.not-yours", "partner")?;
     require(record.party != *meta.party, "parties.linked-to-itself", "party")?;
-    match ctx.existing(&record.partner, "partner")? {
+    match ctx.require_state(&record.partner, "partner")? {
         State::Partner(partner) => require(partner.linked.is_none(), "parties.already-linked", "partner"),
         _ => Ok(()),
     }

@@ -26,7 +26,7 @@ pub struct PartyState {
 }
 
 /// The only kind a recovery kit may sign.
-const KIT_KINDS: &str = "parties.root-replaced";
+const RECOVERY_KIT_KINDS: &str = "parties.root-replaced";
 /// Milliseconds of a day.
 const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
@@ -54,7 +54,7 @@ pub struct Mandate {
 
 impl Mandate {
     /// A root key's mandate: all kinds, until it is replaced.
-    fn root(key: PublicKey, at: &BlockContext<'_>) -> Self {
+    fn for_root_key(key: PublicKey, at: &BlockContext<'_>) -> Self {
         Self {
             from: at.height,
             holder: None,
@@ -68,11 +68,11 @@ impl Mandate {
     }
 
     /// A recovery kit's mandate: it can only replace the root key.
-    fn kit(record: &RecoveryNamed, at: &BlockContext<'_>) -> Self {
+    fn for_recovery_kit(record: &RecoveryNamed, at: &BlockContext<'_>) -> Self {
         Self {
             holder: Some(Holder::Kit),
-            kinds: vec![KIT_KINDS.to_owned()],
-            ..Self::root(record.key, at)
+            kinds: vec![RECOVERY_KIT_KINDS.to_owned()],
+            ..Self::for_root_key(record.key, at)
         }
     }
 
@@ -82,7 +82,7 @@ impl Mandate {
             kinds: record.kinds.clone(),
             label: record.label.clone(),
             until: record.until,
-            ..Self::root(record.key, at)
+            ..Self::for_root_key(record.key, at)
         }
     }
 
@@ -139,7 +139,7 @@ impl PartyState {
     pub(crate) fn from_registration(profile: &Profile, meta: &RecordMeta<'_>, at: &BlockContext<'_>) -> Self {
         let mut founded = Self {
             country: String::new(),
-            keys: vec![Mandate::root(*meta.key, at)],
+            keys: vec![Mandate::for_root_key(*meta.key, at)],
             links: Vec::new(),
             name: LocalText::default(),
             roles: Vec::new(),
@@ -188,7 +188,7 @@ impl PartyState {
     /// Active mandates that expire within `days`, earliest first. Root keys and recovery kits never expire, so a party
     /// cannot be locked out.
     #[must_use]
-    pub fn expiring(&self, time: Time, days: u32) -> Vec<&Mandate> {
+    pub fn expiring_mandates(&self, time: Time, days: u32) -> Vec<&Mandate> {
         let limit = time.plus_millis(i64::from(days).saturating_mul(DAY_MILLIS));
         let ends = |mandate: &&Mandate| mandate.is_active(time) && mandate.until.is_some_and(|until| until <= limit);
         let mut ending: Vec<_> = self.keys.iter().filter(ends).collect();
@@ -199,7 +199,7 @@ impl PartyState {
     /// From the next block on another key is root.
     fn replace_root(&mut self, record: &RootReplaced, at: &BlockContext<'_>) {
         self.revoke_matching(record.suspected_since, at, |mandate| mandate.holder.is_none());
-        self.keys.push(Mandate::root(record.key, at));
+        self.keys.push(Mandate::for_root_key(record.key, at));
     }
 
     /// Revokes the matching mandates that are still active. The theft date applies to all matches, since a theft may be
@@ -322,7 +322,7 @@ pub(crate) fn next_party_state(before: &PartyState, payload: &crate::Payload, at
         Payload::RootReplaced(record) => next.replace_root(record, at),
         Payload::RecoveryNamed(record) => {
             next.revoke_matching(None, at, |mandate| mandate.holder == Some(Holder::Kit));
-            next.keys.push(Mandate::kit(record, at));
+            next.keys.push(Mandate::for_recovery_kit(record, at));
         }
         _ => {}
     }

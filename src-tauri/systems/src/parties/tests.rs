@@ -11,7 +11,7 @@ fn profile_with(name: &str, value: Value) -> Value {
     body
 }
 
-fn grant(key: &str, kinds: Value) -> Value {
+fn grant_body(key: &str, kinds: Value) -> Value {
     json!({"key": format!("@{key}"), "label": "Clerk 2", "holder": "clerk", "kinds": kinds})
 }
 
@@ -66,9 +66,9 @@ fn malformed_profiles() -> Scenario {
     )
 }
 
-fn mandates() -> Scenario {
+fn mandate_scenario() -> Scenario {
     let revoke = |key: &str| json!({"key": format!("@{key}"), "reason": "left"});
-    let mut past = grant("K", json!(["*"]));
+    let mut past = grant_body("K", json!(["*"]));
     past["until"] = json!("2026-01-01T00:00:00.000Z");
     Scenario(
         "a key signs only within the scope and period of its mandate",
@@ -84,27 +84,39 @@ fn mandates() -> Scenario {
                 "",
                 "M",
                 "parties.mandate-granted",
-                grant("K", json!(["logistics.flown"])),
+                grant_body("K", json!(["logistics.flown"])),
                 "parties.kinds-pattern",
             ),
             Step("", "M", "parties.mandate-granted", past, "parties.until-past"),
-            Step("", "M", "parties.mandate-granted", grant("K", json!(["parties.*"])), ""),
             Step(
                 "",
                 "M",
                 "parties.mandate-granted",
-                grant("K", json!(["logistics.*"])),
+                grant_body("K", json!(["parties.*"])),
+                "",
+            ),
+            Step(
+                "",
+                "M",
+                "parties.mandate-granted",
+                grant_body("K", json!(["logistics.*"])),
                 "parties.key-known",
             ),
             Step(
                 "",
                 "M/K",
                 "parties.mandate-granted",
-                grant("S", json!(["*"])),
+                grant_body("S", json!(["*"])),
                 "parties.root-only",
             ),
             Step("", "M/K", "parties.updated", profile_with("country", json!("CN")), ""),
-            Step("", "M/K", "supply-chain.product-defined", product(), "shared.mandate"),
+            Step(
+                "",
+                "M/K",
+                "supply-chain.product-defined",
+                product_body(),
+                "shared.mandate",
+            ),
             Step("", "M", "parties.mandate-revoked", revoke("M"), "parties.root-stays"),
             Step("", "M", "parties.mandate-revoked", revoke("S"), "parties.key-unknown"),
             Step("", "M/K", "parties.mandate-revoked", revoke("K"), ""),
@@ -119,19 +131,19 @@ fn mandates() -> Scenario {
                 "",
                 "M",
                 "parties.mandate-granted",
-                grant("K", json!(["supply-chain.product-defined"])),
+                grant_body("K", json!(["supply-chain.product-defined"])),
                 "",
             ),
-            Step("", "M/K", "supply-chain.product-defined", product(), ""),
+            Step("", "M/K", "supply-chain.product-defined", product_body(), ""),
         ],
     )
 }
 
-fn product() -> Value {
+fn product_body() -> Value {
     json!({"number": "P", "name": {"en": "Cover"}, "unit": "H87"})
 }
 
-fn partners() -> Scenario {
+fn partner_scenario() -> Scenario {
     let named = |number: &str| json!({"number": number, "profile": profile("Yarn Ltd")});
     let linked = |partner: &str, party: &str| json!({"partner": partner, "party": party});
     Scenario(
@@ -197,7 +209,7 @@ fn mandate_size_limit() -> Scenario {
     kinds.sort_unstable();
     let label = "\"".repeat(60);
     for i in 0..14 {
-        let key = crate::testing::key(&format!("k{i}")).public().to_string();
+        let key = crate::testing::secret_key(&format!("k{i}")).public().to_string();
         let body = json!({"key": key, "label": label, "holder": "device", "kinds": kinds});
         steps.push(Step(
             "",
@@ -207,7 +219,7 @@ fn mandate_size_limit() -> Scenario {
             if i < 11 { "" } else { "parties.mandates-full" },
         ));
     }
-    let key = crate::testing::key("k0").public().to_string();
+    let key = crate::testing::secret_key("k0").public().to_string();
     steps.push(Step(
         "",
         "M",
@@ -227,7 +239,12 @@ fn mandate_size_limit() -> Scenario {
 }
 
 pub(crate) fn scenarios() -> Vec<Scenario> {
-    let mut all = vec![malformed_profiles(), mandates(), partners(), mandate_size_limit()];
+    let mut all = vec![
+        malformed_profiles(),
+        mandate_scenario(),
+        partner_scenario(),
+        mandate_size_limit(),
+    ];
     all.extend(keys::scenarios());
     all
 }
@@ -239,5 +256,5 @@ fn scenarios_produce_expected_verdicts() {
 
 #[test]
 fn party_id_is_its_first_root_key() {
-    assert_eq!(party("M").root_key(), &crate::testing::key("M").public());
+    assert_eq!(party("M").root_key(), &crate::testing::secret_key("M").public());
 }

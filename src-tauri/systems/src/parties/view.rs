@@ -44,14 +44,14 @@ pub struct MandateView {
 
 /// Builds the view of a party or partner from its state and its records, oldest first; `None` if they hold no profile.
 #[must_use]
-pub fn party(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<PartyView> {
+pub fn party_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<PartyView> {
     let profile = committed.iter().rev().find_map(|committed| match committed.payload {
         Payload::Registered(record) => Some(&record.profile),
         Payload::Updated(record) => Some(&record.profile),
         other => other.partner().map(|record| &record.profile),
     })?;
     let (party, mandates) = match entry.state.as_ref() {
-        State::Party(party) => (subject.owner(), party.keys.iter().map(mandate).collect()),
+        State::Party(party) => (subject.owner(), party.keys.iter().map(mandate_view).collect()),
         State::Partner(partner) => (partner.linked, Vec::new()),
         _ => return None,
     };
@@ -64,7 +64,7 @@ pub fn party(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]
     })
 }
 
-fn mandate(mandate: &Mandate) -> MandateView {
+fn mandate_view(mandate: &Mandate) -> MandateView {
     MandateView {
         key: mandate.key.to_string(),
         label: mandate.label.clone(),

@@ -68,7 +68,7 @@ pub struct Version {
 /// The body of a creating record that can be amended.
 pub trait Amendable {
     /// Type of the subject.
-    const TYPE: &'static str;
+    const SUBJECT_TYPE: &'static str;
     /// Its lifecycle when not in use.
     const INACTIVE: Lifecycle;
 
@@ -98,7 +98,7 @@ impl<T: Amendable> Amendment<T> {
     /// # Errors
     /// `shared.subject-long`.
     pub fn subject(&self, author: &Party) -> Result<Subject> {
-        own_subject(T::TYPE, author, self.details.number())
+        own_subject(T::SUBJECT_TYPE, author, self.details.number())
     }
 
     /// The version that the amended state stores.
@@ -111,8 +111,8 @@ impl<T: Amendable> Amendment<T> {
     }
 
     /// Looks up the amended state and requires that `revision` is its next one.
-    pub(crate) fn target<'a>(&self, meta: &RecordMeta<'_>, ctx: &Context<'a>) -> Result<&'a crate::State> {
-        let state = ctx.existing(&self.subject(meta.party)?, "details.number")?;
+    pub(crate) fn target_state<'a>(&self, meta: &RecordMeta<'_>, ctx: &Context<'a>) -> Result<&'a crate::State> {
+        let state = ctx.require_state(&self.subject(meta.party)?, "details.number")?;
         require(
             self.revision == next_revision(state.version()),
             "shared.stale",
@@ -150,9 +150,9 @@ impl<T: Amendable + RecordBody> RecordBody for Amendment<T> {
         let mut original = AccessSet::default();
         self.details.declare_access(author, &mut original)?;
         access.reads = original.reads;
-        access.commuting(&self.subject(author)?);
+        access.writes_commuting(&self.subject(author)?);
         for code in self.details.codes().iter().chain(&self.former_codes) {
-            access.commuting(code);
+            access.writes_commuting(code);
         }
         Ok(())
     }

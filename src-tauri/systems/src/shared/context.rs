@@ -129,14 +129,14 @@ impl AccessSet {
         });
     }
 
-    pub(crate) fn exclusive(&mut self, subject: &Subject) {
+    pub(crate) fn writes_exclusive(&mut self, subject: &Subject) {
         self.writes.push(Write {
             subject: subject.clone(),
             access: Access::Exclusive,
         });
     }
 
-    pub(crate) fn commuting(&mut self, subject: &Subject) {
+    pub(crate) fn writes_commuting(&mut self, subject: &Subject) {
         self.writes.push(Write {
             subject: subject.clone(),
             access: Access::Commuting,
@@ -244,7 +244,7 @@ impl<'a> Context<'a> {
     }
 
     /// Like [`Context::state`], but the subject must exist.
-    pub(crate) fn existing(&self, subject: &Subject, field: &str) -> Result<&'a State> {
+    pub(crate) fn require_state(&self, subject: &Subject, field: &str) -> Result<&'a State> {
         self.state(subject)
             .ok_or_else(|| Violation::new("shared.no-such-subject", field).with("subject", subject))
     }

@@ -34,7 +34,7 @@ mod tests {
     use std::collections::BTreeSet;
     use std::sync::Arc;
 
-    fn readers(world: &World, author: &str, kind: &str, body: &Value) -> BTreeSet<Party> {
+    fn readers_of(world: &World, author: &str, kind: &str, body: &Value) -> BTreeSet<Party> {
         let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| Arc::clone(&entry.state));
         let payload = world.payload(kind, body).unwrap();
         payload.readers(&party(author), &lookup)
@@ -44,13 +44,13 @@ mod tests {
     fn order_fields_are_disclosed_to_both_sides() {
         let mut world = run_scenario_in(
             World::with_parties(&["M", "C", "B"]),
-            Scenario("an order", trade::agreed()),
+            Scenario("an order", trade::agreed_steps()),
         );
         let (one, both) = (BTreeSet::from([party("M")]), BTreeSet::from([party("M"), party("B")]));
         let cancel = json!({"order": ORDER, "change": {"cancel": {}}});
-        let ordered = json!({"number": "A2", "seller": "@M", "lines": trade::covers(1), "delivery": trade::delivery()});
+        let ordered = json!({"number": "A2", "seller": "@M", "lines": trade::cover_lines(1), "delivery": trade::delivery_terms()});
         let entered = json!({"number": "A3", "buyer": {"partner": "partner:@M:Y"}, "seller": {"party": "@M"},
-            "lines": trade::covers(1), "delivery": trade::delivery()});
+            "lines": trade::cover_lines(1), "delivery": trade::delivery_terms()});
         for (author, kind, body, expected) in [
             ("M", "marketplace.change-offered", &cancel, &both),
             ("B", "marketplace.change-offered", &cancel, &both),
@@ -59,17 +59,17 @@ mod tests {
             ("M", "marketplace.order-entered", &entered, &one),
             ("M", "parties.updated", &json!({"profile": profile("M")}), &one),
         ] {
-            assert_eq!(&readers(&world, author, kind, body), expected, "{author} {kind}");
+            assert_eq!(&readers_of(&world, author, kind, body), expected, "{author} {kind}");
         }
         let linked = json!({"partner": "partner:@M:Y", "party": "@B"});
         world.submit("", "M", "parties.partner-linked", linked).unwrap();
-        assert_eq!(readers(&world, "M", "marketplace.order-entered", &entered), both);
+        assert_eq!(readers_of(&world, "M", "marketplace.order-entered", &entered), both);
         // The buyer reads the invoiced amount, and the seller the paid amount.
         let mut invoiced = json!({"number": "R1", "order": ORDER, "due": "2026-04-01T12:00:00.000Z"});
-        assert_eq!(readers(&world, "M", "marketplace.invoiced", &invoiced), both);
+        assert_eq!(readers_of(&world, "M", "marketplace.invoiced", &invoiced), both);
         invoiced["~"] = json!({"amount": {"amount": 45_000, "currency": "EUR"}});
         world.submit("", "M", "marketplace.invoiced", invoiced).unwrap();
         let paid = json!({"invoice": "invoice:@M:R1", "at": day(30)});
-        assert_eq!(readers(&world, "B", "marketplace.paid", &paid), both);
+        assert_eq!(readers_of(&world, "B", "marketplace.paid", &paid), both);
     }
 }

@@ -80,13 +80,13 @@ pub struct Prices {
 impl Prices {
     /// The total price of the goods.
     #[must_use]
-    pub fn goods(&self) -> i64 {
+    pub fn goods_total(&self) -> i64 {
         self.lines.iter().fold(0, |sum: i64, line| sum.saturating_add(*line))
     }
 
     /// The total that the buyer pays: the contract's value.
     #[must_use]
     pub fn total(&self) -> i64 {
-        self.goods().saturating_add(self.freight)
+        self.goods_total().saturating_add(self.freight)
     }
 }

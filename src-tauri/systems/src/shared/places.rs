@@ -37,7 +37,7 @@ static TRADE_PLACES: LazyLock<Vec<TradePlace>> = LazyLock::new(|| {
     lines.skip(1).map(place).collect()
 });
 
-static BY_CODE: LazyLock<BTreeMap<&str, &TradePlace>> = LazyLock::new(|| {
+static PLACES_BY_CODE: LazyLock<BTreeMap<&str, &TradePlace>> = LazyLock::new(|| {
     let codes = |place: &'static TradePlace| {
         let codes = place.other_codes.iter().chain([&place.code]);
         codes.map(move |code| (*code, place))
@@ -54,7 +54,7 @@ pub fn trade_places() -> &'static [TradePlace] {
 /// Looks up a trade place by any of its codes.
 #[must_use]
 pub fn trade_place(code: &str) -> Option<&'static TradePlace> {
-    BY_CODE.get(code).copied()
+    PLACES_BY_CODE.get(code).copied()
 }
 
 /// Code, then English, Chinese and German name of each country (`assets/reference/SOURCES.md`).
@@ -69,7 +69,7 @@ static COUNTRIES: LazyLock<BTreeMap<&str, [&str; 3]>> = LazyLock::new(|| {
 
 /// The name of a country in every language by its code (ISO 3166-1 alpha-2); none where there is no such code.
 #[must_use]
-pub fn country(code: &str) -> Option<LocalText> {
+pub fn country_name(code: &str) -> Option<LocalText> {
     let [en, zh, de] = COUNTRIES.get(code)?.map(|name| Some(name.to_owned()));
     Some(LocalText { en, zh, de })
 }
@@ -87,7 +87,7 @@ pub(crate) fn localised_name(spot: &StoredPlace) -> LocalText {
 mod tests {
     use super::*;
 
-    fn spot(name: &str, locode: Option<&str>) -> StoredPlace {
+    fn stored_place(name: &str, locode: Option<&str>) -> StoredPlace {
         StoredPlace {
             gln: None,
             locode: locode.map(str::to_owned),
@@ -98,20 +98,23 @@ mod tests {
     #[test]
     fn each_code_has_one_place_with_three_names() {
         let codes: usize = trade_places().iter().map(|place| 1 + place.other_codes.len()).sum();
-        assert_eq!(BY_CODE.len(), codes);
+        assert_eq!(PLACES_BY_CODE.len(), codes);
         assert!(trade_places().iter().all(|place| !place.names.contains(&"")));
         assert_eq!(trade_place("CNSHA").unwrap().names, ["Shanghai", "上海", "Shanghai"]);
     }
 
     #[test]
     fn localises_known_codes_and_keeps_other_names() {
-        let duisburg = localised_name(&spot("Duisburg Intermodal Terminal", Some("DEDUI")));
+        let duisburg = localised_name(&stored_place("Duisburg Intermodal Terminal", Some("DEDUI")));
         assert_eq!(duisburg.texts().collect::<Vec<_>>(), ["Duisburg", "杜伊斯堡"]);
-        let (mill, unknown) = (spot("吉林 mill", None), spot("Somewhere", Some("XXXXX")));
+        let (mill, unknown) = (
+            stored_place("吉林 mill", None),
+            stored_place("Somewhere", Some("XXXXX")),
+        );
         assert_eq!(localised_name(&mill).texts().collect::<Vec<_>>(), ["吉林 mill"]);
         assert_eq!(localised_name(&unknown).texts().collect::<Vec<_>>(), ["Somewhere"]);
-        let vietnam = country("VN").unwrap();
+        let vietnam = country_name("VN").unwrap();
         assert_eq!(vietnam.texts().collect::<Vec<_>>(), ["Vietnam", "越南"]);
-        assert_eq!(country("XX"), None);
+        assert_eq!(country_name("XX"), None);
     }
 }

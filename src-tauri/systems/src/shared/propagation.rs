@@ -93,13 +93,13 @@ mod tests {
     fn notifying_credit_file_needs_no_state() {
         let mut world = run_scenario_in(
             World::with_parties(&["M", "C", "B"]),
-            Scenario("goods are packed", trade::packed()),
+            Scenario("goods are packed", trade::packed_steps()),
         );
         for file in ["credit:@M:self", "credit:@B:self"] {
             let file = world.subject(file);
             assert!(world.entries.remove(&file).is_some());
         }
-        let Step(_, who, kind, body, _) = trade::movement("", "logistics.departed", "CNXIA", 10);
+        let Step(_, who, kind, body, _) = trade::movement_step("", "logistics.departed", "CNXIA", 10);
         let payload = world.payload(kind, &body).unwrap();
         let access = world.access_set(&payload, &party(who)).unwrap();
         let files = access.writes.iter().filter(|write| is_sink(&write.subject));

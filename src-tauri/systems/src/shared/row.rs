@@ -2,7 +2,7 @@
 
 use super::context::{Lookup, owned_by, type_of};
 use super::goods::{LocalText, Quantity};
-use super::state_parts::number;
+use super::state_parts::subject_number;
 use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -86,10 +86,10 @@ pub struct Row {
 impl Row {
     /// A row with only the fields derived from the subject's name.
     #[must_use]
-    pub fn bare(subject: &Subject) -> Self {
+    pub fn from_subject(subject: &Subject) -> Self {
         let number = match subject.owner().filter(|_| type_of(subject) == "party") {
             Some(party) => party.to_string(),
-            None => number(subject),
+            None => subject_number(subject),
         };
         Self {
             subject: subject.to_string(),

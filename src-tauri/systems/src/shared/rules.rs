@@ -51,7 +51,7 @@ pub(crate) fn check_existence(record: &Record, accesses: &[Access], ctx: &Contex
     record
         .reads()
         .iter()
-        .try_for_each(|subject| ctx.existing(subject, "").map(|_| ()))
+        .try_for_each(|subject| ctx.require_state(subject, "").map(|_| ()))
 }
 
 /// Whether the subject's owner is registered, so that other parties may create it.

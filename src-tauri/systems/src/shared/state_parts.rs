@@ -88,7 +88,7 @@ pub(crate) fn insert_link(links: &mut Vec<Subject>, subject: Subject) {
 }
 
 /// The owner's own number for a subject, or the code, without percent-encoding.
-pub(crate) fn number(subject: &Subject) -> String {
+pub(crate) fn subject_number(subject: &Subject) -> String {
     ledger::ids::decode(match subject.parts() {
         SubjectParts::Owned { local, .. } => local,
         SubjectParts::Code { code, .. } => code,
@@ -96,6 +96,6 @@ pub(crate) fn number(subject: &Subject) -> String {
 }
 
 /// The owner's did:key; empty for a public code.
-pub(crate) fn owner(subject: &Subject) -> String {
+pub(crate) fn subject_owner(subject: &Subject) -> String {
     subject.owner().map(|party| party.to_string()).unwrap_or_default()
 }

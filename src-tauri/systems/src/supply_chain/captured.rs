@@ -5,13 +5,13 @@
 //!
 //! Sources: EPCIS 2.0 and CBV 2.0 (GS1, June 2022), event hash in CBV 2.0, section 8.9.
 
-use super::formats::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summary};
+use super::formats::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summarise};
 use super::records::EventCaptured;
 use crate::shared::context::{CommittedRecord, Context, Entry, RecordMeta, Result, Violation, require};
 use crate::shared::goods::{EventTime, LocalText};
 use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
-use crate::shared::state_parts::owner;
+use crate::shared::state_parts::subject_owner;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -24,7 +24,7 @@ pub(crate) const MAX_EVENT_BYTES: usize = 30_000;
 pub(crate) const MAX_EPCS: usize = 50;
 
 /// The 64 hex digits of `ni:///sha-256;…?ver=CBV2.0`.
-pub(crate) fn digest(event_hash: &str) -> Result<&str> {
+pub(crate) fn parse_digest(event_hash: &str) -> Result<&str> {
     let digest = event_hash
         .strip_prefix("ni:///sha-256;")
         .and_then(|rest| rest.strip_suffix("?ver=CBV2.0"));
@@ -44,7 +44,7 @@ pub fn record_from_text(text: &str) -> Option<EventCaptured> {
         [event] if document.kind() == super::formats::epcis::DocumentKind::SingleEvent => event,
         _ => return None,
     };
-    let summary = summary(event, document.context());
+    let summary = summarise(event, document.context());
     let instances = summary.epcs.iter().chain(&summary.inputs).chain(&summary.outputs);
     let classes = summary
         .quantities
@@ -93,8 +93,8 @@ pub(crate) fn check(meta: &RecordMeta<'_>, record: &EventCaptured, ctx: &Context
     same(read.epcs == record.epcs, "epcs")?;
     let Some(retracts) = record.retracts else { return Ok(()) };
     same(retracts && declares_error(record), "retracts")?;
-    let subject = own_subject("event", meta.party, digest(&record.event_hash)?)?;
-    match ctx.existing(&subject, "event_hash")? {
+    let subject = own_subject("event", meta.party, parse_digest(&record.event_hash)?)?;
+    match ctx.require_state(&subject, "event_hash")? {
         State::Event(event) if !event.retracted => Ok(()),
         _ => Err(Violation::new("shared.already-exists", "").with("subject", subject)),
     }
@@ -127,7 +127,7 @@ impl EventState {
     }
 
     /// Fills in the event's row.
-    pub(crate) fn row(&self, row: &mut Row) {
+    pub(crate) fn fill_row(&self, row: &mut Row) {
         row.name = LocalText::in_all_languages(&self.event_type);
         if self.retracted {
             "withdrawn".clone_into(&mut row.status);
@@ -204,14 +204,14 @@ pub struct EventNamedView {
 
 /// Builds the view of an external event from its state and its record.
 #[must_use]
-pub fn event(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<EventView> {
+pub fn event_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<EventView> {
     let (State::Event(state), Payload::EventCaptured(record)) = (entry.state.as_ref(), committed.first()?.payload)
     else {
         return None;
     };
     // Validation guarantees that the text is one event.
     let document = parse(record.event.as_bytes(), record.event.len()).ok()?;
-    let summary = summary(document.events().first()?, document.context());
+    let summary = summarise(document.events().first()?, document.context());
     let goods = goods_with_roles(&summary);
     let named = |kind: String, id: EpcRef| EventNamedView { kind, id: id.canonical };
     let documents = summary.biz_transactions.into_iter();
@@ -222,7 +222,7 @@ pub fn event(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]
         at: record.at.clone(),
         epcs: record.epcs.clone(),
         event: record.event.clone(),
-        owner: owner(subject),
+        owner: subject_owner(subject),
         event_id: summary.event_id,
         action: summary.action,
         biz_step: summary.biz_step,
@@ -278,7 +278,7 @@ pub(crate) mod tests {
     use serde_json::{Value, json};
 
     /// An event that observes item `number` and a fractional amount.
-    pub(crate) fn observed(number: usize, amount: i64) -> Value {
+    pub(crate) fn observation_event(number: usize, amount: i64) -> Value {
         json!({
             "@context": ["https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld", { "x": "https://x.example/" }],
             "type": "ObjectEvent", "action": "OBSERVE", "bizStep": "inspecting",
@@ -294,13 +294,13 @@ pub(crate) mod tests {
     }
 
     pub(crate) fn scenario() -> Scenario {
-        let good = captured_body(&observed(1, 2));
+        let good = captured_body(&observation_event(1, 2));
         let step = |who, body: &Value, rule| Step("", who, "supply-chain.event-captured", body.clone(), rule);
-        let other = captured_body(&observed(2, 2));
+        let other = captured_body(&observation_event(2, 2));
         let spaced = good["event"].as_str().unwrap().replacen(',', ", ", 1);
         let wrong = good["event"].as_str().unwrap().replace("OBSERVE", "SEE");
         let upper = good["event_hash"].as_str().unwrap().replace("sha-256", "SHA-256");
-        let late = observed(3, 1).to_string().replace("2026-01", "2026-04");
+        let late = observation_event(3, 1).to_string().replace("2026-01", "2026-04");
         let cases = [
             ("event_hash", json!(upper), "supply-chain.event-hash"),
             ("event", json!("货".repeat(10_001)), "supply-chain.event-size"),
@@ -334,12 +334,15 @@ pub(crate) mod tests {
 
     #[test]
     fn error_declaration_retracts_once_under_set_2_only() {
-        let mut declared = observed(1, 2);
+        let mut declared = observation_event(1, 2);
         declared["errorDeclaration"] =
             json!({ "declarationTime": "2026-01-06T08:00:00+08:00", "reason": "did_not_occur" });
-        let (original, declared) = (captured_body(&observed(1, 2)), captured_body(&declared));
+        let (original, declared) = (captured_body(&observation_event(1, 2)), captured_body(&declared));
         let retracting = |body: &Value, retracts: bool| with_field(body.clone(), "retracts", json!(retracts));
-        let subject = format!("event:@M:{}", digest(original["event_hash"].as_str().unwrap()).unwrap());
+        let subject = format!(
+            "event:@M:{}",
+            parse_digest(original["event_hash"].as_str().unwrap()).unwrap()
+        );
         for set in crate::RuleSet::ALL {
             let is_2 = set == crate::RuleSet::Two;
             let step = |body: Value, rule| Step("", "M", "supply-chain.event-captured", body, rule);
@@ -364,11 +367,11 @@ pub(crate) mod tests {
     #[test]
     fn event_is_keyed_by_hash_and_shown_whole() {
         let mut world = World::with_parties(&["M"]);
-        let body = captured_body(&observed(1, 2));
+        let body = captured_body(&observation_event(1, 2));
         world
             .submit("", "M", "supply-chain.event-captured", body.clone())
             .unwrap();
-        let digest = digest(body["event_hash"].as_str().unwrap()).unwrap();
+        let digest = parse_digest(body["event_hash"].as_str().unwrap()).unwrap();
         let subject = world.subject(&format!("event:@M:{digest}"));
         let entry = &world.entries[&subject];
         let (record, payload, height) = &world.history[1];
@@ -378,9 +381,9 @@ pub(crate) mod tests {
             record,
             payload,
             height: *height,
-            time: World::now(),
+            time: World::start_time(),
         };
-        let view = event(&subject, entry, &[actual]).unwrap();
+        let view = event_view(&subject, entry, &[actual]).unwrap();
         assert_eq!(view.event.matches("2.5").count(), 1);
         let actual = [
             view.action.as_deref(),

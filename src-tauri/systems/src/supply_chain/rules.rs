@@ -17,7 +17,7 @@ use ledger::{Subject, Time};
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::ProductAmended(record) => {
-            let State::Product(product) = record.target(meta, ctx)? else {
+            let State::Product(product) = record.target_state(meta, ctx)? else {
                 return Err(Violation::subject_type("details.number"));
             };
             // Prices on its listing are per unit.
@@ -37,21 +37,21 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 }
 
 fn product_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a ProductState> {
-    match ctx.existing(subject, field)? {
+    match ctx.require_state(subject, field)? {
         State::Product(product) => Ok(product),
         _ => Err(Violation::subject_type(field)),
     }
 }
 
 fn lot_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a LotState> {
-    match ctx.existing(subject, field)? {
+    match ctx.require_state(subject, field)? {
         State::Lot(lot) => require(!lot.void, "supply-chain.never-made", field).map(|()| lot),
         _ => Err(Violation::subject_type(field)),
     }
 }
 
 /// Both units count the same thing: they are one unit, or both are of mass.
-fn comparable(a: Unit, b: Unit) -> bool {
+fn units_comparable(a: Unit, b: Unit) -> bool {
     a == b || (a.grams().is_some() && b.grams().is_some())
 }
 
@@ -66,7 +66,7 @@ fn require_not_before(at: Time, made: Time, field: &str) -> Result<()> {
 fn check_lot_made(record: &LotMade, ctx: &Context<'_>) -> Result<()> {
     let product = product_state(&record.product, ctx, "product")?;
     require(
-        comparable(record.quantity.unit, product.unit),
+        units_comparable(record.quantity.unit, product.unit),
         "supply-chain.unit-differs",
         "quantity.unit",
     )
@@ -141,7 +141,7 @@ fn check_input<'a>(meta: &RecordMeta<'_>, input: &LotUse, at: Time, ctx: &Contex
             lot.left
         }
         Some(shipment) => {
-            let state = ctx.existing(shipment, "received_in")?;
+            let state = ctx.require_state(shipment, "received_in")?;
             let delivered_to_author = |facts: crate::shared::facts::ShipmentFacts<'_>| {
                 facts.delivered && *facts.consignee == PartyRef::Party(*meta.party)
             };
@@ -166,7 +166,7 @@ fn check_input<'a>(meta: &RecordMeta<'_>, input: &LotUse, at: Time, ctx: &Contex
 fn check_output(output: &LotOutput, ctx: &Context<'_>) -> Result<Option<NetMass>> {
     let product = product_state(&output.product, ctx, "product")?;
     require(
-        comparable(output.quantity.unit, product.unit),
+        units_comparable(output.quantity.unit, product.unit),
         "supply-chain.unit-differs",
         "quantity.unit",
     )?;
@@ -196,7 +196,7 @@ fn mass_micrograms(quantity: &Quantity, net: Option<NetMass>, up: bool) -> Optio
 
 /// Looks up the status of a product, lot or item, and when it was made.
 fn goods_status<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<(&'a GoodsStatus, Option<Time>)> {
-    match ctx.existing(subject, field)? {
+    match ctx.require_state(subject, field)? {
         State::Product(product) => Ok((&product.standing, None)),
         State::Lot(lot) => require(!lot.void, "supply-chain.never-made", field).map(|()| (&lot.standing, Some(lot.at))),
         State::Serial(serial) => {
@@ -242,7 +242,7 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
         require(known.party == *meta.party, "supply-chain.correct-not-yours", "record")?;
         return require(record.quantity.is_none(), "supply-chain.correct-quantity", "quantity");
     }
-    let founded = match ctx.existing(&record.about, "about")? {
+    let founded = match ctx.require_state(&record.about, "about")? {
         State::Lot(lot) => lot.founded,
         State::Serial(serial) => serial.founded,
         _ => return Err(Violation::subject_type("about")),
@@ -253,7 +253,7 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
         "supply-chain.correct-not-yours",
         "record",
     )?;
-    match ctx.existing(&record.about, "about")? {
+    match ctx.require_state(&record.about, "about")? {
         State::Lot(lot) => check_lot_correction(lot, record, undone),
         State::Serial(serial) => check_serial_correction(serial, record, undone),
         _ => Ok(()),

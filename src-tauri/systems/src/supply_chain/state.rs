@@ -180,7 +180,7 @@ impl GoodsStatus {
             }
             _ => return,
         }
-        self.relink(links);
+        self.rebuild_links(links);
     }
 
     /// Awaits confirmation of this record by `who`, unless that is the author.
@@ -195,7 +195,7 @@ impl GoodsStatus {
 
     /// Links exactly the parties and partners whose confirmation is awaited; those that have signed are found as
     /// authors.
-    fn relink(&self, links: &mut Vec<Subject>) {
+    fn rebuild_links(&self, links: &mut Vec<Subject>) {
         links.retain(|subject| !matches!(type_of(subject), "party" | "partner"));
         for open in &self.awaiting {
             insert_link(links, subject_of(&open.who));
@@ -204,7 +204,7 @@ impl GoodsStatus {
 }
 
 impl Inspections {
-    fn count(&mut self, outcome: Outcome) -> &mut u64 {
+    fn count_mut(&mut self, outcome: Outcome) -> &mut u64 {
         match outcome {
             Outcome::Passed => &mut self.passed,
             Outcome::Failed => &mut self.failed,
@@ -213,7 +213,7 @@ impl Inspections {
     }
 
     fn add(&mut self, inspection: Inspection, rules: RuleSet) {
-        let count = self.count(inspection.outcome);
+        let count = self.count_mut(inspection.outcome);
         *count = count.saturating_add(1);
         self.last.push(inspection);
         if self.last.len() > MAX_STORED_INSPECTIONS {
@@ -241,7 +241,7 @@ impl Inspections {
         let Some(index) = self.last.iter().position(|known| known.record == *record) else {
             return;
         };
-        let count = self.count(self.last[index].outcome);
+        let count = self.count_mut(self.last[index].outcome);
         *count = count.saturating_sub(1);
         self.last.remove(index);
     }
@@ -279,7 +279,7 @@ impl ProductState {
                 version: Some(record.version(meta)),
                 ..Self::from_record(&record.details)
             };
-            next.standing.relink(&mut next.links);
+            next.standing.rebuild_links(&mut next.links);
         }
         if let Payload::Listed(record) = payload {
             next.listing = record.subject(meta.party).ok();
@@ -369,7 +369,7 @@ impl LotState {
         lot.origin = Some(record.origin.clone());
         if let Some(maker) = &record.maker {
             lot.standing.await_confirmation(meta, maker);
-            lot.standing.relink(&mut lot.links);
+            lot.standing.rebuild_links(&mut lot.links);
         }
         lot
     }
@@ -411,13 +411,13 @@ impl LotState {
                     .inputs
                     .iter()
                     .filter(|input| input.lot == *subject && input.received_in.is_none());
-                let taken = next.take(own.map(|input| &input.quantity));
+                let taken = next.deduct(own.map(|input| &input.quantity));
                 next.used = next.used.saturating_add(taken);
             }
             Payload::Packed(record) => {
                 let contents = record.packages.iter().flat_map(|package| &package.contents);
                 let own = contents.filter(|content| content.subject == *subject && content.received_in.is_none());
-                let taken = next.take(own.map(|content| &content.quantity));
+                let taken = next.deduct(own.map(|content| &content.quantity));
                 next.packed = next.packed.saturating_add(taken);
             }
             Payload::SerialMade(_) => {
@@ -434,7 +434,7 @@ impl LotState {
     }
 
     /// Deducts amounts, capped at the remainder, and returns the amount deducted.
-    fn take<'a>(&mut self, amounts: impl Iterator<Item = &'a Quantity>) -> i64 {
+    fn deduct<'a>(&mut self, amounts: impl Iterator<Item = &'a Quantity>) -> i64 {
         let requested = amounts.fold(0_i64, |sum, amount| {
             sum.saturating_add(amount.millionths().unwrap_or_default())
         });

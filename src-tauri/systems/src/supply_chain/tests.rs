@@ -16,37 +16,37 @@ pub(crate) fn with_field(mut body: Value, path: &str, value: Value) -> Value {
     body
 }
 
-pub(crate) fn product(number: &str, unit: &str) -> Value {
+pub(crate) fn product_body(number: &str, unit: &str) -> Value {
     json!({"number": number, "name": {"en": "Cover", "zh": "被套"}, "unit": unit})
 }
 
-pub(crate) fn lot(number: &str, product: &str, quantity: Value) -> Value {
+pub(crate) fn lot_body(number: &str, product: &str, quantity: Value) -> Value {
     json!({"number": number, "product": format!("product:@M:{product}"), "quantity": quantity, "place": place("CNXIA"), "at": day(5), "origin": "CN"})
 }
 
-pub(crate) fn serial(serial: &str, lot: &str) -> Value {
+pub(crate) fn serial_body(serial: &str, lot: &str) -> Value {
     json!({"serial": serial, "product": "product:@M:COVER", "gtin": "4006381333931", "lot": format!("lot:@M:{lot}"), "place": place("CNXIA"), "at": day(6)})
 }
 
-fn processed(inputs: Value, outputs: Value) -> Value {
+fn processing_body(inputs: Value, outputs: Value) -> Value {
     json!({"inputs": inputs, "outputs": outputs, "place": place("CNXIA"), "at": day(7)})
 }
 
-fn inspected(about: &str) -> Value {
+fn inspection_body(about: &str) -> Value {
     json!({"about": about, "outcome": "passed", "at": day(8)})
 }
 
-fn corrected(about: &str, record: &str, reason: &str) -> Value {
+fn correction_body(about: &str, record: &str, reason: &str) -> Value {
     json!({"about": about, "record": format!("#{record}"), "reason": reason, "note": "typed wrongly"})
 }
 
-fn recalled(about: &[&str]) -> Value {
+fn recall_body(about: &[&str]) -> Value {
     json!({"about": about, "hazard": "serious", "reason": {"en": "Cord"}, "instruction": {"en": "Stop selling"}})
 }
 
 /// The setup steps of every supply-chain scenario.
 pub(crate) fn goods_setup() -> Vec<Step> {
-    let cover = with_field(product("COVER", "H87"), "gtin", json!("4006381333931"));
+    let cover = with_field(product_body("COVER", "H87"), "gtin", json!("4006381333931"));
     vec![
         Step(
             "",
@@ -55,7 +55,7 @@ pub(crate) fn goods_setup() -> Vec<Step> {
             json!({"number": "Y", "profile": profile("Yarn Ltd")}),
             "",
         ),
-        Step("", "M", "supply-chain.product-defined", product("YARN", "KGM"), ""),
+        Step("", "M", "supply-chain.product-defined", product_body("YARN", "KGM"), ""),
         Step(
             "",
             "M",
@@ -67,14 +67,14 @@ pub(crate) fn goods_setup() -> Vec<Step> {
             "yarn",
             "M",
             "supply-chain.lot-made",
-            lot("YARN", "YARN", amount(100, "KGM")),
+            lot_body("YARN", "YARN", amount(100, "KGM")),
             "",
         ),
         Step(
             "covers",
             "M",
             "supply-chain.lot-made",
-            lot("COVERS", "COVER", amount(50, "H87")),
+            lot_body("COVERS", "COVER", amount(50, "H87")),
             "",
         ),
     ]
@@ -92,7 +92,7 @@ fn malformed_records() -> Scenario {
             "",
             "M",
             "supply-chain.lot-made",
-            with_field(lot("L", "YARN", amount(1, "KGM")), path, value),
+            with_field(lot_body("L", "YARN", amount(1, "KGM")), path, value),
             rule,
         )
     };
@@ -101,7 +101,7 @@ fn malformed_records() -> Scenario {
             "",
             "M",
             "supply-chain.product-defined",
-            with_field(product("P", "KGM"), path, value),
+            with_field(product_body("P", "KGM"), path, value),
             rule,
         )
     };
@@ -110,7 +110,7 @@ fn malformed_records() -> Scenario {
             "",
             "M",
             "supply-chain.serial-made",
-            with_field(serial("1", "COVERS"), path, value),
+            with_field(serial_body("1", "COVERS"), path, value),
             rule,
         )
     };
@@ -144,7 +144,7 @@ fn malformed_records() -> Scenario {
                 "",
                 "M",
                 "supply-chain.lot-made",
-                lot("H", "COVER", json!({"value": 5, "scale": 1, "unit": "H87"})),
+                lot_body("H", "COVER", json!({"value": 5, "scale": 1, "unit": "H87"})),
                 "shared.quantity-whole",
             ),
         ],
@@ -152,7 +152,7 @@ fn malformed_records() -> Scenario {
 }
 
 fn serialised_items() -> Scenario {
-    let unpriced = |n: &str| with_field(serial(n, "FEW"), "product", json!("product:@M:COVER"));
+    let unpriced = |n: &str| with_field(serial_body(n, "FEW"), "product", json!("product:@M:COVER"));
     let bulk = json!({"serial": "1", "product": "product:@M:YARN", "lot": "lot:@M:YARN", "place": place("CNXIA"), "at": day(6)});
     scenario(
         "items come out of their lot, one unit each",
@@ -161,14 +161,14 @@ fn serialised_items() -> Scenario {
                 "",
                 "M",
                 "supply-chain.lot-made",
-                lot("FEW", "COVER", amount(1, "H87")),
+                lot_body("FEW", "COVER", amount(1, "H87")),
                 "",
             ),
             Step(
                 "",
                 "B",
                 "supply-chain.serial-made",
-                serial("9", "FEW"),
+                serial_body("9", "FEW"),
                 "shared.not-yours",
             ),
             Step("", "M", "supply-chain.serial-made", bulk, "supply-chain.piece-unit"),
@@ -178,29 +178,35 @@ fn serialised_items() -> Scenario {
                 "",
                 "M",
                 "supply-chain.corrected",
-                corrected("item:@M:COVER.1", "one", "did-not-occur"),
+                correction_body("item:@M:COVER.1", "one", "did-not-occur"),
                 "",
             ),
             Step(
                 "",
                 "M",
                 "supply-chain.inspected",
-                inspected("item:@M:COVER.1"),
+                inspection_body("item:@M:COVER.1"),
                 "supply-chain.never-made",
             ),
         ],
     )
 }
 
-fn processing() -> Scenario {
+fn processing_scenario() -> Scenario {
     let input = |value: i64| json!([{"lot": "lot:@M:YARN", "quantity": amount(value, "KGM")}]);
     let output = |number: &str, value: i64| json!([{"number": number, "product": "product:@M:COVER", "quantity": amount(value, "H87")}]);
     let step = |who, inputs: Value, outputs: Value, rule| {
-        Step("", who, "supply-chain.processed", processed(inputs, outputs), rule)
+        Step(
+            "",
+            who,
+            "supply-chain.processed",
+            processing_body(inputs, outputs),
+            rule,
+        )
     };
     let twice = |list: Value| json!([list[0], list[0]]);
     let explained = with_field(
-        processed(input(10), output("C3", 21)),
+        processing_body(input(10), output("C3", 21)),
         "difference",
         json!("water taken up"),
     );
@@ -219,7 +225,7 @@ fn processing() -> Scenario {
                 "c1",
                 "M",
                 "supply-chain.processed",
-                processed(input(10), output("C1", 20)),
+                processing_body(input(10), output("C1", 20)),
                 "",
             ),
             Step("", "M", "supply-chain.processed", explained, ""),
@@ -230,7 +236,7 @@ fn processing() -> Scenario {
                 "M",
                 "supply-chain.corrected",
                 with_field(
-                    corrected("lot:@M:C1", "c1", "remeasured"),
+                    correction_body("lot:@M:C1", "c1", "remeasured"),
                     "quantity",
                     amount(21, "H87"),
                 ),
@@ -241,7 +247,7 @@ fn processing() -> Scenario {
                 "M",
                 "supply-chain.corrected",
                 with_field(
-                    corrected("lot:@M:C1", "c1", "remeasured"),
+                    correction_body("lot:@M:C1", "c1", "remeasured"),
                     "quantity",
                     amount(19, "H87"),
                 ),
@@ -251,11 +257,11 @@ fn processing() -> Scenario {
     )
 }
 
-fn corrections() -> Scenario {
-    let yarn = |reason: &str| corrected("lot:@M:YARN", "yarn", reason);
+fn correction_scenario() -> Scenario {
+    let yarn = |reason: &str| correction_body("lot:@M:YARN", "yarn", reason);
     let to = |value: i64| with_field(yarn("remeasured"), "quantity", amount(value, "KGM"));
     let step = |who, body: Value, rule| Step("", who, "supply-chain.corrected", body, rule);
-    let used = processed(
+    let used = processing_body(
         json!([{"lot": "lot:@M:YARN", "quantity": amount(40, "KGM")}]),
         json!([{"number": "C1", "product": "product:@M:COVER", "quantity": amount(1, "H87")}]),
     );
@@ -266,18 +272,18 @@ fn corrections() -> Scenario {
             step("B", to(90), "supply-chain.correct-not-yours"),
             step(
                 "M",
-                corrected("lot:@M:YARN", "covers", "did-not-occur"),
+                correction_body("lot:@M:YARN", "covers", "did-not-occur"),
                 "supply-chain.correct-unknown",
             ),
             Step("", "M", "supply-chain.processed", used, ""),
             step("M", to(39), "supply-chain.correct-left"),
             step("M", yarn("did-not-occur"), "supply-chain.correct-used"),
             step("M", to(40), ""),
-            Step("one", "M", "supply-chain.serial-made", serial("1", "COVERS"), ""),
+            Step("one", "M", "supply-chain.serial-made", serial_body("1", "COVERS"), ""),
             step(
                 "M",
                 with_field(
-                    corrected("item:@M:COVER.1", "one", "remeasured"),
+                    correction_body("item:@M:COVER.1", "one", "remeasured"),
                     "quantity",
                     amount(1, "H87"),
                 ),
@@ -286,25 +292,31 @@ fn corrections() -> Scenario {
             step(
                 "M",
                 with_field(
-                    corrected("item:@M:COVER.1", "one", "incorrect-entry"),
+                    correction_body("item:@M:COVER.1", "one", "incorrect-entry"),
                     "place",
                     place("CNCQI"),
                 ),
                 "",
             ),
-            Step("seen", "B", "supply-chain.inspected", inspected("lot:@M:YARN"), ""),
+            Step(
+                "seen",
+                "B",
+                "supply-chain.inspected",
+                inspection_body("lot:@M:YARN"),
+                "",
+            ),
             step(
                 "M",
-                corrected("lot:@M:YARN", "seen", "did-not-occur"),
+                correction_body("lot:@M:YARN", "seen", "did-not-occur"),
                 "supply-chain.correct-not-yours",
             ),
-            step("B", corrected("lot:@M:YARN", "seen", "did-not-occur"), ""),
+            step("B", correction_body("lot:@M:YARN", "seen", "did-not-occur"), ""),
         ],
     )
 }
 
-fn inspections() -> Scenario {
-    let about = || inspected("lot:@M:YARN");
+fn inspection_scenario() -> Scenario {
+    let about = || inspection_body("lot:@M:YARN");
     let by = |who: Value| with_field(about(), "inspector", who);
     let certificate = json!({"standard": "EN 71-3:2019", "number": "1", "issuer": "TÜV", "valid_from": "2026-01-01T00:00:00.000Z", "valid_until": "2026-01-01T00:00:00.000Z"});
     let step = |who, body: Value, rule| Step("", who, "supply-chain.inspected", body, rule);
@@ -373,9 +385,9 @@ fn inspections() -> Scenario {
     )
 }
 
-fn recalls() -> Scenario {
+fn recall_scenario() -> Scenario {
     let ended = |record: &str| json!({"recall": format!("#{record}"), "about": ["lot:@M:YARN"], "reason": "repaired"});
-    let step = |who, about: &[&str], rule| Step("", who, "supply-chain.recalled", recalled(about), rule);
+    let step = |who, about: &[&str], rule| Step("", who, "supply-chain.recalled", recall_body(about), rule);
     let mut steps = vec![
         step("B", &["lot:@M:YARN"], "shared.not-yours"),
         step("M", &["product:@M:YARN", "lot:@M:YARN"], "shared.sorted"),
@@ -383,7 +395,7 @@ fn recalls() -> Scenario {
             "first",
             "M",
             "supply-chain.recalled",
-            recalled(&["lot:@M:YARN", "product:@M:YARN"]),
+            recall_body(&["lot:@M:YARN", "product:@M:YARN"]),
             "",
         ),
         Step("", "B", "supply-chain.recall-ended", ended("first"), "shared.not-yours"),
@@ -417,11 +429,11 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
         malformed_records(),
         serialised_items(),
-        processing(),
+        processing_scenario(),
         super::captured::tests::scenario(),
-        corrections(),
-        inspections(),
-        recalls(),
+        correction_scenario(),
+        inspection_scenario(),
+        recall_scenario(),
     ]
 }
 
@@ -436,7 +448,11 @@ fn record_on_behalf_is_single_sourced_until_confirmed() {
     for Step(label, who, kind, body, _) in goods_setup() {
         world.submit(label, who, kind, body).unwrap();
     }
-    let made = with_field(lot("BY-C", "YARN", amount(5, "KGM")), "maker", json!({"party": "@C"}));
+    let made = with_field(
+        lot_body("BY-C", "YARN", amount(5, "KGM")),
+        "maker",
+        json!({"party": "@C"}),
+    );
     world.submit("made", "M", "supply-chain.lot-made", made).unwrap();
     let awaiting = |world: &World| match world.state("lot:@M:BY-C") {
         State::Lot(lot) => (lot.standing.awaiting.len(), lot.links.len()),
@@ -457,7 +473,7 @@ fn record_on_behalf_is_single_sourced_until_confirmed() {
 #[test]
 fn second_claimant_of_a_code_is_counted() {
     let mut world = World::with_parties(&["M", "B"]);
-    let product = |number: &str| with_field(product(number, "H87"), "gtin", json!("4006381333931"));
+    let product = |number: &str| with_field(product_body(number, "H87"), "gtin", json!("4006381333931"));
     world
         .submit("", "M", "supply-chain.product-defined", product("A"))
         .unwrap();

@@ -4,7 +4,7 @@ use super::records::{CertificateReference, CorrectionReason, Hazard};
 use super::state::{GoodsStatus, first_link};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Place, Quantity, Unit};
-use crate::shared::state_parts::{number, owner};
+use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
 use ledger::Subject;
 use serde::Serialize;
@@ -164,7 +164,7 @@ pub struct InspectionView {
 
 /// The view of a product from its state and its records, oldest first.
 #[must_use]
-pub fn product(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<ProductView> {
+pub fn product_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<ProductView> {
     let State::Product(state) = entry.state.as_ref() else {
         return None;
     };
@@ -186,16 +186,16 @@ pub fn product(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_
         unit: record.unit,
         net_grams: record.net_grams,
         hs: record.hs.clone(),
-        owner: owner(subject),
+        owner: subject_owner(subject),
         listing: state.listing.as_ref().map(ToString::to_string),
-        recalls: recalls(&state.standing, committed),
-        inspections: inspections(committed),
+        recalls: recall_views(&state.standing, committed),
+        inspections: inspection_views(committed),
     })
 }
 
 /// The view of a lot from its state and its records, oldest first.
 #[must_use]
-pub fn lot(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<LotView> {
+pub fn lot_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<LotView> {
     let State::Lot(state) = entry.state.as_ref() else {
         return None;
     };
@@ -206,7 +206,7 @@ pub fn lot(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) 
             let inputs = record
                 .inputs
                 .iter()
-                .map(|input| amount(&input.lot, &input.quantity, founding))
+                .map(|input| amount_view(&input.lot, &input.quantity, founding))
                 .collect();
             (&record.place, &record.at, None, inputs, record.difference.clone())
         }
@@ -215,7 +215,7 @@ pub fn lot(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) 
     let (place, at) = corrected_place_and_time(committed, &state.founded, place, at);
     Some(LotView {
         subject: subject.to_string(),
-        number: number(subject),
+        number: subject_number(subject),
         product: first_link(&state.links, "product")
             .map(ToString::to_string)
             .unwrap_or_default(),
@@ -224,22 +224,22 @@ pub fn lot(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) 
         place,
         at,
         origin: state.origin.clone(),
-        owner: owner(subject),
+        owner: subject_owner(subject),
         maker,
         single_sourced: !state.standing.awaiting.is_empty(),
         inputs,
-        outputs: outputs(subject, committed),
-        shipments: shipments(subject, committed),
+        outputs: output_amounts(subject, committed),
+        shipments: shipped_amounts(subject, committed),
         items: state.items,
-        recalls: recalls(&state.standing, committed),
-        inspections: inspections(committed),
+        recalls: recall_views(&state.standing, committed),
+        inspections: inspection_views(committed),
         difference,
     })
 }
 
 /// The view of an item from its state and its records, oldest first.
 #[must_use]
-pub fn serial(
+pub fn serial_view(
     subject: &Subject,
     entry: &Entry,
     committed: &[CommittedRecord<'_>],
@@ -263,17 +263,17 @@ pub fn serial(
         product: record.product.to_string(),
         lot: record.lot.to_string(),
         code: code.map(ToString::to_string),
-        owner: owner(subject),
+        owner: subject_owner(subject),
         place,
         at,
         shipment: state.shipment().map(ToString::to_string),
-        recalls: recalls(&state.standing, committed),
-        inspections: inspections(committed),
+        recalls: recall_views(&state.standing, committed),
+        inspections: inspection_views(committed),
         claims,
     })
 }
 
-fn amount(subject: &Subject, quantity: &Quantity, committed: &CommittedRecord<'_>) -> AmountView {
+fn amount_view(subject: &Subject, quantity: &Quantity, committed: &CommittedRecord<'_>) -> AmountView {
     let lots = match committed.payload {
         Payload::Processed(record) => record.outputs.len(),
         _ => 1,
@@ -307,7 +307,7 @@ fn corrected_place_and_time(
 }
 
 /// Lots made of this one, each with the amount that went into the processing it came out of.
-fn outputs(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountView> {
+fn output_amounts(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountView> {
     let mut found = Vec::new();
     for committed in committed {
         let Payload::Processed(record) = committed.payload else {
@@ -316,7 +316,7 @@ fn outputs(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountVi
         for input in record.inputs.iter().filter(|input| input.lot == *subject) {
             for output in &record.outputs {
                 let made = Subject::owned("lot", committed.record.party(), &output.number);
-                found.extend(made.map(|made| amount(&made, &input.quantity, committed)));
+                found.extend(made.map(|made| amount_view(&made, &input.quantity, committed)));
             }
         }
     }
@@ -324,7 +324,7 @@ fn outputs(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountVi
 }
 
 /// Shipments it was packed into, the amounts of one packing added up.
-fn shipments(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountView> {
+fn shipped_amounts(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountView> {
     let mut found = Vec::new();
     for committed in committed {
         let Payload::Packed(record) = committed.payload else {
@@ -340,7 +340,7 @@ fn shipments(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<Amount
             .iter()
             .filter_map(|quantity| quantity.millionths())
             .fold(0_i64, i64::saturating_add);
-        found.push(amount(
+        found.push(amount_view(
             &record.shipment,
             &Quantity::from_millionths(sum, first.unit),
             committed,
@@ -349,7 +349,7 @@ fn shipments(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<Amount
     found
 }
 
-fn recalls(status: &GoodsStatus, committed: &[CommittedRecord<'_>]) -> Vec<RecallView> {
+fn recall_views(status: &GoodsStatus, committed: &[CommittedRecord<'_>]) -> Vec<RecallView> {
     let open =
         |committed: &&CommittedRecord<'_>| status.recalls.iter().any(|open| open.record == committed.record.id());
     let view = |committed: &CommittedRecord<'_>| match committed.payload {
@@ -366,7 +366,7 @@ fn recalls(status: &GoodsStatus, committed: &[CommittedRecord<'_>]) -> Vec<Recal
 }
 
 /// Inspections, newest first, with corrections applied and retracted ones omitted.
-fn inspections(committed: &[CommittedRecord<'_>]) -> Vec<InspectionView> {
+fn inspection_views(committed: &[CommittedRecord<'_>]) -> Vec<InspectionView> {
     let corrections = || {
         committed.iter().filter_map(|committed| match committed.payload {
             Payload::GoodsCorrected(record) => Some(record),

@@ -14,12 +14,12 @@ pub(crate) const SHIPMENT: &str = "shipment:@M:S1";
 pub(crate) const DEADLINE: &str = "2026-01-20T23:59:59.000Z";
 
 /// An order line of `count` covers.
-pub(crate) fn covers(count: i64) -> Value {
+pub(crate) fn cover_lines(count: i64) -> Value {
     json!([{"product": "product:@M:COVER", "quantity": amount(count, "H87")}])
 }
 
 /// To Duisburg by the 20th.
-pub(crate) fn delivery() -> Value {
+pub(crate) fn delivery_terms() -> Value {
     json!({"incoterm": "DAP", "place": place("DEDUI"), "by": DEADLINE})
 }
 
@@ -36,10 +36,9 @@ pub(crate) fn setup() -> Vec<Step> {
 }
 
 /// B has ordered (`ordered`), M has accepted (`accepted`).
-pub(crate) fn agreed() -> Vec<Step> {
+pub(crate) fn agreed_steps() -> Vec<Step> {
     let prices = json!({"currency": "EUR", "freight": 5_000, "lines": [40_000]});
-    let ordered =
-        json!({"number": "A1", "seller": "@M", "lines": covers(20), "delivery": delivery(), "~": {"prices": prices}});
+    let ordered = json!({"number": "A1", "seller": "@M", "lines": cover_lines(20), "delivery": delivery_terms(), "~": {"prices": prices}});
     let accepted = json!({"order": ORDER, "offer": "#ordered", "prices": "%ordered.prices"});
     let mut steps = setup();
     steps.push(Step("ordered", "B", "marketplace.ordered", ordered, ""));
@@ -48,8 +47,8 @@ pub(crate) fn agreed() -> Vec<Step> {
 }
 
 /// M has planned the shipment (`planned`) and packed 20 covers on the 10th (`packed`).
-pub(crate) fn packed() -> Vec<Step> {
-    let mut steps = agreed();
+pub(crate) fn packed_steps() -> Vec<Step> {
+    let mut steps = agreed_steps();
     steps.extend(plan_and_pack());
     steps
 }
@@ -69,21 +68,21 @@ pub(crate) fn plan_and_pack() -> Vec<Step> {
 }
 
 /// A movement of the shipment by M: `departed` or `arrived` at a place on a day of January.
-pub(crate) fn movement(label: &'static str, kind: &'static str, locode: &str, on: u32) -> Step {
+pub(crate) fn movement_step(label: &'static str, kind: &'static str, locode: &str, on: u32) -> Step {
     let body = json!({"shipment": SHIPMENT, "place": place(locode), "at": day(on), "mode": "rail"});
     Step(label, "M", kind, body, "")
 }
 
 /// From Xi'an on the 10th to Duisburg on this day (`arrived`).
-pub(crate) fn transported(on: u32) -> Vec<Step> {
+pub(crate) fn transport_steps(on: u32) -> Vec<Step> {
     vec![
-        movement("departed", "logistics.departed", "CNXIA", 10),
-        movement("arrived", "logistics.arrived", "DEDUI", on),
+        movement_step("departed", "logistics.departed", "CNXIA", 10),
+        movement_step("arrived", "logistics.arrived", "DEDUI", on),
     ]
 }
 
 /// M hands the goods over at the destination on this day, and B records the delivery.
-pub(crate) fn delivered(on: u32) -> Vec<Step> {
+pub(crate) fn delivery_steps(on: u32) -> Vec<Step> {
     let offered =
         json!({"shipment": SHIPMENT, "to": {"party": "@B"}, "place": place("DEDUI"), "at": day(on), "packages": 1});
     let accepted = json!({"shipment": SHIPMENT, "offer": "#handover", "at": day(on), "packages": 1});

@@ -4,8 +4,8 @@ use super::*;
 
 #[test]
 fn requests_get_responses_over_one_connection() {
-    let (server, host) = server(Limits::default());
-    let net = client(MEMBER, &server);
+    let (server, host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
     let body = Bytes::from_static(b"two-sided");
     assert_eq!(
         net.request_blocking(key(SERVER), Path::Exchange, "", body.clone()),
@@ -38,8 +38,8 @@ fn requests_get_responses_over_one_connection() {
 #[test]
 fn long_poll_returns_chunks_or_empty_response() {
     let mut limits = Limits::default();
-    let (server, host) = server(limits.clone());
-    let net = client(MEMBER, &server);
+    let (server, host) = start_server(limits.clone());
+    let net = start_client(MEMBER, &server);
     std::thread::scope(|scope| {
         let response = scope.spawn(|| net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
         wait_until(|| !host.long_polls.lock().is_empty());
@@ -49,8 +49,8 @@ fn long_poll_returns_chunks_or_empty_response() {
         assert_eq!(response.join().unwrap(), Ok(Bytes::from_static(b"block 8, block 9")));
     });
     limits.routes[Path::Follow as usize].timeout = Duration::from_millis(40);
-    let patient = client(OTHER_MEMBER, &server);
-    let (impatient, _host) = super::server(limits);
+    let patient = start_client(OTHER_MEMBER, &server);
+    let (impatient, _host) = super::start_server(limits);
     patient
         .book()
         .invite(key(SERVER), &[impatient.address().unwrap().into()], Instant::now())
@@ -61,8 +61,8 @@ fn long_poll_returns_chunks_or_empty_response() {
 
 #[test]
 fn application_refusal_reaches_client_without_backoff() {
-    let (server, _host) = server(Limits::default());
-    let net = client(MEMBER, &server);
+    let (server, _host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
     let response = net.request_blocking(key(SERVER), Path::RecordStatus, "", Bytes::new());
     let expected = RequestError::Refused {
         status: 404,
@@ -84,8 +84,8 @@ fn application_refusal_reaches_client_without_backoff() {
 
 #[test]
 fn handler_panic_is_server_fault_and_next_request_succeeds() {
-    let (server, _host) = server(Limits::default());
-    let net = client(MEMBER, &server);
+    let (server, _host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
     assert_eq!(
         result_code(net.request_blocking(key(SERVER), Path::Light, "", Bytes::new())),
         "net.fault"
@@ -103,8 +103,8 @@ fn handler_panic_is_server_fault_and_next_request_succeeds() {
 
 #[test]
 fn both_sides_abort_oversized_response() {
-    let (server, _host) = server(Limits::default());
-    let net = client(MEMBER, &server);
+    let (server, _host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
     let too_much = (Limits::default().route(Path::Documents).max_reply + 1).to_string();
     let response = net.request_blocking(key(SERVER), Path::Documents, &too_much, Bytes::new());
     assert_eq!(result_code(response), "net.reply-too-large", "declared");
@@ -127,16 +127,16 @@ fn both_sides_abort_oversized_response() {
 
 #[test]
 fn discovers_peers_and_finds_working_address() {
-    let (server, _host) = server(Limits::default());
+    let (server, _host) = start_server(Limits::default());
     let (third, now) = (
-        node(VALIDATOR, Some(0), Limits::default(), &Arc::default()),
+        start_node(VALIDATOR, Some(0), Limits::default(), &Arc::default()),
         Instant::now(),
     );
     server
         .book()
         .invite(key(VALIDATOR), &[third.address().unwrap().into()], now)
         .unwrap();
-    let net = client(MEMBER, &server);
+    let net = start_client(MEMBER, &server);
     assert_eq!(net.discover_peers(key(SERVER)), Ok(1));
     assert_eq!(
         result_code(net.request_blocking(key(VALIDATOR), Path::Head, "", Bytes::new())),
@@ -161,9 +161,9 @@ fn discovers_peers_and_finds_working_address() {
 
 #[test]
 fn stop_releases_sockets_and_tasks() {
-    let (server, host) = server(Limits::default());
-    let net = client(MEMBER, &server);
-    let link = net.link(key(SERVER), Path::Exchange);
+    let (server, host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
+    let link = net.open_link(key(SERVER), Path::Exchange);
     link.send(Bytes::from_static(b"x")).unwrap();
     wait_until(|| link.counts().sent == 1);
     server.stop();
@@ -177,7 +177,7 @@ fn stop_releases_sockets_and_tasks() {
     ));
     net.stop();
     let response = net.request_blocking(key(SERVER), Path::Head, "", Bytes::new());
-    assert_eq!(response, Err(stopped()));
+    assert_eq!(response, Err(stopped_error()));
     assert!(
         link.send(Bytes::from_static(b"y")).is_ok(),
         "a link without a network just waits"
@@ -186,7 +186,7 @@ fn stop_releases_sockets_and_tasks() {
 
 #[test]
 fn stalled_response_times_out() {
-    let (server, host) = server(Limits::default());
+    let (server, host) = start_server(Limits::default());
     let mut limits = Limits {
         grace: Duration::from_millis(50),
         min_bytes_per_second: u32::MAX,

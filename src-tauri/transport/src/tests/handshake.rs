@@ -22,24 +22,24 @@ fn head_request() -> String {
 
 /// Whether a client with this configuration gets a response.
 fn is_answered(server: &Transport, config: ClientConfig) -> bool {
-    let mut raw = raw_with(server, config);
+    let mut raw = connect_raw_with(server, config);
     // A failed handshake may surface on the write or on the read.
     let _refused_at_once = raw.write_all(head_request().as_bytes());
     read_response(&mut raw) == (200, "here".to_owned())
 }
 
 fn certificate(seed: u8) -> CertificateDer<'static> {
-    certified(seed).cert[0].clone()
+    certified_key(seed).cert[0].clone()
 }
 
-fn certified(seed: u8) -> Arc<CertifiedKey> {
-    TlsIdentity::new(secret(seed)).unwrap().certified().clone()
+fn certified_key(seed: u8) -> Arc<CertifiedKey> {
+    TlsIdentity::new(secret_key(seed)).unwrap().certified_key().clone()
 }
 
 #[test]
 fn client_rejects_unexpected_server_key() {
-    let (server, _host) = server(Limits::default());
-    let net = client(MEMBER, &server);
+    let (server, _host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
     let address = net.book().addresses(&key(SERVER));
     net.book().invite(key(OTHER_MEMBER), &address, Instant::now()).unwrap();
     let response = net.request_blocking(key(OTHER_MEMBER), Path::Head, "", Bytes::new());
@@ -53,10 +53,10 @@ fn client_rejects_unexpected_server_key() {
 
 #[test]
 fn server_rejects_client_without_certificate() {
-    let (server, _host) = server(Limits::default());
+    let (server, _host) = start_server(Limits::default());
     assert!(is_answered(
         &server,
-        TlsIdentity::new(secret(UNKNOWN_PEER))
+        TlsIdentity::new(secret_key(UNKNOWN_PEER))
             .unwrap()
             .client_config(key(SERVER))
             .unwrap()
@@ -67,9 +67,9 @@ fn server_rejects_client_without_certificate() {
 
 #[test]
 fn server_requires_single_certificate_and_matching_secret_key() {
-    let (server, _host) = server(Limits::default());
+    let (server, _host) = start_server(Limits::default());
     let shown = |chain: Vec<CertificateDer<'static>>, signs: u8| {
-        let with = CertifiedKey::new(chain, Arc::clone(&certified(signs).key));
+        let with = CertifiedKey::new(chain, Arc::clone(&certified_key(signs).key));
         pinned_config().with_client_cert_resolver(Arc::new(SingleCertAndKey::from(with)))
     };
     assert!(is_answered(&server, shown(vec![certificate(MEMBER)], MEMBER)));
@@ -87,7 +87,7 @@ fn server_requires_single_certificate_and_matching_secret_key() {
 
 #[test]
 fn server_rejects_tls_1_2() {
-    let (server, _host) = server(Limits::default());
+    let (server, _host) = start_server(Limits::default());
     let old = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
         .with_protocol_versions(&[&rustls::version::TLS12])
         .unwrap()
@@ -95,8 +95,8 @@ fn server_rejects_tls_1_2() {
         .with_custom_certificate_verifier(Arc::new(KeyVerifier {
             expected: Some(key(SERVER)),
         }))
-        .with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certified(MEMBER))));
-    let mut raw = raw_with(&server, old);
+        .with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certified_key(MEMBER))));
+    let mut raw = connect_raw_with(&server, old);
     let error = raw.write_all(b"GET").unwrap_err().to_string();
     assert!(error.contains("ProtocolVersion"), "{error}");
     wait_until(|| fault_count(&server, "net.tls-version") == 1);
@@ -104,7 +104,7 @@ fn server_rejects_tls_1_2() {
 
 #[test]
 fn counts_plaintext_and_stalled_handshakes() {
-    let (server, _host) = server(Limits::default());
+    let (server, _host) = start_server(Limits::default());
     let mut stream = TcpStream::connect(server.address().unwrap()).unwrap();
     stream.write_all(b"GET / HTTP/1.1\r\n\r\n").unwrap();
     let mut end = Vec::new();
@@ -114,7 +114,7 @@ fn counts_plaintext_and_stalled_handshakes() {
         handshake_timeout: Duration::from_millis(50),
         ..Limits::default()
     };
-    let (server, _host) = super::server(quick);
+    let (server, _host) = super::start_server(quick);
     let mut silent = TcpStream::connect(server.address().unwrap()).unwrap();
     silent.read_to_end(&mut end).ok();
     wait_until(|| fault_count(&server, "net.slow-handshake") == 1);

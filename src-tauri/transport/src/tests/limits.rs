@@ -14,7 +14,7 @@ fn short_timeouts() -> Limits {
 
 #[test]
 fn invalid_request_head_is_refused_with_code() {
-    let (server, _host) = server(Limits::default());
+    let (server, _host) = start_server(Limits::default());
     let end = "connection: close\r\n\r\n";
     let other_network = request_head("GET /v1/head", end).replace("0707", "0708");
     let twice = request_head("GET /v1/head", &format!("sealroad-network: {NETWORK}\r\n{end}"));
@@ -45,20 +45,20 @@ fn invalid_request_head_is_refused_with_code() {
     for (number, (request, expected)) in cases.into_iter().enumerate() {
         let seed = 100 + u8::try_from(number).unwrap();
         assert_eq!(
-            round_trip(&mut raw(&server, seed), &request),
+            round_trip(&mut connect_raw(&server, seed), &request),
             refusal_response(expected),
             "{request}"
         );
         assert_eq!(refusal_count(&server, seed, expected.code()), 1);
     }
     let long = request_head("GET /v1/head", &format!("x: {}\r\n\r\n", "y".repeat(100_000)));
-    let mut raw = raw(&server, UNKNOWN_PEER);
+    let mut raw = connect_raw(&server, UNKNOWN_PEER);
     // The server may close the connection during the write.
     let _cut = raw.write_all(long.as_bytes());
     read_response(&mut raw);
     wait_until(|| fault_count(&server, "net.no-http") == 1);
     assert_eq!(
-        result_code(client(MEMBER, &server).request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
+        result_code(start_client(MEMBER, &server).request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
         "answered"
     );
 }
@@ -67,26 +67,26 @@ fn invalid_request_head_is_refused_with_code() {
 fn oversized_body_is_refused_declared_or_chunked() {
     let mut limits = Limits::default();
     limits.routes[Path::Exchange as usize].max_request = 1000;
-    let (server, _host) = server(limits);
+    let (server, _host) = start_server(limits);
     let declared = request_head("POST /v1/exchange", "content-length: 1001\r\n\r\n");
     assert_eq!(
-        round_trip(&mut raw(&server, MEMBER), &declared),
+        round_trip(&mut connect_raw(&server, MEMBER), &declared),
         refusal_response(Refusal::TooLarge)
     );
     let huge = request_head("POST /v1/exchange", "content-length: 18446744073709551615\r\n\r\n");
-    assert!((400..500).contains(&round_trip(&mut raw(&server, MEMBER), &huge).0));
+    assert!((400..500).contains(&round_trip(&mut connect_raw(&server, MEMBER), &huge).0));
     let chunk = |size: usize| format!("{size:x}\r\n{}\r\n", "x".repeat(size));
     let chunked = request_head("POST /v1/exchange", "transfer-encoding: chunked\r\n\r\n");
     let fits =
         format!("{chunked}{}{}0\r\n\r\n", chunk(600), chunk(400)).replace("host: ", "connection: close\r\nhost: ");
-    assert_eq!(round_trip(&mut raw(&server, MEMBER), &fits).0, 200);
+    assert_eq!(round_trip(&mut connect_raw(&server, MEMBER), &fits).0, 200);
     let beyond = format!("{chunked}{}{}", chunk(600), chunk(401));
     assert_eq!(
-        round_trip(&mut raw(&server, MEMBER), &beyond),
+        round_trip(&mut connect_raw(&server, MEMBER), &beyond),
         refusal_response(Refusal::TooLarge)
     );
     assert_eq!(refusal_count(&server, MEMBER, "net.too-large"), 2);
-    let net = client(MEMBER, &server);
+    let net = start_client(MEMBER, &server);
     let max_bytes = Limits::default().route(Path::Exchange).max_request;
     let response = net.request_blocking(key(SERVER), Path::Exchange, "", vec![0; max_bytes].into());
     assert!(response.is_err());
@@ -97,8 +97,8 @@ fn oversized_body_is_refused_declared_or_chunked() {
 
 #[test]
 fn slow_sender_is_disconnected() {
-    let (server, _host) = server(short_timeouts());
-    let mut head_only = raw(&server, MEMBER);
+    let (server, _host) = start_server(short_timeouts());
+    let mut head_only = connect_raw(&server, MEMBER);
     assert_eq!(
         round_trip(&mut head_only, "GET /v1/head HTTP/1.1\r\nsealroad-"),
         (0, String::new())
@@ -106,11 +106,11 @@ fn slow_sender_is_disconnected() {
     wait_until(|| fault_count(&server, "net.slow-head") == 1);
     let request = request_head("POST /v1/exchange", "content-length: 1000\r\n\r\nten bytes.");
     assert_eq!(
-        round_trip(&mut raw(&server, MEMBER), &request),
+        round_trip(&mut connect_raw(&server, MEMBER), &request),
         refusal_response(Refusal::TooSlow)
     );
     assert_eq!(refusal_count(&server, MEMBER, "net.too-slow"), 1);
-    let mut quiet = raw(&server, MEMBER);
+    let mut quiet = connect_raw(&server, MEMBER);
     quiet
         .write_all(request_head("GET /v1/head?1", "\r\n").as_bytes())
         .unwrap();
@@ -123,10 +123,10 @@ fn slow_reader_is_disconnected() {
     let mut limits = short_timeouts();
     // Allow a response larger than the socket buffers, which a document chunk is not.
     limits.routes[Path::Documents as usize].max_reply = 16 << 20;
-    let (server, _host) = server(limits);
+    let (server, _host) = start_server(limits);
     for path in ["/v1/blocks?16", "/v1/documents?16777216"] {
         let before = fault_count(&server, "net.slow-reader");
-        let mut raw = raw(&server, MEMBER);
+        let mut raw = connect_raw(&server, MEMBER);
         raw.write_all(request_head(&format!("GET {path}"), "\r\n").as_bytes())
             .unwrap();
         wait_until(|| fault_count(&server, "net.slow-reader") == before + 1);
@@ -136,8 +136,8 @@ fn slow_reader_is_disconnected() {
 
 #[test]
 fn truncated_body_is_refused() {
-    let (server, _host) = server(Limits::default());
-    let mut raw = raw(&server, MEMBER);
+    let (server, _host) = start_server(Limits::default());
+    let mut raw = connect_raw(&server, MEMBER);
     raw.write_all(request_head("POST /v1/exchange", "content-length: 10\r\n\r\nfive.").as_bytes())
         .unwrap();
     raw.conn.send_close_notify();
@@ -152,9 +152,9 @@ fn rate_limit_applies_per_peer_and_path() {
     let mut limits = Limits::default();
     let row = &mut limits.routes[Path::Head as usize];
     (row.per_minute, row.burst) = (1, 3);
-    let (server, _host) = server(limits);
+    let (server, _host) = start_server(limits);
     let ask = |net: &Transport, path| net.request_blocking(key(SERVER), path, "", Bytes::new());
-    let (net, other) = (client(MEMBER, &server), client(OTHER_MEMBER, &server));
+    let (net, other) = (start_client(MEMBER, &server), start_client(OTHER_MEMBER, &server));
     assert!((0..3).all(|_| ask(&net, Path::Head).is_ok()));
     let Err(RequestError::Refused {
         status,
@@ -173,7 +173,7 @@ fn rate_limit_applies_per_peer_and_path() {
     );
     assert!(ask(&net, Path::Exchange).is_ok());
     assert!(ask(&other, Path::Head).is_ok());
-    let unknown_peers = [client(50, &server), client(51, &server)];
+    let unknown_peers = [start_client(50, &server), start_client(51, &server)];
     assert!((0..3).all(|turn| ask(&unknown_peers[turn % 2], Path::Head).is_ok()));
     assert_eq!(
         result_code(ask(&unknown_peers[1], Path::Head)),
@@ -184,8 +184,8 @@ fn rate_limit_applies_per_peer_and_path() {
 
 #[test]
 fn repeat_offender_is_throttled_then_banned() {
-    let (server, _host) = server(Limits::default());
-    let net = client(MEMBER, &server);
+    let (server, _host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
     let ask = || result_code(net.request_blocking(key(SERVER), Path::Consensus, "", Bytes::new()));
     let mut codes: Vec<String> = (0..400).map(|_| ask()).collect();
     codes.dedup();
@@ -194,14 +194,14 @@ fn repeat_offender_is_throttled_then_banned() {
         result_code(net.request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
         "net.dropped"
     );
-    let other = client(OTHER_MEMBER, &server);
+    let other = start_client(OTHER_MEMBER, &server);
     assert_eq!(
         result_code(other.request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
         "answered"
     );
     server
         .book()
-        .blame(key(OTHER_MEMBER), "record.forged", 1000, Instant::now());
+        .penalise(key(OTHER_MEMBER), "record.forged", 1000, Instant::now());
     let response = server.request_blocking(key(OTHER_MEMBER), Path::Head, "", Bytes::new());
     assert_eq!(
         result_code(response),
@@ -218,17 +218,17 @@ fn connection_flood_does_not_lock_out_honest_peer() {
         header_timeout: hour,
         ..Limits::default()
     };
-    let (server, _host) = server(limits);
+    let (server, _host) = start_server(limits);
     let address = server.address().unwrap();
     let mut silent: Vec<TcpStream> = (0..500).map(|_| TcpStream::connect(address).unwrap()).collect();
     let named: Vec<RawStream> = (0..100)
         .map(|number| {
-            let mut raw = raw(&server, 100 + number);
+            let mut raw = connect_raw(&server, 100 + number);
             raw.write_all(b"GET /v1/head HTTP/1.1\r\n").unwrap();
             raw
         })
         .collect();
-    let net = client(MEMBER, &server);
+    let net = start_client(MEMBER, &server);
     for _ in 0..20 {
         assert_eq!(
             result_code(net.request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
@@ -250,19 +250,19 @@ fn refuses_key_with_too_many_busy_connections() {
         connections_per_key: 2,
         ..Limits::default()
     };
-    let (server, host) = server(limits);
+    let (server, host) = start_server(limits);
     let (entered, out) = host.close_gate();
     let evidence = request_head("GET /v1/evidence", "connection: close\r\n\r\n");
     let mut busy: Vec<RawStream> = (0..2)
         .map(|_| {
-            let mut raw = raw(&server, MEMBER);
+            let mut raw = connect_raw(&server, MEMBER);
             raw.write_all(evidence.as_bytes()).unwrap();
             entered.recv().unwrap();
             raw
         })
         .collect();
     assert_eq!(
-        round_trip(&mut raw(&server, MEMBER), &evidence),
+        round_trip(&mut connect_raw(&server, MEMBER), &evidence),
         refusal_response(Refusal::TooManyConnections)
     );
     drop(out);
@@ -270,7 +270,7 @@ fn refuses_key_with_too_many_busy_connections() {
         busy.iter_mut()
             .all(|raw| read_response(raw) == (200, "evidence".to_owned()))
     );
-    assert_eq!(round_trip(&mut raw(&server, MEMBER), &evidence).0, 200);
+    assert_eq!(round_trip(&mut connect_raw(&server, MEMBER), &evidence).0, 200);
 }
 
 #[test]
@@ -279,8 +279,8 @@ fn request_memory_is_bounded_across_peers() {
         max_buffered_bytes: 64 * 1024,
         ..Limits::default()
     };
-    let (server, _host) = server(limits);
-    let mut hoarder = raw(&server, OTHER_MEMBER);
+    let (server, _host) = start_server(limits);
+    let mut hoarder = connect_raw(&server, OTHER_MEMBER);
     let head = request_head(
         "POST /v1/exchange",
         "content-length: 65536\r\nexpect: 100-continue\r\n\r\n",
@@ -290,7 +290,7 @@ fn request_memory_is_bounded_across_peers() {
     let mut go_on = [0; 25];
     hoarder.read_exact(&mut go_on).unwrap();
     assert_eq!(&go_on, b"HTTP/1.1 100 Continue\r\n\r\n");
-    let net = client(MEMBER, &server);
+    let net = start_client(MEMBER, &server);
     let ask = || result_code(net.request_blocking(key(SERVER), Path::Exchange, "", Bytes::from_static(b"x")));
     assert_eq!(ask(), "net.busy");
     drop(hoarder);
@@ -303,12 +303,12 @@ fn handler_capacity_is_reserved_for_higher_roles() {
         max_handlers: 4,
         ..Limits::default()
     };
-    let (server, host) = server(limits);
+    let (server, host) = start_server(limits);
     let (entered, out) = host.close_gate();
     let evidence = request_head("GET /v1/evidence", "connection: close\r\n\r\n");
     let mut clients: Vec<RawStream> = (50..55)
         .chain([MEMBER, MEMBER, MEMBER])
-        .map(|seed| raw(&server, seed))
+        .map(|seed| connect_raw(&server, seed))
         .collect();
     for raw in &mut clients {
         raw.write_all(evidence.as_bytes()).unwrap();
@@ -316,7 +316,7 @@ fn handler_capacity_is_reserved_for_higher_roles() {
     // Three handlers run: two unknown peers and a member, or one unknown peer and two members. The fourth is reserved
     // for validators.
     (0..3).for_each(|_| entered.recv().unwrap());
-    let validator = client(VALIDATOR, &server);
+    let validator = start_client(VALIDATOR, &server);
     assert_eq!(
         result_code(validator.request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
         "answered"

@@ -17,10 +17,10 @@ fn decode_numbers(body: &Bytes) -> Vec<usize> {
 
 #[test]
 fn queued_messages_are_batched_in_order() {
-    let (server, host) = server(Limits::default());
+    let (server, host) = start_server(Limits::default());
     let (received, (entered, out)) = (host.capture_consensus(), host.close_gate());
-    let net = client(VALIDATOR, &server);
-    let link = net.link(key(SERVER), Path::Consensus);
+    let net = start_client(VALIDATOR, &server);
+    let link = net.open_link(key(SERVER), Path::Consensus);
     link.send(message(0)).unwrap();
     entered.recv().unwrap();
     for number in 1..=frames::MAX_MESSAGES + 1 {
@@ -43,10 +43,10 @@ fn queued_messages_are_batched_in_order() {
 fn batches_respect_request_size_limit() {
     let mut limits = Limits::default();
     limits.routes[Path::Consensus as usize].max_request = 100;
-    let (server, host) = server(limits.clone());
+    let (server, host) = start_server(limits.clone());
     let (received, (entered, out)) = (host.capture_consensus(), host.close_gate());
     let net = client_with(VALIDATOR, &server, limits);
-    let link = net.link(key(SERVER), Path::Consensus);
+    let link = net.open_link(key(SERVER), Path::Consensus);
     assert_eq!(link.send(Bytes::new()), Err(FrameError::Empty));
     assert_eq!(link.send(vec![1; 97].into()), Err(FrameError::TooLarge(97)));
     link.send(vec![1; 96].into()).unwrap();
@@ -64,10 +64,10 @@ fn overflow_drops_oldest_messages() {
         link_messages: 10,
         ..Limits::default()
     };
-    let (server, host) = server(Limits::default());
+    let (server, host) = start_server(Limits::default());
     let (received, (entered, out)) = (host.capture_consensus(), host.close_gate());
     let net = client_with(VALIDATOR, &server, limits);
-    let link = net.link(key(SERVER), Path::Consensus);
+    let link = net.open_link(key(SERVER), Path::Consensus);
     link.send(message(0)).unwrap();
     entered.recv().unwrap();
     (1..=100).for_each(|number| link.send(message(number)).unwrap());
@@ -89,8 +89,8 @@ fn queue_is_bounded_by_bytes() {
         ..Limits::default()
     };
     let max_bytes = limits.route(Path::Consensus).max_request - frames::PREFIX_BYTES;
-    let net = node(VALIDATOR, None, limits, &Arc::default());
-    let link = net.link(key(SERVER), Path::Consensus);
+    let net = start_node(VALIDATOR, None, limits, &Arc::default());
+    let link = net.open_link(key(SERVER), Path::Consensus);
     let half = Bytes::from(vec![1; max_bytes / 2]);
     (0..5).for_each(|_| link.send(half.clone()).unwrap());
     assert_eq!(link.counts().waiting, 2);
@@ -100,10 +100,10 @@ fn queue_is_bounded_by_bytes() {
 
 #[test]
 fn link_resumes_when_peer_returns() {
-    let (server, host) = server(Limits::default());
+    let (server, host) = start_server(Limits::default());
     let received = host.capture_consensus();
-    let net = client(VALIDATOR, &server);
-    let link = net.link(key(SERVER), Path::Consensus);
+    let net = start_client(VALIDATOR, &server);
+    let link = net.open_link(key(SERVER), Path::Consensus);
     link.send(message(1)).unwrap();
     assert_eq!(decode_numbers(&received.recv().unwrap()), [1]);
     wait_until(|| link.counts().sent == 1);
@@ -112,7 +112,7 @@ fn link_resumes_when_peer_returns() {
     link.send(message(2)).unwrap();
     link.send(message(3)).unwrap();
     wait_until(|| link.counts().failures > 0);
-    let _again = node(SERVER, Some(port), Limits::default(), &host);
+    let _again = start_node(SERVER, Some(port), Limits::default(), &host);
     net.book().wake();
     let mut numbers = decode_numbers(&received.recv().unwrap());
     while numbers.len() < 2 {
@@ -125,9 +125,9 @@ fn link_resumes_when_peer_returns() {
 
 #[test]
 fn inbound_request_ends_link_backoff() {
-    let (server, host) = server(Limits::default());
+    let (server, host) = start_server(Limits::default());
     let (received, now) = (host.capture_consensus(), Instant::now());
-    let net = node(VALIDATOR, Some(0), Limits::default(), &Arc::default());
+    let net = start_node(VALIDATOR, Some(0), Limits::default(), &Arc::default());
     let (there, here) = (server.address().unwrap().into(), net.address().unwrap().into());
     net.book().invite(key(SERVER), &[there], now).unwrap();
     server.book().invite(key(VALIDATOR), &[here], now).unwrap();
@@ -140,7 +140,7 @@ fn inbound_request_ends_link_backoff() {
     };
     let before = now.checked_sub(Duration::from_secs(5)).unwrap();
     net.book().on_failure(key(SERVER), &away, before);
-    let link = net.link(key(SERVER), Path::Consensus);
+    let link = net.open_link(key(SERVER), Path::Consensus);
     link.send(message(1)).unwrap();
     let response = server.request_blocking(key(VALIDATOR), Path::Head, "", Bytes::new());
     assert_eq!(result_code(response), "answered");
@@ -152,17 +152,17 @@ fn inbound_request_ends_link_backoff() {
 
 #[test]
 fn permanently_refused_message_is_not_resent() {
-    let (server, _host) = server(Limits::default());
-    let net = client(MEMBER, &server);
-    let link = net.link(key(SERVER), Path::RecordStatus);
+    let (server, _host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
+    let link = net.open_link(key(SERVER), Path::RecordStatus);
     link.send(message(1)).unwrap();
     wait_until(|| link.counts().refused == 1);
-    let consensus = net.link(key(SERVER), Path::Consensus);
+    let consensus = net.open_link(key(SERVER), Path::Consensus);
     consensus.send(message(1)).unwrap();
     wait_until(|| consensus.counts().refused == 1);
     assert_eq!((consensus.counts().waiting, consensus.counts().sent), (0, 0));
     assert_eq!(refusal_count(&server, MEMBER, "net.not-allowed"), 1);
-    let nowhere = net.link(key(UNKNOWN_PEER), Path::Consensus);
+    let nowhere = net.open_link(key(UNKNOWN_PEER), Path::Consensus);
     nowhere.send(message(1)).unwrap();
     wait_until(|| nowhere.counts().failures > 0);
     assert_eq!(

@@ -15,12 +15,12 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 /// The network id used in these tests.
 const NETWORK: Hash = Hash([7; 32]);
 
-fn secret(seed: u8) -> Arc<SecretKey> {
+fn secret_key(seed: u8) -> Arc<SecretKey> {
     Arc::new(SecretKey::from_seed(&[seed; 32]))
 }
 
 fn key(seed: u8) -> PublicKey {
-    secret(seed).public()
+    secret_key(seed).public()
 }
 
 /// Key seeds by role; all other seeds are unknown peers.
@@ -110,9 +110,9 @@ impl PeerService for MockService {
     }
 }
 
-fn node(seed: u8, listen: Option<u16>, limits: Limits, host: &Arc<MockService>) -> Transport {
+fn start_node(seed: u8, listen: Option<u16>, limits: Limits, host: &Arc<MockService>) -> Transport {
     let config = TransportConfig {
-        key: secret(seed),
+        key: secret_key(seed),
         network: NETWORK,
         listen: listen.map(|port| (Ipv4Addr::LOCALHOST, port).into()),
         workers: 1,
@@ -122,18 +122,18 @@ fn node(seed: u8, listen: Option<u16>, limits: Limits, host: &Arc<MockService>) 
 }
 
 /// Starts a test server with its mock service.
-fn server(limits: Limits) -> (Transport, Arc<MockService>) {
+fn start_server(limits: Limits) -> (Transport, Arc<MockService>) {
     let host = Arc::new(MockService::default());
-    (node(SERVER, Some(0), limits, &host), host)
+    (start_node(SERVER, Some(0), limits, &host), host)
 }
 
 /// Starts a client-only node that knows the server.
-fn client(seed: u8, server: &Transport) -> Transport {
+fn start_client(seed: u8, server: &Transport) -> Transport {
     client_with(seed, server, Limits::default())
 }
 
 fn client_with(seed: u8, server: &Transport, limits: Limits) -> Transport {
-    let net = node(seed, None, limits, &Arc::new(MockService::default()));
+    let net = start_node(seed, None, limits, &Arc::new(MockService::default()));
     let address = server.address().unwrap().into();
     net.book().invite(key(SERVER), &[address], Instant::now()).unwrap();
     net
@@ -164,15 +164,15 @@ fn refusal_count(net: &Transport, seed: u8, code: &str) -> u64 {
 type RawStream = StreamOwned<ClientConnection, TcpStream>;
 
 /// A raw TLS connection for sending arbitrary bytes.
-fn raw_with(server: &Transport, config: ClientConfig) -> RawStream {
+fn connect_raw_with(server: &Transport, config: ClientConfig) -> RawStream {
     let name = rustls::pki_types::ServerName::try_from("localhost").unwrap();
     let stream = TcpStream::connect(server.address().unwrap()).unwrap();
     StreamOwned::new(ClientConnection::new(Arc::new(config), name).unwrap(), stream)
 }
 
-fn raw(server: &Transport, seed: u8) -> RawStream {
-    let identity = TlsIdentity::new(secret(seed)).unwrap();
-    raw_with(server, identity.client_config(key(SERVER)).unwrap())
+fn connect_raw(server: &Transport, seed: u8) -> RawStream {
+    let identity = TlsIdentity::new(secret_key(seed)).unwrap();
+    connect_raw_with(server, identity.client_config(key(SERVER)).unwrap())
 }
 
 /// A request head without the terminating blank line.

@@ -1,10 +1,10 @@
 //! Opens an alliance ledger's node and connects it to its peers.
 
 use super::local_state::{
-    FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY, is_full_node, read_validator_file, stored_party, upsert_validator,
+    FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, is_full_node, read_validator_file, stored_party, upsert_validator,
 };
 use super::validators::current_validators;
-use crate::core::keys::{NODE_KEY, ROOT, VOTE_KEY};
+use crate::core::keys::{NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::logging::warn_on_error;
 use crate::error::{ErrorCode, Result};
 use ledger::{Party, PublicKey};
@@ -148,16 +148,16 @@ pub fn recreate_lost_ledger(folder: &DataFolder, local_store: &LocalStore, lock:
     if stored_party(local_store)?.is_none() {
         let Some(lock) = lock else { return Ok(false) };
         let keys = Keystore::open(folder, lock)?;
-        let root = keys.get(ROOT).ok_or(ErrorCode::NoKey)?;
+        let root = keys.get(ROOT_KEY_NAME).ok_or(ErrorCode::NoKey)?;
         local_store.put(NAMESPACE, FULL_NODE, &json!(keys.get(VOTE_KEY).is_some()))?;
-        local_store.put(NAMESPACE, PARTY, &json!(keys.party(root.public()).to_string()))?;
+        local_store.put(NAMESPACE, PARTY_KEY, &json!(keys.party(root.public()).to_string()))?;
     }
     // Recorded before the ledger exists, so that a crash cannot leave a ledger that peers mistake for the old one.
     local_store.note_ledger_lost()?;
     if is_full_node(folder, local_store)? {
         return Ok(node::recreate_missing_ledger(folder)?);
     }
-    Node::prepare_light(folder, &invitation.trusted()?)?;
+    Node::prepare_light(folder, &invitation.trusted_state()?)?;
     Ok(true)
 }
 

@@ -15,13 +15,13 @@ pub(crate) const NAMESPACE: &str = "alliance";
 pub(crate) const FULL_NODE: &str = "whole";
 
 /// The vote key that was generated in this folder and has not signed yet.
-pub(crate) const FRESH_VOTE_KEY: &str = node::FRESH_VOTE;
+pub(crate) const FRESH_VOTE_KEY: &str = node::FRESH_VOTE_MARKER;
 
 /// Our party's did:key, available before the keystore is unlocked.
-pub(crate) const PARTY: &str = "party";
+pub(crate) const PARTY_KEY: &str = "party";
 
 /// The profile to register once we are admitted.
-pub(crate) const PROFILE: &str = "profile";
+pub(crate) const PROFILE_KEY: &str = "profile";
 
 /// The validator file in the data folder.
 pub(crate) const VALIDATOR_FILE: &str = node::VALIDATOR_FILE;
@@ -67,7 +67,7 @@ pub(crate) fn upsert_validator(descriptors: &mut Vec<ValidatorDescriptor>, descr
 
 /// Our party on the alliance ledger of this folder, if it was joined here.
 pub(crate) fn stored_party(local_store: &LocalStore) -> Result<Option<Party>> {
-    let stored = local_store.get(NAMESPACE, PARTY)?;
+    let stored = local_store.get(NAMESPACE, PARTY_KEY)?;
     Ok(stored
         .as_ref()
         .and_then(Value::as_str)

@@ -11,7 +11,7 @@ pub(crate) mod upgrade;
 pub(crate) mod validator_watch;
 pub(crate) mod validators;
 
-use super::system::{BusinessSystem, Signing};
+use super::system::{BusinessSystem, SigningContext};
 use crate::api::SigningEffect;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
@@ -39,7 +39,7 @@ impl BusinessSystem for Alliance {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 }

@@ -25,7 +25,7 @@ use systems::{Payload, State};
 const MAX_MEMBERS: u32 = 500;
 
 /// The network page: validators, members, sync progress and peers.
-pub fn network(workspace: &Workspace) -> Result<NetworkPage> {
+pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
     let genesis = workspace.node.genesis();
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
     let set = current_validators(&workspace.node)?;
@@ -48,7 +48,7 @@ pub fn network(workspace: &Workspace) -> Result<NetworkPage> {
         Some(State::Validators(state)) => Some(state),
         _ => None,
     };
-    let governed = view::validators(&set, state, &as_committed(&records), time.unwrap_or(now));
+    let governed = view::validators_view(&set, state, &as_committed(&records), time.unwrap_or(now));
     let seen = workspace.network().map(node::Network::status);
     let following = workspace.node.light_status()?;
     let (peers, faults) = seen.map_or_else(Default::default, |view| (view.peers, view.faults));
@@ -73,10 +73,10 @@ pub fn network(workspace: &Workspace) -> Result<NetworkPage> {
         party: party.to_string(),
         validators: lines.collect::<Result<_, _>>()?,
         removed: removed_offenders(workspace, &descriptors, &set, &records)?,
-        quorum: quorum(&signing, certificate),
+        quorum: certificate_quorum(&signing, certificate),
         pending: governed.pending,
         proposals: governed.proposals,
-        members: members(workspace)?,
+        members: member_lines(workspace)?,
         peers: peers.iter().map(|peer| peer_line(&descriptors, peer)).collect(),
         faults: faults
             .into_iter()
@@ -85,12 +85,12 @@ pub fn network(workspace: &Workspace) -> Result<NetworkPage> {
         unsent: saturating_u32(workspace.node.outbox()?.len() as u64),
         halted: workspace
             .node
-            .halted()
+            .halt_reason()
             .filter(|_| !workspace.is_locked())
             .map(|halt| halt.code().to_owned()),
         fork: following.as_ref().and_then(fork_proof),
-        following: following.as_ref().map(following_line),
-        rules: super::upgrade::status(workspace)?,
+        following: following.as_ref().map(light_node_status),
+        rules: super::upgrade::rule_set_status(workspace)?,
     })
 }
 
@@ -106,7 +106,7 @@ fn fork_proof(following: &LightStatus) -> Option<String> {
     Some(String::from_utf8_lossy(&fork.to_bytes()).into_owned())
 }
 
-fn following_line(following: &LightStatus) -> LightNodeStatus {
+fn light_node_status(following: &LightStatus) -> LightNodeStatus {
     LightNodeStatus {
         subjects: saturating_u32(following.subjects),
         waiting: saturating_u32(following.waiting),
@@ -118,7 +118,7 @@ fn as_committed(records: &[DecodedRecord]) -> Vec<systems::view::CommittedRecord
     records.iter().map(DecodedRecord::as_committed).collect()
 }
 
-fn quorum(set: &ValidatorSet, certificate: Option<&CommitCertificate>) -> Quorum {
+fn certificate_quorum(set: &ValidatorSet, certificate: Option<&CommitCertificate>) -> Quorum {
     let signed = certificate.into_iter().flat_map(|certificate| &certificate.signatures);
     let weight: u64 = signed.filter_map(|one| set.get(&one.key)).map(|one| one.weight).sum();
     Quorum {
@@ -136,7 +136,7 @@ fn validator_line(
 ) -> Result<ValidatorLine> {
     let subject = Subject::validator(&validator.key);
     let entry = workspace.node.entry(&subject)?;
-    let offences = entry.and_then(|entry| view::offences(&subject, &entry));
+    let offences = entry.and_then(|entry| view::offences_view(&subject, &entry));
     let signed = |certificate: &CommitCertificate| certificate.signatures.iter().any(|one| one.key == validator.key);
     let descriptor = descriptors.iter().find(|descriptor| descriptor.vote == validator.key);
     Ok(ValidatorLine {
@@ -189,7 +189,7 @@ fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) ->
     Ok(descriptor.map_or_else(LocalText::default, LocalText::in_all_languages))
 }
 
-fn members(workspace: &Workspace) -> Result<Vec<MemberLine>> {
+fn member_lines(workspace: &Workspace) -> Result<Vec<MemberLine>> {
     let rows = workspace.node.rows(&RowQuery {
         type_filter: vec!["alliance".to_owned()],
         chip: "all".to_owned(),
@@ -205,7 +205,7 @@ fn members(workspace: &Workspace) -> Result<Vec<MemberLine>> {
             continue;
         };
         let history = timeline::history(workspace, &subject)?;
-        if let Some(member) = view::member(&subject, &entry, &as_committed(&history)) {
+        if let Some(member) = view::member_view(&subject, &entry, &as_committed(&history)) {
             let party = member
                 .party
                 .parse()
@@ -253,7 +253,7 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
 /// Creates an invitation to our network, as a file and as a QR code.
 pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply> {
     let mut invitation = Invitation::load(&workspace.path)?.ok_or(ErrorCode::NotInAnAlliance)?;
-    invitation.checkpoint = checkpoint(workspace)?;
+    invitation.checkpoint = latest_checkpoint(workspace)?;
     let set = current_validators(&workspace.node)?;
     let is_validator = |descriptor: &ValidatorDescriptor| set.get(&descriptor.vote).is_some();
     if invitation.checkpoint.is_some() && invitation.seats.iter().any(is_validator) {
@@ -270,7 +270,7 @@ pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply> {
 }
 
 /// The latest header as a checkpoint for new members; `None` if that header changes the validator set.
-fn checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>> {
+fn latest_checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>> {
     let Some(newest) = workspace.node.blocks(None, 1)?.pop() else {
         return Ok(None);
     };
@@ -294,7 +294,7 @@ fn checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>> {
 /// checkpoint does not fit, so the new member starts from the genesis, which is trusted until the returned time.
 pub(crate) fn qr_code(invitation: &Invitation, now: Time) -> Result<(Option<String>, Time)> {
     let invitation = Invitation::new(invitation.genesis.clone(), invitation.seats.clone());
-    let until = invitation.trusted()?.good_until();
+    let until = invitation.trusted_state()?.good_until();
     if now > until {
         return Ok((None, until));
     }

@@ -1,7 +1,9 @@
 //! Creates an alliance ledger or joins an existing one.
 
-use super::local_state::{self, FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY, PROFILE, VALIDATOR_FILE, parse_address};
-use crate::core::keys::{NODE_KEY, ROOT, VOTE_KEY};
+use super::local_state::{
+    self, FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, PROFILE_KEY, VALIDATOR_FILE, parse_address,
+};
+use crate::core::keys::{NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use crate::error::{ErrorCode, Result};
 use crate::records::compose;
 use ledger::validators::{Clock as GenesisClock, Profile as Kept};
@@ -50,7 +52,7 @@ pub(crate) fn create_validator_with(
 ) -> Result<ValidatorDescriptor> {
     let is_new_key = !keys.has(VOTE_KEY);
     let (root, vote, node) = (
-        keys.get_or_create(ROOT)?,
+        keys.get_or_create(ROOT_KEY_NAME)?,
         keys.get_or_create(VOTE_KEY)?,
         keys.get_or_create(NODE_KEY)?,
     );
@@ -113,7 +115,7 @@ pub fn join(
     if let JoinAs::New(profile) = join_as {
         compose::check_profile(profile)?;
     }
-    invitation.trusted()?;
+    invitation.trusted_state()?;
     let mut keys = open_or_create_keystore(folder, lock)?;
     let vote = keys.get(VOTE_KEY).map(SecretKey::public);
     let fresh = local_store.get(NAMESPACE, FRESH_VOTE_KEY)?;
@@ -126,16 +128,16 @@ pub fn join(
         // Peers may know this key from a ledger that was lost.
         local_store.note_ledger_lost()?;
     }
-    let (root, _node) = (keys.get_or_create(ROOT)?, keys.get_or_create(NODE_KEY)?);
+    let (root, _node) = (keys.get_or_create(ROOT_KEY_NAME)?, keys.get_or_create(NODE_KEY)?);
     local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
     let party = match join_as {
         JoinAs::New(_) => keys.party(root),
         JoinAs::Existing(party) => party,
     };
     invitation.save(folder.path())?;
-    local_store.put(NAMESPACE, PARTY, &json!(party.to_string()))?;
+    local_store.put(NAMESPACE, PARTY_KEY, &json!(party.to_string()))?;
     if let JoinAs::New(profile) = join_as {
-        local_store.put(NAMESPACE, PROFILE, &json!(profile))?;
+        local_store.put(NAMESPACE, PROFILE_KEY, &json!(profile))?;
     }
     // Last step: from here on the folder has a ledger.
     if may_have_signed {
@@ -144,7 +146,7 @@ pub fn join(
     } else if folder.path().join(VALIDATOR_FILE).exists() {
         Node::prepare(folder, &invitation.genesis)?;
     } else {
-        Node::prepare_light(folder, &invitation.trusted()?)?;
+        Node::prepare_light(folder, &invitation.trusted_state()?)?;
     }
     Ok(party)
 }

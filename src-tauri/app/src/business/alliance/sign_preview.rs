@@ -3,7 +3,7 @@
 use super::validators::current_validators;
 use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
-use crate::business::system::Signing;
+use crate::business::system::SigningContext;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use ledger::Validator;
@@ -11,7 +11,7 @@ use systems::Payload;
 use systems::alliance::records::ValidatorChange;
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
         Payload::ValidatorsProposed(proposed) if quorum_needs_new_validators(signing.workspace, &proposed.changes)? => {
             effect_message("consequence.new-needed", [])

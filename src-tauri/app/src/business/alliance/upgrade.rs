@@ -47,7 +47,7 @@ fn runs_validator(workspace: &Workspace) -> Result<bool> {
 }
 
 /// Returns the rule set status for the network page.
-pub(crate) fn status(workspace: &Workspace) -> Result<RuleSetStatus> {
+pub(crate) fn rule_set_status(workspace: &Workspace) -> Result<RuleSetStatus> {
     let status = workspace.node.rule_status();
     let approved = status.approved == RuleSet::NEWEST;
     let waiting = status.current < RuleSet::NEWEST;

@@ -18,7 +18,7 @@ const PAGE_SIZE: u32 = 500;
 
 /// Updates the stored invitation from the accepted validator changes, connects to the validators it lists, and listens
 /// if we are one of them.
-pub(crate) fn refresh(workspace: &Workspace, node_options: NodeOptions) -> Result<()> {
+pub(crate) fn refresh_validators(workspace: &Workspace, node_options: NodeOptions) -> Result<()> {
     let Some(network) = workspace.network() else {
         return Ok(());
     };
@@ -175,20 +175,20 @@ mod tests {
     use ledger::{Party, SecretKey, Validator};
     use systems::alliance::records::ValidatorEndpoint;
 
-    fn key(number: u8) -> PublicKey {
+    fn public_key(number: u8) -> PublicKey {
         SecretKey::from_seed(&[number; 32]).public()
     }
 
     /// A change of a validator's weight; a new validator's node key is derived from its number.
-    fn change(number: u8, weight: u64, with_address: bool) -> ValidatorChange {
+    fn weight_change(number: u8, weight: u64, with_address: bool) -> ValidatorChange {
         let descriptor = ValidatorEndpoint {
             addresses: vec!["127.0.0.1:1".to_owned()],
             name: "Newcomer".to_owned(),
-            node: key(100 + number),
+            node: public_key(100 + number),
         };
         ValidatorChange {
-            key: key(number),
-            party: Party::of(key(number % 10)),
+            key: public_key(number),
+            party: Party::of(public_key(number % 10)),
             weight,
             seat: with_address.then_some(descriptor),
         }
@@ -201,19 +201,19 @@ mod tests {
         retain_removed: bool,
     ) -> Vec<ValidatorDescriptor> {
         let known: Vec<ValidatorDescriptor> = (1..=4)
-            .filter_map(|number| descriptor_from_change(&change(number, 1, true)))
+            .filter_map(|number| descriptor_from_change(&weight_change(number, 1, true)))
             .collect();
         let validator = |number: &u8| Validator {
-            key: key(*number),
-            party: Party::of(key(number % 10)),
+            key: public_key(*number),
+            party: Party::of(public_key(number % 10)),
             weight: 1,
         };
         let set = ValidatorSet::new(current.iter().map(validator).collect()).unwrap();
         apply_changes(&known, &set, &[accepted], retain_removed)
     }
 
-    fn removal(number: u8) -> ValidatorChange {
-        change(number, 0, false)
+    fn removal_change(number: u8) -> ValidatorChange {
+        weight_change(number, 0, false)
     }
 
     /// Name, current validators, accepted changes, and expected validators in the invitation.
@@ -221,15 +221,15 @@ mod tests {
 
     #[test]
     fn descriptors_gain_added_and_desktops_drop_removed_validators() {
-        let new = |number| change(number, 1, true);
-        let without_address = |number| change(number, 1, false);
-        let others = |new: fn(u8) -> ValidatorChange| (1..=4).map(removal).chain((5..=7).map(new)).collect();
+        let new = |number| weight_change(number, 1, true);
+        let without_address = |number| weight_change(number, 1, false);
+        let others = |new: fn(u8) -> ValidatorChange| (1..=4).map(removal_change).chain((5..=7).map(new)).collect();
         let cases: [Case; 5] = [
-            ("one left", &[1, 2, 3], vec![removal(4)], &[1, 2, 3]),
+            ("one left", &[1, 2, 3], vec![removal_change(4)], &[1, 2, 3]),
             (
                 "one for another",
                 &[1, 2, 3, 5],
-                vec![removal(4), new(5)],
+                vec![removal_change(4), new(5)],
                 &[1, 2, 3, 5],
             ),
             ("all are others", &[5, 6, 7], others(new), &[5, 6, 7]),
@@ -241,10 +241,14 @@ mod tests {
                 .iter()
                 .map(|descriptor| descriptor.vote)
                 .collect();
-            assert_eq!(votes, expected.iter().copied().map(key).collect::<Vec<_>>(), "{name}");
+            assert_eq!(
+                votes,
+                expected.iter().copied().map(public_key).collect::<Vec<_>>(),
+                "{name}"
+            );
         }
         assert_eq!(
-            descriptors_after(&[1, 2, 3], vec![removal(4)], true).len(),
+            descriptors_after(&[1, 2, 3], vec![removal_change(4)], true).len(),
             4,
             "among validators"
         );
@@ -253,8 +257,15 @@ mod tests {
     #[test]
     fn rotated_vote_key_inherits_address() {
         // Key 14 has the same party as validator 4.
-        let descriptors = descriptors_after(&[1, 2, 3, 14], vec![removal(4), change(14, 1, false)], false);
+        let descriptors = descriptors_after(
+            &[1, 2, 3, 14],
+            vec![removal_change(4), weight_change(14, 1, false)],
+            false,
+        );
         let last = descriptors.last().unwrap();
-        assert_eq!((descriptors.len(), last.vote, last.node), (4, key(14), key(104)));
+        assert_eq!(
+            (descriptors.len(), last.vote, last.node),
+            (4, public_key(14), public_key(104))
+        );
     }
 }

@@ -60,7 +60,7 @@ fn open_claim(clause: &ClauseView) -> Option<&ContractClaimView> {
 
 /// What the creditor can claim on a clause now: by all known facts, or else ignoring those that only the debtor
 /// asserts.
-fn claimable(clause: &ClauseView) -> Option<&ExplainedOutcome> {
+fn claimable_outcome(clause: &ClauseView) -> Option<&ExplainedOutcome> {
     let mut evaluation = [Some(&clause.now), clause.without.as_ref()].into_iter().flatten();
     evaluation.find(|evaluation| evaluation.claim_as_of.is_some())
 }
@@ -97,7 +97,7 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
             actions.push((KindId::CertificateShown, late));
         }
     } else {
-        let nothing = claimable(clause).is_none().then_some("contracts.nothing-due");
+        let nothing = claimable_outcome(clause).is_none().then_some("contracts.nothing-due");
         actions.push((KindId::ContractClaimed, nothing));
         let obligation = matches!(clause.clause.when, Condition::Due { .. }) && clause.met == Bps(0);
         if obligation || open.is_some() {
@@ -143,7 +143,7 @@ pub(crate) fn home_notes(view: &ContractView, us: &Party) -> Vec<HomeNote> {
     };
     let note = |clause: &ClauseView| {
         let (code, column, share, until) = clause_note(clause, clause.debtor == us)?;
-        let share = wording::share(share);
+        let share = wording::share_text(share);
         Some(HomeNote {
             code,
             column,

@@ -22,11 +22,11 @@ fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFac
 }
 
 /// The clause templates for a contract on an order.
-pub(crate) fn templates(workspace: &Workspace, order: &str) -> Result<Vec<Template>> {
+pub(crate) fn clause_templates(workspace: &Workspace, order: &str) -> Result<Vec<Template>> {
     let (by, sides) = with_order(workspace, order, |order| {
         (order.deadline, [order.buyer.clone(), order.seller.clone()])
     })?;
-    let mut inspectors = views::parties(workspace)?
+    let mut inspectors = views::party_views(workspace)?
         .into_iter()
         .filter(|party| party.profile.roles.contains(&Role::Inspector))
         .filter_map(|party| party.party?.parse::<Party>().ok());
@@ -44,6 +44,6 @@ pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -
     let lookup = |subject: &Subject| workspace.state(subject);
     with_order(workspace, order, |order| {
         let (by, place) = (order.deadline, order.place);
-        wording::clause(clause, &Delivery { by, place }, &lookup)
+        wording::clause_text(clause, &Delivery { by, place }, &lookup)
     })
 }

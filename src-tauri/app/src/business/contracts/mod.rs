@@ -9,11 +9,11 @@ mod sign_preview;
 mod tests;
 mod weights;
 
-pub(crate) use clauses::{clause_text, templates};
+pub(crate) use clauses::{clause_templates, clause_text};
 pub(crate) use replay::replay;
 
 use super::pdf_data::PdfData;
-use super::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, Signing, Viewer};
+use super::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -32,14 +32,14 @@ impl BusinessSystem for Contracts {
         }
     }
 
-    fn pending(&self, view: &View) -> Vec<PendingAction> {
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
         match view {
             View::Contract(view) => actions::pending_actions(view),
             _ => Vec::new(),
         }
     }
 
-    fn notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
+    fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
         match view {
             View::Contract(view) => actions::home_notes(view, us),
             _ => Vec::new(),
@@ -50,14 +50,14 @@ impl BusinessSystem for Contracts {
         sign_preview::agreed_amount(workspace, payload)
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 
     fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {
         Some(match (kind, view) {
-            (PdfKind::Contract, View::Contract(view)) => pdf::contract(workspace, view),
-            (PdfKind::Penalties, View::Contract(view)) => pdf::penalties(workspace, view),
+            (PdfKind::Contract, View::Contract(view)) => pdf::contract_pdf(workspace, view),
+            (PdfKind::Penalties, View::Contract(view)) => pdf::penalties_pdf(workspace, view),
             _ => return None,
         })
     }

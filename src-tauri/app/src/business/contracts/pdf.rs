@@ -9,23 +9,23 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::pdf::{Claim, ClaimStatus, Contract, PdfContent, Penalties};
 use crate::query::{timeline, views};
-use crate::records::private::{PRINTED_NOTES, printed_note};
+use crate::records::private::{PRINTED_NOTE_FIELDS, printed_note};
 use ledger::{Hash, Time};
 use systems::Payload;
 use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
 use systems::shared::money::Bps;
 use systems::view::{ContractView, OrderView};
 
-fn order(workspace: &Workspace, view: &ContractView) -> Result<OrderView> {
-    match views::view(workspace, &parse_subject(&view.order)?)? {
+fn load_order(workspace: &Workspace, view: &ContractView) -> Result<OrderView> {
+    match views::load_view(workspace, &parse_subject(&view.order)?)? {
         Some(View::Order(order)) => Ok(order),
         _ => Err(ErrorCode::PaperTooEarly.into()),
     }
 }
 
 /// The contract with the order that it is on.
-pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<PdfData> {
-    let (mut deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
+pub(crate) fn contract_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfData> {
+    let (mut deal, mut sources) = orders::agreed_deal_with_sources(workspace, &load_order(workspace, view)?)?;
     let (mut offered, mut concluded) = (None, None);
     for decoded in timeline::history(workspace, &parse_subject(&view.subject)?)? {
         let signed = Some((decoded.stored.record.id(), decoded.stored.time));
@@ -37,7 +37,7 @@ pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<Pdf
     }
     let (offer, at): (Hash, Time) = offered.ok_or(ErrorCode::PaperTooEarly)?;
     deal.note = printed_note(workspace, &offer)?;
-    sources.push((offer, PRINTED_NOTES.to_vec()));
+    sources.push((offer, PRINTED_NOTE_FIELDS.to_vec()));
     sources.extend(concluded.map(|(record, _)| (record, Vec::new())));
     Ok(PdfData {
         content: PdfContent::Contract(Contract {
@@ -56,13 +56,13 @@ pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<Pdf
 }
 
 /// The statement of penalties as of now.
-pub(crate) fn penalties(workspace: &Workspace, view: &ContractView) -> Result<PdfData> {
+pub(crate) fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfData> {
     let bound = matches!(view.stage, ContractStage::Binding | ContractStage::Cancelled);
-    let claims: Vec<Claim> = view.clauses.iter().enumerate().flat_map(claims).collect();
+    let claims: Vec<Claim> = view.clauses.iter().enumerate().flat_map(clause_claims).collect();
     if !bound || claims.is_empty() {
         return Err(ErrorCode::PaperTooEarly.into());
     }
-    let (deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
+    let (deal, mut sources) = orders::agreed_deal_with_sources(workspace, &load_order(workspace, view)?)?;
     // The records of conclusion, claims, disputes, settlements and payments.
     let history = timeline::history(workspace, &parse_subject(&view.subject)?)?;
     let contract_records = history.iter().map(|history| &history.stored.record);
@@ -92,7 +92,7 @@ pub(crate) fn penalties(workspace: &Workspace, view: &ContractView) -> Result<Pd
 }
 
 /// The entries for a clause: its claim, and what has accrued since or without one.
-fn claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
+fn clause_claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
     let line = |evaluation: &ExplainedOutcome, share: Bps, status| Claim {
         clause: u8::try_from(place + 1).unwrap_or(u8::MAX),
         text: clause.text.clone(),

@@ -19,12 +19,12 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
     // Records confirmed since the entry was read are excluded.
     let mut decoded = timeline::history(workspace, &subject)?;
     decoded.truncate(usize::try_from(entry.count).unwrap_or(usize::MAX));
-    let (height, time) = as_of(workspace, height, &decoded)?;
+    let (height, time) = height_and_time(workspace, height, &decoded)?;
     let FoldResult {
         records,
         at_height: then,
         latest: now,
-    } = fold(workspace, &subject, &decoded, height)?;
+    } = fold_records(workspace, &subject, &decoded, height)?;
     let (then, now) = then.zip(now).ok_or_else(unknown)?;
     let committed: Vec<CommittedRecord<'_>> = decoded
         .iter()
@@ -35,7 +35,7 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
     let [state, ledger] = [&now, &entry.state].map(|state| Hash::of(&state.to_canonical()).to_string());
     let entry_at_height = Entry { state: then, ..entry };
     Ok(ContractReplay {
-        contract: view::contract(&subject, &entry_at_height, &committed, time, &lookup).ok_or_else(unknown)?,
+        contract: view::contract_view(&subject, &entry_at_height, &committed, time, &lookup).ok_or_else(unknown)?,
         height: saturating_u32(height),
         time: time.to_string(),
         records,
@@ -47,7 +47,7 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
 
 /// A height with its witnessed time. A light node lacks some headers and then uses the contract's last record up to
 /// that height.
-fn as_of(workspace: &Workspace, height: Option<u32>, decoded: &[DecodedRecord]) -> Result<(u64, Time)> {
+fn height_and_time(workspace: &Workspace, height: Option<u32>, decoded: &[DecodedRecord]) -> Result<(u64, Time)> {
     let newest = workspace.height();
     let height = height.map_or(newest, u64::from);
     let unknown = || ErrorCode::UnknownBlock.at("height").with("value", height);
@@ -71,7 +71,12 @@ struct FoldResult {
     latest: Option<Arc<State>>,
 }
 
-fn fold(workspace: &Workspace, subject: &Subject, decoded: &[DecodedRecord], height: u64) -> Result<FoldResult> {
+fn fold_records(
+    workspace: &Workspace,
+    subject: &Subject,
+    decoded: &[DecodedRecord],
+    height: u64,
+) -> Result<FoldResult> {
     let mut folded = FoldResult {
         records: Vec::new(),
         at_height: None,
@@ -95,7 +100,7 @@ fn replayed_record(decoded: &DecodedRecord, before: Option<&State>, after: &Stat
         let mut members = serde_json::to_value(state).unwrap_or_default();
         if let State::Contract(contract) = state {
             let form = members["form"].take();
-            members = contract.unpacked();
+            members = contract.to_unpacked_json();
             members["form"] = form;
         }
         members

@@ -5,7 +5,7 @@ use crate::api::SigningEffect;
 use crate::business::effects::{
     contract_order, effect_message, entered_prices, load_order, order_total_by_subject, past_delivery_warning,
 };
-use crate::business::system::Signing;
+use crate::business::system::SigningContext;
 use crate::business::unread_amount::prices_record;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -13,7 +13,7 @@ use crate::pdf::values;
 use crate::query::names;
 use crate::records::private::read_private_field;
 use ledger::{Party, Record, Subject, Time};
-use systems::contracts::evaluate::outcome;
+use systems::contracts::evaluate::clause_outcome;
 use systems::contracts::records::{Clause, ClauseAmount, Condition, ContractClaimed, Side};
 use systems::contracts::state::{ContractState, Term};
 use systems::contracts::wording;
@@ -37,8 +37,8 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
 }
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-    let Signing {
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let SigningContext {
         workspace, us, payload, ..
     } = *signing;
     let mut effects = match payload {
@@ -84,8 +84,8 @@ fn affected_contract(workspace: &Workspace, payload: &Payload) -> Result<Option<
 }
 
 /// What a payload means for the clauses of its contract.
-fn clause_effects(signing: &Signing<'_>, subject: &Subject) -> Result<Vec<SigningEffect>> {
-    let Signing {
+fn clause_effects(signing: &SigningContext<'_>, subject: &Subject) -> Result<Vec<SigningEffect>> {
+    let SigningContext {
         workspace,
         us,
         payload,
@@ -165,7 +165,7 @@ const fn max_share(clause: &Clause) -> Bps {
 }
 
 /// The share that remains to be paid after a settlement.
-const fn outstanding(term: &Term, share: Bps) -> Bps {
+const fn outstanding_share(term: &Term, share: Bps) -> Bps {
     Bps(share.0.saturating_sub(term.met.0))
 }
 
@@ -216,7 +216,7 @@ impl ContractPerspective {
 
     /// Our obligation under a clause, and its deadline.
     fn own_obligation(&self, clause: &Clause, by: Time) -> SigningEffect {
-        let title = ("clause", wording::title(&clause.when));
+        let title = ("clause", wording::clause_title(&clause.when));
         let whole = ("amount", self.amount_of(max_share(clause)));
         match (&clause.when, &clause.owes) {
             (Condition::Due { by, .. }, _) => {
@@ -251,7 +251,7 @@ impl ContractPerspective {
             ("amount", self.amount_of(record.share)),
         );
         // A claim is disputed from the start if it exceeds the amount by the debtor's own assertions.
-        if outcome(term, contract, record.as_of).share < record.share {
+        if clause_outcome(term, contract, record.as_of).share < record.share {
             return Some(effect_message("consequence.claim-disputed", [party, amount]));
         }
         let until = now.plus_millis(i64::from(contract.dispute_days) * DAY_MILLIS);
@@ -261,9 +261,9 @@ impl ContractPerspective {
     /// The amount that we declare received or waive.
     fn payment_effect(&self, contract: &ContractState, clause: u8, now: Time) -> Option<SigningEffect> {
         let term = contract.terms.get(usize::from(clause))?;
-        let amount = self.amount_of(outstanding(term, contract.met_if_confirmed(clause, now)?));
+        let amount = self.amount_of(outstanding_share(term, contract.met_if_confirmed(clause, now)?));
         let values = [
-            ("clause", wording::title(&term.clause.when)),
+            ("clause", wording::clause_title(&term.clause.when)),
             ("party", self.counterparty.clone()),
             ("amount", amount),
         ];
@@ -278,7 +278,7 @@ impl ContractPerspective {
         };
         let late = contract.terms.iter().filter(open);
         let accrued = Bps(late
-            .map(|term| outstanding(term, outcome(term, contract, now).share).0)
+            .map(|term| outstanding_share(term, clause_outcome(term, contract, now).share).0)
             .sum());
         let is_forgiven = by > contract.by && accrued > Bps(0);
         is_forgiven.then(|| effect_message("consequence.delay-forgiven", [("amount", self.amount_of(accrued))]))
@@ -286,7 +286,7 @@ impl ContractPerspective {
 
     fn settlement_offer_effect(&self, term: &Term, share: Bps) -> SigningEffect {
         let party = ("party", self.counterparty.clone());
-        match outstanding(term, share) {
+        match outstanding_share(term, share) {
             Bps(0) => effect_message("consequence.settlement-nothing", [party]),
             remaining => effect_message(
                 "consequence.settlement-offered",
@@ -296,7 +296,7 @@ impl ContractPerspective {
     }
 
     fn settlement_effect(&self, term: &Term, share: Bps) -> SigningEffect {
-        let remaining = outstanding(term, share);
+        let remaining = outstanding_share(term, share);
         let values = [
             ("party", self.counterparty.clone()),
             ("amount", self.amount_of(remaining)),

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use systems::contracts::view::{ClaimStage, ContractClaimView};
 use systems::shared::money::Bps;
 
-const DAY: i64 = 24 * 60 * 60 * 1000;
+const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 
 /// Fixture: a buyer and a seller with an agreed order that is already five days late.
 struct ContractFixture {
@@ -33,14 +33,12 @@ impl ContractFixture {
         };
         let mug = json!({ "number": "MUG", "name": { "en": "Mug" }, "unit": "H87" });
         deal.sign_as(&deal.seller, "supply-chain.product-defined", &mug, &json!({}));
-        let ordered =
-            json!({ "number": "PO-MUG", "seller": deal.seller, "lines": deal.lines(), "delivery": deal.delivery() });
+        let ordered = json!({ "number": "PO-MUG", "seller": deal.seller, "lines": deal.order_lines(), "delivery": deal.overdue_delivery() });
         let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [1_000_000] } });
         let offer = deal.sign_as(&deal.buyer, "marketplace.ordered", &ordered, &prices);
-        let timeline = deal.open(&deal.seller, &deal.order())["timeline"].clone();
+        let timeline = deal.open(&deal.seller, &deal.order_subject())["timeline"].clone();
         let offer_entry = timeline.as_array().unwrap().iter().find(|entry| entry["id"] == *offer);
-        let accepted =
-            json!({ "order": deal.order(), "offer": offer, "prices": offer_entry.unwrap()["committed"]["prices"] });
+        let accepted = json!({ "order": deal.order_subject(), "offer": offer, "prices": offer_entry.unwrap()["committed"]["prices"] });
         deal.sign_as(&deal.seller, "marketplace.accepted", &accepted, &json!({}));
         deal
     }
@@ -52,25 +50,25 @@ impl ContractFixture {
             .unwrap()
             .clock
             .now()
-            .plus_millis(days * DAY)
+            .plus_millis(days * DAY_MS)
             .to_string()
     }
 
-    fn lines(&self) -> Value {
+    fn order_lines(&self) -> Value {
         json!([{ "product": format!("product:{}:MUG", self.seller), "quantity": { "value": 100, "scale": 0, "unit": "H87" } }])
     }
 
     /// Due at midnight four days ago, so it is the fifth day of delay at any time of day.
-    fn delivery(&self) -> Value {
+    fn overdue_delivery(&self) -> Value {
         let by = format!("{}T00:00:00.000Z", &self.in_days(-4)[..10]);
         json!({ "incoterm": "DAP", "place": { "name": "Duisburg", "country": "DE", "locode": "DEDUI" }, "by": by })
     }
 
-    fn order(&self) -> String {
+    fn order_subject(&self) -> String {
         format!("order:{}:PO-MUG", self.buyer)
     }
 
-    fn contract(&self) -> String {
+    fn contract_subject(&self) -> String {
         format!("contract:{}:V-1", self.buyer)
     }
 
@@ -97,7 +95,7 @@ impl ContractFixture {
 
     /// The contract actions available to a party.
     fn available_actions(&self, party: &str) -> Vec<String> {
-        let detail = self.open(party, &self.contract());
+        let detail = self.open(party, &self.contract_subject());
         let actions = detail["actions"].as_array().unwrap().iter();
         let allowed = actions.filter(|action| action["refused"].is_null());
         let kinds = allowed.filter_map(|action| action["kind"].as_str()?.strip_prefix("contracts."));
@@ -109,7 +107,7 @@ impl ContractFixture {
         call_ok(&self.app, json!({ "call": "step-into", "party": party }));
         let home = call_ok(&self.app, json!({ "call": "home" }));
         let entries = home[column].as_array().unwrap().iter();
-        let ours = entries.filter(|entry| entry["subject"] == self.contract());
+        let ours = entries.filter(|entry| entry["subject"] == self.contract_subject());
         ours.map(|entry| entry["code"].as_str().unwrap().to_owned()).collect()
     }
 
@@ -118,20 +116,20 @@ impl ContractFixture {
     fn offer(&self) {
         let templates = call_ok(
             &self.app,
-            json!({ "call": "contract-templates", "order": self.order() }),
+            json!({ "call": "contract-templates", "order": self.order_subject() }),
         );
         let mut late = templates[1]["clause"].clone();
         late["when"]["late"]["grace"] = json!(0);
         late["owes"]["per-day"]["share"] = json!(50);
         let texts = call_ok(
             &self.app,
-            json!({ "call": "contract-clause", "order": self.order(), "clause": late }),
+            json!({ "call": "contract-clause", "order": self.order_subject(), "clause": late }),
         );
         let sentence = texts["en"].as_str().unwrap();
         assert!(sentence.contains("Duisburg") && sentence.contains("0.5%"), "{sentence}");
         let deposit = json!({ "when": { "due": { "debtor": "seller", "by": self.in_days(-1) } }, "owes": { "once": { "share": 1_000 } } });
-        let delivery = self.delivery();
-        let body = json!({ "number": "V-1", "order": self.order(), "buyer": self.buyer, "seller": self.seller, "lines": self.lines(),
+        let delivery = self.overdue_delivery();
+        let body = json!({ "number": "V-1", "order": self.order_subject(), "buyer": self.buyer, "seller": self.seller, "lines": self.order_lines(),
             "incoterm": delivery["incoterm"], "place": delivery["place"], "by": delivery["by"],
             "clauses": [late, deposit], "dispute_days": 10, "law": "DE", "forum": "DIS" });
         self.sign_as(
@@ -143,12 +141,12 @@ impl ContractFixture {
     }
 
     fn accept(&self) -> String {
-        let body = self.contract_body(&json!({ "order": self.order() }));
+        let body = self.contract_body(&json!({ "order": self.order_subject() }));
         self.sign_as(&self.seller, "contracts.accepted", &body, &json!({}))
     }
 
     fn contract_body(&self, more: &Value) -> Value {
-        let mut body = json!({ "contract": self.contract() });
+        let mut body = json!({ "contract": self.contract_subject() });
         body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         body
     }
@@ -158,7 +156,7 @@ impl ContractFixture {
 fn contract_runs_from_offer_to_settled_claim() {
     let deal = ContractFixture::new();
     let (buyer, seller, none) = (deal.buyer.as_str(), deal.seller.as_str(), json!({}));
-    let order = deal.open(buyer, &deal.order());
+    let order = deal.open(buyer, &deal.order_subject());
     let offers = |detail: &Value| detail["actions"].to_string().contains("contracts.offered");
     assert!(offers(&order));
     deal.offer();
@@ -166,14 +164,14 @@ fn contract_runs_from_offer_to_settled_claim() {
     assert_eq!(deal.available_actions(buyer), ["declined"]);
     assert_eq!(deal.available_actions(seller), ["accepted", "declined"]);
     deal.accept();
-    assert!(!offers(&deal.open(buyer, &deal.order())));
+    assert!(!offers(&deal.open(buyer, &deal.order_subject())));
 
     // A growing penalty is listed to watch; a final one is listed to claim.
     assert_eq!(deal.home_codes(buyer, "watch"), ["claim-growing"]);
     assert_eq!(deal.home_codes(buyer, "now"), ["claim-possible"]);
     assert_eq!(deal.home_codes(seller, "watch"), ["claim-growing", "claim-ahead"]);
     assert_eq!(deal.available_actions(buyer), ["claimed", "met"]);
-    let view = deal.open(buyer, &deal.contract())["view"].clone();
+    let view = deal.open(buyer, &deal.contract_subject())["view"].clone();
     let late = &view["clauses"][0]["now"];
     assert_eq!(
         (&late["outcome"]["share"], &late["outcome"]["grows"]),
@@ -222,7 +220,8 @@ fn contract_replays_as_of_any_height() {
     let deal = ContractFixture::new();
     deal.offer();
     let id = deal.accept();
-    let replay = |height: Value| json!({ "call": "contract-replay", "contract": deal.contract(), "height": height });
+    let replay =
+        |height: Value| json!({ "call": "contract-replay", "contract": deal.contract_subject(), "height": height });
     let now = call_ok(&deal.app, replay(Value::Null));
     assert_eq!((&now["equal"], &now["state"]), (&json!(true), &now["ledger"]));
     let records = now["records"].as_array().unwrap();
@@ -244,7 +243,8 @@ fn contract_replays_as_of_any_height() {
 fn contract_and_penalties_export_as_pdf() {
     let deal = ContractFixture::new();
     deal.offer();
-    let pdf = |kind: &str| json!({ "call": "paper", "paper": kind, "subject": deal.contract(), "language": "de" });
+    let pdf =
+        |kind: &str| json!({ "call": "paper", "paper": kind, "subject": deal.contract_subject(), "language": "de" });
     // A contract that is only offered has no penalties.
     assert_eq!(call_error_code(&deal.app, pdf("penalties")), "paper-too-early");
     deal.accept();
@@ -258,7 +258,7 @@ fn contract_and_penalties_export_as_pdf() {
 /// Asserts that the penalty keeps running after a two-day claim is met, while the goods are still missing.
 fn assert_penalty_continues_after_claim(deal: &ContractFixture) {
     let firm = deal.app.workspace().unwrap();
-    let view = views::view(&firm, &deal.contract().parse().unwrap()).unwrap();
+    let view = views::load_view(&firm, &deal.contract_subject().parse().unwrap()).unwrap();
     let Some(View::Contract(mut view)) = view else {
         panic!("no contract")
     };
@@ -275,7 +275,7 @@ fn assert_penalty_continues_after_claim(deal: &ContractFixture) {
         offer: None,
         reckoned: late.now.clone(),
     });
-    let PdfContent::Penalties(pdf) = pdf::penalties(&firm, &view).unwrap().content else {
+    let PdfContent::Penalties(pdf) = pdf::penalties_pdf(&firm, &view).unwrap().content else {
         panic!("no penalties")
     };
     let lines = pdf.claims.iter().filter(|claim| claim.clause == 1);

@@ -40,7 +40,7 @@ pub(super) fn weight_effect<'a>(
 /// Whether each weight is proportional to its price, within one basis point per line.
 fn match_prices(weights: &[u32], prices: &Prices) -> bool {
     let whole: i128 = weights.iter().copied().map(i128::from).sum();
-    let goods = i128::from(prices.goods());
+    let goods = i128::from(prices.goods_total());
     let near = |(weight, price): (&u32, &i64)| {
         let counts = i128::from(*weight) * 10_000 / whole.max(1);
         counts.abs_diff(i128::from(*price) * 10_000 / goods.max(1)) <= weights.len() as u128

@@ -79,16 +79,16 @@ pub(crate) fn finance_actions(view: &FinanceView, us: &Party) -> Vec<AvailableAc
         (Asked, false) if view.lenders.contains(&us) => vec![KindId::FinanceOffered],
         (Pledged, true) => vec![drawn, ended],
         (Sent, true) => vec![drawn],
-        (Pledged, false) if lender(view) == Some(&us) => vec![drawn, ended],
-        (Sent, false) if lender(view) == Some(&us) => vec![repaid, ended],
-        (Drawn, false) if lender(view) == Some(&us) => vec![repaid],
+        (Pledged, false) if accepted_lender(view) == Some(&us) => vec![drawn, ended],
+        (Sent, false) if accepted_lender(view) == Some(&us) => vec![repaid, ended],
+        (Drawn, false) if accepted_lender(view) == Some(&us) => vec![repaid],
         _ => Vec::new(),
     };
     kinds.into_iter().map(|kind| (kind, None)).collect()
 }
 
 /// The lender whose offer was accepted.
-fn lender(view: &FinanceView) -> Option<&String> {
+fn accepted_lender(view: &FinanceView) -> Option<&String> {
     let accepted = view.offers.first().filter(|_| view.stage != FinanceStage::Asked);
     accepted.map(|offer| &offer.lender)
 }
@@ -108,7 +108,7 @@ pub(crate) fn guarantee_pending_actions(view: &GuaranteeView) -> Vec<PendingActi
 
 pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> {
     let (seller, due) = (&view.seller, view.due.as_ref());
-    match (view.stage, lender(view)) {
+    match (view.stage, accepted_lender(view)) {
         (FinanceStage::Asked, _) if view.obstacle.is_none() => {
             let offered = |lender: &&String| view.offers.iter().any(|offer| offer.lender == **lender);
             let silent = view.lenders.iter().filter(|lender| !offered(lender));
@@ -132,7 +132,7 @@ pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> 
 }
 
 /// A home page entry about our business with another firm.
-fn note(code: &'static str, column: HomeColumn, party: &str, until: Option<&String>) -> Option<HomeNote> {
+fn home_note(code: &'static str, column: HomeColumn, party: &str, until: Option<&String>) -> Option<HomeNote> {
     Some(HomeNote {
         code,
         column,
@@ -145,7 +145,7 @@ fn note(code: &'static str, column: HomeColumn, party: &str, until: Option<&Stri
 /// Notes that a report we requested has arrived.
 pub(crate) fn inquiry_notes(view: &InquiryView, us: &Party) -> Vec<HomeNote> {
     let has_arrived = view.stage == InquiryStage::Consented && view.by == us.to_string();
-    let report = note(
+    let report = home_note(
         "credit-report-came",
         HomeColumn::Now,
         &view.about,
@@ -159,8 +159,8 @@ pub(crate) fn guarantee_notes(view: &GuaranteeView, us: &Party) -> Vec<HomeNote>
     let us = us.to_string();
     let called = view.calls.iter().any(|call| call.open > Bps(0));
     let entry = match (view.guarantor == us, view.creditor == us) {
-        (true, _) => note("guarantee-owed", HomeColumn::Now, &view.creditor, None),
-        (_, true) => note("guarantee-unpaid", HomeColumn::Waiting, &view.guarantor, None),
+        (true, _) => home_note("guarantee-owed", HomeColumn::Now, &view.creditor, None),
+        (_, true) => home_note("guarantee-unpaid", HomeColumn::Waiting, &view.guarantor, None),
         _ => None,
     };
     entry.into_iter().filter(|_| called).collect()
@@ -169,10 +169,10 @@ pub(crate) fn guarantee_notes(view: &GuaranteeView, us: &Party) -> Vec<HomeNote>
 /// Notes an overdue loan on an invoice.
 pub(crate) fn finance_notes(view: &FinanceView, us: &Party) -> Vec<HomeNote> {
     let us = us.to_string();
-    let lender = lender(view).filter(|_| view.arrears > 0);
+    let lender = accepted_lender(view).filter(|_| view.arrears > 0);
     let entry = lender.and_then(|lender| match (view.seller == us, *lender == us) {
-        (true, _) => note("loan-overdue", HomeColumn::Now, lender, view.due.as_ref()),
-        (_, true) => note("loan-unpaid", HomeColumn::Waiting, &view.seller, view.due.as_ref()),
+        (true, _) => home_note("loan-overdue", HomeColumn::Now, lender, view.due.as_ref()),
+        (_, true) => home_note("loan-unpaid", HomeColumn::Waiting, &view.seller, view.due.as_ref()),
         _ => None,
     });
     entry.into_iter().collect()

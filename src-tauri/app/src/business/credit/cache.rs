@@ -254,7 +254,7 @@ impl<'a> FilesAtHeight<'a> {
         if let Some(known) = self.partners.borrow().get(party) {
             return known.clone();
         }
-        let partners = self.settled_with(party).unwrap_or_else(|error| {
+        let partners = self.cached_partners(party).unwrap_or_else(|error| {
             self.error.borrow_mut().get_or_insert(error);
             Vec::new()
         });
@@ -264,7 +264,7 @@ impl<'a> FilesAtHeight<'a> {
 
     /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is
     /// reopened only when it has grown.
-    fn settled_with(&self, party: &Party) -> Result<Vec<Party>> {
+    fn cached_partners(&self, party: &Party) -> Result<Vec<Party>> {
         let (node, key) = (&self.workspace.node, Subject::party(party));
         let entry = node.entry(&file_subject(party)?)?;
         let Some(entry) = entry.filter(|entry| entry.count >= SNAPSHOT_INTERVAL && entry.changed <= self.height) else {
@@ -288,7 +288,7 @@ impl<'a> FilesAtHeight<'a> {
     }
 
     /// The missing subjects, in the order in which they were needed.
-    pub(super) fn missing(self) -> Result<Vec<Subject>> {
+    pub(super) fn into_missing_subjects(self) -> Result<Vec<Subject>> {
         if let Some(error) = self.error.into_inner() {
             return Err(error);
         }

@@ -12,7 +12,7 @@ pub use cache::CreditFileCache;
 pub(crate) use report::{credit_page, deposit_model};
 
 use super::pdf_data::PdfData;
-use super::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, Signing, Viewer};
+use super::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -42,7 +42,7 @@ impl BusinessSystem for Credit {
         }
     }
 
-    fn pending(&self, view: &View) -> Vec<PendingAction> {
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
         match view {
             View::Inquiry(view) => actions::inquiry_pending_actions(view),
             View::Guarantee(view) => actions::guarantee_pending_actions(view),
@@ -51,7 +51,7 @@ impl BusinessSystem for Credit {
         }
     }
 
-    fn notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
+    fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
         match view {
             View::Inquiry(view) => actions::inquiry_notes(view, us),
             View::Guarantee(view) => actions::guarantee_notes(view, us),
@@ -68,8 +68,8 @@ impl BusinessSystem for Credit {
         sign_preview::agreed_amount(workspace, payload)
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 
     fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {

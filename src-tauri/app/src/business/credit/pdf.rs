@@ -30,7 +30,7 @@ pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Resul
     };
     let by = parse_party(&view.by).ok_or(ErrorCode::PaperTooEarly)?;
     let inquirer = Some((names::display_name(workspace, &by)?, view.purpose));
-    let mut filled = build(workspace, report, inquirer)?;
+    let mut filled = build_report_pdf(workspace, report, inquirer)?;
     filled.record = Some(answer);
     filled.source_records.insert(0, (answer, vec!["report"]));
     Ok(filled)
@@ -42,19 +42,23 @@ pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result
     if view.party != us.to_string() {
         return Err(ErrorCode::PaperOfAnother.at("subject"));
     }
-    build(
+    build_report_pdf(
         workspace,
         complete_report(workspace, &us, latest_block(workspace))?,
         None,
     )
 }
 
-fn build(workspace: &Workspace, report: CreditReport, inquirer: Option<(LocalText, Purpose)>) -> Result<PdfData> {
+fn build_report_pdf(
+    workspace: &Workspace,
+    report: CreditReport,
+    inquirer: Option<(LocalText, Purpose)>,
+) -> Result<PdfData> {
     let report = truncate_citations(report, MAX_CITED_RECORDS);
     let about = parse_party(&report.party).ok_or(ErrorCode::PaperTooEarly)?;
     let as_of: Option<Time> = report.time.parse().ok();
     let file = match report.party.parse() {
-        Ok(party) => views::view(workspace, &cache::file_subject(&party)?)?,
+        Ok(party) => views::load_view(workspace, &cache::file_subject(&party)?)?,
         Err(_) => None,
     };
     // The file is as of now, the report may be older.
@@ -66,7 +70,7 @@ fn build(workspace: &Workspace, report: CreditReport, inquirer: Option<(LocalTex
         (ScoredRole::Merchant, report.merchant),
         (ScoredRole::Buyer, report.buyer),
     ];
-    let scores = roles.map(|(scored_role, role)| score(scored_role, role));
+    let scores = roles.map(|(scored_role, role)| printed_score(scored_role, role));
     let named = scores.iter().flat_map(|score| &score.reasons);
     let mut sources: ShownFields = named
         .flat_map(|reason| &reason.records)
@@ -88,7 +92,7 @@ fn build(workspace: &Workspace, report: CreditReport, inquirer: Option<(LocalTex
     })
 }
 
-fn score(scored_role: ScoredRole, role: CreditRole) -> Score {
+fn printed_score(scored_role: ScoredRole, role: CreditRole) -> Score {
     let reason = |part: systems::credit::score::ScoreComponent| Reason {
         text: part.reason,
         points: part.points,

@@ -16,7 +16,7 @@ use serde_json::json;
 use systems::Payload;
 use systems::alliance::state::is_operator;
 use systems::contracts::records::Side;
-use systems::credit::deposit_model::{CurveParameter, Trade, curve, note, propose};
+use systems::credit::deposit_model::{CurveParameter, Trade, deposit_curve, propose_deposit, threshold_note};
 use systems::credit::records::{CreditAnswered, FinanceRequested};
 use systems::credit::score::{AsOf, TradeGraph, overall_side, score};
 use systems::view::InquiryView;
@@ -35,9 +35,9 @@ const CURVE_POINTS: u16 = 120;
 /// The credit page of a firm or, for an inquiry, of the report that answers it.
 pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPage> {
     if let Ok(party) = about.parse::<Party>() {
-        return page(workspace, &party, latest_block(workspace));
+        return build_credit_page(workspace, &party, latest_block(workspace));
     }
-    match views::view(workspace, &parse_subject(about)?)? {
+    match views::load_view(workspace, &parse_subject(about)?)? {
         Some(View::Inquiry(view)) => inquiry_page(workspace, &view),
         _ => Err(ErrorCode::UnknownSubject.at("about").with("value", about)),
     }
@@ -51,7 +51,7 @@ pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<
         .map(|answer| private::readable_fields(workspace, &answer))
         .transpose()?;
     let received = received.and_then(|mut private| private.remove("report"));
-    let mut page = page(workspace, &about, as_of)?;
+    let mut page = build_credit_page(workspace, &about, as_of)?;
     let expected = json!(truncate_citations(page.report.clone(), MAX_CITED_IN_REPORT));
     page.answer = received.map(|received| match (received == expected, page.missing) {
         _ if view.as_of != Some(as_of.height) => ReportCheck::OtherBlock,
@@ -62,7 +62,7 @@ pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<
     Ok(page)
 }
 
-fn page(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditPage> {
+fn build_credit_page(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditPage> {
     let (report, missing) = calculate(workspace, party, as_of)?;
     let page = CreditPage {
         report: truncate_citations(report, MAX_CITED_ON_SCREEN),
@@ -154,7 +154,7 @@ fn calculate(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<(Credi
         buyer,
     };
     let mut missing = Vec::new();
-    for subject in files.missing()? {
+    for subject in files.into_missing_subjects()? {
         let seen = workspace.node.synced_height(&subject)?.unwrap_or(0);
         if may_be_incomplete(seen, workspace.node.entry(&subject)?.is_some(), as_of.height) {
             missing.push(subject);
@@ -196,7 +196,7 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
             let Some(record) = creating_record(workspace, invoice)? else {
                 return Ok(none);
             };
-            let mut openings = private::openings(workspace, &record.id())?.into_iter();
+            let mut openings = private::readable_openings(workspace, &record.id())?.into_iter();
             let amount = openings.find(|opening| opening.name == "amount");
             let amount = amount.ok_or_else(|| ErrorCode::AmountNotHere.at("invoice"))?;
             ("amount", json!(amount))
@@ -213,9 +213,9 @@ pub(crate) fn deposit_model(
     (from, to): (i64, i64),
 ) -> Result<DepositModelPage> {
     Ok(DepositModelPage {
-        proposal: propose(trade).ok_or(ErrorCode::PromiseRange)?,
-        curve: curve(trade, dragged, (from, to), CURVE_POINTS),
-        note: note(),
+        proposal: propose_deposit(trade).ok_or(ErrorCode::PromiseRange)?,
+        curve: deposit_curve(trade, dragged, (from, to), CURVE_POINTS),
+        note: threshold_note(),
     })
 }
 

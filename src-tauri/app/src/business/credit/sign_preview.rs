@@ -2,7 +2,7 @@
 
 use crate::api::{SigningEffect, View};
 use crate::business::effects::{contract_order, effect_message, invoice_amount, order_total_by_subject, party_effect};
-use crate::business::system::Signing;
+use crate::business::system::SigningContext;
 use crate::core::convert::{parse_party, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -27,8 +27,8 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
 }
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-    let Signing {
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let SigningContext {
         workspace, us, payload, ..
     } = *signing;
     match payload {

@@ -4,10 +4,10 @@ use crate::App;
 use crate::api::View;
 use crate::pdf::PdfContent;
 use crate::query::views;
-use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, table};
+use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, list_table};
 use serde_json::{Value, json};
 
-const LATER: &str = "2099-01-01T00:00:00.000Z";
+const FAR_FUTURE: &str = "2099-01-01T00:00:00.000Z";
 
 /// Fixture: the sample's seller and buyer, plus a lender and a third party outside their trade.
 struct CreditFixture {
@@ -50,14 +50,14 @@ impl CreditFixture {
         assert_eq!(review["problems"], json!([]), "{kind}");
         let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
         let signed = call_ok(&self.app, sign);
-        self.record(party, &signed["records"][0][0])
+        self.timeline_entry(party, &signed["records"][0][0])
     }
 
-    fn record(&self, party: &str, id: &Value) -> Value {
+    fn timeline_entry(&self, party: &str, id: &Value) -> Value {
         self.call_as(party, json!({ "call": "record", "id": id }))["entry"].clone()
     }
 
-    fn credit(&self, party: &str, about: &str) -> Value {
+    fn credit_page(&self, party: &str, about: &str) -> Value {
         self.call_as(party, json!({ "call": "credit", "about": about }))
     }
 
@@ -83,11 +83,11 @@ fn only_inquirer_reads_report_and_can_recompute_it() {
         &firms.actions(buyer, &format!("party:{seller}:self")),
         "credit.inquired"
     ));
-    let request = json!({ "number": "Q-1", "about": seller, "purpose": "trade", "until": LATER });
+    let request = json!({ "number": "Q-1", "about": seller, "purpose": "trade", "until": FAR_FUTURE });
     firms.sign_as(buyer, "credit.inquired", &request, &json!({}));
     let inquiry = format!("inquiry:{buyer}:Q-1");
     assert!(is_available(&firms.actions(seller, &inquiry), "credit.answered"));
-    let page = firms.credit(seller, &inquiry);
+    let page = firms.credit_page(seller, &inquiry);
     assert_eq!((&page["missing"], &page["answer"]), (&json!(0), &Value::Null));
     for role in ["merchant", "buyer"] {
         let score = &page["report"][role]["score"];
@@ -105,18 +105,18 @@ fn only_inquirer_reads_report_and_can_recompute_it() {
     );
     let sent = &answer["private"]["report"];
     assert_eq!(sent["merchant"]["facts"], page["report"]["merchant"]["facts"]);
-    assert_eq!(&firms.record(buyer, &answer["id"])["private"]["report"], sent);
-    assert_eq!(firms.credit(buyer, &inquiry)["answer"], "same");
+    assert_eq!(&firms.timeline_entry(buyer, &answer["id"])["private"]["report"], sent);
+    assert_eq!(firms.credit_page(buyer, &inquiry)["answer"], "same");
     let home = firms.call_as(buyer, json!({ "call": "home" }));
     let mut now = home["now"].as_array().unwrap().iter();
     assert!(now.any(|entry| entry["code"] == "credit-report-came"), "{home:#}");
     let pdf = json!({ "call": "paper", "paper": "credit-report", "subject": inquiry, "language": "zh" });
     assert!(firms.call_as(buyer, pdf.clone())["size"].as_u64().unwrap() > 1_000);
     assert_eq!(
-        firms.record(third_party, &answer["id"])["private_closed"],
+        firms.timeline_entry(third_party, &answer["id"])["private_closed"],
         json!(["report"])
     );
-    assert_eq!(firms.credit(third_party, &inquiry)["answer"], Value::Null);
+    assert_eq!(firms.credit_page(third_party, &inquiry)["answer"], Value::Null);
     assert_eq!(call_error_code(&firms.app, pdf), "paper-too-early");
     firms.sign_as(buyer, "credit.read", &json!({ "inquiry": inquiry }), &json!({}));
     assert!(firms.actions(buyer, &inquiry).is_empty());
@@ -127,12 +127,12 @@ fn only_inquirer_reads_report_and_can_recompute_it() {
 /// report.
 fn assert_no_pdf_for_differing_report(firms: &CreditFixture) {
     let (seller, buyer) = (&firms.seller, &firms.buyer);
-    let request = json!({ "number": "Q-2", "about": seller, "purpose": "trade", "until": LATER });
+    let request = json!({ "number": "Q-2", "about": seller, "purpose": "trade", "until": FAR_FUTURE });
     firms.sign_as(buyer, "credit.inquired", &request, &json!({}));
     let inquiry = format!("inquiry:{buyer}:Q-2");
     let answer = json!({ "inquiry": inquiry, "consent": true, "as_of": 1 });
     firms.sign_as(seller, "credit.answered", &answer, &json!({}));
-    assert_eq!(firms.credit(buyer, &inquiry)["answer"], "other-block");
+    assert_eq!(firms.credit_page(buyer, &inquiry)["answer"], "other-block");
     let pdf = json!({ "call": "paper", "paper": "credit-report", "subject": inquiry, "language": "zh" });
     assert_eq!(call_error_code(&firms.app, pdf), "report-differs");
 }
@@ -140,17 +140,17 @@ fn assert_no_pdf_for_differing_report(firms: &CreditFixture) {
 /// Creates an order and an invoice that the buyer acknowledges. Returns the invoice's subject.
 fn acknowledged_invoice(firms: &CreditFixture, amount: &Value) -> String {
     let (seller, buyer) = (&firms.seller, &firms.buyer);
-    let products = table(&firms.app, "products", "all")["rows"].clone();
+    let products = list_table(&firms.app, "products", "all")["rows"].clone();
     let mut products = products.as_array().unwrap().iter();
     let cover = products.find(|row| row["number"] == "DC-155220").unwrap();
     let ordered = json!({ "number": "C-1", "seller": seller,
         "lines": [{ "product": cover["subject"], "quantity": { "value": 20, "unit": "H87", "scale": 0 } }],
-        "delivery": { "incoterm": "DAP", "place": { "name": "Duisburg", "locode": "DEDUI" }, "by": LATER } });
+        "delivery": { "incoterm": "DAP", "place": { "name": "Duisburg", "locode": "DEDUI" }, "by": FAR_FUTURE } });
     let ordered = firms.sign_as(buyer, "marketplace.ordered", &ordered, &json!({}));
     let order = format!("order:{buyer}:C-1");
     let accepted = json!({ "order": order, "offer": ordered["id"] });
     firms.sign_as(seller, "marketplace.accepted", &accepted, &json!({}));
-    let invoiced = json!({ "number": "C-R", "order": order, "due": LATER });
+    let invoiced = json!({ "number": "C-R", "order": order, "due": FAR_FUTURE });
     let invoiced = firms.sign_as(seller, "marketplace.invoiced", &invoiced, &json!({ "amount": amount }));
     let invoice = format!("invoice:{seller}:C-R");
     assert!(!is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
@@ -171,15 +171,15 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
     let more = json!({ "amount": { "amount": 9_900_000, "currency": "EUR" } });
     let request = firms.sign_as(seller, "credit.finance-asked", &request, &more);
     for party in [seller, lender] {
-        assert_eq!(firms.record(party, &request["id"])["private"]["amount"], amount);
+        assert_eq!(firms.timeline_entry(party, &request["id"])["private"]["amount"], amount);
     }
     assert_eq!(
-        firms.record(&firms.third_party, &request["id"])["private_closed"],
+        firms.timeline_entry(&firms.third_party, &request["id"])["private_closed"],
         json!(["amount"])
     );
     let finance = format!("finance:{seller}:C-F");
     assert!(is_available(&firms.actions(lender, &finance), "credit.finance-offered"));
-    let offer = json!({ "finance": finance, "advance": 8_000, "fee": 150, "until": LATER });
+    let offer = json!({ "finance": finance, "advance": 8_000, "fee": 150, "until": FAR_FUTURE });
     let offer = firms.sign_as(lender, "credit.finance-offered", &offer, &json!({}));
     assert!(is_available(
         &firms.actions(seller, &finance),
@@ -212,11 +212,11 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
 /// From an invoice's PDF: whether the payee differs from the seller, and the quantity of each line.
 fn invoice_pdf_summary(firms: &CreditFixture, invoice: &str) -> (bool, Vec<i64>) {
     let firm = firms.app.workspace().unwrap();
-    let view = views::view(&firm, &invoice.parse().unwrap()).unwrap();
+    let view = views::load_view(&firm, &invoice.parse().unwrap()).unwrap();
     let Some(View::Invoice(view)) = view else {
         panic!("{invoice}")
     };
-    let PdfContent::Invoice(pdf) = crate::business::marketplace::pdf::invoice(&firm, &view)
+    let PdfContent::Invoice(pdf) = crate::business::marketplace::pdf::invoice_pdf(&firm, &view)
         .unwrap()
         .content
     else {

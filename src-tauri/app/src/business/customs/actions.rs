@@ -29,7 +29,7 @@ pub(crate) fn filing_actions(view: &FilingView, us: &Party) -> Vec<AvailableActi
         let amends = undecided || view.status == FilingStatus::Held;
         let has_request = view.requests.iter().any(|request| request.open);
         let mut decisions = view.decisions.iter();
-        let appeals = decisions.any(|decision| decision.decision.holds() && decision.appeal.is_none());
+        let appeals = decisions.any(|decision| decision.decision.holds_goods() && decision.appeal.is_none());
         return vec![
             (KindId::DocumentSupplied, unless(has_request, "customs.request-gone")),
             (KindId::FilingAmended, unless(amends, "customs.stage")),

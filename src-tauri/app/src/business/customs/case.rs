@@ -1,7 +1,7 @@
 //! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
 
 use super::enclosed::EnclosedFields;
-use super::filings::{earlier_declarations, find_filing, newest_filings, undecided};
+use super::filings::{earlier_declarations, find_filing, newest_filings, undecided_filings};
 use super::trade_documents::{self, BorderSide, Cargo};
 use super::{actions, ceb};
 use crate::api::{
@@ -65,7 +65,7 @@ pub(crate) fn check(
 fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<CustomsCase>> {
     let us = workspace.party();
     let mut cases = Vec::new();
-    for view in &undecided(workspace, &us)? {
+    for view in &undecided_filings(workspace, &us)? {
         cases.push(filing_case(workspace, view, newest, false)?);
     }
     let waited = |case: &CustomsCase| case.clock.as_ref().map_or(0, |clock| clock.waited);
@@ -179,9 +179,9 @@ fn filing_case(workspace: &Workspace, view: &FilingView, all: &[FilingView], wit
     let (cargo, documents) = trade_documents(workspace, view, all)?;
     let findings = match view.owner == workspace.party().to_string() {
         true => declarant_findings(workspace, &cargo, &documents)?,
-        false => findings(&documents),
+        false => weighted_findings(&documents),
     };
-    let holds = holds(workspace, view, all);
+    let holds = declarant_holds(workspace, view, all);
     let found = findings.iter().map(|finding| finding.points);
     Ok(CustomsCase {
         row: Some(names::row(workspace, &parse_subject(&view.subject)?)?),
@@ -201,7 +201,7 @@ fn filing_case(workspace: &Workspace, view: &FilingView, all: &[FilingView], wit
     })
 }
 
-pub(super) fn findings(documents: &TradeDocuments) -> Vec<CaseFinding> {
+pub(super) fn weighted_findings(documents: &TradeDocuments) -> Vec<CaseFinding> {
     let weighed = |finding: checks::Finding| CaseFinding {
         points: risk_points(finding.level),
         finding,
@@ -212,15 +212,15 @@ pub(super) fn findings(documents: &TradeDocuments) -> Vec<CaseFinding> {
 /// Adds, for the declarant, the problems that would stop the export. They have no points, since they do not concern the
 /// goods.
 fn declarant_findings(workspace: &Workspace, cargo: &Cargo, documents: &TradeDocuments) -> Result<Vec<CaseFinding>> {
-    let mut found = findings(documents);
-    let obstacles = ceb::obstacles(workspace, cargo, documents)?.into_iter();
+    let mut found = weighted_findings(documents);
+    let obstacles = ceb::export_obstacles(workspace, cargo, documents)?.into_iter();
     found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
     found.sort_by_key(|found| found.finding.level);
     Ok(found)
 }
 
 /// The holds of the same declarant's other goods.
-fn holds(workspace: &Workspace, view: &FilingView, all: &[FilingView]) -> Vec<CaseHold> {
+fn declarant_holds(workspace: &Workspace, view: &FilingView, all: &[FilingView]) -> Vec<CaseHold> {
     let since = workspace.clock.now().plus_millis(-HOLD_WINDOW_MILLIS);
     let others = all
         .iter()
@@ -259,12 +259,12 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
     for document in &documents.certificates {
         let subject = document.number.as_deref().and_then(|number| number.parse().ok());
         if let (Some(subject), Some(filed)) = (subject, filed) {
-            certificates.extend(certificate(workspace, &subject, filed)?);
+            certificates.extend(certificate_validity(workspace, &subject, filed)?);
         }
     }
     let bases = Packs::bundled().bases.iter();
     let bases = bases.filter(|basis| basis.rule.is_in_force(today) && basis.regimes.contains(&view.declaration.regime));
-    let origins = origins(workspace, cargo)?;
+    let origins = lot_origins(workspace, cargo)?;
     Ok(CaseFile {
         valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
         landed: landed_cost(&documents, &LandedCostOptions::default(), day.unwrap_or(today)),
@@ -314,7 +314,7 @@ fn landed_cost(documents: &TradeDocuments, options: &LandedCostOptions, day: Day
 }
 
 /// The validity of a certificate on this ledger when the goods were declared, and now.
-fn certificate(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<Option<CaseCertificate>> {
+fn certificate_validity(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<Option<CaseCertificate>> {
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };
@@ -342,7 +342,7 @@ fn certificate(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<
 }
 
 /// The packed lots and their origins, each with its production record.
-pub(super) fn origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>> {
+pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>> {
     let mut found: BTreeMap<Subject, usize> = BTreeMap::new();
     for lot in cargo.goods.iter().flat_map(|line| &line.lots) {
         let next = found.len();
@@ -359,7 +359,7 @@ pub(super) fn origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOr
         if origins.len() == MAX_ORIGINS {
             break;
         }
-        if let Some(View::Lot(view)) = views::view(workspace, &lot)?
+        if let Some(View::Lot(view)) = views::load_view(workspace, &lot)?
             && let Some(record) = super::goods::creating_record_id(workspace, &lot)?
         {
             origins.push(CaseOrigin {

@@ -54,7 +54,7 @@ pub(crate) fn export(workspace: &Workspace, filing: &str, entered: Option<Partic
 
 /// Finds the problems that would block exporting a declaration to China, by building the messages. An incomplete FOB
 /// value is already a finding.
-pub(super) fn obstacles(
+pub(super) fn export_obstacles(
     workspace: &Workspace,
     cargo: &Cargo,
     trade_documents: &TradeDocuments,
@@ -101,7 +101,7 @@ fn build_messages(
     mut trade_documents: TradeDocuments,
     particulars: &Particulars,
 ) -> Result<BuiltMessages> {
-    let fob_errors = fob::convert(&mut trade_documents);
+    let fob_errors = fob::convert_to_fob(&mut trade_documents);
     let (mut found, mut measures) = (Vec::new(), Vec::new());
     if let Some(declared) = &mut trade_documents.declaration {
         found = units::fill_statutory_quantities(declared, particulars.units.as_deref().unwrap_or_default());
@@ -174,7 +174,12 @@ fn default_particulars(workspace: &Workspace, cargo: &Cargo, trade_documents: &T
     let declared = trade_documents.declaration.iter().flat_map(|declared| &declared.lines);
     let goods = |line: &DeclaredLine| {
         let same = |goods: &&Goods| line.item.as_ref() == Some(&goods.product.view.subject);
-        cargo.goods.iter().find(same).map(model).unwrap_or_default()
+        cargo
+            .goods
+            .iter()
+            .find(same)
+            .map(brand_and_materials)
+            .unwrap_or_default()
     };
     Ok(Particulars {
         at: workspace.clock.now(),
@@ -187,7 +192,7 @@ fn default_particulars(workspace: &Workspace, cargo: &Cargo, trade_documents: &T
 }
 
 /// Brand and materials, as the tariff of China asks for them.
-fn model(goods: &Goods) -> String {
+fn brand_and_materials(goods: &Goods) -> String {
     let page = goods.product.listing_page.as_ref().map(|(_, page)| page);
     let brand = page
         .and_then(|page| page.brand.clone())
@@ -243,5 +248,5 @@ fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<T
 
 /// The unit price, to the five decimals that customs accept.
 fn unit_price(total: Option<Decimal>, quantity: Option<Decimal>) -> Option<Decimal> {
-    Some(total?.share(1.into(), quantity?).rounded(5))
+    Some(total?.pro_rata(1.into(), quantity?).rounded(5))
 }

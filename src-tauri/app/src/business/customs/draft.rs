@@ -15,7 +15,7 @@ use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use serde_json::{Value, json};
 use systems::Payload;
-use systems::customs::duty::modes::{Sale, choose};
+use systems::customs::duty::modes::{Sale, choose_export_modes};
 use systems::customs::formats;
 use systems::customs::packs::{Buyer, Packs};
 use systems::customs::records::Regime;
@@ -47,7 +47,7 @@ struct DraftBuilder<'a> {
 }
 
 /// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
-pub(crate) fn draft(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft> {
+pub(crate) fn draft_declaration(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft> {
     let us = workspace.party();
     let side = match regime {
         Some(regime) => BorderSide::from_regime(regime),
@@ -72,10 +72,10 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &str, regime: Option<Regime
         missing: Vec::new(),
     };
     let previous = builder.previous_persons(&us)?;
-    let persons = builder.persons(&previous)?;
-    let values = builder.values();
-    let authorities = authorities(workspace, &us, side)?;
-    let body = builder.body(&us, persons.ioss.is_some(), &authorities);
+    let persons = builder.draft_persons(&previous)?;
+    let values = builder.line_prices();
+    let authorities = border_authorities(workspace, &us, side)?;
+    let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities);
     let incoterm = Basis::for_regime(regime).and(builder.cargo.incoterm());
     let private = [
         ("persons", Some(json!(persons))),
@@ -148,13 +148,13 @@ fn export_modes(cargo: &Cargo, day: Day) -> Vec<ExportModes> {
         .flat_map(|buyer| [true, false].map(|online| Sale { buyer, online, fen }));
     let ways = |sale: Sale| ExportModes {
         sale,
-        ways: choose(&sale, day, Packs::bundled()),
+        ways: choose_export_modes(&sale, day, Packs::bundled()),
     };
     sales.map(ways).collect()
 }
 
 /// Members of the alliance that decide as authorities at that border.
-fn authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>> {
+fn border_authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>> {
     let query = RowQuery {
         type_filter: vec!["alliance".to_owned()],
         chip: "authority".to_owned(),
@@ -205,7 +205,7 @@ impl DraftBuilder<'_> {
         Ok(found)
     }
 
-    fn persons(&mut self, previous: &[Persons]) -> Result<Persons> {
+    fn draft_persons(&mut self, previous: &[Persons]) -> Result<Persons> {
         let (consignor, consignee) = (
             self.cargo.shipment.consignor.clone(),
             self.cargo.shipment.consignee.clone(),
@@ -248,7 +248,7 @@ impl DraftBuilder<'_> {
     }
 
     /// The line values from the orders; `None` if their prices are not disclosed to us.
-    fn values(&mut self) -> Option<Prices> {
+    fn line_prices(&mut self) -> Option<Prices> {
         let orders = &self.cargo.documents.orders;
         let currency = orders.first().and_then(|order| order.currency.clone());
         let one = currency.filter(|currency| orders.iter().all(|order| order.currency.as_ref() == Some(currency)));
@@ -277,7 +277,7 @@ impl DraftBuilder<'_> {
             orders.iter().map(pick).sum::<Option<Decimal>>()
         };
         let part = Decimal::from_minor(lines.iter().fold(0_i64, |sum, line| sum.saturating_add(*line)), digits);
-        let freight = all(|order| order.freight)?.share(part, all(|order| order.goods)?);
+        let freight = all(|order| order.freight)?.pro_rata(part, all(|order| order.goods)?);
         Some(Prices {
             freight: freight.to_minor(digits)?,
             currency,
@@ -285,9 +285,11 @@ impl DraftBuilder<'_> {
         })
     }
 
-    fn body(&mut self, us: &Party, ioss: bool, authorities: &[Party]) -> Value {
+    fn draft_body(&mut self, us: &Party, ioss: bool, authorities: &[Party]) -> Value {
         let waybill = self.cargo.documents.waybill.clone().unwrap_or_default();
-        let lines: Vec<Value> = (0..self.cargo.goods.len()).map(|at| self.line(at, ioss)).collect();
+        let lines: Vec<Value> = (0..self.cargo.goods.len())
+            .map(|at| self.draft_line(at, ioss))
+            .collect();
         let packed: Option<i64> = self.cargo.goods.iter().map(|line| line.gross).sum();
         let gross = waybill.gross.and_then(|gross| gross.to_minor(3)).or(packed);
         self.track_cell("transport_document", waybill.record, waybill.number.is_some());
@@ -299,7 +301,7 @@ impl DraftBuilder<'_> {
             _ => None,
         };
         json!({
-            "number": self.reference(us),
+            "number": self.unused_reference(us),
             "shipment": self.cargo.shipment.subject,
             "declaration": {
                 "regime": self.regime,
@@ -313,7 +315,7 @@ impl DraftBuilder<'_> {
         })
     }
 
-    fn line(&mut self, at: usize, ioss: bool) -> Value {
+    fn draft_line(&mut self, at: usize, ioss: bool) -> Value {
         let line = &self.cargo.goods[at];
         let (product, page) = (&line.product.view, line.product.listing_page.as_ref());
         let own = page.map(|(_, page)| page.identifiers.clone()).unwrap_or_default();
@@ -322,9 +324,10 @@ impl DraftBuilder<'_> {
             manufacturer: own.manufacturer,
             standard: own.standard.or_else(|| product.gtin.clone()),
         };
-        let description = description(&product.name, product.description.as_ref(), self.side);
+        let description = goods_description(&product.name, product.description.as_ref(), self.side);
         let valid = self.cargo.documents.certificates.iter().filter(|certificate| {
-            certificate.is_valid_on(Day::from_time(self.workspace.clock.now())) && covers(certificate, &product.subject)
+            certificate.is_valid_on(Day::from_time(self.workspace.clock.now()))
+                && covers_product(certificate, &product.subject)
         });
         let mut certificates: Vec<String> = valid.filter_map(|certificate| certificate.number.clone()).collect();
         certificates.sort_unstable();
@@ -359,7 +362,7 @@ impl DraftBuilder<'_> {
     }
 
     /// An unused reference derived from the shipment's number.
-    fn reference(&self, us: &Party) -> String {
+    fn unused_reference(&self, us: &Party) -> String {
         let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
         let number: String = self.cargo.shipment.number.chars().map(plain).collect();
         for attempt in 1..100 {
@@ -384,11 +387,11 @@ impl DraftBuilder<'_> {
 /// kilograms.
 fn prorated_value<'a>(total: Decimal, part: &Quantity, ordered: impl Iterator<Item = &'a Quantity>) -> Decimal {
     let in_its_unit = |amount: &Quantity| Decimal::from_minor(amount.millionths_in(part.unit), 6);
-    total.share(in_its_unit(part), ordered.map(in_its_unit).sum())
+    total.pro_rata(in_its_unit(part), ordered.map(in_its_unit).sum())
 }
 
 /// The name and description of the goods, in the language of that side.
-fn description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> String {
+fn goods_description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> String {
     let language = side.language();
     let more = more.map(|more| in_language(more, language)).unwrap_or_default();
     let separator = match side {
@@ -401,7 +404,7 @@ fn description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> 
 }
 
 /// Whether a certificate is on this ledger and covers the product.
-fn covers(certificate: &Certificate, product: &str) -> bool {
+fn covers_product(certificate: &Certificate, product: &str) -> bool {
     let number = certificate.number.as_deref().unwrap_or_default();
     let is_on_ledger = number.starts_with("certificate:");
     is_on_ledger && certificate.covers.iter().any(|covered| covered == product)

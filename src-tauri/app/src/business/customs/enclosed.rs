@@ -6,7 +6,7 @@ use super::trade_documents::{parse_record_id, shipment_orders};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::records::compose::PrivateValues;
-use crate::records::private::{self, ENCLOSED, read_private_field};
+use crate::records::private::{self, ENCLOSED_FIELD, read_private_field};
 use ledger::Hash;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -45,11 +45,11 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
         .filter_map(|record| parse_record_id(record.as_deref()?))
         .take(MAX_OPENINGS)
     {
-        let own = private::openings(workspace, &record)?.into_iter();
+        let own = private::readable_openings(workspace, &record)?.into_iter();
         openings.extend(own.filter(|opening| matches!(opening.name.as_str(), "prices" | "amount")));
     }
     Ok(PrivateValues::from_iter(
-        (!openings.is_empty()).then(|| (ENCLOSED.to_owned(), json!(openings))),
+        (!openings.is_empty()).then(|| (ENCLOSED_FIELD.to_owned(), json!(openings))),
     ))
 }
 
@@ -67,7 +67,7 @@ impl EnclosedFields {
             .filter_map(|version| parse_record_id(&version.record))
         {
             all.0.extend(
-                read_private_field::<Self>(workspace, &record, ENCLOSED)?
+                read_private_field::<Self>(workspace, &record, ENCLOSED_FIELD)?
                     .unwrap_or_default()
                     .0,
             );

@@ -30,7 +30,7 @@ const FINAL_STATUSES: [FilingStatus; 3] = [FilingStatus::Released, FilingStatus:
 const MAX_CASES_PER_STATUS: usize = 100;
 
 /// A page of filings, sorted by last change.
-fn page(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>> {
+fn query_filings(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>> {
     let query = RowQuery {
         type_filter: vec!["filing".to_owned()],
         sort: "at".to_owned(),
@@ -42,8 +42,8 @@ fn page(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>> {
     rows.iter().map(|row| parse_subject(&row.subject)).collect()
 }
 
-fn filing(workspace: &Workspace, subject: &Subject) -> Result<Option<FilingView>> {
-    Ok(match views::view(workspace, subject)? {
+fn load_filing(workspace: &Workspace, subject: &Subject) -> Result<Option<FilingView>> {
+    Ok(match views::load_view(workspace, subject)? {
         Some(View::Filing(view)) => Some(*view),
         _ => None,
     })
@@ -57,14 +57,14 @@ pub(super) fn newest_filings(workspace: &Workspace, by: &str) -> Result<Vec<Fili
         ..RowQuery::default()
     };
     let mut found = Vec::new();
-    for subject in page(workspace, newest)? {
-        found.extend(filing(workspace, &subject)?);
+    for subject in query_filings(workspace, newest)? {
+        found.extend(load_filing(workspace, &subject)?);
     }
     Ok(found)
 }
 
 /// Filings that await an authority, least recently changed first, so that none is starved by newer activity.
-pub(super) fn undecided(workspace: &Workspace, authority: &Party) -> Result<Vec<FilingView>> {
+pub(super) fn undecided_filings(workspace: &Workspace, authority: &Party) -> Result<Vec<FilingView>> {
     let mut found = Vec::new();
     for status in OPEN_STATUSES.into_iter().chain(FINAL_STATUSES) {
         let ended = FINAL_STATUSES.contains(&status);
@@ -78,7 +78,7 @@ pub(super) fn undecided(workspace: &Workspace, authority: &Party) -> Result<Vec<
                 reader: Some(*authority),
                 ..RowQuery::default()
             };
-            let subjects = page(workspace, oldest_first)?;
+            let subjects = query_filings(workspace, oldest_first)?;
             for subject in &subjects {
                 // A full node holds the cases of every authority.
                 let is_assigned = workspace.state(subject).is_some_and(|state| match &*state {
@@ -86,7 +86,7 @@ pub(super) fn undecided(workspace: &Workspace, authority: &Party) -> Result<Vec<
                     _ => false,
                 });
                 if is_assigned && found.len() < limit {
-                    found.extend(filing(workspace, subject)?);
+                    found.extend(load_filing(workspace, subject)?);
                 }
             }
             if found.len() == limit || subjects.len() < PAGE_SIZE as usize {
@@ -154,10 +154,10 @@ fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<Fi
         ..RowQuery::default()
     };
     let mut found = Vec::new();
-    for subject in page(workspace, query)? {
+    for subject in query_filings(workspace, query)? {
         if matches!(workspace.state(&subject).as_deref(), Some(State::Filing(filing)) if filing.transport_document.eq_ignore_ascii_case(document))
         {
-            found.extend(filing(workspace, &subject)?);
+            found.extend(load_filing(workspace, &subject)?);
         }
     }
     Ok(found)
@@ -166,5 +166,6 @@ fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<Fi
 /// A filing by its subject.
 pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView> {
     let subject = parse_subject(filing)?;
-    self::filing(workspace, &subject)?.ok_or_else(|| ErrorCode::UnknownSubject.at("filing").with("value", &subject))
+    self::load_filing(workspace, &subject)?
+        .ok_or_else(|| ErrorCode::UnknownSubject.at("filing").with("value", &subject))
 }

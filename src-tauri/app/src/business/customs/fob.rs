@@ -6,7 +6,7 @@ use systems::customs::valuation::{Cost, Valuation};
 use systems::shared::money::minor_digits;
 
 /// Replaces the invoice prices; returns what is missing for that.
-pub(super) fn convert(documents: &mut TradeDocuments) -> Vec<UserError> {
+pub(super) fn convert_to_fob(documents: &mut TradeDocuments) -> Vec<UserError> {
     // Absent prices are reported by the writer of the messages.
     let Some(declared) = documents
         .declaration
@@ -21,12 +21,12 @@ pub(super) fn convert(documents: &mut TradeDocuments) -> Vec<UserError> {
         return Vec::from_iter(unknown.then(|| incomplete("declaration.incoterm")));
     };
     declared.freight = valuation
-        .amount(&[Cost::Freight, Cost::OnCarriage])
+        .sum_of(&[Cost::Freight, Cost::OnCarriage])
         .or(declared.freight);
     // Invoiced freight has the insurance in it.
-    declared.insurance = Some(valuation.amount(&[Cost::Insurance]).unwrap_or_default());
+    declared.insurance = Some(valuation.sum_of(&[Cost::Insurance]).unwrap_or_default());
     if valuation.value.is_none() {
-        let mut fields: Vec<String> = valuation.missing().map(Cost::field).collect();
+        let mut fields: Vec<String> = valuation.missing_costs().map(Cost::field_path).collect();
         if fields.is_empty() {
             fields.push("declaration.costs".to_owned());
         }
@@ -51,7 +51,7 @@ fn convert_order(order: &mut Order, declared: &DeclarationDocument) {
         let lines = || declared.lines.iter().filter(|other| absent || same(other));
         let fob: Decimal = lines().filter_map(|other| other.customs_value).sum();
         let invoiced: Decimal = lines().filter_map(|other| other.total).sum();
-        line.total = line.total.map(|total| total.share(fob, invoiced).rounded(digits));
+        line.total = line.total.map(|total| total.pro_rata(fob, invoiced).rounded(digits));
     }
     order.goods = order.goods.and(order.lines.iter().map(|line| line.total).sum());
     // The amount paid beyond the FOB value is the order's freight and charges.

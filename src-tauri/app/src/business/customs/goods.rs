@@ -52,7 +52,7 @@ pub(super) fn creating_record_id(workspace: &Workspace, subject: &Subject) -> Re
 }
 
 /// The country of a place.
-pub(super) fn country(place: &Place) -> Option<String> {
+pub(super) fn country_of(place: &Place) -> Option<String> {
     let by_code = || Some(place.locode.as_deref()?.get(..2)?.to_owned());
     place.country.clone().or_else(by_code)
 }
@@ -60,7 +60,7 @@ pub(super) fn country(place: &Place) -> Option<String> {
 impl Product {
     pub(super) fn find(workspace: &Workspace, subject: &str) -> Result<Option<Self>> {
         let subject = parse_subject(subject)?;
-        let Some(View::Product(view)) = views::view(workspace, &subject)? else {
+        let Some(View::Product(view)) = views::load_view(workspace, &subject)? else {
             return Ok(None);
         };
         let listing = view.listing.as_deref().map(parse_subject).transpose()?;
@@ -116,10 +116,10 @@ fn add_quantities(one: &Quantity, other: &Quantity) -> Quantity {
 
 /// The product and origin of a lot or item; `None` for any other subject.
 fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>> {
-    Ok(match views::view(workspace, goods)? {
+    Ok(match views::load_view(workspace, goods)? {
         Some(View::Lot(lot)) => Some(LineKey {
             // Processed goods originate where they were processed.
-            origin: lot.origin.or_else(|| country(&lot.place)),
+            origin: lot.origin.or_else(|| country_of(&lot.place)),
             product: lot.product,
         }),
         Some(View::Item(item)) => line_key(workspace, &parse_subject(&item.lot)?)?,

@@ -18,11 +18,11 @@ mod units;
 
 pub(crate) use case::check;
 pub(crate) use ceb::{export as messages, save_particulars};
-pub(crate) use draft::draft;
+pub(crate) use draft::draft_declaration;
 pub(crate) use eu_export::eu_data_elements;
 
 use super::pdf_data::PdfData;
-use super::system::{AvailableAction, BusinessSystem, PendingAction, Signing, Viewer};
+use super::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -40,7 +40,7 @@ impl BusinessSystem for Customs {
         }
     }
 
-    fn pending(&self, view: &View) -> Vec<PendingAction> {
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
         match view {
             View::Filing(view) => actions::pending_actions(view),
             _ => Vec::new(),
@@ -58,8 +58,8 @@ impl BusinessSystem for Customs {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 
     fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {

@@ -1,6 +1,6 @@
 //! Builds the PDF of a customs case. With its evidence embedded, it is all an officer needs offline.
 
-use super::case::{findings, origins, trade_documents};
+use super::case::{lot_origins, trade_documents, weighted_findings};
 use super::filings::newest_filings;
 use super::trade_documents::parse_record_id;
 use crate::api::View;
@@ -37,7 +37,12 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
             .is_some_and(|about| *about == view.subject);
         let shown = match &decoded.payload {
             Payload::FilingMade(_) | Payload::FilingAmended(_) => {
-                vec![crate::records::private::ENCLOSED, "persons", "valuation", "values"]
+                vec![
+                    crate::records::private::ENCLOSED_FIELD,
+                    "persons",
+                    "valuation",
+                    "values",
+                ]
             }
             Payload::DocumentSupplied(_) => vec!["note"],
             _ if about_this_filing => Vec::new(),
@@ -45,7 +50,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
         };
         source_records.push((decoded.stored.record.id(), shown));
     }
-    for origin in origins(workspace, &consignment)? {
+    for origin in self::lot_origins(workspace, &consignment)? {
         let Some(record) = parse_record_id(&origin.record) else {
             continue;
         };
@@ -70,7 +75,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
             shipment: consignment.shipment.number.clone(),
             values: values.transpose()?.flatten(),
             persons: persons.transpose()?.flatten(),
-            findings: findings(&documents)
+            findings: weighted_findings(&documents)
                 .into_iter()
                 .map(|found| found.finding.reason)
                 .collect(),
@@ -85,7 +90,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
 /// The manufacturer of a lot: its owner, unless the lot names another.
 fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText> {
     let lot = parse_subject(lot)?;
-    let other = match views::view(workspace, &lot)? {
+    let other = match views::load_view(workspace, &lot)? {
         Some(View::Lot(view)) => view.maker,
         _ => None,
     };

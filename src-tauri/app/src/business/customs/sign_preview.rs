@@ -3,7 +3,7 @@
 use super::case::contradiction_warning;
 use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
-use crate::business::system::Signing;
+use crate::business::system::SigningContext;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use ledger::Subject;
@@ -11,7 +11,7 @@ use systems::Payload;
 use systems::customs::records::{CustomsDecided, Decision};
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     match signing.payload {
         Payload::CustomsDecided(record) => decision_effects(signing.workspace, record),
         other => Ok(Vec::from_iter(contradiction_warning(
@@ -35,7 +35,7 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
             .iter()
             .filter(move |subject| subject.as_str().starts_with(name))
     };
-    if record.decision.holds() {
+    if record.decision.holds_goods() {
         let waiting = of("order:").count();
         if waiting > 0 {
             lines.push(effect_message("consequence.orders-wait", []).with_value("count", waiting));

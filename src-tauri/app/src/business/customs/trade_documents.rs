@@ -2,7 +2,7 @@
 //! input for checks, forms and exports. Private fields not disclosed to us are omitted.
 
 use super::enclosed::EnclosedFields;
-use super::goods::{self, Goods, country, creating_record_id};
+use super::goods::{self, Goods, country_of, creating_record_id};
 use crate::api::View;
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
@@ -103,7 +103,7 @@ impl Cargo {
         enclosed: &EnclosedFields,
     ) -> Result<Self> {
         let subject = parse_subject(shipment)?;
-        let Some(View::Shipment(shipment)) = views::view(workspace, &subject)? else {
+        let Some(View::Shipment(shipment)) = views::load_view(workspace, &subject)? else {
             return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
         };
         let (orders, mut documents) = (shipment_orders(workspace, &subject)?, TradeDocuments::default());
@@ -145,7 +145,7 @@ impl Cargo {
         if let [order] = documents.orders.as_slice() {
             declared.order.clone_from(&order.number);
         }
-        declared.destination = self.shipment.legs.last().and_then(|leg| country(&leg.to));
+        declared.destination = self.shipment.legs.last().and_then(|leg| country_of(&leg.to));
         let net: Option<Decimal> = declared.lines.iter().map(|line| line.net).sum();
         declared.net = net.filter(|_| !declared.lines.is_empty());
         let waybill = documents.waybill.as_ref();
@@ -158,7 +158,7 @@ impl Cargo {
             }
         }
         if let Some(day) = declared.date {
-            add_lapsed(workspace, &self.goods, day, &mut documents.certificates)?;
+            add_lapsed_certificates(workspace, &self.goods, day, &mut documents.certificates)?;
         }
         declared.incoterm = declared.incoterm.or_else(|| self.incoterm());
         documents.declaration = Some(declared.with_customs_value());
@@ -171,7 +171,7 @@ pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Resu
     let (state, mut orders) = (workspace.state(shipment), Vec::new());
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
-        if let Some(View::Order(view)) = views::view(workspace, order)? {
+        if let Some(View::Order(view)) = views::load_view(workspace, order)? {
             orders.push(view);
         }
     }
@@ -220,7 +220,7 @@ fn order_document(
         buyer: Some(party_details(workspace, &order.buyer, side)?),
         seller: Some(party_details(workspace, &order.seller, side)?),
         incoterm: order.delivery.as_ref().map(|delivery| delivery.incoterm),
-        goods: sum(Prices::goods),
+        goods: sum(Prices::goods_total),
         freight: sum(|prices| prices.freight),
         total: sum(Prices::total),
         currency: prices.as_ref().map(|prices| prices.currency.clone()),
@@ -273,7 +273,7 @@ fn waybill_document(
         },
         sender: Some(party_details(workspace, &shipment.consignor, side)?),
         consignee: Some(party_details(workspace, &shipment.consignee, side)?),
-        from: shipment.legs.first().and_then(|leg| country(&leg.from)),
+        from: shipment.legs.first().and_then(|leg| country_of(&leg.from)),
         gross: weighed
             .filter(|_| !packages.is_empty())
             .map(|grams| Decimal::from_minor(grams, 3)),
@@ -304,9 +304,9 @@ fn goods_certificates(workspace: &Workspace, goods: &[Goods]) -> Result<Vec<Cert
         let lines = goods.iter().filter(|line| line.product.view.subject == *product);
         let lots = lines
             .flat_map(|line| &line.lots)
-            .map(|lot| certificates(workspace, lot));
+            .map(|lot| load_certificates(workspace, lot));
         let lots = lots.collect::<Result<Vec<_>, _>>()?;
-        for certificate in certificates(workspace, &parse_subject(product)?)?
+        for certificate in load_certificates(workspace, &parse_subject(product)?)?
             .iter()
             .chain(shared_by_all_lots(&lots, today))
         {
@@ -329,10 +329,15 @@ fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product
 
 /// Adds revoked or expired certificates of single lots. They count, although a valid one would not cover the other
 /// lots.
-fn add_lapsed(workspace: &Workspace, goods: &[Goods], day: Day, found: &mut Vec<Certificate>) -> Result<()> {
+fn add_lapsed_certificates(
+    workspace: &Workspace,
+    goods: &[Goods],
+    day: Day,
+    found: &mut Vec<Certificate>,
+) -> Result<()> {
     for line in goods {
         for lot in &line.lots {
-            let all = certificates(workspace, lot)?;
+            let all = load_certificates(workspace, lot)?;
             let renewed = |certificate: &Certificate| {
                 all.iter()
                     .any(|other| other.standard == certificate.standard && other.is_valid_on(day))
@@ -359,7 +364,7 @@ fn shared_by_all_lots(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<It
 }
 
 /// The certificates of a product or lot, read from its history.
-fn certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificate>> {
+fn load_certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificate>> {
     let mut found = Vec::new();
     let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
         found.push(Certificate {
@@ -407,7 +412,7 @@ fn certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificat
 /// Loads a certificate that does not belong to the packed goods.
 fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Certificate>> {
     let subject = parse_subject(subject)?;
-    let Some(View::Certificate(view)) = views::view(workspace, &subject)? else {
+    let Some(View::Certificate(view)) = views::load_view(workspace, &subject)? else {
         return Ok(None);
     };
     Ok(Some(Certificate {

@@ -1,7 +1,7 @@
 //! Home page entries for shipments: custody offers, delays, shortages and exceptions.
 
 use crate::api::{Home, HomeEntry, View};
-use crate::business::home_entries::{MAX_ROWS, entry, entry_with_party, open_rows};
+use crate::business::home_entries::{MAX_ROWS, entry_with_party, home_entry, open_rows};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -51,9 +51,11 @@ pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> 
             .as_deref()
             .and_then(|expected| expected.parse::<Time>().ok());
         match due {
-            Some(due) if due < now => home.watch.push(entry("late", Some(row.clone()), view.due.clone(), &[])),
+            Some(due) if due < now => home
+                .watch
+                .push(home_entry("late", Some(row.clone()), view.due.clone(), &[])),
             Some(due) if expected.is_some_and(|expected| expected > due) => {
-                home.watch.push(entry(
+                home.watch.push(home_entry(
                     "will-be-late",
                     Some(row.clone()),
                     view.expected.clone(),
@@ -63,7 +65,7 @@ pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> 
             // Without an agreed date, the ETA is the deadline.
             None if expected.is_some_and(|expected| expected < now) && row.expected.is_some() => {
                 home.watch
-                    .push(entry("late", Some(row.clone()), view.expected.clone(), &[]));
+                    .push(home_entry("late", Some(row.clone()), view.expected.clone(), &[]));
             }
             _ => {}
         }
@@ -79,7 +81,7 @@ fn shipment_problems(row: &Row, view: &ShipmentView, now: Time) -> Vec<HomeEntry
     if missing > 0 && (!delivered || row.at >= now.plus_millis(-SHORTAGE_VISIBLE_MILLIS).to_string()) {
         let sent = row.quantity.as_ref().map_or(0, |packages| packages.value);
         let values = [("counted", (sent - missing).to_string()), ("sent", sent.to_string())];
-        found.push(entry("shortage", Some(row.clone()), Some(row.at.clone()), &values));
+        found.push(home_entry("shortage", Some(row.clone()), Some(row.at.clone()), &values));
     }
     for exception in &view.exceptions {
         if !delivered || exception.code.outlasts_delivery() {
@@ -89,7 +91,7 @@ fn shipment_problems(row: &Row, view: &ShipmentView, now: Time) -> Vec<HomeEntry
                 .to_owned();
             let values = [("exception", code), ("note", exception.note.clone())];
             let time = Some(exception.at.time.to_string());
-            found.push(entry("exception", Some(row.clone()), time, &values));
+            found.push(home_entry("exception", Some(row.clone()), time, &values));
         }
     }
     found

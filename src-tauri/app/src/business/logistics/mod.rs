@@ -7,7 +7,7 @@ mod sign_preview;
 #[cfg(test)]
 mod tests;
 
-use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
+use super::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
@@ -43,7 +43,7 @@ impl BusinessSystem for Logistics {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 }

@@ -22,7 +22,7 @@ fn parse_packing(record: &Record) -> Result<Option<Packed>> {
 }
 
 /// The marks in a shipment: confirmed, waiting in the outbox, or in `earlier`.
-fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<BTreeSet<String>> {
+fn used_marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<BTreeSet<String>> {
     let (history, outbox) = (timeline::history(workspace, shipment)?, workspace.node.outbox()?);
     let records = history
         .iter()
@@ -42,7 +42,7 @@ fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Resul
 /// The error for a packing record that reuses a mark of its shipment. `earlier` are the records signed together with
 /// it.
 pub(crate) fn find_duplicate(workspace: &Workspace, packed: &Packed, earlier: &[Record]) -> Result<Option<UserError>> {
-    let known = marks(workspace, &packed.shipment, earlier)?;
+    let known = used_marks(workspace, &packed.shipment, earlier)?;
     let mut packages = packed.packages.iter().enumerate();
     let repeated = packages.find(|(_, package)| known.contains(&package.mark));
     Ok(repeated.map(|(index, package)| {

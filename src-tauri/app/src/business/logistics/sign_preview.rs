@@ -2,12 +2,12 @@
 
 use crate::api::SigningEffect;
 use crate::business::effects::{effect_message, party_effect};
-use crate::business::system::Signing;
+use crate::business::system::SigningContext;
 use crate::error::Result;
 use systems::Payload;
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
         Payload::HandoverOffered(offer) => party_effect(signing.workspace, "consequence.awaits-acceptance", &offer.to)?,
         Payload::HandoverAccepted(_) => effect_message("consequence.holds-custody", []),

@@ -1,7 +1,7 @@
 //! Tests that a package mark is unique within a shipment, across all packing records.
 
 use crate::testing::trade::{pieces, place};
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile, sign};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, sign, test_profile};
 use serde_json::{Value, json};
 
 #[test]
@@ -16,11 +16,14 @@ fn rejects_duplicate_mark_and_names_it() {
         json!({ "time": "2026-01-10T04:00:00.000Z", "zone": "+08:00" }),
     );
     let lot = json!({ "number": "L", "product": own("product", "P"), "quantity": pieces(50), "origin": "CN", "place": here, "at": at });
-    sign(&app, product("P"));
+    sign(&app, product_payload("P"));
     sign(&app, record("supply-chain.lot-made", lot));
     sign(
         &app,
-        record("parties.partner-named", json!({ "number": "K", "profile": profile() })),
+        record(
+            "parties.partner-named",
+            json!({ "number": "K", "profile": test_profile() }),
+        ),
     );
     for number in ["S1", "S2"] {
         let plan = json!({ "number": number, "consignor": { "party": us }, "consignee": { "partner": own("partner", "K") },

@@ -23,7 +23,10 @@ pub(crate) struct GoodsKind {
 }
 
 /// The contents of the packages, each with its product and origin.
-pub(crate) fn contents<'a>(workspace: &Workspace, packages: &'a [Package]) -> Result<Vec<(&'a Content, GoodsKind)>> {
+pub(crate) fn resolve_contents<'a>(
+    workspace: &Workspace,
+    packages: &'a [Package],
+) -> Result<Vec<(&'a Content, GoodsKind)>> {
     let mut known: BTreeMap<&Subject, GoodsKind> = BTreeMap::new();
     let mut found = Vec::new();
     for content in packages.iter().flat_map(|package| &package.contents) {
@@ -55,10 +58,11 @@ fn kind_of(workspace: &Workspace, goods: &Subject) -> Result<GoodsKind> {
 /// Sets, for each shipment of an order, the packed quantity of each order line.
 pub(crate) fn fill_packed_quantities(workspace: &Workspace, order: &mut OrderView) -> Result<()> {
     for order_shipment in &mut order.shipments {
-        let Some(View::Shipment(shipment)) = views::view(workspace, &parse_subject(&order_shipment.subject)?)? else {
+        let Some(View::Shipment(shipment)) = views::load_view(workspace, &parse_subject(&order_shipment.subject)?)?
+        else {
             continue;
         };
-        let contents = contents(workspace, &shipment.packages)?;
+        let contents = resolve_contents(workspace, &shipment.packages)?;
         let packed = order.lines.iter().map(|line| {
             let unit = line.ordered.unit;
             let line_contents = contents.iter().filter(|(_, kind)| {

@@ -1,7 +1,7 @@
 //! Home page entries for expiring certificates and for claims that their evidence no longer supports.
 
 use crate::api::HomeEntry;
-use crate::business::home_entries::entry;
+use crate::business::home_entries::home_entry;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -9,14 +9,14 @@ use crate::query::rows::{MAX_ROWS_SCANNED, newest_created_by};
 use ledger::{Subject, Time};
 use node::RowQuery;
 use systems::State;
-use systems::marketplace::view::{ClaimStatus, claims};
+use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 
 /// A certificate is flagged for 90 days before and after it expires.
 const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
 
 /// Home entries for certificates of our goods that expire soon or just expired, and for our listings with claims that
 /// their evidence no longer supports.
-pub(crate) fn warnings(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry>> {
+pub(crate) fn warning_entries(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry>> {
     let us = workspace.party();
     let [from, to] = [-EXPIRY_WARNING_MILLIS, EXPIRY_WARNING_MILLIS].map(|millis| now.plus_millis(millis).to_string());
     let mut found = Vec::new();
@@ -35,7 +35,7 @@ pub(crate) fn warnings(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry
         let ends = row.due.clone().filter(|due| (&from..=&to).contains(&due));
         // Skip certificates we issued: the issuer does not own the goods.
         if ends.is_some() && parse_subject(&row.subject)?.owner() != Some(us) {
-            found.push(entry("cover-ending", Some(row), ends, &[]));
+            found.push(home_entry("cover-ending", Some(row), ends, &[]));
         }
     }
     let lookup = |subject: &Subject| workspace.state(subject);
@@ -45,10 +45,15 @@ pub(crate) fn warnings(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry
         let Some(State::Listing(listing)) = state.as_deref() else {
             continue;
         };
-        let claims = claims(&subject, listing, now, &lookup);
+        let claims = evaluate_claims(&subject, listing, now, &lookup);
         let lost = claims.iter().filter(|claim| is_unsupported(claim.standing)).count();
         if lost > 0 && listing.is_on_offer() {
-            found.push(entry("claims-lost", Some(row), None, &[("count", lost.to_string())]));
+            found.push(home_entry(
+                "claims-lost",
+                Some(row),
+                None,
+                &[("count", lost.to_string())],
+            ));
         }
     }
     Ok(found)

@@ -10,7 +10,7 @@ mod sign_preview;
 mod tests;
 
 use super::pdf_data::PdfData;
-use super::system::{AvailableAction, BusinessSystem, PendingAction, Signing, Viewer};
+use super::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -41,7 +41,7 @@ impl BusinessSystem for Marketplace {
         }
     }
 
-    fn pending(&self, view: &View) -> Vec<PendingAction> {
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
         match view {
             View::Order(view) => actions::order_pending_actions(view),
             View::Invoice(view) => actions::invoice_pending_actions(view),
@@ -64,16 +64,16 @@ impl BusinessSystem for Marketplace {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 
     fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {
         Some(match (kind, view) {
-            (PdfKind::Quotation, View::Order(order)) => pdf::quotation(workspace, order),
-            (PdfKind::OrderConfirmation, View::Order(order)) => pdf::confirmation(workspace, order),
-            (PdfKind::Invoice, View::Invoice(invoice)) => pdf::invoice(workspace, invoice),
-            (PdfKind::PackingList, View::Shipment(shipment)) => pdf::packing_list(workspace, shipment),
+            (PdfKind::Quotation, View::Order(order)) => pdf::quotation_pdf(workspace, order),
+            (PdfKind::OrderConfirmation, View::Order(order)) => pdf::confirmation_pdf(workspace, order),
+            (PdfKind::Invoice, View::Invoice(invoice)) => pdf::invoice_pdf(workspace, invoice),
+            (PdfKind::PackingList, View::Shipment(shipment)) => pdf::packing_list_pdf(workspace, shipment),
             _ => return None,
         })
     }

@@ -14,7 +14,7 @@ pub(crate) fn store(workspace: &Workspace, file: &str) -> Result<StoredPicture> 
     if picture_type(&bytes).is_none() {
         return Err(ErrorCode::NotAPicture.at("file"));
     }
-    let hash = BlobStore::at(&workspace.path).put(&bytes)?;
+    let hash = BlobStore::in_folder(&workspace.path).put(&bytes)?;
     Ok(StoredPicture { hash: hash.to_string() })
 }
 
@@ -23,7 +23,7 @@ pub(crate) fn load(workspace: &Workspace, hash: &str, seller: &str) -> Result<Pi
     let bad = |what: &str| ErrorCode::BadCall.with("what", what);
     let hash: Hash = hash.parse().map_err(|_| bad("hash"))?;
     let seller: Party = seller.parse().map_err(|_| bad("seller"))?;
-    let blob_store = BlobStore::at(&workspace.path);
+    let blob_store = BlobStore::in_folder(&workspace.path);
     let mut found = blob_store.picture(&hash)?;
     if found.is_none() {
         found = workspace

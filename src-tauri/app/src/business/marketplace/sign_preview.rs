@@ -5,7 +5,7 @@ use crate::business::effects::{
     effect_message, entered_prices, invoice_amount, load_order, order_total, order_total_by_subject,
     past_delivery_warning, prices_total,
 };
-use crate::business::system::Signing;
+use crate::business::system::SigningContext;
 use crate::business::unread_amount::prices_record;
 use crate::core::convert::parse_party;
 use crate::core::workspace::Workspace;
@@ -35,8 +35,8 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
 }
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-    let Signing {
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let SigningContext {
         workspace,
         us,
         payload,

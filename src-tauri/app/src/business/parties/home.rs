@@ -2,7 +2,7 @@
 
 use super::{kit, mandates};
 use crate::api::{Home, KeyAuthority};
-use crate::business::home_entries::entry;
+use crate::business::home_entries::home_entry;
 use crate::core::keys;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -23,14 +23,14 @@ pub(crate) fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Hom
         ended && mandate.revoked.is_none() && !state.keys.iter().any(renews)
     };
     let ending = state
-        .expiring(now, mandates::EXPIRY_WARNING_DAYS)
+        .expiring_mandates(now, mandates::EXPIRY_WARNING_DAYS)
         .into_iter()
         .map(|mandate| ("key-expiring", mandate));
     let ended = state.keys.iter().filter(ended).map(|mandate| ("key-expired", mandate));
     for (code, mandate) in ending.chain(ended) {
         let values = [("label", mandate.label.clone()), ("key", mandate.key.to_string())];
         let until = mandate.until.map(|until| until.to_string());
-        home.watch.push(entry(code, None, until, &values));
+        home.watch.push(home_entry(code, None, until, &values));
     }
     Ok(())
 }
@@ -44,7 +44,7 @@ pub(crate) fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Resu
             KeyAuthority::Ended => Some("key-ended"),
             KeyAuthority::Root | KeyAuthority::Granted => None,
         };
-        home.now.extend(code.map(|code| entry(code, None, None, &[])));
+        home.now.extend(code.map(|code| home_entry(code, None, None, &[])));
     }
     let Some(state) = keys::party_state(workspace, &identity.party)?.filter(|_| !workspace.is_sample()) else {
         return Ok(());
@@ -54,11 +54,11 @@ pub(crate) fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Resu
     }
     let kits = kit::load_all(workspace)?;
     if kit::sheet_is_on_disk(&state, &kits) {
-        home.now.push(entry("kit-file", None, None, &[]));
+        home.now.push(home_entry("kit-file", None, None, &[]));
     }
     match state.kit_key() {
-        None => home.watch.push(entry("kit-missing", None, None, &[])),
-        Some(key) if !kit::is_tested(&kits, key) => home.watch.push(entry("kit-untried", None, None, &[])),
+        None => home.watch.push(home_entry("kit-missing", None, None, &[])),
+        Some(key) if !kit::is_tested(&kits, key) => home.watch.push(home_entry("kit-untried", None, None, &[])),
         Some(_) => {}
     }
     Ok(())

@@ -61,7 +61,7 @@ fn save(workspace: &Workspace, key: &PublicKey, info: &KitInfo) -> Result<()> {
 }
 
 /// The newest kit created here, unless the firm has already registered it. Older kits are never registered.
-pub(crate) fn unregistered(state: Option<&PartyState>, kits: &Kits) -> Option<(PublicKey, KitInfo)> {
+pub(crate) fn unregistered_kit(state: Option<&PartyState>, kits: &Kits) -> Option<(PublicKey, KitInfo)> {
     let named = |key: &PublicKey| state.is_some_and(|state| state.keys.iter().any(|mandate| mandate.key == *key));
     let created = kits.iter().filter(|(_, info)| info.made.is_some());
     let newest = created.max_by(|(_, one), (_, other)| one.made.cmp(&other.made));
@@ -71,7 +71,7 @@ pub(crate) fn unregistered(state: Option<&PartyState>, kits: &Kits) -> Option<(P
 }
 
 /// A kit as the UI shows it. `named` is `Some` if it is on the ledger, with the witnessed time if known.
-pub(crate) fn line(key: &PublicKey, info: KitInfo, named: Option<Option<Time>>) -> KitLine {
+pub(crate) fn kit_line(key: &PublicKey, info: KitInfo, named: Option<Option<Time>>) -> KitLine {
     KitLine {
         key: key.to_string(),
         fingerprint: fingerprint(key),
@@ -90,7 +90,7 @@ pub(crate) fn line(key: &PublicKey, info: KitInfo, named: Option<Option<Time>>) 
 /// Sheets of other kits are harmless.
 pub(crate) fn sheet_is_on_disk(state: &PartyState, kits: &Kits) -> bool {
     let current = state.kit_key().and_then(|key| kits.get(key)).cloned();
-    let new = unregistered(Some(state), kits).map(|(_, info)| info);
+    let new = unregistered_kit(Some(state), kits).map(|(_, info)| info);
     let mut files = current.into_iter().chain(new).filter_map(|info| info.file);
     files.any(|file| file.exists())
 }
@@ -151,7 +151,7 @@ pub(crate) fn is_tested(kits: &Kits, key: &PublicKey) -> bool {
 
 /// The output path: a file in the given folder, or the given file path. An existing file is never overwritten.
 fn output_path(workspace: &Workspace, to: Option<&str>, key: &PublicKey) -> Result<PathBuf> {
-    let place = files::destination(workspace, to)?;
+    let place = files::resolve_destination(workspace, to)?;
     if place.is_dir() {
         let name = fingerprint(key).replace(' ', "-");
         return Ok(place.join(format!("sealroad-recovery-kit-{name}.html")));
@@ -182,7 +182,7 @@ pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language
             file: Some(path.clone()),
         },
     )?;
-    workspace.listeners.session_changed();
+    workspace.listeners.emit_session_changed();
     Ok(CreatedKit {
         key: key.to_string(),
         fingerprint: fingerprint(&key),
@@ -226,7 +226,7 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
     let state = keys::party_state(workspace, &workspace.party())?;
     let mut kits = load_all(workspace)?;
     let current = state.as_ref().and_then(PartyState::kit_key);
-    let new = unregistered(state.as_ref(), &kits).map(|(key, _)| key);
+    let new = unregistered_kit(state.as_ref(), &kits).map(|(key, _)| key);
     if current != Some(&key) && new != Some(key) {
         let expected: Vec<String> = current.into_iter().chain(&new).map(fingerprint).collect();
         return Err(ErrorCode::KeysKitOther
@@ -249,7 +249,7 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
         escrow_keys(workspace, &key, &entered.seed)?;
     }
     prune_escrow(workspace, &[current.copied(), new])?;
-    workspace.listeners.session_changed();
+    workspace.listeners.emit_session_changed();
     Ok(KitTestResult {
         key: key.to_string(),
         fingerprint: fingerprint(&key),
@@ -266,6 +266,6 @@ pub(crate) fn delete_sheets(workspace: &Workspace) -> Result<KeysPage> {
             _ => save(workspace, &key, &info)?,
         }
     }
-    workspace.listeners.session_changed();
-    mandates::page(workspace)
+    workspace.listeners.emit_session_changed();
+    mandates::keys_page(workspace)
 }

@@ -4,7 +4,7 @@ use super::kit;
 use crate::api::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
 use crate::core::convert::{saturating_u32, short_hash};
 use crate::core::files;
-use crate::core::keys::{ROOT, local_keys, party_state};
+use crate::core::keys::{ROOT_KEY_NAME, local_keys, party_state};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::timeline;
@@ -123,7 +123,7 @@ fn mandate_status(mandate: &Mandate, now: Time) -> MandateStatus {
 }
 
 /// The keys of our firm.
-pub(crate) fn page(workspace: &Workspace) -> Result<KeysPage> {
+pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
     let identity = workspace.identity();
     let (now, local) = (workspace.clock.now(), local_keys(workspace));
     let state = party_state(workspace, &identity.party)?;
@@ -156,10 +156,10 @@ pub(crate) fn page(workspace: &Workspace) -> Result<KeysPage> {
         party: identity.party.to_string(),
         root: known.iter().find(is_root).map(line),
         kit: current_kit(state.as_ref(), &history, &kits),
-        new_kit: kit::unregistered(state.as_ref(), &kits).map(|(key, info)| kit::line(&key, info, None)),
+        new_kit: kit::unregistered_kit(state.as_ref(), &kits).map(|(key, info)| kit::kit_line(&key, info, None)),
         keys: known.iter().rev().filter(listed).map(line).collect(),
         ours: own_key(workspace)?,
-        pending: pending(workspace, &identity.party)?,
+        pending: pending_keys(workspace, &identity.party)?,
         folder: files::download_folder(workspace).display().to_string(),
     })
 }
@@ -170,11 +170,11 @@ fn current_kit(state: Option<&PartyState>, history: &KeyHistory, kits: &kit::Kit
     let info = kits.get(key).cloned().unwrap_or_default();
     Some(KitLine {
         doubtful: history.is_suspect(mandate),
-        ..kit::line(key, info, Some(history.times.get(&mandate.from).copied()))
+        ..kit::kit_line(key, info, Some(history.times.get(&mandate.from).copied()))
     })
 }
 
-pub(crate) fn pending(workspace: &Workspace, party: &Party) -> Result<Vec<PendingKey>> {
+pub(crate) fn pending_keys(workspace: &Workspace, party: &Party) -> Result<Vec<PendingKey>> {
     let mut pending = Vec::new();
     for record in workspace.node.outbox()? {
         if record.party() != party {
@@ -214,7 +214,7 @@ pub(crate) fn unused_root_key(workspace: &Workspace, state: &PartyState) -> Resu
     let mut keys = workspace.keys();
     let keys = keys.as_mut().ok_or(ErrorCode::Locked)?;
     let used = |key: &PublicKey| state.keys.iter().any(|mandate| mandate.key == *key);
-    let mut name = ROOT.to_owned();
+    let mut name = ROOT_KEY_NAME.to_owned();
     let mut number = 1_u32;
     loop {
         let key = keys.get_or_create(&name)?;
@@ -222,6 +222,6 @@ pub(crate) fn unused_root_key(workspace: &Workspace, state: &PartyState) -> Resu
             return Ok(key);
         }
         number = number.saturating_add(1);
-        name = format!("{ROOT}-{number}");
+        name = format!("{ROOT_KEY_NAME}-{number}");
     }
 }

@@ -10,7 +10,7 @@ mod sign_preview;
 #[cfg(test)]
 mod tests;
 
-use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
+use super::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -21,7 +21,7 @@ pub(super) struct Parties;
 
 impl BusinessSystem for Parties {
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
-        actions::available(view, viewer)
+        actions::available_actions(view, viewer)
     }
 
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
@@ -40,7 +40,7 @@ impl BusinessSystem for Parties {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 }

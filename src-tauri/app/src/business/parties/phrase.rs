@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     /// BIP-39's own test vectors (Trezor, `vectors.json`), 256 bits.
-    const VECTORS: [(&str, &str); 2] = [
+    const BIP39_VECTORS: [(&str, &str); 2] = [
         (
             "0000000000000000000000000000000000000000000000000000000000000000",
             "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon \
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn matches_bip39_vectors_and_round_trips() {
-        for (seed, text) in VECTORS {
+        for (seed, text) in BIP39_VECTORS {
             let seed: [u8; 32] = hex::decode(seed).unwrap().try_into().unwrap();
             assert_eq!(to_mnemonic(&seed).unwrap().join(" "), text);
             assert_eq!(*parse(text).unwrap().seed, seed);
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn ignores_numbering_case_and_commas() {
-        let numbered: Vec<String> = VECTORS[1]
+        let numbered: Vec<String> = BIP39_VECTORS[1]
             .1
             .split(' ')
             .enumerate()
@@ -127,24 +127,24 @@ mod tests {
             .collect();
         assert_eq!(
             *parse(&numbered.concat().to_uppercase()).unwrap().seed,
-            *parse(VECTORS[1].1).unwrap().seed
+            *parse(BIP39_VECTORS[1].1).unwrap().seed
         );
         assert_eq!(
-            *parse(&VECTORS[1].1.replace(' ', ", ")).unwrap().seed,
-            *parse(VECTORS[1].1).unwrap().seed
+            *parse(&BIP39_VECTORS[1].1.replace(' ', ", ")).unwrap().seed,
+            *parse(BIP39_VECTORS[1].1).unwrap().seed
         );
     }
 
     #[test]
     fn reports_unknown_word_position_and_bad_checksum() {
-        let wrong = parse_error(&VECTORS[1].1.replace("dutch", "duch"));
+        let wrong = parse_error(&BIP39_VECTORS[1].1.replace("dutch", "duch"));
         assert_eq!(
             (wrong.code.as_str(), wrong.values["position"].as_str()),
             ("keys.word-unknown", "4")
         );
         assert_eq!(wrong.values["value"], "duch");
         assert_eq!(
-            parse_error(&VECTORS[1].1.replace("hamster diagram", "diagram hamster")).code,
+            parse_error(&BIP39_VECTORS[1].1.replace("hamster diagram", "diagram hamster")).code,
             "keys.words-checksum"
         );
         let short = parse_error("hamster diagram private");

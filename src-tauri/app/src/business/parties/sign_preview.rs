@@ -2,13 +2,13 @@
 
 use crate::api::SigningEffect;
 use crate::business::effects::{effect_message, party_effect};
-use crate::business::system::Signing;
+use crate::business::system::SigningContext;
 use crate::error::Result;
 use systems::Payload;
 use systems::shared::goods::PartyRef;
 
 /// The effects of signing one of our kinds.
-pub(super) fn effects(signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
         Payload::MandateGranted(grant) => effect_message("consequence.may-speak", []).with_value("label", &grant.label),
         Payload::PartnerLinked(linked) => party_effect(

@@ -5,8 +5,8 @@ use crate::business::system::{AvailableAction, Viewer};
 use systems::KindId;
 
 /// The actions available to the viewer.
-pub(super) fn available(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
-    let owner_only = viewer.owner_only();
+pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    let owner_only = viewer.non_owner_refusal();
     match view {
         View::Product(_) => vec![
             (KindId::LotMade, None),

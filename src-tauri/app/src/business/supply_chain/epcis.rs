@@ -13,26 +13,26 @@ use systems::supply_chain::formats::epcis::parse;
 use systems::supply_chain::records::{Inspected, SerialMade};
 use systems::{Payload, State};
 
-const CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld";
+const JSON_LD_CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld";
 /// Maximum document size, equal to our import limit.
 const MAX_DOCUMENT_BYTES: usize = 64 * 1024 * 1024;
 /// Packages in one event of a shipment, so that the event stays within the size that an import takes.
 const PACKAGES_PER_EVENT: usize = 50;
 
 /// Builds a capture document from the records that map to events, and validates it by parsing it back.
-pub(crate) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String> {
+pub(crate) fn capture_document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String> {
     let mut events = Vec::new();
     for decoded in records {
         match &decoded.payload {
             Payload::EventCaptured(foreign) => events.push(foreign.event.clone()),
-            _ => events.extend(self::events(workspace, decoded)?.iter().map(Value::to_string)),
+            _ => events.extend(self::record_events(workspace, decoded)?.iter().map(Value::to_string)),
         }
     }
     if events.is_empty() {
         return Err(ErrorCode::ExportNoEvents.into());
     }
     let mut document = json!({
-        "@context": [CONTEXT, { "sealroad": "urn:sealroad:" }],
+        "@context": [JSON_LD_CONTEXT, { "sealroad": "urn:sealroad:" }],
         "type": "EPCISDocument",
         "schemaVersion": "2.0",
         "creationDate": workspace.clock.now(),
@@ -54,7 +54,7 @@ pub(crate) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Resu
 }
 
 /// The EPCIS events for a record; empty if EPCIS has no equivalent.
-fn events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>> {
+fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>> {
     let record = decoded.stored.record.id().to_string();
     let party = decoded.stored.record.party();
     let own = |kind: &str, number: &str| {
@@ -92,7 +92,7 @@ fn events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>> 
                 &processed.at,
                 Some(&processed.place),
             );
-            merge(
+            merge_members(
                 &mut event,
                 json!({ "inputQuantityList": inputs, "outputQuantityList": outputs }),
             );
@@ -113,7 +113,7 @@ fn serial_event(decoded: &DecodedRecord, made: &SerialMade) -> Value {
             .iter()
             .find(|subject| subject.as_str().starts_with(start))
     };
-    let epc = of("gs1:").or_else(|| of("item:")).map(identifier).unwrap_or_default();
+    let epc = of("gs1:").or_else(|| of("item:")).map(subject_uri).unwrap_or_default();
     let goods = json!({ "epcList": [epc] });
     object_event(
         &record.id().to_string(),
@@ -128,7 +128,7 @@ fn serial_event(decoded: &DecodedRecord, made: &SerialMade) -> Value {
 /// The event of an inspection.
 fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Result<Value> {
     let goods = if one.about.as_str().starts_with("item:") {
-        json!({ "epcList": [epc(workspace, &one.about)?] })
+        json!({ "epcList": [item_epc(workspace, &one.about)?] })
     } else {
         json!({ "quantityList": [{ "epcClass": epc_class(workspace, &one.about)? }] })
     };
@@ -162,12 +162,12 @@ fn base_event(kind: &str, record: &str, step: &str, at: &EventTime, place: Optio
         "sealroad:record": record,
     });
     if let Some(place) = place {
-        event["readPoint"] = json!({ "id": location(place) });
+        event["readPoint"] = json!({ "id": location_uri(place) });
     }
     event
 }
 
-fn merge(event: &mut Value, members: Value) {
+fn merge_members(event: &mut Value, members: Value) {
     if let (Value::Object(event), Value::Object(members)) = (event, members) {
         event.extend(members);
     }
@@ -176,7 +176,7 @@ fn merge(event: &mut Value, members: Value) {
 fn object_event(record: &str, action: &str, step: &str, at: &EventTime, place: Option<&Place>, goods: Value) -> Value {
     let mut event = base_event("ObjectEvent", record, step, at, place);
     event["action"] = json!(action);
-    merge(&mut event, goods);
+    merge_members(&mut event, goods);
     event
 }
 
@@ -187,7 +187,7 @@ fn shipment_event(record: &str, shipment: &Subject, step: &str, at: &EventTime, 
         step,
         at,
         place,
-        json!({ "epcList": [identifier(shipment)] }),
+        json!({ "epcList": [subject_uri(shipment)] }),
     )
 }
 
@@ -203,9 +203,9 @@ fn packing_events(workspace: &Workspace, record: &str, packed: &Packed) -> Resul
             .map(|package| package_id(package, &packed.shipment))
             .collect();
         let mut event = base_event("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
-        merge(
+        merge_members(
             &mut event,
-            json!({ "action": "ADD", "parentID": identifier(&packed.shipment), "childEPCs": children }),
+            json!({ "action": "ADD", "parentID": subject_uri(&packed.shipment), "childEPCs": children }),
         );
         events.push(event);
     }
@@ -224,7 +224,7 @@ fn aggregation_event(workspace: &Workspace, record: &str, package: &Package, pac
     let (mut children, mut quantities) = (Vec::new(), Vec::new());
     for content in &package.contents {
         if content.subject.as_str().starts_with("item:") {
-            children.push(epc(workspace, &content.subject)?);
+            children.push(item_epc(workspace, &content.subject)?);
         } else {
             quantities.push(quantity_element(
                 &epc_class(workspace, &content.subject)?,
@@ -233,7 +233,7 @@ fn aggregation_event(workspace: &Workspace, record: &str, package: &Package, pac
         }
     }
     let mut event = base_event("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
-    merge(&mut event, json!({ "action": "ADD", "parentID": parent }));
+    merge_members(&mut event, json!({ "action": "ADD", "parentID": parent }));
     if !children.is_empty() {
         event["childEPCs"] = json!(children);
     }
@@ -244,10 +244,10 @@ fn aggregation_event(workspace: &Workspace, record: &str, package: &Package, pac
 }
 
 /// The EPC of an item, using its public code if it has one.
-fn epc(workspace: &Workspace, item: &Subject) -> Result<String> {
+fn item_epc(workspace: &Workspace, item: &Subject) -> Result<String> {
     let entry = workspace.node.entry(item)?;
     let links = entry.map(|entry| entry.state.links()).unwrap_or_default();
-    Ok(identifier(
+    Ok(subject_uri(
         links
             .iter()
             .find(|link| link.as_str().starts_with("gs1:"))
@@ -282,7 +282,7 @@ fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
             },
         ) => {
             let number = escape(&ledger::ids::decode(local));
-            normalise(&format!("https://id.gs1.org/01/{gtin}/10/{number}")).unwrap_or_else(|| identifier(goods))
+            normalise(&format!("https://id.gs1.org/01/{gtin}/10/{number}")).unwrap_or_else(|| subject_uri(goods))
         }
         (
             Some(gtin),
@@ -290,29 +290,29 @@ fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
                 type_name: "product", ..
             },
         ) => format!("https://id.gs1.org/01/{gtin}"),
-        _ => identifier(goods),
+        _ => subject_uri(goods),
     })
 }
 
 /// A subject as a URI: a GS1 Digital Link, or else a `urn:sealroad:` name.
-fn identifier(subject: &Subject) -> String {
+fn subject_uri(subject: &Subject) -> String {
     match subject.parts() {
         SubjectParts::Code { scheme: "gs1", code } => format!("https://id.gs1.org/{code}"),
         _ => format!("urn:sealroad:{subject}"),
     }
 }
 
-fn location(place: &Place) -> String {
+fn location_uri(place: &Place) -> String {
     match (&place.gln, &place.locode, &place.point) {
         (Some(gln), ..) => format!("https://id.gs1.org/414/{gln}"),
         (_, Some(locode), _) => format!("urn:sealroad:locode:{locode}"),
-        (.., Some(point)) => format!("geo:{},{}", degrees(point.lat_e6), degrees(point.lon_e6)),
+        (.., Some(point)) => format!("geo:{},{}", format_degrees(point.lat_e6), format_degrees(point.lon_e6)),
         _ => format!("urn:sealroad:place:{}", escape(&place.name)),
     }
 }
 
 /// Millionths of a degree as decimal text.
-fn degrees(millionths: i64) -> String {
+fn format_degrees(millionths: i64) -> String {
     let sign = if millionths < 0 { "-" } else { "" };
     format!(
         "{sign}{}.{:06}",

@@ -1,7 +1,7 @@
 //! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
 
 use crate::api::{Home, HomeEntry, View};
-use crate::business::home_entries::{MAX_OPEN_SUBJECTS, MAX_ROWS, entry};
+use crate::business::home_entries::{MAX_OPEN_SUBJECTS, MAX_ROWS, home_entry};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -22,19 +22,23 @@ const MAX_RECALLED: u32 = 500;
 
 /// Adds the entries about goods.
 pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
-    let lots = rows::newest(workspace, &["lot"], "all", MAX_ROWS)?;
+    let lots = rows::newest_rows(workspace, &["lot"], "all", MAX_ROWS)?;
     add_recalls(workspace, &lots, home)?;
     for row in lots {
         let subject = parse_subject(&row.subject)?;
-        let Some(View::Lot(lot)) = views::view(workspace, &subject)? else {
+        let Some(View::Lot(lot)) = views::load_view(workspace, &subject)? else {
             continue;
         };
         let Some(until) = upcoming_expiry(&lot.inspections, now) else {
             continue;
         };
         if handled_goods(workspace, &subject)? {
-            home.watch
-                .push(entry("certificate-expiring", Some(row), Some(until.to_string()), &[]));
+            home.watch.push(home_entry(
+                "certificate-expiring",
+                Some(row),
+                Some(until.to_string()),
+                &[],
+            ));
         }
     }
     Ok(())
@@ -42,18 +46,21 @@ pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> 
 
 /// Adds our recalled goods, and our lots made from recalled goods.
 fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<()> {
-    let direct = rows::newest(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
-    let derived = rows::newest(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
+    let direct = rows::newest_rows(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
+    let derived = rows::newest_rows(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
     if direct.len().max(derived.len()) >= MAX_RECALLED as usize {
-        home.watch.push(entry("more-recalls", None, None, &[]));
+        home.watch.push(home_entry("more-recalls", None, None, &[]));
     }
     let mut shown = BTreeSet::new();
     for row in direct {
         let subject = parse_subject(&row.subject)?;
         if handled_goods(workspace, &subject)? || handled_product(workspace, &subject, lots)? {
             shown.insert(row.subject.clone());
-            home.watch
-                .push(recall_entry("recall", row, &recalls::direct(workspace, &subject)?));
+            home.watch.push(recall_entry(
+                "recall",
+                row,
+                &recalls::direct_recalls(workspace, &subject)?,
+            ));
         }
     }
     for row in derived {
@@ -64,7 +71,7 @@ fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(
         let links = workspace.state(&subject).map(|state| state.links()).unwrap_or_default();
         let own_product =
             |source: &str| source.starts_with("product:") && links.iter().any(|link| link.as_str() == source);
-        let mut inherited = recalls::inherited(workspace, &subject)?;
+        let mut inherited = recalls::inherited_recalls(workspace, &subject)?;
         // The entry of a recalled product covers all its lots.
         inherited.retain(|(source, _)| !(own_product(source) && shown.contains(source)));
         let (sources, found): (Vec<String>, Vec<RecallView>) = inherited.into_iter().unzip();
@@ -85,7 +92,7 @@ fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(
 
 fn recall_entry(code: &str, row: Row, recalls: &[RecallView]) -> HomeEntry {
     let since = recalls.iter().map(|recall| recall.since.clone()).max();
-    let mut line = entry(code, Some(row), since, &[]);
+    let mut line = home_entry(code, Some(row), since, &[]);
     if recalls.iter().any(|recall| recall.hazard == Hazard::Serious) {
         line.values.insert("hazard".to_owned(), "serious".to_owned());
     }

@@ -7,7 +7,7 @@ mod sign_preview;
 #[cfg(test)]
 mod tests;
 
-use super::system::{AvailableAction, BusinessSystem, Signing, Viewer};
+use super::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
 use crate::error::Result;
 use systems::Payload;
@@ -17,7 +17,7 @@ pub(super) struct SupplyChain;
 
 impl BusinessSystem for SupplyChain {
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
-        actions::available(view, viewer)
+        actions::available_actions(view, viewer)
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
@@ -31,7 +31,7 @@ impl BusinessSystem for SupplyChain {
         }
     }
 
-    fn sign_preview(&self, signing: &Signing<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::effects(signing)
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
     }
 }

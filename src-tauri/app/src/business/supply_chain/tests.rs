@@ -1,6 +1,6 @@
 //! Tests tracking goods by scanned label, in the trace graph and in an EPCIS export.
 
-use crate::testing::trade::{Trade, pieces, place};
+use crate::testing::trade::{TradeFixture, pieces, place};
 use crate::testing::{call_error_code, call_ok};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -10,11 +10,11 @@ const GTIN: &str = "09521000000018";
 const SSCC: &str = "395210000000000019";
 
 /// A manufacturer fixture with the product DV-100.
-struct Manufacturer(Trade);
+struct Manufacturer(TradeFixture);
 
 impl Manufacturer {
     fn new() -> Self {
-        let maker = Self(Trade::new());
+        let maker = Self(TradeFixture::new());
         for (number, gtin) in [("DV-100", Some(GTIN)), ("FAB", None)] {
             let mut body = json!({ "number": number, "name": { "en": number }, "unit": "H87", "net_grams": 10 });
             if let Some(gtin) = gtin {
@@ -26,7 +26,7 @@ impl Manufacturer {
     }
 
     fn subject(&self, subject_type: &str, number: &str) -> String {
-        Trade::subject(subject_type, &self.0.seller, number)
+        TradeFixture::subject(subject_type, &self.0.seller, number)
     }
 
     fn submit(&self, kind: &str, body: Value) {

@@ -31,7 +31,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 /// Local store namespace of our own direct exchange settings.
 const SETTINGS_NAMESPACE: &str = "own-desk";
 /// The port we listen on.
-const PORT: &str = "port";
+const PORT_KEY: &str = "port";
 /// Maximum number of contacts.
 const MAX_CONTACTS: usize = 200;
 
@@ -47,7 +47,7 @@ pub(crate) fn open(workspace: &Workspace) -> Result<()> {
     if network.address().is_none()
         && let Some(port) = workspace
             .local_store
-            .get(SETTINGS_NAMESPACE, PORT)?
+            .get(SETTINGS_NAMESPACE, PORT_KEY)?
             .and_then(|port| u16::try_from(port.as_u64()?).ok())
     {
         // The page shows that we are not listening.
@@ -79,8 +79,8 @@ pub(crate) fn listen(workspace: &Workspace, port: Option<u16>) -> Result<()> {
     match network.address().filter(|_| port.is_some()) {
         Some(address) => workspace
             .local_store
-            .put(SETTINGS_NAMESPACE, PORT, &json!(address.port()))?,
-        None => workspace.local_store.delete(SETTINGS_NAMESPACE, PORT)?,
+            .put(SETTINGS_NAMESPACE, PORT_KEY, &json!(address.port()))?,
+        None => workspace.local_store.delete(SETTINGS_NAMESPACE, PORT_KEY)?,
     }
     Ok(())
 }
@@ -167,14 +167,14 @@ pub(crate) fn action_counts(workspace: &Workspace) -> Result<Vec<(&'static str, 
     let counts = [
         ("desk-offers", offers.count()),
         ("desk-statements", context.to_confirm.len()),
-        ("desk-choices", context.conflicts()?.len()),
+        ("desk-choices", context.conflict_lines()?.len()),
         ("aside", workspace.node.rejected_records()?.len()),
     ];
     Ok(counts.into_iter().filter(|(_, count)| *count > 0).collect())
 }
 
 /// Builds the direct exchange page.
-pub(crate) fn page(workspace: &Workspace) -> Result<DirectExchangeOverview> {
+pub(crate) fn exchange_page(workspace: &Workspace) -> Result<DirectExchangeOverview> {
     let exchanges = workspace
         .network()
         .map(node::Network::contact_statuses)
@@ -189,7 +189,7 @@ pub(crate) fn page(workspace: &Workspace) -> Result<DirectExchangeOverview> {
         contacts.push(ContactLine {
             node: card.node.to_string(),
             party: card.party.to_string(),
-            name: context.name(&card.party)?,
+            name: context.party_name(&card.party)?,
             addresses: card.addresses.iter().map(ToString::to_string).collect(),
             heard: last_seen.map(|time| saturating_u32(ago(time))),
             failed: exchange.and_then(|exchange| exchange.last_error.clone()),
@@ -208,9 +208,9 @@ pub(crate) fn page(workspace: &Workspace) -> Result<DirectExchangeOverview> {
         card,
         desks: contacts,
         waiting: waiting.collect::<Result<_, _>>()?,
-        choices: context.conflicts()?,
+        choices: context.conflict_lines()?,
         aside: context.rejected_lines()?,
-        documents: attachments::newest(workspace)?,
+        documents: attachments::newest_documents(workspace)?,
     })
 }
 
@@ -272,12 +272,12 @@ impl<'a> PageContext<'a> {
         })
     }
 
-    fn name(&self, party: &Party) -> Result<LocalText> {
+    fn party_name(&self, party: &Party) -> Result<LocalText> {
         contact_name(self.workspace, &self.contact_cards, party)
     }
 
     /// Firms whose desktops also hold a record.
-    fn holders(&self, id: &Hash) -> BTreeSet<Party> {
+    fn record_holders(&self, id: &Hash) -> BTreeSet<Party> {
         let nodes = self.held.iter().filter(|held| held.id == *id);
         let cards = nodes.filter_map(|held| self.contact_cards.iter().find(|card| card.node == held.node));
         cards.map(|card| card.party).collect()
@@ -293,7 +293,7 @@ impl<'a> PageContext<'a> {
         }
         // A third firm holding the record does not make it agreed.
         let mut others = answer.refers().iter().filter_map(|id| self.author(id));
-        let holders = self.holders(&answer.id());
+        let holders = self.record_holders(&answer.id());
         others.any(|author| holders.contains(&author))
     }
 
@@ -306,7 +306,7 @@ impl<'a> PageContext<'a> {
         })
     }
 
-    fn progress(&self, record: &Record, payload: &Payload) -> ExchangeStatus {
+    fn exchange_status(&self, record: &Record, payload: &Payload) -> ExchangeStatus {
         let answers = self
             .outbox
             .iter()
@@ -316,7 +316,7 @@ impl<'a> PageContext<'a> {
             || answers.any(|(answer, answer_payload)| self.is_agreed(answer, &answer_payload))
         {
             ExchangeStatus::Agreed
-        } else if *record.party() != self.own_party || !self.holders(&record.id()).is_empty() {
+        } else if *record.party() != self.own_party || !self.record_holders(&record.id()).is_empty() {
             ExchangeStatus::Shared
         } else {
             ExchangeStatus::Signed
@@ -331,15 +331,18 @@ impl<'a> PageContext<'a> {
         // Peers never accept a third firm's records from us.
         let refusal = self.peer_refusals.get(&id).filter(|_| mine);
         let refusal = refusal.map(|why| violation_error(why.rule.clone(), why.field.clone(), why.values.clone()));
-        let holders = self.holders(&id);
+        let holders = self.record_holders(&id);
         Ok(PendingRecordLine {
             id: id.to_string(),
             party: record.party().to_string(),
-            name: self.name(record.party())?,
+            name: self.party_name(record.party())?,
             mine,
             claimed: record.claimed().to_string(),
-            progress: self.progress(record, &payload),
-            held_by: holders.iter().map(|party| self.name(party)).collect::<Result<_, _>>()?,
+            progress: self.exchange_status(record, &payload),
+            held_by: holders
+                .iter()
+                .map(|party| self.party_name(party))
+                .collect::<Result<_, _>>()?,
             to_answer: to_confirm.is_some()
                 || self.is_open_custody_offer(&id, &payload)
                 || self.awaits_our_answer(record)?,
@@ -370,7 +373,7 @@ impl<'a> PageContext<'a> {
         Ok(owed.iter().any(|owed| owed.by == PartyRef::Party(self.own_party)))
     }
 
-    fn conflicts(&self) -> Result<Vec<ConflictLine>> {
+    fn conflict_lines(&self) -> Result<Vec<ConflictLine>> {
         let mut conflicts = Vec::new();
         for conflicting in self
             .workspace

@@ -14,9 +14,9 @@ use ledger::{Hash, Party, PublicKey, Subject, canonical};
 use serde_json::{Value, json};
 
 /// Prefix of the evidence `id`; the evidence file follows in base64.
-pub(super) const EVIDENCE_URL: &str = "data:application/json;base64,";
+pub(super) const EVIDENCE_URL_PREFIX: &str = "data:application/json;base64,";
 /// URLs only: verifiers compare the proof's context with the document's entry by entry, and some fail on objects.
-const CONTEXT: [&str; 2] = [
+const JSON_LD_CONTEXT: [&str; 2] = [
     "https://www.w3.org/ns/credentials/v2",
     "https://www.w3.org/ns/credentials/undefined-terms/v2",
 ];
@@ -26,7 +26,7 @@ const MAX_DEPTH: usize = 24;
 /// Issues a credential on a subject's state in our ledger.
 pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>> {
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
-    let view = views::view(workspace, subject)?.ok_or_else(unknown)?;
+    let view = views::load_view(workspace, subject)?.ok_or_else(unknown)?;
     let head = workspace.node.head().ok_or_else(unknown)?;
     let history = timeline::history(workspace, subject)?;
     let records: Vec<Hash> = history.iter().map(|decoded| decoded.stored.record.id()).collect();
@@ -66,7 +66,7 @@ fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Re
     }
     let file = evidence::build(&workspace.node, &Subject::party(party), Vec::new())?;
     Ok(json!({
-        "id": format!("{EVIDENCE_URL}{}", encode_base64(&file)),
+        "id": format!("{EVIDENCE_URL_PREFIX}{}", encode_base64(&file)),
         "type": "MandateEvidence",
         "party": party,
     }))
@@ -78,7 +78,7 @@ fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>> {
     let now = workspace.clock.now().to_string();
     let seconds = format!("{}Z", now.get(..19).unwrap_or(&now));
     let mut document = json!({
-        "@context": CONTEXT,
+        "@context": JSON_LD_CONTEXT,
         "type": ["VerifiableCredential"],
         "issuer": issuer,
         "validFrom": seconds,
@@ -87,7 +87,7 @@ fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>> {
     document["credentialSubject"] = claims;
     // The proof repeats the context: VC-DI-EDDSA 1.0, section 3.3.1.
     let mut proof = json!({
-        "@context": CONTEXT,
+        "@context": JSON_LD_CONTEXT,
         "type": "DataIntegrityProof",
         "cryptosuite": "eddsa-jcs-2022",
         "created": seconds,

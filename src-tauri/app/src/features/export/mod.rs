@@ -90,7 +90,7 @@ fn build_file(
             let decoded = verified_record(workspace, &record)?;
             let subject = display_subject(&decoded.stored.record).cloned();
             let subject = subject.ok_or(ErrorCode::BadRecord)?;
-            let openings = openings(workspace, &decoded.stored.record.id())?;
+            let openings = held_openings(workspace, &decoded.stored.record.id())?;
             (
                 file_name(&subject, "evidence.json"),
                 build(&workspace.node, &subject, openings)?,
@@ -99,31 +99,31 @@ fn build_file(
         ("first-evidence", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
             (
-                short_name(&record, "evidence.json"),
+                short_file_name(&record, "evidence.json"),
                 migration_evidence(workspace, &decoded)?,
             )
         }
         ("epcis", Some(subject), None) => {
             let subject = parse_subject(&subject)?;
             verify_subject(workspace, &subject)?;
-            let text = epcis::document(workspace, &related_records(workspace, &subject)?)?;
+            let text = epcis::capture_document(workspace, &related_records(workspace, &subject)?)?;
             (file_name(&subject, "epcis.json"), text.into_bytes())
         }
         ("epcis", None, Some(record)) => {
-            let text = epcis::document(workspace, &[verified_record(workspace, &record)?])?;
-            (short_name(&record, "epcis.json"), text.into_bytes())
+            let text = epcis::capture_document(workspace, &[verified_record(workspace, &record)?])?;
+            (short_file_name(&record, "epcis.json"), text.into_bytes())
         }
         ("credential", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
             (
-                short_name(&record, "vc.json"),
+                short_file_name(&record, "vc.json"),
                 credential::for_record(workspace, &decoded)?,
             )
         }
         // Scripts read this as a plain record and without a passphrase, so the format must not change.
         ("vc", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
-            (short_name(&record, "json"), decoded.stored.record.bytes().to_vec())
+            (short_file_name(&record, "json"), decoded.stored.record.bytes().to_vec())
         }
         ("credential" | "vc", Some(subject), None) => {
             let subject = parse_subject(&subject)?;
@@ -150,12 +150,12 @@ fn unknown_format(kind: &str) -> UserError {
 /// The evidence that was stored when a record was migrated from another ledger.
 fn migration_evidence(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>> {
     let provenance = decoded.payload.provenance().ok_or(ErrorCode::NotBrought)?;
-    let stored = BlobStore::at(workspace.data_path()).get(&provenance.evidence)?;
+    let stored = BlobStore::in_folder(workspace.data_path()).get(&provenance.evidence)?;
     stored.ok_or_else(|| ErrorCode::FirstEvidenceElsewhere.with("hash", provenance.evidence))
 }
 
 /// A file name from the first digits of a RecordId, enough to be distinct.
-fn short_name(record: &str, extension: &str) -> String {
+fn short_file_name(record: &str, extension: &str) -> String {
     format!("{}.{extension}", record.get(..12).unwrap_or("record"))
 }
 
@@ -187,8 +187,8 @@ fn verified_record(workspace: &Workspace, id: &str) -> Result<DecodedRecord> {
 }
 
 /// The openings we hold for a record's private fields.
-fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
-    let mut openings = private::openings(workspace, record)?;
+fn held_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
+    let mut openings = private::readable_openings(workspace, record)?;
     let documents = workspace
         .attachments()
         .into_iter()
@@ -202,7 +202,7 @@ fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
 fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>> {
     let mut subjects = trace::origins(workspace, subject)?;
     subjects.push(subject.clone());
-    subjects.extend(trace::shipments(workspace, subject)?);
+    subjects.extend(trace::shipments_containing(workspace, subject)?);
     let mut seen = BTreeSet::new();
     let mut records = Vec::new();
     for subject in subjects {

@@ -24,7 +24,11 @@ pub(crate) fn export_pdf(
 ) -> Result<ExportReply> {
     let (subject, language) = (parse_subject(subject)?, parse_language(language)?);
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
-    let pdf_data = business::pdf(workspace, kind, &views::view(workspace, &subject)?.ok_or_else(unknown)?)?;
+    let pdf_data = business::build_pdf_data(
+        workspace,
+        kind,
+        &views::load_view(workspace, &subject)?.ok_or_else(unknown)?,
+    )?;
     let evidence = if embed == Some(true) {
         Some(build_evidence(workspace, &subject, &pdf_data)?)
     } else {
@@ -48,7 +52,7 @@ pub(crate) fn export_pdf(
 fn build_evidence(workspace: &Workspace, subject: &Subject, pdf_data: &PdfData) -> Result<Vec<u8>> {
     let mut openings = Vec::new();
     for (record, shown) in &pdf_data.source_records {
-        let open = private::openings(workspace, record)?.into_iter();
+        let open = private::readable_openings(workspace, record)?.into_iter();
         openings.extend(open.filter(|opening| shown.contains(&opening.name.as_str())));
     }
     openings.sort_by(|one: &Opening, other| (one.record, &one.name).cmp(&(other.record, &other.name)));

@@ -34,7 +34,7 @@ pub(super) fn apply(row: &ValidRow, amendment: &mut Payload, protected: &[&str])
         }
         (Payload::ShipmentPlanned(new), Payload::ShipmentAmended(old)) => {
             let mode_assumed = row.warnings.iter().any(|doubt| doubt.field == "mode");
-            legs::apply(&new.legs, &mut old.details.legs, mode_assumed, &mut changes);
+            legs::merge_legs(&new.legs, &mut old.details.legs, mode_assumed, &mut changes);
             merge_shipment(new, &mut old.details, &mut changes);
             // With several containers, the private fields may be those of the first line alone.
             if let (None, None, Some(cargo)) = (&new.cargo, &new.more_containers, &mut old.details.cargo) {
@@ -46,7 +46,7 @@ pub(super) fn apply(row: &ValidRow, amendment: &mut Payload, protected: &[&str])
     changes.changed
 }
 
-pub(super) fn set<T: Clone + PartialEq>(field: &'static str, new: &T, old: &mut T, changes: &mut Changes<'_>) {
+pub(super) fn update_field<T: Clone + PartialEq>(field: &'static str, new: &T, old: &mut T, changes: &mut Changes<'_>) {
     if new != old && !changes.protected.contains(&field) {
         old.clone_from(new);
         if !changes.changed.contains(&field) {
@@ -62,13 +62,13 @@ pub(super) fn set_if_present<T: Clone + PartialEq>(
     changes: &mut Changes<'_>,
 ) {
     if let Some(new) = new {
-        set(field, &Some(new.clone()), old, changes);
+        update_field(field, &Some(new.clone()), old, changes);
     }
 }
 
 /// Whether two times mean the same at a place: a day may be stored as its start or its end.
 pub(super) fn same_time(a: Option<Time>, b: Option<Time>, place: Option<&Place>) -> bool {
-    let shown = |time: Option<Time>| field_values::time(time?, place);
+    let shown = |time: Option<Time>| field_values::time_value(time?, place);
     a == b || shown(a) == shown(b)
 }
 
@@ -98,13 +98,13 @@ fn merge_product(new: &ProductDefined, old: &mut ProductDefined, changes: &mut C
     if padded(new) != padded(old) {
         set_if_present("gtin", new.gtin.as_ref(), &mut old.gtin, changes);
     }
-    set("unit", &new.unit, &mut old.unit, changes);
+    update_field("unit", &new.unit, &mut old.unit, changes);
     set_if_present("net_kg", new.net_grams.as_ref(), &mut old.net_grams, changes);
     if old.unit.grams().is_some() {
         old.net_grams = None;
     }
     if new.hs.is_some() && new.hs != old.hs {
-        set("hs", &None, &mut old.tariff, changes);
+        update_field("hs", &None, &mut old.tariff, changes);
     }
     set_if_present("hs", new.hs.as_ref(), &mut old.hs, changes);
     set_if_present("hs", new.tariff.as_ref(), &mut old.tariff, changes);
@@ -113,15 +113,15 @@ fn merge_product(new: &ProductDefined, old: &mut ProductDefined, changes: &mut C
 /// A row with goods or a weight but no packages has no cargo of its own, yet still updates the stored cargo.
 fn merge_goods_and_weight(private: &PrivateValues, cargo: &mut Cargo, changes: &mut Changes<'_>) {
     if let Some(goods) = private.get("goods").and_then(|goods| goods.as_str()) {
-        set("goods", &goods.to_owned(), &mut cargo.description, changes);
+        update_field("goods", &goods.to_owned(), &mut cargo.description, changes);
     }
     let grams = shipment::gross_grams(private);
     set_if_present("weight", grams.as_ref(), &mut cargo.gross_grams, changes);
 }
 
 fn merge_shipment(new: &ShipmentPlanned, old: &mut ShipmentPlanned, changes: &mut Changes<'_>) {
-    set("consignor", &new.consignor, &mut old.consignor, changes);
-    set("consignee", &new.consignee, &mut old.consignee, changes);
+    update_field("consignor", &new.consignor, &mut old.consignor, changes);
+    update_field("consignee", &new.consignee, &mut old.consignee, changes);
     let destination = new.legs.last().map(|leg| &leg.to);
     if !same_time(new.due, old.due, destination) {
         set_if_present("due", new.due.as_ref(), &mut old.due, changes);
@@ -131,7 +131,7 @@ fn merge_shipment(new: &ShipmentPlanned, old: &mut ShipmentPlanned, changes: &mu
         set_if_present("eta", new.eta.as_ref(), &mut old.eta, changes);
     }
     if new.container.is_some() {
-        set("container", &new.more_containers, &mut old.more_containers, changes);
+        update_field("container", &new.more_containers, &mut old.more_containers, changes);
     }
     for (field, new, old) in [
         ("container", &new.container, &mut old.container),
@@ -145,8 +145,8 @@ fn merge_shipment(new: &ShipmentPlanned, old: &mut ShipmentPlanned, changes: &mu
     }
     match (&new.cargo, &mut old.cargo) {
         (Some(new), Some(old)) => {
-            set("goods", &new.description, &mut old.description, changes);
-            set("packages", &new.packages, &mut old.packages, changes);
+            update_field("goods", &new.description, &mut old.description, changes);
+            update_field("packages", &new.packages, &mut old.packages, changes);
             set_if_present("weight", new.gross_grams.as_ref(), &mut old.gross_grams, changes);
         }
         (new, old) => set_if_present("packages", new.as_ref(), old, changes),

@@ -11,7 +11,7 @@ use ledger::Time;
 use systems::shared::goods::{Place, Unit};
 
 /// Message code for a negative number. Scripts still see it as `import.not-a-number`.
-pub(super) const NEGATIVE: &str = "import.negative";
+pub(super) const NEGATIVE_NUMBER_CODE: &str = "import.negative";
 
 impl RowParser<'_> {
     /// The text of a cell, unless it is a placeholder such as "n/a".
@@ -21,15 +21,15 @@ impl RowParser<'_> {
 
     /// The code in a cell, unless it is a placeholder.
     pub(super) fn given_code(&mut self, field: &str) -> Option<String> {
-        self.code(field).filter(|code| !vocabulary::is_placeholder(code))
+        self.parse_code(field).filter(|code| !vocabulary::is_placeholder(code))
     }
 
     /// A code as written. A damaged code that identifies the row or its goods is an error.
-    pub(super) fn code(&mut self, field: &str) -> Option<String> {
-        let (text, warning) = values::code(self.cell(field)?);
+    pub(super) fn parse_code(&mut self, field: &str) -> Option<String> {
+        let (text, warning) = values::parse_code(self.cell(field)?);
         match warning {
             Some(CodeWarning::Scientific) if matches!(field, "number" | "gtin") => {
-                self.error(field, &text, "import.code-scientific");
+                self.add_error(field, &text, "import.code-scientific");
                 None
             }
             Some(CodeWarning::Scientific) => {
@@ -45,13 +45,13 @@ impl RowParser<'_> {
     }
 
     /// Parses a date as its last moment at `place`; a time without an offset is local to `place` too.
-    pub(super) fn date(&mut self, field: &'static str, place: Option<&Place>) -> Option<Time> {
+    pub(super) fn parse_date(&mut self, field: &'static str, place: Option<&Place>) -> Option<Time> {
         let text = self.text(field)?;
         let Some(written) = dates::parse_cell(self.cell(field)?) else {
             self.discard_cell(field, &text, "import.not-a-date");
             return None;
         };
-        let Some(mut day) = self.conventions.day(field, &written) else {
+        let Some(mut day) = self.conventions.resolve_day(field, &written) else {
             self.discard_cell(field, &text, "import.date-ambiguous");
             return None;
         };
@@ -61,14 +61,14 @@ impl RowParser<'_> {
                 return None;
             };
             day = complete;
-            self.note(field, &format!("{text} → {day}"), notes::YEAR_ASSUMED);
+            self.add_note(field, &format!("{text} → {day}"), notes::YEAR_ASSUMED);
         }
         let local = day.and_time(written.time.unwrap_or(NaiveTime::MIN));
         let (utc, warning) = match written.offset {
             Some(offset) => (local - offset, None),
             // Spreadsheets store a day as its midnight.
-            None if local.time() == NaiveTime::MIN => (zones::utc(day.and_time(days::last_moment()), place).0, None),
-            None => zones::utc(local, place),
+            None if local.time() == NaiveTime::MIN => (zones::to_utc(day.and_time(days::last_moment()), place).0, None),
+            None => zones::to_utc(local, place),
         };
         let time = Time::from_millis(utc.and_utc().timestamp_millis()).ok();
         match (time, warning) {
@@ -80,29 +80,29 @@ impl RowParser<'_> {
     }
 
     /// A number, which may be followed by a unit of pieces, or by the type of its packages.
-    pub(super) fn number(&mut self, field: &'static str) -> Option<Decimal> {
-        self.amount(field, |unit| {
-            let pieces = vocabulary::unit(unit) == Some(Unit::H87);
+    pub(super) fn parse_number(&mut self, field: &'static str) -> Option<Decimal> {
+        self.parse_amount(field, |unit| {
+            let pieces = vocabulary::parse_unit(unit) == Some(Unit::H87);
             let packages = field == "packages" && unit.chars().all(char::is_alphabetic);
-            let volume = field == "volume" && vocabulary::unit(unit) == Some(Unit::MTQ);
+            let volume = field == "volume" && vocabulary::parse_unit(unit) == Some(Unit::MTQ);
             (unit.is_empty() || packages || volume || (field == "quantity" && pieces)).then_some(1)
         })
         .map(|(number, _)| number)
     }
 
     /// A weight in micrograms, and whether its unit is metric. The unit is that of the cell, the header, or the field.
-    pub(super) fn mass(&mut self, field: &'static str) -> Option<(i128, bool)> {
+    pub(super) fn parse_mass(&mut self, field: &'static str) -> Option<(i128, bool)> {
         let column = match (self.conventions.mass_units.get(field), field, self.text("net_unit")) {
             (Some(unit), ..) => Some(*unit),
             (None, "net_g", _) => Some(GRAM),
-            (None, _, Some(unit)) => vocabulary::mass(&unit),
+            (None, _, Some(unit)) => vocabulary::micrograms_per_unit(&unit),
             (None, _, None) => Some(KILOGRAM),
         };
-        let (number, unit) = self.amount(field, |unit| {
+        let (number, unit) = self.parse_amount(field, |unit| {
             if unit.is_empty() {
                 column
             } else {
-                vocabulary::mass(unit)
+                vocabulary::micrograms_per_unit(unit)
             }
         })?;
         let micrograms = i128::from(number.digits) * unit / 10_i128.pow(u32::from(number.scale));
@@ -110,8 +110,8 @@ impl RowParser<'_> {
     }
 
     /// A weight in kilograms.
-    pub(super) fn kilograms(&mut self, field: &'static str) -> Option<Decimal> {
-        let kilograms = Decimal::kilograms(self.mass(field)?.0);
+    pub(super) fn parse_kilograms(&mut self, field: &'static str) -> Option<Decimal> {
+        let kilograms = Decimal::kilograms_from_micrograms(self.parse_mass(field)?.0);
         if kilograms.is_none() {
             self.discard_cell(field, &self.text(field)?, "import.not-a-number");
         }
@@ -119,7 +119,7 @@ impl RowParser<'_> {
     }
 
     /// The number of a cell, and the factor of the text that follows it.
-    fn amount(&mut self, field: &'static str, factor: impl Fn(&str) -> Option<i128>) -> Option<(Decimal, i128)> {
+    fn parse_amount(&mut self, field: &'static str, factor: impl Fn(&str) -> Option<i128>) -> Option<(Decimal, i128)> {
         let cell = self.cell(field)?.clone();
         let (digits, unit) = values::split_unit(&cell.text);
         let amount = if cell.is_numeric {
@@ -131,19 +131,23 @@ impl RowParser<'_> {
                 // Scripts for the first release rely on the Chinese reading. The UI still asks the user.
                 Some(factor) if self.is_ambiguous(field, digits) && self.conventions.language == Language::Zh => {
                     self.warn(field, digits, "import.number-ambiguous");
-                    values::decimal(digits, DecimalMark::Dot).zip(Some(factor))
+                    values::parse_decimal(digits, DecimalMark::Dot).zip(Some(factor))
                 }
                 Some(_) if self.is_ambiguous(field, digits) => {
                     self.discard_cell(field, digits, "import.number-ambiguous");
                     return None;
                 }
-                factor => factor.and_then(|factor| Some((self.decimal(field, digits)?, factor))),
+                factor => factor.and_then(|factor| Some((self.parse_decimal(field, digits)?, factor))),
             }
         };
         if amount.is_none() {
             let unsigned = digits.strip_prefix(['-', '−']).map(str::trim_start);
             let is_negative = unsigned.is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
-            let code = if is_negative { NEGATIVE } else { "import.not-a-number" };
+            let code = if is_negative {
+                NEGATIVE_NUMBER_CODE
+            } else {
+                "import.not-a-number"
+            };
             self.discard_cell(field, &cell.text, code);
         }
         amount
@@ -151,7 +155,8 @@ impl RowParser<'_> {
 
     /// Whether a number has two readings and nothing in the file decides between them.
     fn is_ambiguous(&self, field: &'static str, text: &str) -> bool {
-        let readings = values::decimal(text, DecimalMark::Dot).zip(values::decimal(text, DecimalMark::Comma));
+        let readings =
+            values::parse_decimal(text, DecimalMark::Dot).zip(values::parse_decimal(text, DecimalMark::Comma));
         readings.is_some_and(|(dot, comma)| dot != comma)
             && values::package_count(field, text).is_none()
             && self
@@ -161,10 +166,10 @@ impl RowParser<'_> {
                 .is_none_or(|points| points.is_empty())
     }
 
-    fn decimal(&mut self, field: &'static str, text: &str) -> Option<Decimal> {
+    fn parse_decimal(&mut self, field: &'static str, text: &str) -> Option<Decimal> {
         let (dot, comma) = (
-            values::decimal(text, DecimalMark::Dot),
-            values::decimal(text, DecimalMark::Comma),
+            values::parse_decimal(text, DecimalMark::Dot),
+            values::parse_decimal(text, DecimalMark::Comma),
         );
         if dot.is_none() || comma.is_none() || dot == comma {
             return dot.or(comma).or_else(|| values::parse_machine_number(text));
@@ -181,7 +186,7 @@ impl RowParser<'_> {
             .copied()
             .collect();
         match points[..] {
-            [point] => values::decimal(text, point),
+            [point] => values::parse_decimal(text, point),
             _ => {
                 self.warn(field, text, "import.number-mixed");
                 if text.contains('.') { dot } else { comma }

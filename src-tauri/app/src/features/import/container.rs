@@ -9,7 +9,7 @@ const MAX_SIZE_DIGITS: usize = 4;
 
 impl RowParser<'_> {
     /// The container numbers of the cell.
-    pub(super) fn containers(&mut self) -> Vec<String> {
+    pub(super) fn parse_containers(&mut self) -> Vec<String> {
         let Some(text) = self.given_text("container") else {
             return Vec::new();
         };
@@ -22,7 +22,7 @@ impl RowParser<'_> {
             None => numbers.is_empty().then_some("import.container-form"),
         };
         if let Some(code) = fault {
-            self.error("container", &text, code);
+            self.add_error("container", &text, code);
             return Vec::new();
         }
         if text.chars().filter(char::is_ascii_digit).count() > 7 * numbers.len() + MAX_SIZE_DIGITS {

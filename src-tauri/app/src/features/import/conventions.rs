@@ -17,7 +17,7 @@ use systems::shared::goods::Mode;
 const MAX_EXTRA_SPREAD_DAYS: i64 = 2 * 366;
 
 /// The dates of each field, by row.
-type Dates = BTreeMap<&'static str, Vec<Option<ParsedDate>>>;
+type DatesByField = BTreeMap<&'static str, Vec<Option<ParsedDate>>>;
 
 /// The formats inferred for a file.
 pub(super) struct Conventions {
@@ -49,7 +49,7 @@ impl Conventions {
         today: NaiveDate,
     ) -> Self {
         let mut conventions = Self {
-            language: fields::language(sheet, &table.headers),
+            language: fields::detect_language(sheet, &table.headers),
             decimal_marks: BTreeMap::new(),
             date_orders: BTreeMap::new(),
             years: YearInference::new(today),
@@ -58,13 +58,13 @@ impl Conventions {
             locode_fields: BTreeSet::new(),
             questions: Vec::new(),
         };
-        let (mut dates, mut numbers, mut date_columns) = (Dates::new(), Vec::new(), Vec::new());
+        let (mut dates, mut numbers, mut date_columns) = (DatesByField::new(), Vec::new(), Vec::new());
         for (i, field) in columns.iter().enumerate().filter_map(|(i, field)| Some((i, (*field)?))) {
             let cells = table.rows.iter().map(|(_, cells)| cells.get(i));
             match field.cell_type {
                 CellType::Number | CellType::Mass => {
                     let texts = cells.flatten().filter(|cell| !cell.is_numeric);
-                    let texts: Vec<String> = texts.map(|cell| values::half_width(&cell.text)).collect();
+                    let texts: Vec<String> = texts.map(|cell| values::to_half_width(&cell.text)).collect();
                     let points = texts
                         .iter()
                         .filter_map(|text| values::decimal_mark_of(values::split_unit(text).0));
@@ -105,18 +105,18 @@ impl Conventions {
     }
 
     /// Resolves a parsed date with the date order of its column.
-    pub(super) fn day(&self, field: &'static str, date: &ParsedDate) -> Option<NaiveDate> {
+    pub(super) fn resolve_day(&self, field: &'static str, date: &ParsedDate) -> Option<NaiveDate> {
         let orders = date
             .separator
             .and_then(|separator| self.date_orders.get(&(field, separator)));
         date.day(orders.map(Vec::as_slice).unwrap_or_default())
     }
 
-    fn collect_years(&mut self, table: &Table, dates: &Dates) {
+    fn collect_years(&mut self, table: &Table, dates: &DatesByField) {
         for (field, column) in dates {
             for ((row, _), date) in table.rows.iter().zip(column) {
                 let date = date.as_ref().filter(|date| date.has_year);
-                if let Some(day) = date.and_then(|date| self.day(field, date)) {
+                if let Some(day) = date.and_then(|date| self.resolve_day(field, date)) {
                     self.years.record(*row, day);
                 }
             }
@@ -155,7 +155,7 @@ impl Conventions {
         field: &'static str,
         table: &Table,
         column: usize,
-        dates: &Dates,
+        dates: &DatesByField,
         options: &ImportOptions,
     ) {
         let cells = &dates[field];
@@ -167,7 +167,7 @@ impl Conventions {
                 let text = row.get(column)?.text.as_str();
                 date.day(&orders)
                     .is_none()
-                    .then(|| (text, self.years.complete(*number, date)))
+                    .then(|| (text, self.years.fill_in_year(*number, date)))
             });
             if let Some(example) = open.filter(|_| self.questions.iter().all(|question| question.field != field)) {
                 self.questions.push(questions::date_question(
@@ -179,7 +179,7 @@ impl Conventions {
                 ));
             }
             let chosen = questions::chosen_order(options, field);
-            if let Some(order) = chosen.filter(|order| orders.is_empty() || fits(*order, cells, separator)) {
+            if let Some(order) = chosen.filter(|order| orders.is_empty() || fits_date_order(*order, cells, separator)) {
                 orders = vec![order];
             }
             self.date_orders.insert((field, separator), orders);
@@ -203,7 +203,7 @@ impl Conventions {
 }
 
 /// Whether every date with this separator can be read in this order.
-fn fits(order: DateOrder, column: &[Option<ParsedDate>], separator: char) -> bool {
+fn fits_date_order(order: DateOrder, column: &[Option<ParsedDate>], separator: char) -> bool {
     let mut alike = column.iter().flatten().filter(|date| date.separator == Some(separator));
     alike.all(|date| date.days.iter().any(|(possible, _)| *possible == order))
 }
@@ -212,13 +212,13 @@ fn fits(order: DateOrder, column: &[Option<ParsedDate>], separator: char) -> boo
 fn candidate_orders(
     column: &[Option<ParsedDate>],
     separator: char,
-    file: &Dates,
+    file: &DatesByField,
     language: Language,
 ) -> Vec<DateOrder> {
     let mut orders = vec![DateOrder::Dmy, DateOrder::Mdy, DateOrder::Ymd];
-    orders.retain(|order| fits(*order, column, separator));
-    narrow(&mut orders, |order| {
-        file.values().all(|column| fits(order, column, separator))
+    orders.retain(|order| fits_date_order(*order, column, separator));
+    narrow_orders(&mut orders, |order| {
+        file.values().all(|column| fits_date_order(order, column, separator))
     });
     let spread = |order: DateOrder| {
         let dates = file.values().flatten().flatten().filter(|date| date.has_year);
@@ -228,9 +228,9 @@ fn candidate_orders(
             .map_or(0, |(first, last)| (*last - *first).num_days())
     };
     let min_spread = orders.iter().map(|order| spread(*order)).min().unwrap_or(0);
-    narrow(&mut orders, |order| spread(order) <= min_spread + MAX_EXTRA_SPREAD_DAYS);
+    narrow_orders(&mut orders, |order| spread(order) <= min_spread + MAX_EXTRA_SPREAD_DAYS);
     if let (Some(departs), Some(due)) = (file.get("departs"), file.get("eta").or(file.get("due"))) {
-        narrow(&mut orders, |order| {
+        narrow_orders(&mut orders, |order| {
             let day = |date: &Option<ParsedDate>| date.as_ref().filter(|date| date.has_year)?.day(&[order]);
             let mut pairs = departs
                 .iter()
@@ -241,12 +241,12 @@ fn candidate_orders(
     }
     // As with numbers, the language counts only together with the form of the cells.
     if (language, separator) == (Language::De, '.') {
-        narrow(&mut orders, |order| order == DateOrder::Dmy);
+        narrow_orders(&mut orders, |order| order == DateOrder::Dmy);
     }
     orders
 }
 
-fn narrow(orders: &mut Vec<DateOrder>, predicate: impl Fn(DateOrder) -> bool) {
+fn narrow_orders(orders: &mut Vec<DateOrder>, predicate: impl Fn(DateOrder) -> bool) {
     if orders.iter().any(|order| predicate(*order)) {
         orders.retain(|order| predicate(*order));
     }

@@ -1,19 +1,19 @@
 //! Resolves country names, as written in spreadsheets, to ISO codes.
 
-use super::vocabulary::{self, is_han, key, tokens};
+use super::vocabulary::{self, is_han, spelling_key, tokenize};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use systems::shared::codes::CountryCode;
 
-type Index = LazyLock<BTreeMap<String, &'static str>>;
+type CountryIndex = LazyLock<BTreeMap<String, &'static str>>;
 
-static COMMON_NAMES: Index =
-    LazyLock::new(|| vocabulary::index(include_str!("../../../../../assets/import/countries.tsv")));
-static OFFICIAL_NAMES: Index =
-    LazyLock::new(|| vocabulary::index(include_str!("../../../../../assets/reference/countries.tsv")));
+static COMMON_NAMES: CountryIndex =
+    LazyLock::new(|| vocabulary::build_index(include_str!("../../../../../assets/import/countries.tsv")));
+static OFFICIAL_NAMES: CountryIndex =
+    LazyLock::new(|| vocabulary::build_index(include_str!("../../../../../assets/reference/countries.tsv")));
 
 fn lookup(text: &str) -> Option<&'static str> {
-    let key = key(text);
+    let key = spelling_key(text);
     COMMON_NAMES.get(&key).or_else(|| OFFICIAL_NAMES.get(&key)).copied()
 }
 
@@ -26,7 +26,7 @@ pub(super) fn parse_exact(text: &str) -> Option<String> {
 /// The country named in a place: `Aurobindo Unit III, India`, `Ludwigshafen Germany`, `德国杜伊斯堡`.
 pub(super) fn find_in_text(text: &str) -> Option<&'static str> {
     let last_part = text.rsplit([',', '，', '(', '（', '/']).next().unwrap_or_default();
-    let last_word = || COMMON_NAMES.get(&tokens(text).pop()?).copied();
+    let last_word = || COMMON_NAMES.get(&tokenize(text).pop()?).copied();
     let first_characters = || {
         let han: Vec<char> = text.chars().take_while(|c| is_han(*c)).take(8).collect();
         let mut starts = (2..=han.len())

@@ -1,11 +1,11 @@
 //! Parses free-form dates and times, returning every interpretation that a text allows.
 
 use super::table::Cell;
-use super::vocabulary::tokens;
+use super::vocabulary::tokenize;
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
 
 /// Prefixes of the month names in English and German.
-const MONTHS: [&str; 12] = [
+const MONTH_PREFIXES: [&str; 12] = [
     "jan",
     "feb",
     "mar|mrz|maer",
@@ -70,7 +70,7 @@ pub(super) fn parse_cell(cell: &Cell) -> Option<ParsedDate> {
 
 /// Reads a date with or without a year, a time and an offset.
 fn parse(text: &str) -> Option<ParsedDate> {
-    let text = super::values::half_width(text.trim());
+    let text = super::values::to_half_width(text.trim());
     if let Some(parsed) = parse_serial(&text) {
         return Some(parsed);
     }
@@ -146,7 +146,7 @@ fn parse_time(text: &str) -> Option<(NaiveTime, Option<TimeDelta>)> {
     (hours <= 14 && minutes < 60).then(|| (time, Some(TimeDelta::minutes(sign * (hours * 60 + minutes)))))
 }
 
-fn ymd(year: &str, month: &str, day: &str) -> Option<NaiveDate> {
+fn parse_ymd(year: &str, month: &str, day: &str) -> Option<NaiveDate> {
     let year = match (year.len(), year.parse::<i32>().ok()?) {
         (2, year) => 2000 + year,
         (4, year @ 1970..) => year,
@@ -157,7 +157,10 @@ fn ymd(year: &str, month: &str, day: &str) -> Option<NaiveDate> {
 
 fn month_number(word: &str) -> Option<String> {
     let begins = |names: &&str| names.split('|').any(|name| word.starts_with(name));
-    MONTHS.iter().position(begins).map(|index| (index + 1).to_string())
+    MONTH_PREFIXES
+        .iter()
+        .position(begins)
+        .map(|index| (index + 1).to_string())
 }
 
 /// The days that a text may mean, and the mark between its numbers.
@@ -165,10 +168,11 @@ type DayCandidates = (Vec<(DateOrder, NaiveDate)>, Option<char>);
 
 /// `12月18日`, `18 Dec`, `Dec 18th`, `18.12.`, `12/18`.
 fn parse_without_year(text: &str) -> Option<DayCandidates> {
-    let tokens = tokens(&text.replace(['月', '日', '号'], " "));
+    let tokens = tokenize(&text.replace(['月', '日', '号'], " "));
     let [a, b] = &tokens[..] else { return None };
     let (a, b) = (without_ordinal(a), without_ordinal(b));
-    let day = |month: &str, day: &str| ymd(PLACEHOLDER_YEAR, month, day).filter(|_| month.len() <= 2 && day.len() <= 2);
+    let day =
+        |month: &str, day: &str| parse_ymd(PLACEHOLDER_YEAR, month, day).filter(|_| month.len() <= 2 && day.len() <= 2);
     let certain = |day: Option<NaiveDate>| Some((vec![(DateOrder::Ymd, day?)], None));
     match (month_number(a), month_number(b)) {
         (Some(month), _) => return certain(day(&month, b)),
@@ -191,7 +195,7 @@ fn parse_without_year(text: &str) -> Option<DayCandidates> {
 
 fn parse_with_year(text: &str) -> DayCandidates {
     let certain = |day: Option<NaiveDate>| (Vec::from_iter(day.map(|day| (DateOrder::Ymd, day))), None);
-    let tokens = tokens(&text.replace(['年', '月', '日', '号'], " "));
+    let tokens = tokenize(&text.replace(['年', '月', '日', '号'], " "));
     let parts: Vec<&str> = tokens.iter().map(|token| without_ordinal(token)).collect();
     let (a, b, c) = match parts[..] {
         [digits] if digits.len() == 8 && digits.is_ascii() => (&digits[..4], &digits[4..6], &digits[6..]),
@@ -199,24 +203,24 @@ fn parse_with_year(text: &str) -> DayCandidates {
         _ => return certain(None),
     };
     if let Some(month) = month_number(a) {
-        return certain(ymd(c, &month, b));
+        return certain(parse_ymd(c, &month, b));
     }
     if let Some(month) = month_number(b) {
         return certain(if a.len() == 4 {
-            ymd(a, &month, c)
+            parse_ymd(a, &month, c)
         } else {
-            ymd(c, &month, a)
+            parse_ymd(c, &month, a)
         });
     }
     if a.len() == 4 || text.contains('年') {
-        return certain(ymd(a, b, c));
+        return certain(parse_ymd(a, b, c));
     }
     let separator = text.chars().find(|c| matches!(c, '.' | '/' | '-'));
     let readings = [
-        (DateOrder::Dmy, ymd(c, b, a)),
+        (DateOrder::Dmy, parse_ymd(c, b, a)),
         // The month never comes first with dots, and a leading two-digit year must be recent.
-        (DateOrder::Mdy, ymd(c, a, b).filter(|_| separator != Some('.'))),
-        (DateOrder::Ymd, ymd(a, b, c).filter(|_| a >= "20")),
+        (DateOrder::Mdy, parse_ymd(c, a, b).filter(|_| separator != Some('.'))),
+        (DateOrder::Ymd, parse_ymd(a, b, c).filter(|_| a >= "20")),
     ];
     let possible = readings.into_iter().filter_map(|(order, day)| Some((order, day?)));
     (possible.collect(), separator)

@@ -29,7 +29,7 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
         SheetKind::from_name(requested).ok_or_else(|| ErrorCode::ImportKind.at("as").with("value", requested))
     });
     let wanted = wanted.transpose()?;
-    if matches!(first_byte(bytes), Some(b'{' | b'[')) {
+    if matches!(first_content_byte(bytes), Some(b'{' | b'[')) {
         reject_sealroad_file(bytes)?;
         return if wanted.is_some() {
             Err(ErrorCode::ImportIsEvents.at("as"))
@@ -42,7 +42,7 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
         return Err(ErrorCode::ImportKind.with("value", name));
     }
     if requested == Some("epcis") {
-        let is_markup = first_byte(bytes) == Some(b'<');
+        let is_markup = first_content_byte(bytes) == Some(b'<');
         return Err(UserError::new(if is_markup {
             ErrorCode::ImportIsXml
         } else {
@@ -71,7 +71,7 @@ pub(super) fn check_sheet_kind(sheet: SheetKind, headers: &[String]) -> Result<(
 }
 
 /// The first byte after a byte order mark of UTF-8 and white space.
-fn first_byte(bytes: &[u8]) -> Option<u8> {
+fn first_content_byte(bytes: &[u8]) -> Option<u8> {
     let text = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
     text.trim_ascii_start().first().copied()
 }

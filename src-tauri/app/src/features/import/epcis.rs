@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::supply_chain::captured;
 use systems::supply_chain::formats::epcis::{
-    Context, EpcisError, Event, Expected, Json, event_hash, parse_lenient, summary,
+    Context, EpcisError, Event, Expected, Json, event_hash, parse_lenient, summarise,
 };
 
 /// Largest document: 64 MiB.
@@ -90,7 +90,7 @@ pub(super) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>)
 
 /// Rejects the whole document in the report if an event violates a ledger rule, and returns whether it did. An existing
 /// event is not an error: documents may repeat events.
-pub(super) fn roll_back(report: &mut ImportReport, language: Language) -> bool {
+pub(super) fn reject_whole_document(report: &mut ImportReport, language: Language) -> bool {
     if report.accepted == 0
         || report
             .refused
@@ -167,7 +167,7 @@ fn message_code(expected: Expected) -> &'static str {
 
 fn add_event(row: u32, event: &Event, context: &Context, document_context: Option<&Json>, parsed: &mut ParsedDocument) {
     let hash = event_hash(event, context);
-    let id = summary(event, context).event_id.unwrap_or_else(|| hash.clone());
+    let id = summarise(event, context).event_id.unwrap_or_else(|| hash.clone());
     // The standalone event must have the same hash as in its document.
     match captured::record_from_text(&standalone_text(event, document_context))
         .filter(|record| record.event_hash == hash)

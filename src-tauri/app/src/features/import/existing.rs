@@ -55,7 +55,7 @@ pub(super) fn reconcile(
         language,
         can_amend: workspace.node.rule_status().current >= RuleSet::Two,
         existing: Vec::new(),
-        summary: Summary::default(),
+        summary: ReconcileSummary::default(),
     };
     let (mut remaining, mut seen) = (Vec::new(), BTreeSet::new());
     for mut row in rows {
@@ -65,7 +65,7 @@ pub(super) fn reconcile(
         let found = found.transpose()?.flatten();
         let current = found
             .as_ref()
-            .and_then(|found| amendment::initial(&found.entry.state, &found.records));
+            .and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
         let ambiguous = directory.resolve(&mut row, current.as_ref().and_then(plan_of), language);
         report.doubtful.extend(ambiguous);
         // For scripts, the first ETA is the date promised to the customer; later ones do not change it.
@@ -107,7 +107,7 @@ struct Reconciler<'a> {
     language: Language,
     can_amend: bool,
     existing: Vec<ExistingRow>,
-    summary: Summary,
+    summary: ReconcileSummary,
 }
 
 impl Reconciler<'_> {
@@ -132,14 +132,15 @@ impl Reconciler<'_> {
             return Ok(false);
         }
         let history = FieldHistory::load(self.workspace, found, &amendment)?;
-        let mut incoming = field_values::private(&row.private);
-        incoming.extend(field_values::public(&row.payload));
-        let mut stored = field_values::private(&history.current_private);
-        stored.extend(field_values::public(&amendment));
-        self.note_emptied(row, &incoming, &stored);
+        let mut incoming = field_values::private_values(&row.private);
+        incoming.extend(field_values::public_values(&row.payload));
+        let mut stored = field_values::private_values(&history.current_private);
+        stored.extend(field_values::public_values(&amendment));
+        self.note_emptied_columns(row, &incoming, &stored);
         let delivered = matches!(&*found.entry.state, State::Shipment(state) if state.stage == Stage::Delivered);
-        existing.changes = compare(&history, &mut amendment, row, &self.file.options, delivered);
-        let [applied, conflicts] = [true, false].map(|applied| labels(&existing.changes, applied, self.language));
+        existing.changes = apply_and_diff(&history, &mut amendment, row, &self.file.options, delivered);
+        let [applied, conflicts] =
+            [true, false].map(|applied| change_labels(&existing.changes, applied, self.language));
         self.summary.unchanged += u32::from(existing.changes.is_empty());
         let conflicts = conflicts.map(|labels| format!("{} ({labels})", row.id));
         self.summary.edited.extend(conflicts);
@@ -168,7 +169,7 @@ impl Reconciler<'_> {
     }
 
     /// Notes the columns in which the row has nothing although a value is stored.
-    fn note_emptied(&mut self, row: &ValidRow, incoming: &FieldValues, stored: &FieldValues) {
+    fn note_emptied_columns(&mut self, row: &ValidRow, incoming: &FieldValues, stored: &FieldValues) {
         for column in self.file.mapping.columns.values() {
             let has_warning = row.warnings.iter().any(|warning| warning.field == *column);
             let is_emptied = match value_field(column) {
@@ -193,20 +194,20 @@ fn value_field(column: &str) -> &str {
 }
 
 /// The localised name of a field.
-pub(super) fn label(field: &str, language: Language) -> String {
+pub(super) fn field_label(field: &str, language: Language) -> String {
     i18n::translate(language, &format!("import.fields.{field}"), &[])
 }
 
 /// The names of the fields that are applied, or of those that are not; none if there are none.
-fn labels(changes: &[ImportChange], applied: bool, language: Language) -> Option<String> {
+fn change_labels(changes: &[ImportChange], applied: bool, language: Language) -> Option<String> {
     let changes = changes.iter().filter(|change| change.applied == applied);
-    let labels: Vec<String> = changes.map(|change| label(&change.field, language)).collect();
+    let labels: Vec<String> = changes.map(|change| field_label(&change.field, language)).collect();
     (!labels.is_empty()).then(|| labels.join(", "))
 }
 
 /// Data for the notes that cover the whole file.
 #[derive(Default)]
-struct Summary {
+struct ReconcileSummary {
     unchanged: u32,
     /// Each row's number with its fields that differ.
     amended: Vec<String>,
@@ -219,7 +220,7 @@ struct Summary {
     cargo_is_public: bool,
 }
 
-impl Summary {
+impl ReconcileSummary {
     fn notes(&self, language: Language) -> impl Iterator<Item = ImportNote> {
         let list = |rows: &[String], separator: &str| {
             let more = (rows.len() > MAX_LISTED).then(|| format!("… +{}", rows.len() - MAX_LISTED));
@@ -228,7 +229,7 @@ impl Summary {
         };
         let emptied = self.emptied.iter();
         let emptied: Vec<String> = emptied
-            .filter_map(|(field, rows)| Some(format!("{} ({})", label(field, language), list(rows, ", ")?)))
+            .filter_map(|(field, rows)| Some(format!("{} ({})", field_label(field, language), list(rows, ", ")?)))
             .collect();
         let notes = [
             ("import.rows-amended", list(&self.amended, "; ")),
@@ -242,7 +243,7 @@ impl Summary {
             ("import.needs-upgrade", self.reduced.then(String::new)),
             ("import.cargo-public", self.cargo_is_public.then(String::new)),
         ];
-        let note = move |(code, value): (&str, Option<String>)| Some(notes::note(code, &value?, language));
+        let note = move |(code, value): (&str, Option<String>)| Some(notes::import_note(code, &value?, language));
         notes.into_iter().filter_map(note)
     }
 }
@@ -250,7 +251,7 @@ impl Summary {
 /// Applies a row to `amendment`, which holds the stored details, and returns the differences. A field that was
 /// corrected by hand, or would revert to an earlier value, is a conflict, as is any change to a delivered shipment. A
 /// conflict is applied only if the user chose the file's value.
-fn compare(
+fn apply_and_diff(
     history: &FieldHistory,
     amendment: &mut Payload,
     row: &mut ValidRow,
@@ -275,14 +276,20 @@ fn compare(
         }
     };
     let (mut changes, edited) = (Vec::new(), history.edited_by_hand());
-    let (old, new) = (field_values::public(amendment), field_values::public(&wanted));
+    let (old, new) = (
+        field_values::public_values(amendment),
+        field_values::public_values(&wanted),
+    );
     for field in &public {
         let reverts = |value: &ImportValue| old.get(*field) != Some(value) && history.had_value(field, value);
         let conflict = edited.contains(field) || new.get(*field).is_some_and(reverts);
         changes.push(change(field, &old, &new, conflict));
     }
     let stored = &history.current_private;
-    let (old, new) = (field_values::private(stored), field_values::private(&row.private));
+    let (old, new) = (
+        field_values::private_values(stored),
+        field_values::private_values(&row.private),
+    );
     for (field, value) in &row.private {
         if stored.get(field) != Some(value) && !public.contains(&field.as_str()) {
             let reverts = new

@@ -17,14 +17,14 @@ use systems::supply_chain::records::ProductDefined;
 
 /// Field → value.
 pub(super) type FieldValues = BTreeMap<String, ImportValue>;
-type Entries = Vec<(&'static str, Option<ImportValue>)>;
+type FieldEntries = Vec<(&'static str, Option<ImportValue>)>;
 
 /// The details of a product or shipment. Firms have no name and country yet.
-pub(super) fn public(payload: &Payload) -> FieldValues {
+pub(super) fn public_values(payload: &Payload) -> FieldValues {
     let entries = payload
         .product()
-        .map(product)
-        .or_else(|| plan_of(payload).map(shipment));
+        .map(product_entries)
+        .or_else(|| plan_of(payload).map(shipment_entries));
     let entries = entries.into_iter().flatten();
     entries
         .filter_map(|(field, value)| Some((field.to_owned(), value?)))
@@ -32,13 +32,13 @@ pub(super) fn public(payload: &Payload) -> FieldValues {
 }
 
 /// The private fields of a shipment.
-pub(super) fn private(fields: &PrivateValues) -> FieldValues {
+pub(super) fn private_values(fields: &PrivateValues) -> FieldValues {
     let value = |name: &str, text: &str| {
-        Some(match SheetKind::Shipments.field(name)?.cell_type {
+        Some(match SheetKind::Shipments.public_field(name)?.cell_type {
             CellType::Text | CellType::Code => ImportValue::Text(text.to_owned()),
             CellType::Number => ImportValue::Number(text.to_owned()),
             CellType::Mass => ImportValue::Mass(text.to_owned()),
-            CellType::Date => time(text.parse().ok()?, None)?,
+            CellType::Date => time_value(text.parse().ok()?, None)?,
         })
     };
     let fields = fields.iter();
@@ -47,26 +47,28 @@ pub(super) fn private(fields: &PrivateValues) -> FieldValues {
         .collect()
 }
 
-fn text(text: Option<&String>) -> Option<ImportValue> {
+fn text_value(text: Option<&String>) -> Option<ImportValue> {
     text.cloned().map(ImportValue::Text)
 }
 
-fn joined<'a>(texts: impl Iterator<Item = &'a str>, separator: &str) -> Option<ImportValue> {
+fn joined_value<'a>(texts: impl Iterator<Item = &'a str>, separator: &str) -> Option<ImportValue> {
     let texts: Vec<&str> = texts.collect();
     (!texts.is_empty()).then(|| ImportValue::Text(texts.join(separator)))
 }
 
-fn mass(grams: Option<i64>) -> Option<ImportValue> {
-    Some(ImportValue::Mass(Decimal::kilograms(i128::from(grams?) * GRAM)?.text()))
+fn mass_value(grams: Option<i64>) -> Option<ImportValue> {
+    Some(ImportValue::Mass(
+        Decimal::kilograms_from_micrograms(i128::from(grams?) * GRAM)?.to_text(),
+    ))
 }
 
 /// A time in the local zone of its place. Midnight UTC and the last moment of a local day mean the whole day.
-pub(super) fn time(time: Time, place: Option<&Place>) -> Option<ImportValue> {
+pub(super) fn time_value(time: Time, place: Option<&Place>) -> Option<ImportValue> {
     let utc = DateTime::from_timestamp_millis(time.millis())?.naive_utc();
     if utc.time() == NaiveTime::MIN {
         return Some(ImportValue::Day(utc.date().to_string()));
     }
-    let offset_at = |local: NaiveDateTime| local - zones::utc(local, place).0;
+    let offset_at = |local: NaiveDateTime| local - zones::to_utc(local, place).0;
     let offset = offset_at(utc + offset_at(utc));
     let local = utc + offset;
     if local.time() == NaiveTime::MIN - TimeDelta::milliseconds(1) {
@@ -90,7 +92,7 @@ fn party_value(who: &PartyRef) -> Option<ImportValue> {
     })
 }
 
-fn modes(legs: &[Leg]) -> Option<ImportValue> {
+fn mode_value(legs: &[Leg]) -> Option<ImportValue> {
     let first = legs.first()?.mode;
     Some(match legs.iter().all(|leg| leg.mode == first) {
         true => ImportValue::Mode(first),
@@ -98,52 +100,58 @@ fn modes(legs: &[Leg]) -> Option<ImportValue> {
     })
 }
 
-fn product(product: &ProductDefined) -> Entries {
+fn product_entries(product: &ProductDefined) -> FieldEntries {
     let descriptions = product
         .description
         .iter()
         .flat_map(|text| [&text.en, &text.zh, &text.de]);
     vec![
-        ("number", text(Some(&product.number))),
-        ("name.en", text(product.name.en.as_ref())),
-        ("name.zh", text(product.name.zh.as_ref())),
-        ("name.de", text(product.name.de.as_ref())),
-        ("description", joined(descriptions.flatten().map(String::as_str), " / ")),
-        ("gtin", text(product.gtin.as_ref())),
+        ("number", text_value(Some(&product.number))),
+        ("name.en", text_value(product.name.en.as_ref())),
+        ("name.zh", text_value(product.name.zh.as_ref())),
+        ("name.de", text_value(product.name.de.as_ref())),
+        (
+            "description",
+            joined_value(descriptions.flatten().map(String::as_str), " / "),
+        ),
+        ("gtin", text_value(product.gtin.as_ref())),
         ("unit", Some(ImportValue::Unit(product.unit))),
-        ("net_kg", mass(product.net_grams)),
-        ("hs", text(product.tariff.as_ref().or(product.hs.as_ref()))),
+        ("net_kg", mass_value(product.net_grams)),
+        ("hs", text_value(product.tariff.as_ref().or(product.hs.as_ref()))),
     ]
 }
 
-fn shipment(plan: &ShipmentPlanned) -> Entries {
+fn shipment_entries(plan: &ShipmentPlanned) -> FieldEntries {
     let (first, cargo) = (plan.legs.first(), plan.cargo.as_ref());
     let (from, to) = (first.map(|leg| &leg.from), plan.legs.last().map(|leg| &leg.to));
     vec![
-        ("number", text(Some(&plan.number))),
+        ("number", text_value(Some(&plan.number))),
         ("consignor", party_value(&plan.consignor)),
         ("consignee", party_value(&plan.consignee)),
         ("from", from.cloned().map(ImportValue::Place)),
         ("to", to.cloned().map(ImportValue::Place)),
         (
             "via",
-            joined(legs::stops(&plan.legs).map(|stop| stop.name.as_str()), ", "),
+            joined_value(
+                legs::intermediate_stops(&plan.legs).map(|stop| stop.name.as_str()),
+                ", ",
+            ),
         ),
-        ("mode", modes(&plan.legs)),
-        ("departs", first.and_then(|leg| time(leg.departs?, from))),
-        ("due", plan.due.and_then(|due| time(due, to))),
-        ("eta", plan.eta.and_then(|eta| time(eta, to))),
-        ("container", joined(plan.containers().map(String::as_str), ", ")),
-        ("tracking", text(plan.tracking.as_ref())),
-        ("bill_of_lading", text(plan.bill_of_lading.as_ref())),
-        ("reference", text(plan.reference.as_ref())),
-        ("carrier", text(plan.carrier.as_ref())),
-        ("conveyance", text(plan.conveyance.as_ref())),
-        ("goods", text(cargo.map(|cargo| &cargo.description))),
+        ("mode", mode_value(&plan.legs)),
+        ("departs", first.and_then(|leg| time_value(leg.departs?, from))),
+        ("due", plan.due.and_then(|due| time_value(due, to))),
+        ("eta", plan.eta.and_then(|eta| time_value(eta, to))),
+        ("container", joined_value(plan.containers().map(String::as_str), ", ")),
+        ("tracking", text_value(plan.tracking.as_ref())),
+        ("bill_of_lading", text_value(plan.bill_of_lading.as_ref())),
+        ("reference", text_value(plan.reference.as_ref())),
+        ("carrier", text_value(plan.carrier.as_ref())),
+        ("conveyance", text_value(plan.conveyance.as_ref())),
+        ("goods", text_value(cargo.map(|cargo| &cargo.description))),
         (
             "packages",
             cargo.map(|cargo| ImportValue::Number(cargo.packages.to_string())),
         ),
-        ("weight", mass(cargo.and_then(|cargo| cargo.gross_grams))),
+        ("weight", mass_value(cargo.and_then(|cargo| cargo.gross_grams))),
     ]
 }

@@ -1,7 +1,7 @@
 //! Collects the past values of a product's or shipment's fields, and whether each came from a file or a manual edit.
 
 use super::field_values::{self, FieldValues};
-use super::{legs, source};
+use super::{legs, source_file};
 use crate::api::ImportValue;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -29,16 +29,18 @@ impl FieldHistory {
         for record in &found.records {
             let is_plan = plan_of(&record.payload).is_some();
             if is_plan || record.payload.product().is_some() {
-                let by_hand = source(workspace, Some(record))?.is_none();
-                history.public.push((field_values::public(&record.payload), by_hand));
+                let by_hand = source_file(workspace, Some(record))?.is_none();
+                history
+                    .public
+                    .push((field_values::public_values(&record.payload), by_hand));
             }
             if is_plan {
                 let fields = private::readable_fields(workspace, &record.stored.record.id())?;
-                history.private.push(field_values::private(&fields));
+                history.private.push(field_values::private_values(&fields));
                 history.current_private.extend(fields);
             }
         }
-        history.public.push((field_values::public(current), true));
+        history.public.push((field_values::public_values(current), true));
         Ok(history)
     }
 

@@ -1,6 +1,6 @@
 //! Explains why a row that changes an immutable field was rejected, giving the field's name and its stored value.
 
-use super::existing::{ExistingRow, label};
+use super::existing::{ExistingRow, field_label};
 use super::preview;
 use crate::api::{ImportValue, RowProblem};
 use crate::core::convert::in_language;
@@ -12,7 +12,7 @@ const IMMUTABLE_RULE: &str = "shared.amendment-fixed";
 const MESSAGE_CODE: &str = "import.value-fixed";
 
 /// Rewrites the errors of that rule.
-pub(super) fn explain(
+pub(super) fn explain_rejections(
     workspace: &Workspace,
     existing: &[ExistingRow],
     language: Language,
@@ -23,7 +23,7 @@ pub(super) fn explain(
         let change = row.and_then(|row| row.changes.iter().find(|change| change.field == problem.field));
         let Some(change) = change else { continue };
         let stored = cell_text(workspace, change.old.as_ref(), language)?;
-        let field = label(&change.field, language);
+        let field = field_label(&change.field, language);
         problem.value = cell_text(workspace, change.new.as_ref(), language)?;
         problem.reason = i18n::translate(language, MESSAGE_CODE, &[("field", &field), ("stored", &stored)]);
         MESSAGE_CODE.clone_into(&mut problem.code);

@@ -1,7 +1,7 @@
 //! Merges a row's route into the stored one, treating origin, destination, stops, modes and departure as separate
 //! fields.
 
-use super::amend::{Changes, same_time, set, set_if_present};
+use super::amend::{Changes, same_time, set_if_present, update_field};
 use systems::logistics::records::Leg;
 use systems::shared::goods::Place;
 
@@ -14,31 +14,34 @@ pub(super) fn same_place(a: &Place, b: &Place) -> bool {
 }
 
 /// The places between origin and destination.
-pub(super) fn stops(legs: &[Leg]) -> impl Iterator<Item = &Place> {
+pub(super) fn intermediate_stops(legs: &[Leg]) -> impl Iterator<Item = &Place> {
     legs.iter().skip(1).map(|leg| &leg.from)
 }
 
 /// Merges the new legs into the old. A row without stops leaves the stored stops unchanged.
-pub(super) fn apply(new: &[Leg], old: &mut Vec<Leg>, mode_assumed: bool, changes: &mut Changes<'_>) {
+pub(super) fn merge_legs(new: &[Leg], old: &mut Vec<Leg>, mode_assumed: bool, changes: &mut Changes<'_>) {
     let (Some(first), Some(last)) = (new.first(), new.last()) else {
         return;
     };
     if let Some(leg) = old.first_mut().filter(|leg| !same_place(&first.from, &leg.from)) {
-        set("from", &first.from, &mut leg.from, changes);
+        update_field("from", &first.from, &mut leg.from, changes);
     }
     if let Some(leg) = old.last_mut().filter(|leg| !same_place(&last.to, &leg.to)) {
-        set("to", &last.to, &mut leg.to, changes);
+        update_field("to", &last.to, &mut leg.to, changes);
     }
-    let same_stops = new.len() == old.len() && stops(new).zip(stops(old)).all(|(a, b)| same_place(a, b));
+    let same_stops = new.len() == old.len()
+        && intermediate_stops(new)
+            .zip(intermediate_stops(old))
+            .all(|(a, b)| same_place(a, b));
     if new.len() > 1 && !same_stops {
         let legs = with_stops(old, new);
-        set("via", &legs, old, changes);
+        update_field("via", &legs, old, changes);
     }
     if !mode_assumed {
         let leg_by_leg = new.len() == old.len();
         for (index, leg) in old.iter_mut().enumerate() {
             let source_leg = new.get(index).filter(|_| leg_by_leg).unwrap_or(first);
-            set("mode", &source_leg.mode, &mut leg.mode, changes);
+            update_field("mode", &source_leg.mode, &mut leg.mode, changes);
         }
     }
     if let Some(leg) = old.first_mut()
@@ -53,7 +56,11 @@ fn with_stops(old: &[Leg], new: &[Leg]) -> Vec<Leg> {
     let (Some(first), Some(last)) = (old.first(), old.last()) else {
         return new.to_vec();
     };
-    let places: Vec<&Place> = [&first.from].into_iter().chain(stops(new)).chain([&last.to]).collect();
+    let places: Vec<&Place> = [&first.from]
+        .into_iter()
+        .chain(intermediate_stops(new))
+        .chain([&last.to])
+        .collect();
     let mut mode = first.mode;
     let leg = |(from, to): (&&Place, &&Place)| {
         let leaving = old.iter().find(|leg| same_place(&leg.from, from));
@@ -76,8 +83,11 @@ mod tests {
     use crate::features::import::places;
     use systems::shared::goods::Mode;
 
-    fn legs(names: &str, mode: Mode) -> Vec<Leg> {
-        let all: Vec<Place> = names.split(' ').map(|name| places::unlisted(name, None)).collect();
+    fn legs_through(names: &str, mode: Mode) -> Vec<Leg> {
+        let all: Vec<Place> = names
+            .split(' ')
+            .map(|name| places::unlisted_place(name, None))
+            .collect();
         let leg = |pair: &[Place]| Leg {
             from: pair[0].clone(),
             to: pair[1].clone(),
@@ -92,7 +102,7 @@ mod tests {
     fn route_parts_are_merged_independently() {
         let time = "2027-03-15T10:00:00.000Z".parse().ok();
         let timed = |names: &str, mode: Mode| {
-            let mut legs = legs(names, mode);
+            let mut legs = legs_through(names, mode);
             legs[0].departs = time;
             legs.last_mut().unwrap().arrives = time;
             legs
@@ -108,7 +118,7 @@ mod tests {
         ] {
             let (mut stored, protected) = (timed("A B Z", Mode::Rail), [protected]);
             let mut changes = Changes::with_protected(&protected);
-            apply(&legs(row, mode), &mut stored, false, &mut changes);
+            merge_legs(&legs_through(row, mode), &mut stored, false, &mut changes);
             assert_eq!(stored, timed(result, result_mode), "{row}");
             assert_eq!(changes.changed.join(" "), fields, "{row}");
         }

@@ -1,6 +1,6 @@
 //! Matches firm names in a sheet to our own firm or our existing partners.
 
-use super::partners::{COUNTRY_NEEDED, SIDES};
+use super::partners::{COUNTRY_NEEDED, SHIPMENT_SIDES};
 use super::rows::ValidRow;
 use crate::api::RowProblem;
 use crate::core::convert::{any_language, in_language, parse_subject};
@@ -15,7 +15,7 @@ use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::PartyRef;
 
-const AMBIGUOUS: &str = "import.partner-ambiguous";
+const PARTNER_AMBIGUOUS: &str = "import.partner-ambiguous";
 
 struct KnownParty {
     /// Its name and number, as a warning lists it.
@@ -52,8 +52,11 @@ impl PartnerDirectory {
             } else {
                 continue;
             };
-            let keys = row.name.texts().map(spelling::key);
-            for key in keys.chain([spelling::key(number)]).filter(|key| !key.is_empty()) {
+            let keys = row.name.texts().map(spelling::spelling_key);
+            for key in keys
+                .chain([spelling::spelling_key(number)])
+                .filter(|key| !key.is_empty())
+            {
                 all.by_key.entry(key).or_default().insert(who.clone());
             }
             let archived = row.status == "archived";
@@ -65,7 +68,7 @@ impl PartnerDirectory {
     /// The firms that match a name. `derived` is the partner that an import would create for it, which may have been
     /// renamed since.
     fn candidates(&self, name: &str, derived: &PartyRef, stored: Option<&PartyRef>) -> Vec<(&PartyRef, &KnownParty)> {
-        let named = self.by_key.get(&spelling::key(name)).into_iter().flatten();
+        let named = self.by_key.get(&spelling::spelling_key(name)).into_iter().flatten();
         let all: BTreeSet<&PartyRef> = named.chain([derived]).collect();
         let mut found: Vec<_> = all.iter().filter_map(|who| self.firms.get_key_value(*who)).collect();
         if stored.is_some_and(|stored| found.iter().any(|(who, _)| *who == stored)) {
@@ -92,7 +95,7 @@ impl PartnerDirectory {
             (&mut plan.consignor, stored.map(|plan| &plan.consignor)),
             (&mut plan.consignee, stored.map(|plan| &plan.consignee)),
         ];
-        for ((side, (who, stored)), partner) in SIDES.iter().zip(ends).zip(std::mem::take(&mut row.partners)) {
+        for ((side, (who, stored)), partner) in SHIPMENT_SIDES.iter().zip(ends).zip(std::mem::take(&mut row.partners)) {
             let name = any_language(&partner.profile.name);
             match self.candidates(name, who, stored).as_slice() {
                 [] => {}
@@ -104,8 +107,12 @@ impl PartnerDirectory {
                         id: row.id.clone(),
                         field: side.name_field.to_owned(),
                         value: name.to_owned(),
-                        code: AMBIGUOUS.to_owned(),
-                        reason: i18n::translate(language, AMBIGUOUS, &[("value", name), ("firms", &labels.join("; "))]),
+                        code: PARTNER_AMBIGUOUS.to_owned(),
+                        reason: i18n::translate(
+                            language,
+                            PARTNER_AMBIGUOUS,
+                            &[("value", name), ("firms", &labels.join("; "))],
+                        ),
                     });
                 }
             }

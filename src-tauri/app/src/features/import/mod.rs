@@ -70,7 +70,7 @@ const MAPPINGS_NAMESPACE: &str = "mappings";
 const SOURCES_NAMESPACE: &str = "sources";
 
 /// Previewed or started import jobs, oldest first.
-type Imports = Mutex<Vec<(String, Arc<ImportJob>)>>;
+type ImportJobs = Mutex<Vec<(String, Arc<ImportJob>)>>;
 
 /// A parsed import file.
 #[derive(Clone)]
@@ -80,7 +80,7 @@ pub(crate) struct ImportFile {
     /// SHA-256.
     hash: Hash,
     /// Its parsed content.
-    content: Content,
+    content: ImportContent,
     /// The mapping in use.
     mapping: Mapping,
     /// The user's import options.
@@ -89,8 +89,8 @@ pub(crate) struct ImportFile {
 
 impl ImportFile {
     /// The key under which it is recorded as imported; each later sheet of a workbook counts as a separate file.
-    fn key(&self) -> String {
-        if let Content::Sheet(_, table) = &self.content
+    fn imported_file_key(&self) -> String {
+        if let ImportContent::Sheet(_, table) = &self.content
             && let (Some(sheet), Some(first)) = (&table.source.sheet, table.source.sheets.first())
             && *sheet != first.name
         {
@@ -101,12 +101,12 @@ impl ImportFile {
 }
 
 #[derive(Clone)]
-enum Content {
+enum ImportContent {
     Sheet(SheetKind, Arc<Table>),
     Epcis(Arc<Vec<u8>>),
 }
 
-impl Content {
+impl ImportContent {
     fn name(&self) -> &'static str {
         match self {
             Self::Sheet(sheet, _) => sheet.name(),
@@ -130,7 +130,7 @@ pub(crate) fn preview(
         return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
     }
     questions::check(&options)?;
-    let mapping = mapping.map(table::normalized);
+    let mapping = mapping.map(table::normalize_mapping);
     let choices = ReadOptions {
         kind,
         mapping: mapping.as_ref(),
@@ -143,18 +143,18 @@ pub(crate) fn preview(
         Some(tag) => Language::from_locale(tag),
         None => language(settings_store)?,
     };
-    let plan = run::plan(workspace, &file, &[], language)?;
+    let plan = run::plan_import(workspace, &file, &[], language)?;
     let values = match (&file.content, options.corrections.as_deref()) {
-        (Content::Epcis(_), _) => None,
-        (_, None | Some([])) => Some(preview::values(workspace, &plan)?),
-        (_, Some(cells)) => Some(preview::values(
+        (ImportContent::Epcis(_), _) => None,
+        (_, None | Some([])) => Some(preview::preview_values(workspace, &plan)?),
+        (_, Some(cells)) => Some(preview::preview_values(
             workspace,
-            &run::plan(workspace, &file, cells, language)?,
+            &run::plan_import(workspace, &file, cells, language)?,
         )?),
     };
     let id = hex::encode(node::random::<8>()?);
     let job = Arc::new(ImportJob::new(file.clone(), language, plan.ready_count()));
-    let imports = workspace.extension::<Imports>();
+    let imports = workspace.extension::<ImportJobs>();
     let mut imports = imports.lock();
     if imports.len() >= MAX_JOBS {
         let done = imports.iter().position(|(_, job)| !job.is_running()).unwrap_or(0);
@@ -191,7 +191,7 @@ pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImpor
     let read = rows::read(
         sheet,
         &table,
-        &sheet.mapping(&table.headers),
+        &sheet.guess_mapping(&table.headers),
         &[],
         &ImportOptions::default(),
         &importer,
@@ -217,7 +217,7 @@ fn parse_file(
             return Ok(ImportFile {
                 name,
                 hash,
-                content: Content::Epcis(Arc::new(bytes)),
+                content: ImportContent::Epcis(Arc::new(bytes)),
                 mapping: Mapping::default(),
                 options,
             });
@@ -229,7 +229,7 @@ fn parse_file(
             Some(mapping) => mapping,
             None => {
                 detect::check_sheet_kind(sheet, &table.headers)?;
-                sheet.mapping(&table.headers)
+                sheet.guess_mapping(&table.headers)
             }
         },
     };
@@ -237,7 +237,7 @@ fn parse_file(
     Ok(ImportFile {
         name,
         hash,
-        content: Content::Sheet(sheet, Arc::new(table)),
+        content: ImportContent::Sheet(sheet, Arc::new(table)),
         mapping,
         options,
     })
@@ -253,7 +253,7 @@ fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Res
         return Err(ErrorCode::ImportFieldTwice.at("mapping").with("value", field));
     }
     let fields = mapping.columns.values().chain(mapping.defaults.keys());
-    match fields.into_iter().find(|field| sheet.field(field).is_none()) {
+    match fields.into_iter().find(|field| sheet.public_field(field).is_none()) {
         Some(field) => Err(ErrorCode::ImportNoSuchField.at("mapping").with("value", field)),
         None => Ok(()),
     }
@@ -273,7 +273,7 @@ fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String])
         return Ok(None);
     };
     // Earlier releases had no field for an ETA, and remembered such a column as the agreed date.
-    let guessed = sheet.mapping(headers).columns;
+    let guessed = sheet.guess_mapping(headers).columns;
     if stored.columns.values().all(|field| field != "eta")
         && let Some((column, _)) = guessed.iter().find(|(_, field)| *field == "eta")
         && let Some(field) = stored.columns.get_mut(column).filter(|field| *field == "due")
@@ -288,10 +288,10 @@ fn mark_imported(workspace: &Workspace, file: &ImportFile) -> Result<()> {
     let when = workspace.clock.now();
     workspace.local_store.put(
         IMPORTED_NAMESPACE,
-        &file.key(),
+        &file.imported_file_key(),
         &json!({ "name": file.name, "as": file.content.name(), "when": when }),
     )?;
-    if let Content::Sheet(sheet, table) = &file.content {
+    if let ImportContent::Sheet(sheet, table) = &file.content {
         workspace.local_store.put(
             MAPPINGS_NAMESPACE,
             &sheet_key(*sheet, &table.headers),
@@ -314,7 +314,7 @@ fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<
 }
 
 /// The file a record was taken from.
-pub(crate) fn source(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>> {
+pub(crate) fn source_file(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>> {
     let Some(decoded) = decoded else { return Ok(None) };
     let stored = workspace
         .local_store
@@ -324,7 +324,7 @@ pub(crate) fn source(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> 
 
 /// When this exact file was imported before.
 fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option<String>> {
-    let stored = local_store.get(IMPORTED_NAMESPACE, &file.key())?;
+    let stored = local_store.get(IMPORTED_NAMESPACE, &file.imported_file_key())?;
     Ok(stored.and_then(|value| value.get("when")?.as_str().map(str::to_owned)))
 }
 
@@ -335,8 +335,8 @@ fn build_preview(
     values: Option<ImportValues>,
 ) -> ImportPreview {
     let (columns, fields, sample) = match &file.content {
-        Content::Epcis(_) => (Vec::new(), Vec::new(), Vec::new()),
-        Content::Sheet(sheet, table) => {
+        ImportContent::Epcis(_) => (Vec::new(), Vec::new(), Vec::new()),
+        ImportContent::Sheet(sheet, table) => {
             let fields = sheet
                 .fields()
                 .iter()
@@ -353,8 +353,8 @@ fn build_preview(
         }
     };
     let source = match &file.content {
-        Content::Sheet(_, table) => Some(&table.source),
-        Content::Epcis(_) => None,
+        ImportContent::Sheet(_, table) => Some(&table.source),
+        ImportContent::Epcis(_) => None,
     };
     ImportPreview {
         sheets: source.map(|source| source.sheets.clone()),
@@ -381,12 +381,14 @@ pub(crate) fn start(
     corrections: Vec<CorrectedCell>,
 ) -> Result<ImportProgress> {
     let job = find_job(workspace, import)?;
-    let mapping = mapping.map(table::normalized);
-    if let (Some(mapping), Content::Sheet(sheet, table)) = (&mapping, &job.file().content) {
+    let mapping = mapping.map(table::normalize_mapping);
+    if let (Some(mapping), ImportContent::Sheet(sheet, table)) = (&mapping, &job.file().content) {
         check_mapping(*sheet, &table.headers, mapping)?;
     }
-    if let Content::Sheet(sheet, _) = &job.file().content
-        && let Some(cell) = corrections.iter().find(|cell| sheet.field(&cell.field).is_none())
+    if let ImportContent::Sheet(sheet, _) = &job.file().content
+        && let Some(cell) = corrections
+            .iter()
+            .find(|cell| sheet.public_field(&cell.field).is_none())
     {
         return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
     }
@@ -409,7 +411,7 @@ pub(crate) fn cancel(workspace: &Workspace, import: &str) -> Result<ImportProgre
 
 /// Stops all imports before the ledger is closed.
 pub(crate) fn stop_all(workspace: &Workspace) {
-    let jobs = std::mem::take(&mut *workspace.extension::<Imports>().lock());
+    let jobs = std::mem::take(&mut *workspace.extension::<ImportJobs>().lock());
     for (_, job) in jobs {
         job.cancel();
         job.join();
@@ -417,7 +419,7 @@ pub(crate) fn stop_all(workspace: &Workspace) {
 }
 
 fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>> {
-    let imports = workspace.extension::<Imports>();
+    let imports = workspace.extension::<ImportJobs>();
     let imports = imports.lock();
     let found = imports.iter().find(|(id, _)| id == import);
     found
@@ -426,7 +428,7 @@ fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>> {
 }
 
 /// The importing party, which must be registered, and today's date.
-fn importer(workspace: &Workspace) -> Result<Importer> {
+fn current_importer(workspace: &Workspace) -> Result<Importer> {
     let party = workspace.party();
     let view = views::party_view(workspace, &Subject::party(&party))?;
     view.ok_or(ErrorCode::SharedNotRegistered)?;
@@ -451,7 +453,7 @@ fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowPr
         field: remark.field.clone(),
         value: remark.value.clone(),
         code: match remark.code {
-            cells::NEGATIVE => "import.not-a-number".to_owned(),
+            cells::NEGATIVE_NUMBER_CODE => "import.not-a-number".to_owned(),
             code => code.to_owned(),
         },
         reason: i18n::format_message(language, remark.code, &values),

@@ -3,7 +3,7 @@
 use super::rows::Remark;
 use super::run::{ALREADY_EXISTS, ImportPlan};
 use super::table::{self, Table};
-use super::{Content, ImportFile};
+use super::{ImportContent, ImportFile};
 use crate::api::{CorrectedCell, ImportNote, ImportReport, Mapping, RowProblem};
 use crate::i18n::{self, Language};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,8 +14,13 @@ pub(super) const YEAR_ASSUMED: &str = "import.year-assumed";
 pub(super) const PLACE_UNKNOWN: &str = "import.place-unknown";
 
 /// Adds the notes on the file, and a warning for each uncalculated formula in a mapped column.
-pub(super) fn add(file: &ImportFile, corrections: &[CorrectedCell], language: Language, report: &mut ImportReport) {
-    let Content::Sheet(_, table) = &file.content else {
+pub(super) fn add_file_notes(
+    file: &ImportFile,
+    corrections: &[CorrectedCell],
+    language: Language,
+    report: &mut ImportReport,
+) {
+    let ImportContent::Sheet(_, table) = &file.content else {
         return;
     };
     let field = |column: usize| file.mapping.columns.get(table.headers.get(column)?);
@@ -80,7 +85,8 @@ pub(super) fn from_cell_remarks(remarks: &[Remark], mapping: &Mapping, language:
         }
     });
     let places: BTreeSet<String> = with_code(PLACE_UNKNOWN).map(|remark| remark.value.clone()).collect();
-    let places = (!places.is_empty()).then(|| note(PLACE_UNKNOWN, &table::join_names(places.into_iter()), language));
+    let places =
+        (!places.is_empty()).then(|| import_note(PLACE_UNKNOWN, &table::join_names(places.into_iter()), language));
     years.chain(places).collect()
 }
 
@@ -108,7 +114,7 @@ pub(super) fn explain_duplicates(plan: &mut ImportPlan, language: Language) {
 }
 
 /// A note whose message has one value.
-pub(super) fn note(code: &str, value: &str, language: Language) -> ImportNote {
+pub(super) fn import_note(code: &str, value: &str, language: Language) -> ImportNote {
     ImportNote {
         code: code.to_owned(),
         value: value.to_owned(),

@@ -25,7 +25,7 @@ pub(super) struct ShipmentSide {
 }
 
 /// Consignor and consignee.
-pub(super) const SIDES: [ShipmentSide; 2] = [
+pub(super) const SHIPMENT_SIDES: [ShipmentSide; 2] = [
     ShipmentSide {
         name_field: "consignor",
         country_field: "consignor_country",
@@ -53,14 +53,14 @@ pub(super) struct MentionedPartner {
 
 /// Normalises a name so that its spelling variants are equal.
 fn normalised_name(name: &str) -> String {
-    let key = spelling::key(name);
+    let key = spelling::spelling_key(name);
     if key.is_empty() { name.to_owned() } else { key }
 }
 
 impl RowParser<'_> {
     /// Collects this row's countries of firms, so that other rows can use them.
     pub(super) fn collect_countries(&self, known: &mut PartnerCountries) {
-        for side in &SIDES {
+        for side in &SHIPMENT_SIDES {
             let Some(name) = self.text(side.name_field) else {
                 continue;
             };
@@ -86,7 +86,7 @@ impl RowParser<'_> {
     }
 
     /// The partner of the firm's name.
-    pub(super) fn partner(
+    pub(super) fn parse_partner(
         &mut self,
         side: &ShipmentSide,
         known: &PartnerCountries,
@@ -100,7 +100,7 @@ impl RowParser<'_> {
             .text(side.country_field)
             .filter(|text| countries::parse_exact(text).is_none())
         {
-            self.error(side.country_field, &text, "import.country-unknown");
+            self.add_error(side.country_field, &text, "import.country-unknown");
         }
         let mentioned = known.get(&normalised_name(&name));
         let country = mentioned.and_then(|mentioned| Some(mentioned.country.as_ref()?.0.clone()));
@@ -111,7 +111,7 @@ impl RowParser<'_> {
         let spelt = mentioned.map_or(&name, |mentioned| &mentioned.name);
         let partner = new_partner(spelt, side.role, country.unwrap_or_default());
         let Ok(subject) = Subject::owned("partner", &importer.party, &partner.number) else {
-            self.error(side.name_field, &name, "shared.subject-long");
+            self.add_error(side.name_field, &name, "shared.subject-long");
             return None;
         };
         Some((PartyRef::Partner(subject), partner))

@@ -1,7 +1,7 @@
 //! Parses free-form places: a town, a country, a UN/LOCODE, an IATA code, or a combination.
 
 use super::countries;
-use super::vocabulary::{is_han, is_placeholder, key, tokens};
+use super::vocabulary::{is_han, is_placeholder, spelling_key, tokenize};
 use crate::reference::gazetteer::{self, GazetteerEntry};
 use std::collections::BTreeSet;
 use systems::shared::codes::{CountryCode, UnLocode};
@@ -15,10 +15,10 @@ const US_STATE_CODES: &str = "AL AR AZ CA CO GA ID IL IN KY LA MA MD ME MN MO MS
 const GENERIC_KEYS: &str =
     "airport customer depot factory hafen home kunde lager mill office plant port station store terminal werk";
 /// Keys of words that may precede or follow a town's name.
-const PREFIXES: [&str; 3] = ["portof", "flughafen", "hafen"];
-const SUFFIXES: &str = "port terminal station airport flughafen hafen 国际港 口岸 机场 港 站 市";
+const TOWN_PREFIXES: [&str; 3] = ["portof", "flughafen", "hafen"];
+const TOWN_SUFFIXES: &str = "port terminal station airport flughafen hafen 国际港 口岸 机场 港 站 市";
 const SEPARATORS: [char; 7] = [',', '，', '(', ')', '（', '）', '/'];
-const AMBIGUOUS: &str = "import.place-ambiguous";
+const PLACE_AMBIGUOUS: &str = "import.place-ambiguous";
 
 /// A place, and the code of a warning about it.
 pub(super) type ParsedPlace = (Place, Option<&'static str>);
@@ -35,12 +35,12 @@ enum CodeMatch {
 }
 
 fn is_generic(text: &str) -> bool {
-    let key = key(text);
+    let key = spelling_key(text);
     GENERIC_KEYS.split(' ').any(|word| word == key)
 }
 
 /// The text as a UN/LOCODE, if it has the form of one.
-fn as_code(text: &str) -> Option<String> {
+fn parse_locode(text: &str) -> Option<String> {
     let code = UnLocode::parse(text).ok()?;
     CountryCode::parse(code.country()).ok()?;
     Some(code.as_str().to_owned())
@@ -48,7 +48,7 @@ fn as_code(text: &str) -> Option<String> {
 
 /// Many names have the form of a UN/LOCODE, and some are one: `ESSEN` is also a village in Spain.
 fn classify(text: &str) -> CodeMatch {
-    let Some(code) = as_code(text) else {
+    let Some(code) = parse_locode(text) else {
         return CodeMatch::Name;
     };
     let (listed, capitals) = (GazetteerEntry::from_code(&code), !text.contains(char::is_lowercase));
@@ -83,7 +83,7 @@ pub(super) fn holds_codes(column: &[&str]) -> bool {
 }
 
 /// A place of which only the name and perhaps the country is known.
-pub(super) fn unlisted(name: &str, country: Option<&str>) -> Place {
+pub(super) fn unlisted_place(name: &str, country: Option<&str>) -> Place {
     Place {
         name: name.to_owned(),
         country: country.map(str::to_owned),
@@ -106,12 +106,12 @@ pub(super) fn parse(text: &str, codes: bool) -> ParsedPlace {
         _ => None,
     });
     if let Some((part, code)) = code.filter(|(_, code)| country.is_none_or(|country| code.starts_with(country))) {
-        return by_code(&name, part, code);
+        return place_by_code(&name, part, code);
     }
     if matches!(classify(&name), CodeMatch::Ambiguous(_)) {
-        return (unlisted(&name, None), Some("import.place-or-code"));
+        return (unlisted_place(&name, None), Some("import.place-or-code"));
     }
-    by_airport(&name, &parts, country).unwrap_or_else(|| by_name(&name, &parts, country))
+    place_by_airport(&name, &parts, country).unwrap_or_else(|| by_name(&name, &parts, country))
 }
 
 /// Removes the code from the name, since the UI shows it separately.
@@ -123,45 +123,45 @@ fn strip_code(name: &str, code: &str) -> Option<String> {
 }
 
 /// A code is used as written: carriers still call the port of Shanghai `CNSHA`.
-fn by_code(name: &str, part: &str, code: String) -> ParsedPlace {
+fn place_by_code(name: &str, part: &str, code: String) -> ParsedPlace {
     let Some(entry) = GazetteerEntry::from_code(&code) else {
-        let mut place = unlisted(name, code.get(..2));
+        let mut place = unlisted_place(name, code.get(..2));
         place.locode = Some(code);
         return (place, Some("import.place-code-unknown"));
     };
-    let mut place = entry.place();
+    let mut place = entry.to_place();
     place.name = strip_code(name, part).unwrap_or(place.name);
     (place, None)
 }
 
 /// Almost any three letters are an airport, so one outside the curated trade places is accepted only alone, and with a
 /// warning.
-fn by_airport(name: &str, parts: &[&str], country: Option<&str>) -> Option<ParsedPlace> {
+fn place_by_airport(name: &str, parts: &[&str], country: Option<&str>) -> Option<ParsedPlace> {
     let code = *parts.last().filter(|code| !is_placeholder(code))?;
-    let entry = gazetteer::airport(code).filter(|_| country.is_none())?;
+    let entry = gazetteer::find_airport(code).filter(|_| country.is_none())?;
     if !gazetteer::trade_places_named(code).is_empty() || (parts.len() > 1 && !entry.is_trade_place()) {
         return None;
     }
-    let mut place = entry.place();
+    let mut place = entry.to_place();
     place.name = strip_code(name, code).unwrap_or(place.name);
     Some((place, (!entry.is_trade_place()).then_some("import.place-airport")))
 }
 
 /// The keys under which a text may name a town, the most literal first.
-fn spellings(name: &str, parts: &[&str], country: Option<&str>) -> Vec<String> {
-    let mut keys = vec![key(name)];
+fn town_keys(name: &str, parts: &[&str], country: Option<&str>) -> Vec<String> {
+    let mut keys = vec![spelling_key(name)];
     let towns = parts.iter().filter(|part| countries::parse_exact(part).is_none());
-    keys.extend(towns.map(|part| key(part)));
+    keys.extend(towns.map(|part| spelling_key(part)));
     if country.is_some() && parts.len() == 1 {
         // `Ludwigshafen Germany`, `德国杜伊斯堡`
-        keys.extend(tokens(name).split_last().map(|(_, before)| before.concat()));
+        keys.extend(tokenize(name).split_last().map(|(_, before)| before.concat()));
         let cuts = name.char_indices().take(8).filter(|(_, c)| is_han(*c));
         let after = cuts.filter(|(at, _)| countries::parse_exact(&name[..*at]).is_some());
-        keys.extend(after.map(|(at, _)| key(&name[at..])));
+        keys.extend(after.map(|(at, _)| spelling_key(&name[at..])));
     }
     let bare = keys.iter().filter_map(|key| {
-        let before = PREFIXES.iter().find_map(|prefix| key.strip_prefix(prefix));
-        before.or_else(|| SUFFIXES.split(' ').find_map(|suffix| key.strip_suffix(suffix)))
+        let before = TOWN_PREFIXES.iter().find_map(|prefix| key.strip_prefix(prefix));
+        before.or_else(|| TOWN_SUFFIXES.split(' ').find_map(|suffix| key.strip_suffix(suffix)))
     });
     let bare: Vec<String> = bare.map(str::to_owned).collect();
     keys.extend(bare);
@@ -170,7 +170,7 @@ fn spellings(name: &str, parts: &[&str], country: Option<&str>) -> Vec<String> {
 }
 
 /// The locations that a text may mean. A curated trade place wins over its namesakes, unless the text points elsewhere.
-fn candidates(name: &str, parts: &[&str], country: Option<&str>) -> (Vec<GazetteerEntry>, bool) {
+fn candidate_locations(name: &str, parts: &[&str], country: Option<&str>) -> (Vec<GazetteerEntry>, bool) {
     let in_country = |mut found: Vec<GazetteerEntry>| {
         found.retain(|entry| country.is_none_or(|country| country == entry.country()));
         found
@@ -184,7 +184,7 @@ fn candidates(name: &str, parts: &[&str], country: Option<&str>) -> (Vec<Gazette
             gazetteer::by_official_name(key)
         })
     };
-    let keys = spellings(name, parts, country);
+    let keys = town_keys(name, parts, country);
     let mut listed = keys.iter().filter(|key| !of_trade(key).is_empty());
     let Some(town) = listed
         .next()
@@ -192,7 +192,7 @@ fn candidates(name: &str, parts: &[&str], country: Option<&str>) -> (Vec<Gazette
     else {
         return (Vec::new(), false);
     };
-    if name.contains('/') && *town != key(name) && listed.clone().next().is_some() {
+    if name.contains('/') && *town != spelling_key(name) && listed.clone().next().is_some() {
         // `Shanghai/Ningbo`
         return (
             of_trade(town).into_iter().chain(listed.flat_map(of_trade)).collect(),
@@ -200,7 +200,7 @@ fn candidates(name: &str, parts: &[&str], country: Option<&str>) -> (Vec<Gazette
         );
     }
     let tiers = [of_trade(town), of_world(town)];
-    for area in parts.iter().skip(1).filter(|part| key(part) != *town) {
+    for area in parts.iter().skip(1).filter(|part| spelling_key(part) != *town) {
         for tier in &tiers {
             let inside: Vec<GazetteerEntry> = tier.iter().copied().filter(|entry| entry.is_in_area(area)).collect();
             if !inside.is_empty() {
@@ -213,7 +213,7 @@ fn candidates(name: &str, parts: &[&str], country: Option<&str>) -> (Vec<Gazette
 }
 
 fn by_name(name: &str, parts: &[&str], country: Option<&str>) -> ParsedPlace {
-    let (found, is_narrowed) = candidates(name, parts, country);
+    let (found, is_narrowed) = candidate_locations(name, parts, country);
     let coded = parts.last().copied().filter(|code| {
         let is_country = CountryCode::parse(code).is_ok_and(|parsed| parsed.as_str() == *code);
         is_country && !is_narrowed && (parts.len() == 1 || !US_STATE_CODES.contains(code))
@@ -222,10 +222,10 @@ fn by_name(name: &str, parts: &[&str], country: Option<&str>) -> ParsedPlace {
     match found[..] {
         // A village is more likely a namesake of the intended place.
         [entry] if coded.is_none() && (is_narrowed || entry.is_trade_place() || entry.is_town()) => {
-            let mut place = entry.place();
+            let mut place = entry.to_place();
             name.clone_into(&mut place.name);
             // Five capitals may be meant as a code, so no other code is signed for them.
-            if !name.contains(char::is_lowercase) && as_code(name).is_some() {
+            if !name.contains(char::is_lowercase) && parse_locode(name).is_some() {
                 place.locode = None;
             }
             (place, None)
@@ -233,11 +233,11 @@ fn by_name(name: &str, parts: &[&str], country: Option<&str>) -> ParsedPlace {
         [first, _, ..] => {
             let shared = found.iter().all(|entry| entry.country() == first.country());
             (
-                unlisted(name, country.or(shared.then(|| first.country()))),
-                Some(AMBIGUOUS),
+                unlisted_place(name, country.or(shared.then(|| first.country()))),
+                Some(PLACE_AMBIGUOUS),
             )
         }
-        _ => (unlisted(name, country), None),
+        _ => (unlisted_place(name, country), None),
     }
 }
 

@@ -14,15 +14,15 @@ use systems::shared::goods::LocalText;
 const MAX_PREVIEW_ROWS: u32 = 500;
 
 /// Sorts the rows that are not refused into new, changed and unchanged.
-pub(super) fn values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportValues> {
+pub(super) fn preview_values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportValues> {
     let mut all = ImportValues::default();
     let ready: BTreeSet<u32> = plan.ready.iter().map(|row| row.row).collect();
     let existing: BTreeSet<u32> = plan.existing.iter().map(|row| row.row).collect();
     for row in plan.ready.iter().filter(|row| !existing.contains(&row.row)) {
         all.new += 1;
         if all.new <= MAX_PREVIEW_ROWS {
-            let mut values = field_values::private(&row.private);
-            values.extend(field_values::public(&row.payload));
+            let mut values = field_values::private_values(&row.private);
+            values.extend(field_values::public_values(&row.payload));
             all.rows.push(ImportRow {
                 row: row.row,
                 id: row.id.clone(),

@@ -13,25 +13,25 @@ const MAX_DESCRIPTION_CHARS: usize = 200;
 
 impl RowParser<'_> {
     /// Parses the product. An unreadable value is replaced by a placeholder and recorded as an error.
-    pub(super) fn product(&mut self) -> Payload {
-        let name = self.names();
-        let unit = self.unit();
+    pub(super) fn parse_product(&mut self) -> Payload {
+        let name = self.parse_names();
+        let unit = self.parse_unit();
         let net_grams = self.net_grams(unit);
         let gtin = self.given_code("gtin");
         let gtin = gtin.map(|code| code.replace([' ', '\u{a0}', '-', ',', '.'], ""));
         let gtin = gtin.filter(|code| {
             let is_valid = Gtin::parse(code).is_ok();
             if !is_valid {
-                self.error("gtin", code, "supply-chain.gtin");
+                self.add_error("gtin", code, "supply-chain.gtin");
             }
             is_valid
         });
-        let digits = self.hs();
+        let digits = self.parse_hs_code();
         Payload::ProductDefined(ProductDefined {
-            number: self.code("number").unwrap_or_else(|| "-".to_owned()),
+            number: self.parse_code("number").unwrap_or_else(|| "-".to_owned()),
             gtin,
             name,
-            description: self.description(),
+            description: self.parse_description(),
             unit,
             net_grams,
             hs: digits.as_ref().map(|digits| digits[..6].to_owned()),
@@ -40,7 +40,7 @@ impl RowParser<'_> {
         })
     }
 
-    fn names(&mut self) -> LocalText {
+    fn parse_names(&mut self) -> LocalText {
         let mut name = LocalText {
             en: self.text("name.en"),
             zh: self.text("name.zh"),
@@ -53,8 +53,8 @@ impl RowParser<'_> {
             }
         }
         if name == LocalText::default() {
-            self.error("name", "", "import.missing");
-            return english("-".to_owned());
+            self.add_error("name", "", "import.missing");
+            return english_text("-".to_owned());
         }
         name
     }
@@ -71,7 +71,7 @@ impl RowParser<'_> {
     }
 
     /// The description, followed by the material.
-    fn description(&mut self) -> Option<LocalText> {
+    fn parse_description(&mut self) -> Option<LocalText> {
         let material = self.given_text("material");
         let text = match (self.text("description"), material) {
             (Some(text), Some(material)) if !text.contains(&material) => format!("{text}; {material}"),
@@ -86,8 +86,8 @@ impl RowParser<'_> {
     }
 
     /// The digits of an HS code or a national tariff number, in any of its written forms.
-    fn hs(&mut self) -> Option<String> {
-        let text = self.code("hs")?;
+    fn parse_hs_code(&mut self) -> Option<String> {
+        let text = self.parse_code("hs")?;
         let digits = match (self.cell("hs")?.is_numeric, text.split_once('.')) {
             // Stored as a number, 0302.10 is 302.1, and 03021000 is 3021000.
             (true, Some((heading, rest))) => format!("{heading:0>4}{rest:0<2}"),
@@ -105,20 +105,20 @@ impl RowParser<'_> {
         Some(digits)
     }
 
-    fn unit(&mut self) -> Unit {
+    fn parse_unit(&mut self) -> Unit {
         let Some(word) = self.text("unit") else {
             return Unit::H87;
         };
-        vocabulary::unit(&word).unwrap_or_else(|| {
-            self.error("unit", &word, "import.unit-unknown");
+        vocabulary::parse_unit(&word).unwrap_or_else(|| {
+            self.add_error("unit", &word, "import.unit-unknown");
             Unit::H87
         })
     }
 
     /// The mass in whole grams, preferring the kilogram column if both are filled.
     fn net_grams(&mut self, unit: Unit) -> Option<i64> {
-        let kilograms = self.grams("net_kg", unit);
-        let grams = self.grams("net_g", unit);
+        let kilograms = self.parse_grams("net_kg", unit);
+        let grams = self.parse_grams("net_g", unit);
         if let (Some(first), Some(second)) = (kilograms, grams)
             && first != second
         {
@@ -128,9 +128,9 @@ impl RowParser<'_> {
         kilograms.or(grams)
     }
 
-    fn grams(&mut self, field: &'static str, unit: Unit) -> Option<i64> {
+    fn parse_grams(&mut self, field: &'static str, unit: Unit) -> Option<i64> {
         // Shops and ERP systems export 0 for a missing weight.
-        let (micrograms, metric) = self.mass(field).filter(|(micrograms, _)| *micrograms > 0)?;
+        let (micrograms, metric) = self.parse_mass(field).filter(|(micrograms, _)| *micrograms > 0)?;
         let text = self.text(field)?;
         let grams = i64::try_from((micrograms + GRAM / 2) / GRAM).unwrap_or(i64::MAX);
         if let Some(own) = unit.grams() {
@@ -150,7 +150,7 @@ impl RowParser<'_> {
     }
 }
 
-fn english(text: String) -> LocalText {
+fn english_text(text: String) -> LocalText {
     LocalText {
         en: Some(text),
         ..LocalText::default()
@@ -162,7 +162,7 @@ fn english(text: String) -> LocalText {
 pub(super) fn replace_invalid(product: &mut ProductDefined, path: &str) -> bool {
     match path.split('.').next().unwrap_or_default() {
         "number" => "-".clone_into(&mut product.number),
-        "name" => product.name = english("-".to_owned()),
+        "name" => product.name = english_text("-".to_owned()),
         "description" => product.description = None,
         "gtin" => product.gtin = None,
         "net_grams" => product.net_grams = None,

@@ -64,7 +64,7 @@ pub(super) fn chosen_order(options: &ImportOptions, field: &str) -> Option<DateO
 
 /// The mode chosen for the rows that state none.
 pub(super) fn chosen_mode(options: &ImportOptions) -> Option<Mode> {
-    vocabulary::mode(options.formats.as_ref()?.get("mode")?)
+    vocabulary::parse_mode(options.formats.as_ref()?.get("mode")?)
 }
 
 /// Asks once for all new shipments without a mode; the answer settles their warnings. Stored shipments keep theirs.
@@ -74,12 +74,12 @@ pub(super) fn mode_question(report: &mut ImportReport, options: &ImportOptions) 
     if chosen.is_some() {
         report.doubtful.retain(|problem| problem.code != MODE_ASSUMED);
     }
-    let read = |name: &str| Some((name.to_owned(), ImportValue::Mode(vocabulary::mode(name)?)));
+    let read = |name: &str| Some((name.to_owned(), ImportValue::Mode(vocabulary::parse_mode(name)?)));
     let readings = MODES.into_iter().filter_map(read).collect();
-    Some(question("mode", "", "", readings, chosen.map(String::as_str)))
+    Some(build_question("mode", "", "", readings, chosen.map(String::as_str)))
 }
 
-fn question(
+fn build_question(
     field: &str,
     column: &str,
     example: &str,
@@ -106,12 +106,12 @@ pub(super) fn number_question<'a>(
 ) -> Option<ImportQuestion> {
     cells.find_map(|cell| {
         let read = |(name, point): &(&str, DecimalMark)| {
-            let number = values::decimal(values::split_unit(cell).0, *point)?;
-            Some(((*name).to_owned(), ImportValue::Number(number.text())))
+            let number = values::parse_decimal(values::split_unit(cell).0, *point)?;
+            Some(((*name).to_owned(), ImportValue::Number(number.to_text())))
         };
         let readings: Vec<_> = DECIMAL_MARKS.iter().filter_map(read).collect();
         let chosen = chosen_answer(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.0);
-        matches!(&readings[..], [a, b] if a.1 != b.1).then(|| question(field, column, cell, readings, chosen))
+        matches!(&readings[..], [a, b] if a.1 != b.1).then(|| build_question(field, column, cell, readings, chosen))
     })
 }
 
@@ -130,11 +130,11 @@ pub(super) fn date_question(
         Some(((*name).to_owned(), ImportValue::Day(date.day(&[*order])?.to_string())))
     };
     let chosen = chosen_answer(options, [field, "dates"], &DATE_ORDERS).map(|format| format.0);
-    question(field, column, text, offered.filter_map(read).collect(), chosen)
+    build_question(field, column, text, offered.filter_map(read).collect(), chosen)
 }
 
 /// Rewrites warnings about ambiguous cells to name the column and the CLI flags that resolve them.
-pub(super) fn explain(questions: &[ImportQuestion], language: Language, warnings: &mut [RowProblem]) {
+pub(super) fn explain_warnings(questions: &[ImportQuestion], language: Language, warnings: &mut [RowProblem]) {
     for problem in warnings {
         let flag = match problem.code.as_str() {
             "import.number-ambiguous" => "--decimal",

@@ -3,7 +3,7 @@
 use super::countries;
 use super::legs::same_place;
 use super::rows::RowParser;
-use super::vocabulary::{is_placeholder, key};
+use super::vocabulary::{is_placeholder, spelling_key};
 use crate::reference::gazetteer::{self, GazetteerEntry};
 use systems::logistics::records::Leg;
 use systems::shared::goods::Place;
@@ -15,17 +15,17 @@ const PLACE_SEPARATORS: [char; 8] = [';', '；', '、', '→', '>', '|', '+', '�
 /// Characters that may also separate a town from its country or province.
 const AMBIGUOUS_SEPARATORS: [char; 4] = [',', '，', '/', '／'];
 /// Keys of words that mean "no stops".
-const DIRECT: [&str; 5] = ["direct", "direkt", "直达", "直航", "直飞"];
+const NO_STOP_WORDS: [&str; 5] = ["direct", "direkt", "直达", "直航", "直飞"];
 
 impl RowParser<'_> {
     /// The places of the field `via`, without those that repeat their neighbour on the route.
-    pub(super) fn stops(&mut self, from: &Place, to: &Place) -> Vec<Place> {
+    pub(super) fn parse_stops(&mut self, from: &Place, to: &Place) -> Vec<Place> {
         let text = self.text("via").unwrap_or_default();
         let Some(names) = split_names(&text) else {
             self.discard_cell("via", &text, "import.too-many-stops");
             return Vec::new();
         };
-        let mut stops: Vec<Place> = names.iter().map(|name| self.place_named("via", name)).collect();
+        let mut stops: Vec<Place> = names.iter().map(|name| self.parse_place_text("via", name)).collect();
         stops.dedup_by(|a, b| same_place(a, b));
         stops.pop_if(|last| same_place(last, to));
         if stops.first().is_some_and(|first| same_place(first, from)) {
@@ -50,7 +50,7 @@ pub(super) fn split_at_stops(direct: Leg, stops: Vec<Place>) -> Vec<Leg> {
 }
 
 /// A route as one leg, without its stops.
-pub(super) fn direct(legs: &[Leg]) -> Option<Leg> {
+pub(super) fn direct_leg(legs: &[Leg]) -> Option<Leg> {
     Some(Leg {
         to: legs.last()?.to.clone(),
         ..legs.first()?.clone()
@@ -59,14 +59,16 @@ pub(super) fn direct(legs: &[Leg]) -> Option<Leg> {
 
 /// The names in a list of places; none if there are too many.
 fn split_names(text: &str) -> Option<Vec<String>> {
-    let is_name = |part: &&str| !is_placeholder(part) && !DIRECT.contains(&key(part).as_str());
+    let is_name = |part: &&str| !is_placeholder(part) && !NO_STOP_WORDS.contains(&spelling_key(part).as_str());
     let text = text.replace("->", ">").replace(" - ", ">").replace(" – ", ">");
     let mut names: Vec<String> = Vec::new();
     for group in text.split(PLACE_SEPARATORS).filter(is_name) {
         let start = names.len();
         for part in group.split(AMBIGUOUS_SEPARATORS).map(str::trim).filter(is_name) {
             match names[start..].last_mut() {
-                Some(town) if !town.contains(',') && qualifies(town, part) => *town = format!("{town}, {part}"),
+                Some(town) if !town.contains(',') && disambiguates_town(town, part) => {
+                    *town = format!("{town}, {part}")
+                }
                 _ => names.extend(split_joined_names(part)),
             }
             if names.len() > MAX_STOPS {
@@ -82,7 +84,7 @@ fn locations_named(name: &str) -> Vec<GazetteerEntry> {
 }
 
 /// Whether `part` disambiguates `town`, as in `Brest, Belarus` and `Frankfurt/Oder`.
-fn qualifies(town: &str, part: &str) -> bool {
+fn disambiguates_town(town: &str, part: &str) -> bool {
     let found = locations_named(town);
     let is_its_country = countries::parse_exact(part).is_some_and(|country| {
         countries::parse_exact(town).is_none()

@@ -114,7 +114,7 @@ pub(crate) fn read(
     options: &ImportOptions,
     importer: &Importer,
 ) -> ParsedSheet {
-    let columns = columns(sheet, table, mapping);
+    let columns = column_fields(sheet, table, mapping);
     let conventions = Conventions::infer(sheet, table, &columns, options, importer.today);
     let eta_is_due = options.eta_only != Some(true) && lacks_agreed_date(mapping);
     let nameless: Vec<usize> = (0..columns.len())
@@ -123,10 +123,10 @@ pub(crate) fn read(
     let row_of = |number: u32, cells: &[Cell]| {
         let mut row = RowParser::new(sheet, number, &conventions);
         for (field, value) in &mapping.defaults {
-            row.put(sheet.field(field), Cell::from_text(value));
+            row.put_cell(sheet.public_field(field), Cell::from_text(value));
         }
         for (field, cell) in columns.iter().zip(cells).filter(|(field, _)| field.is_some()) {
-            row.put(*field, cell.clone());
+            row.put_cell(*field, cell.clone());
         }
         // A separator inside a text puts every cell after it into the wrong column, and the last under no header.
         for cell in nameless.iter().filter_map(|i| cells.get(*i)) {
@@ -136,7 +136,7 @@ pub(crate) fn read(
         }
         for cell in corrections.iter().filter(|cell| cell.row == number) {
             let is_eta = eta_is_due && cell.field == "due";
-            row.correct(if is_eta { "eta" } else { &cell.field }, &cell.value);
+            row.apply_correction(if is_eta { "eta" } else { &cell.field }, &cell.value);
         }
         row
     };
@@ -147,7 +147,7 @@ pub(crate) fn read(
         }
     }
     let mut parsed = ParsedSheet::default();
-    let (mut gtins, mut groups) = (Gtins::new(), Groups::new());
+    let (mut gtins, mut groups) = (RowsByGtin::new(), VariantGroups::new());
     for (number, cells) in &table.rows {
         let mut row = row_of(*number, cells);
         if options.hidden_rows != Some(true) && table.source.hidden.contains(number) {
@@ -169,8 +169,8 @@ pub(crate) fn read(
 }
 
 /// The field of each column.
-fn columns(sheet: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
-    let field = |header: &String| sheet.field(mapping.columns.get(header)?);
+fn column_fields(sheet: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
+    let field = |header: &String| sheet.public_field(mapping.columns.get(header)?);
     table.headers.iter().map(field).collect()
 }
 
@@ -187,13 +187,13 @@ fn report_eta_as_due(parsed: &mut ParsedSheet) {
 }
 
 /// The names and description in the first row of each group of variants.
-type Groups = BTreeMap<String, BTreeMap<&'static str, Cell>>;
+type VariantGroups = BTreeMap<String, BTreeMap<&'static str, Cell>>;
 
 /// The rows of one file that claim a GTIN, by its fourteen digits.
-type Gtins = BTreeMap<String, BTreeSet<u32>>;
+type RowsByGtin = BTreeMap<String, BTreeSet<u32>>;
 
 /// Warns about products that share a GTIN, which makes scans ambiguous. The ledger accepts both claims.
-fn warn_duplicate_gtins(gtins: &Gtins, parsed: &mut ParsedSheet) {
+fn warn_duplicate_gtins(gtins: &RowsByGtin, parsed: &mut ParsedSheet) {
     let of_row: BTreeMap<u32, &String> = gtins
         .iter()
         .filter(|(_, rows)| rows.len() > 1)
@@ -243,13 +243,13 @@ impl<'a> RowParser<'a> {
         }
     }
 
-    fn put(&mut self, field: Option<&'static Field>, mut cell: Cell) {
+    fn put_cell(&mut self, field: Option<&'static Field>, mut cell: Cell) {
         let Some(field) = field.filter(|_| !cell.text.is_empty()) else {
             return;
         };
         if field.cell_type != CellType::Text {
             // A code with Chinese characters keeps its full-width brackets.
-            let narrow = values::half_width(&cell.text);
+            let narrow = values::to_half_width(&cell.text);
             if narrow.is_ascii() || field.cell_type != CellType::Code {
                 cell.text = narrow;
             }
@@ -262,7 +262,7 @@ impl<'a> RowParser<'a> {
 
     /// Shops name a product only in the row of its first variant. `false` for a further row that holds no variant, such as
     /// that of a picture.
-    fn join_group(&mut self, groups: &mut Groups, mapping: &Mapping) -> bool {
+    fn join_group(&mut self, groups: &mut VariantGroups, mapping: &Mapping) -> bool {
         let Some(group) = self.text("group") else { return true };
         let Some(shared) = groups.get(&group) else {
             let mut shared = self.cells.clone();
@@ -279,11 +279,13 @@ impl<'a> RowParser<'a> {
     }
 
     /// Applies a user's correction; an empty value clears the cell.
-    fn correct(&mut self, field: &str, value: &str) {
-        let Some(field) = self.sheet.field(field) else { return };
+    fn apply_correction(&mut self, field: &str, value: &str) {
+        let Some(field) = self.sheet.public_field(field) else {
+            return;
+        };
         self.corrected.insert(field.name);
         self.cells.remove(field.name);
-        self.put(Some(field), Cell::from_text(value));
+        self.put_cell(Some(field), Cell::from_text(value));
     }
 
     fn finish(
@@ -292,22 +294,22 @@ impl<'a> RowParser<'a> {
         importer: &Importer,
         countries: &PartnerCountries,
         parsed: &mut ParsedSheet,
-        gtins: &mut Gtins,
+        gtins: &mut RowsByGtin,
     ) {
         let id = self.text("number").unwrap_or_default();
         self.remove_unreadable();
         for field in self.sheet.fields().iter().filter(|field| field.required) {
             if !self.cells.contains_key(field.name) && !self.errors.iter().any(|error| error.field == field.name) {
-                self.error(field.name, "", "import.missing");
+                self.add_error(field.name, "", "import.missing");
             }
         }
         let mut parsed_row = match self.sheet {
-            SheetKind::Shipments => self.shipment(importer, countries),
-            SheetKind::Products => Some((self.product(), Vec::new())),
+            SheetKind::Shipments => self.parse_shipment(importer, countries),
+            SheetKind::Products => Some((self.parse_product(), Vec::new())),
         };
         let private = self.private_fields();
         if let Some((Payload::ShipmentPlanned(plan), _)) = &mut parsed_row {
-            plan.cargo = self.cargo(&private);
+            plan.cargo = self.parse_cargo(&private);
         }
         if let Some((payload, _)) = &mut parsed_row {
             if let Payload::ProductDefined(product) = payload
@@ -345,9 +347,9 @@ impl<'a> RowParser<'a> {
         self.cells = cells;
         for (field, cell) in broken {
             if cell.text.contains(char::REPLACEMENT_CHARACTER) {
-                self.error(field, &cell.text, "import.cell-unreadable");
-            } else if self.sheet.field(field).is_some_and(|field| field.required) {
-                self.error(field, &cell.text, "import.cell-error");
+                self.add_error(field, &cell.text, "import.cell-unreadable");
+            } else if self.sheet.public_field(field).is_some_and(|field| field.required) {
+                self.add_error(field, &cell.text, "import.cell-error");
             } else {
                 self.warn(field, &cell.text, "import.cell-error");
             }
@@ -363,7 +365,7 @@ impl<'a> RowParser<'a> {
             };
             let field = field_of(&violation.field, |name| self.cells.contains_key(name));
             let value = self.text(&field).unwrap_or_default();
-            self.error(&field, &value, violation.rule);
+            self.add_error(&field, &value, violation.rule);
             let replaced = match payload {
                 Payload::ProductDefined(product) => product::replace_invalid(product, &violation.field),
                 Payload::ShipmentPlanned(shipment) => shipment::replace_invalid(shipment, &violation.field),
@@ -375,7 +377,7 @@ impl<'a> RowParser<'a> {
         }
     }
 
-    pub(super) fn error(&mut self, field: &str, value: &str, code: &'static str) {
+    pub(super) fn add_error(&mut self, field: &str, value: &str, code: &'static str) {
         self.errors.push(Remark::new(field, value, code));
     }
 
@@ -384,14 +386,14 @@ impl<'a> RowParser<'a> {
     }
 
     /// A remark that the report gives once for all rows.
-    pub(super) fn note(&mut self, field: &str, value: &str, code: &'static str) {
+    pub(super) fn add_note(&mut self, field: &str, value: &str, code: &'static str) {
         self.notes.push(Remark::new(field, value, code));
     }
 
     /// Reports an unusable cell: as a warning, or as an error if the value is the user's own correction.
     pub(super) fn discard_cell(&mut self, field: &str, value: &str, code: &'static str) {
         if self.corrected.contains(field) {
-            self.error(field, value, code);
+            self.add_error(field, value, code);
         } else {
             self.warn(field, value, code);
         }
@@ -411,10 +413,10 @@ impl<'a> RowParser<'a> {
         for field in self.sheet.fields().iter().filter(|field| field.private) {
             let value = match field.cell_type {
                 CellType::Text => self.text(field.name),
-                CellType::Code => self.code(field.name),
-                CellType::Number => self.number(field.name).map(Decimal::text),
-                CellType::Mass => self.kilograms(field.name).map(Decimal::text),
-                CellType::Date => self.date(field.name, None).map(|time| time.to_string()),
+                CellType::Code => self.parse_code(field.name),
+                CellType::Number => self.parse_number(field.name).map(Decimal::to_text),
+                CellType::Mass => self.parse_kilograms(field.name).map(Decimal::to_text),
+                CellType::Date => self.parse_date(field.name, None).map(|time| time.to_string()),
             };
             fields.extend(value.map(|value| (field.name.to_owned(), json!(value))));
         }

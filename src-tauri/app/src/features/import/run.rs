@@ -3,12 +3,12 @@
 use super::existing::{self, ExistingRow};
 use super::rows::{self, Remark, ValidRow};
 use super::{
-    Content, ImportFile, epcis, immutable_fields, importer, mark_imported, notes, previous_import, questions,
-    row_problem, save_source,
+    ImportContent, ImportFile, current_importer, epcis, immutable_fields, mark_imported, notes, previous_import,
+    questions, row_problem, save_source,
 };
 use crate::api::{CorrectedCell, ImportProgress, ImportQuestion, ImportReport, Mapping, RowProblem};
 use crate::core::convert::saturating_u32;
-use crate::core::logging::logged;
+use crate::core::logging::run_logged;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::i18n::{self, Language};
@@ -117,7 +117,7 @@ impl ImportPlan {
 }
 
 /// Reads the file and checks every row against the rules, on the state the rows before it would leave.
-pub(super) fn plan(
+pub(super) fn plan_import(
     workspace: &Workspace,
     file: &ImportFile,
     corrections: &[CorrectedCell],
@@ -129,14 +129,14 @@ pub(super) fn plan(
     };
     let mut plan = ImportPlan::default();
     let (valid, rows) = match &file.content {
-        Content::Sheet(sheet, table) => {
+        ImportContent::Sheet(sheet, table) => {
             let read = rows::read(
                 *sheet,
                 table,
                 &file.mapping,
                 corrections,
                 &file.options,
-                &importer(workspace)?,
+                &current_importer(workspace)?,
             );
             for invalid in &read.invalid {
                 let problem = |remark: &Remark| row_problem(invalid.row, &invalid.id, remark, language);
@@ -154,7 +154,7 @@ pub(super) fn plan(
             plan.existing = existing;
             (valid, table.rows.len())
         }
-        Content::Epcis(bytes) => {
+        ImportContent::Epcis(bytes) => {
             let read = epcis::read(bytes);
             report.refused.extend(
                 read.errors
@@ -175,17 +175,17 @@ pub(super) fn plan(
         }
     };
     report.rows = saturating_u32(rows as u64);
-    notes::add(file, corrections, language, &mut report);
+    notes::add_file_notes(file, corrections, language, &mut report);
     plan.report = report;
     validate_rows(workspace, valid, language, &mut plan)?;
-    if matches!(file.content, Content::Sheet(..)) {
+    if matches!(file.content, ImportContent::Sheet(..)) {
         notes::explain_duplicates(&mut plan, language);
-        questions::explain(&plan.questions, language, &mut plan.report.doubtful);
+        questions::explain_warnings(&plan.questions, language, &mut plan.report.doubtful);
         let mode = questions::mode_question(&mut plan.report, &file.options);
         plan.questions.extend(mode);
     }
-    immutable_fields::explain(workspace, &plan.existing, language, &mut plan.report.refused)?;
-    if matches!(file.content, Content::Epcis(_)) && epcis::roll_back(&mut plan.report, language) {
+    immutable_fields::explain_rejections(workspace, &plan.existing, language, &mut plan.report.refused)?;
+    if matches!(file.content, ImportContent::Epcis(_)) && epcis::reject_whole_document(&mut plan.report, language) {
         plan.ready.clear();
     }
     Ok(plan)
@@ -339,7 +339,7 @@ pub(super) fn start(
                 .listeners
                 .emit(&json!({ "event": "import", "import": import }))
         };
-        match logged("import", || run_import(&workspace, &worker, &corrections, &notify)) {
+        match run_logged("import", || run_import(&workspace, &worker, &corrections, &notify)) {
             Ok(state) => worker.update_progress(|progress| {
                 tracing::info!(state, accepted = progress.report.accepted, "import ended");
                 progress.state = state.to_owned();
@@ -369,7 +369,7 @@ fn run_import(
     notify: &dyn Fn(),
 ) -> Result<&'static str> {
     let file = job.file();
-    let mut plan = plan(workspace, &file, corrections, job.language)?;
+    let mut plan = plan_import(workspace, &file, corrections, job.language)?;
     let total = plan.ready_count();
     plan.report.accepted = 0;
     job.update_progress(|progress| {
@@ -378,7 +378,7 @@ fn run_import(
     });
     let identity = workspace.identity();
     let mut partners = std::mem::take(&mut plan.partners);
-    let is_epcis = matches!(file.content, Content::Epcis(_));
+    let is_epcis = matches!(file.content, ImportContent::Epcis(_));
     for (index, batch) in plan.ready.chunks(BATCH_SIZE).enumerate() {
         // An EPCIS document cannot be cancelled after its first batch.
         if job.cancelled.load(Ordering::Acquire) && (!is_epcis || index == 0) {

@@ -1,13 +1,13 @@
 //! Parses a shipment row into a payload, turning its firms into partners and its places into a route.
 
-use super::partners::{PartnerCountries, SIDES};
+use super::partners::{PartnerCountries, SHIPMENT_SIDES};
 use super::questions::MODE_ASSUMED;
 use super::rows::{Importer, ParsedSheet, Remark, RowParser};
 use super::values::stored_decimal;
 use super::vocabulary::{self, is_placeholder};
 use super::{countries, notes, places, route};
 use crate::records::compose::PrivateValues;
-use crate::reference::gazetteer::days::whole_day;
+use crate::reference::gazetteer::days::day_ending_at;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
 use systems::Payload;
@@ -18,23 +18,23 @@ use systems::shared::goods::{Mode, PartyRef, Place};
 /// A day in milliseconds.
 const DAY_MILLIS: i64 = 86_400_000;
 /// Private fields that are listed container by container.
-const PER_CONTAINER: [&str; 2] = ["seal", "container_type"];
+const PER_CONTAINER_FIELDS: [&str; 2] = ["seal", "container_type"];
 
 impl RowParser<'_> {
     /// Parses the shipment and the partners it needs. An unreadable value is replaced by a placeholder and recorded as
     /// an error.
-    pub(super) fn shipment(
+    pub(super) fn parse_shipment(
         &mut self,
         importer: &Importer,
         countries: &PartnerCountries,
     ) -> Option<(Payload, Vec<PartnerNamed>)> {
-        let (from, to) = (self.place("from"), self.place("to"));
-        let (consignor, sender) = self.partner(&SIDES[0], countries, importer).unzip();
-        let (consignee, receiver) = self.partner(&SIDES[1], countries, importer).unzip();
-        let mode = self.mode();
-        let departs = self.date("departs", from.as_ref());
+        let (from, to) = (self.parse_place("from"), self.parse_place("to"));
+        let (consignor, sender) = self.parse_partner(&SHIPMENT_SIDES[0], countries, importer).unzip();
+        let (consignee, receiver) = self.parse_partner(&SHIPMENT_SIDES[1], countries, importer).unzip();
+        let mode = self.parse_mode();
+        let departs = self.parse_date("departs", from.as_ref());
         let [due, eta] = ["due", "eta"].map(|field| {
-            let arrival = self.date(field, to.as_ref());
+            let arrival = self.parse_date(field, to.as_ref());
             if departs
                 .zip(arrival)
                 .is_some_and(|(departs, due)| is_before(due, departs))
@@ -53,7 +53,7 @@ impl RowParser<'_> {
                 .ok()
                 .map(PartyRef::Partner)
         };
-        let mut containers = self.containers().into_iter();
+        let mut containers = self.parse_containers().into_iter();
         let direct = Leg {
             from: from.unwrap_or_else(placeholder_place),
             to: to.unwrap_or_else(placeholder_place),
@@ -61,9 +61,9 @@ impl RowParser<'_> {
             departs,
             arrives: None,
         };
-        let stops = self.stops(&direct.from, &direct.to);
+        let stops = self.parse_stops(&direct.from, &direct.to);
         let shipment = ShipmentPlanned {
-            number: self.code("number").unwrap_or_else(|| "-".to_owned()),
+            number: self.parse_code("number").unwrap_or_else(|| "-".to_owned()),
             consignor: consignor.or_else(|| placeholder("consignor"))?,
             consignee: consignee.or_else(|| placeholder("consignee"))?,
             legs: route::split_at_stops(direct, stops),
@@ -86,9 +86,9 @@ impl RowParser<'_> {
     }
 
     /// Goods with a number of packages are cargo that can depart. `private` holds the row's goods and weight, already read.
-    pub(super) fn cargo(&mut self, private: &PrivateValues) -> Option<Cargo> {
+    pub(super) fn parse_cargo(&mut self, private: &PrivateValues) -> Option<Cargo> {
         let text = self.given_text("packages")?;
-        let count = self.number("packages")?;
+        let count = self.parse_number("packages")?;
         let unit = 10_i128.pow(count.scale.into());
         let packages = u32::try_from(i128::from(count.digits) / unit).ok();
         let packages = packages.filter(|packages| *packages > 0 && i128::from(count.digits) % unit == 0);
@@ -104,12 +104,12 @@ impl RowParser<'_> {
         })
     }
 
-    fn place(&mut self, field: &'static str) -> Option<Place> {
-        Some(self.place_named(field, &self.text(field)?))
+    fn parse_place(&mut self, field: &'static str) -> Option<Place> {
+        Some(self.parse_place_text(field, &self.text(field)?))
     }
 
     /// Parses a place in a field and records its warnings.
-    pub(super) fn place_named(&mut self, field: &'static str, text: &str) -> Place {
+    pub(super) fn parse_place_text(&mut self, field: &'static str, text: &str) -> Place {
         if text.chars().count() > places::MAX_NAME_CHARS {
             self.warn(field, text, "import.cut-short");
         }
@@ -117,19 +117,19 @@ impl RowParser<'_> {
         if let Some(code) = warning {
             self.warn(field, text, code);
         } else if place.locode.is_none() && place.point.is_none() && countries::parse_exact(text).is_none() {
-            self.note(field, &place.name, notes::PLACE_UNKNOWN);
+            self.add_note(field, &place.name, notes::PLACE_UNKNOWN);
         }
         place
     }
 
     /// A leg must have a mode. If the sheet gives none, this uses the chosen one or else road, and warns.
-    fn mode(&mut self) -> Mode {
+    fn parse_mode(&mut self) -> Mode {
         let text = self.text("mode").unwrap_or_default();
-        vocabulary::mode(&text).unwrap_or_else(|| {
+        vocabulary::parse_mode(&text).unwrap_or_else(|| {
             if is_placeholder(&text) {
                 self.warn("mode", &text, MODE_ASSUMED);
             } else {
-                self.error("mode", &text, "import.mode-unknown");
+                self.add_error("mode", &text, "import.mode-unknown");
             }
             self.conventions.mode.unwrap_or(Mode::Truck)
         })
@@ -138,7 +138,7 @@ impl RowParser<'_> {
 
 /// A day without a time may be any hour of it, in any zone.
 fn is_before(due: Time, departs: Time) -> bool {
-    match (whole_day(due), whole_day(departs)) {
+    match (day_ending_at(due), day_ending_at(departs)) {
         (Some(due), Some(departs)) => due < departs,
         (None, Some(_)) => due <= departs.plus_millis(-DAY_MILLIS),
         (_, None) => due < departs,
@@ -146,7 +146,7 @@ fn is_before(due: Time, departs: Time) -> bool {
 }
 
 fn placeholder_place() -> Place {
-    places::unlisted("-", None)
+    places::unlisted_place("-", None)
 }
 
 /// Forwarders write one line per container: further lines add their containers and their cargo to the first.
@@ -169,7 +169,7 @@ pub(super) fn merge_container_lines(parsed: &mut ParsedSheet) {
                 let others = row
                     .private
                     .iter()
-                    .filter(|(name, _)| !PER_CONTAINER.contains(&name.as_str()));
+                    .filter(|(name, _)| !PER_CONTAINER_FIELDS.contains(&name.as_str()));
                 let values = others.filter_map(|(_, value)| value.as_str());
                 let remark = Remark::new("", &values.collect::<Vec<_>>().join(", "), "import.shipment-line");
                 parsed.skipped.push((row.row, row.id, remark));
@@ -182,13 +182,13 @@ pub(super) fn merge_container_lines(parsed: &mut ParsedSheet) {
 /// A line that repeats a container is more likely a doubled row, and is refused as one.
 fn is_line_of(line: &ShipmentPlanned, shipment: &ShipmentPlanned) -> bool {
     let is_new = |number: &String| shipment.containers().all(|known| known != number);
-    let direct = |plan: &ShipmentPlanned| route::direct(&plan.legs);
+    let direct = |plan: &ShipmentPlanned| route::direct_leg(&plan.legs);
     (&shipment.consignor, &shipment.consignee, direct(shipment)) == (&line.consignor, &line.consignee, direct(line))
         && line.container.as_ref().is_some_and(is_new)
 }
 
 fn add_container_details(all: &mut PrivateValues, line: &PrivateValues) {
-    for field in PER_CONTAINER {
+    for field in PER_CONTAINER_FIELDS {
         let texts: Vec<&str> = [&*all, line]
             .into_iter()
             .filter_map(|fields| fields.get(field)?.as_str())

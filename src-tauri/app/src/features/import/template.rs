@@ -12,11 +12,11 @@ use rust_xlsxwriter::{DataValidation, Format, Workbook, XlsxError};
 const DROPDOWN_ROWS: u32 = 10_000;
 
 /// The template for `products` or `shipments`, as a file for the user.
-pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile> {
+pub(crate) fn template_file(kind: &str, language: &str) -> Result<GeneratedFile> {
     let language = Language::from_locale(language);
-    let bytes = bytes(kind, language)?;
+    let bytes = template_bytes(kind, language)?;
     Ok(GeneratedFile {
-        name: format!("{}.xlsx", text(kind, language)),
+        name: format!("{}.xlsx", template_text(kind, language)),
         size: saturating_u32(bytes.len() as u64),
         content: encode_base64(&bytes),
         path: None,
@@ -24,30 +24,30 @@ pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile> {
 }
 
 /// The template as XLSX.
-pub fn bytes(kind: &str, language: Language) -> Result<Vec<u8>> {
+pub fn template_bytes(kind: &str, language: Language) -> Result<Vec<u8>> {
     let sheet = SheetKind::from_name(kind).ok_or_else(|| ErrorCode::ImportKind.at("as").with("value", kind))?;
-    workbook(sheet, language).map_err(|error| ErrorCode::ImportDamaged.with("what", error))
+    build_workbook(sheet, language).map_err(|error| ErrorCode::ImportDamaged.with("what", error))
 }
 
-fn text(name: &str, language: Language) -> String {
+fn template_text(name: &str, language: Language) -> String {
     i18n::translate(language, &["import", "template", name].join("."), &[])
 }
 
-fn workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxError> {
+fn build_workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxError> {
     let mut book = Workbook::new();
     let worksheet = book.add_worksheet();
     worksheet
-        .set_name(text(sheet.name(), language))?
+        .set_name(template_text(sheet.name(), language))?
         .set_freeze_panes(1, 1)?;
     let place = match language {
         Language::En => 2,
         Language::Zh => 3,
         Language::De => 4,
     };
-    let lines = vocabulary::lines(include_str!("../../../../../assets/import/templates.tsv"));
+    let lines = vocabulary::split_lines(include_str!("../../../../../assets/import/templates.tsv"));
     let columns = lines.filter(|cells| cells[0] == sheet.name()).filter_map(|cells| {
         Some((
-            sheet.field(cells[1])?,
+            sheet.public_field(cells[1])?,
             *cells.get(place).filter(|header| !header.is_empty())?,
         ))
     });
@@ -66,7 +66,7 @@ fn workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxError> 
         worksheet.set_column_format(column, &Format::new().set_num_format(format))?;
         worksheet.set_column_width(column, 24)?;
         if matches!(field.name, "unit" | "mode") {
-            let choices = text(field.name, language);
+            let choices = template_text(field.name, language);
             let list = DataValidation::new().allow_list_strings(&choices.split('|').collect::<Vec<_>>())?;
             worksheet.add_data_validation(1, column, DROPDOWN_ROWS, column, &list.show_error_message(false))?;
         }
@@ -81,13 +81,13 @@ mod tests {
     #[test]
     fn every_offered_unit_and_mode_is_understood() {
         for language in [Language::En, Language::Zh, Language::De] {
-            let units: std::collections::BTreeSet<_> = text("unit", language)
+            let units: std::collections::BTreeSet<_> = template_text("unit", language)
                 .split('|')
-                .map(|unit| vocabulary::unit(unit).unwrap())
+                .map(|unit| vocabulary::parse_unit(unit).unwrap())
                 .collect();
-            let modes: std::collections::BTreeSet<_> = text("mode", language)
+            let modes: std::collections::BTreeSet<_> = template_text("mode", language)
                 .split('|')
-                .map(|mode| vocabulary::mode(mode).unwrap())
+                .map(|mode| vocabulary::parse_mode(mode).unwrap())
                 .collect();
             assert_eq!((units.len(), modes.len()), (10, 5));
         }

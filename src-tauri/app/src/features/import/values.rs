@@ -13,7 +13,7 @@ pub(crate) struct Decimal {
 
 impl Decimal {
     /// As text with a point.
-    pub(crate) fn text(self) -> String {
+    pub(crate) fn to_text(self) -> String {
         let digits = format!("{:0>width$}", self.digits, width = usize::from(self.scale) + 1);
         let (whole, part) = digits.split_at(digits.len() - usize::from(self.scale));
         if part.is_empty() {
@@ -24,9 +24,9 @@ impl Decimal {
     }
 
     /// Micrograms as kilograms, to the milligram.
-    pub(crate) fn kilograms(micrograms: i128) -> Option<Self> {
+    pub(crate) fn kilograms_from_micrograms(micrograms: i128) -> Option<Self> {
         let milligrams = (micrograms + 500) / 1_000;
-        decimal(
+        parse_decimal(
             &format!("{}.{:06}", milligrams / 1_000_000, milligrams % 1_000_000),
             DecimalMark::Dot,
         )
@@ -47,7 +47,10 @@ pub(crate) enum DecimalMark {
 
 /// The decimal mark of a number that can be read in one way only.
 pub(crate) fn decimal_mark_of(text: &str) -> Option<DecimalMark> {
-    match (decimal(text, DecimalMark::Dot), decimal(text, DecimalMark::Comma)) {
+    match (
+        parse_decimal(text, DecimalMark::Dot),
+        parse_decimal(text, DecimalMark::Comma),
+    ) {
         (Some(_), None) => Some(DecimalMark::Dot),
         (None, Some(_)) => Some(DecimalMark::Comma),
         _ => None,
@@ -55,7 +58,7 @@ pub(crate) fn decimal_mark_of(text: &str) -> Option<DecimalMark> {
 }
 
 /// Full-width digits, letters and marks, as Chinese input methods type them, in their ASCII forms.
-pub(crate) fn half_width(text: &str) -> String {
+pub(crate) fn to_half_width(text: &str) -> String {
     let narrow = |c: char| match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
         '\u{3000}' => ' ',
@@ -88,7 +91,10 @@ pub(crate) fn whole_digits(text: &str) -> Option<String> {
 
 /// Packages are integers, so `1,200` is 1200; `1,000` remains ambiguous.
 pub(crate) fn package_count(field: &str, text: &str) -> Option<Decimal> {
-    match (decimal(text, DecimalMark::Dot)?, decimal(text, DecimalMark::Comma)?) {
+    match (
+        parse_decimal(text, DecimalMark::Dot)?,
+        parse_decimal(text, DecimalMark::Comma)?,
+    ) {
         (a, b) if field == "packages" && a.scale != b.scale => Some(if a.scale == 0 { a } else { b }),
         _ => None,
     }
@@ -101,7 +107,7 @@ pub(crate) fn split_unit(text: &str) -> (&str, &str) {
 }
 
 /// Parses a number that has only digits, one decimal mark and correctly placed thousands separators.
-pub(crate) fn decimal(text: &str, decimal_mark: DecimalMark) -> Option<Decimal> {
+pub(crate) fn parse_decimal(text: &str, decimal_mark: DecimalMark) -> Option<Decimal> {
     let (mark, group) = if decimal_mark == DecimalMark::Dot {
         ('.', ',')
     } else {
@@ -134,10 +140,10 @@ fn ungroup(whole: &str, group: char) -> Option<String> {
 
 /// Parses a number as a spreadsheet stores it, rounding to six decimals.
 pub(crate) fn stored_decimal(text: &str) -> Option<Decimal> {
-    decimal(text, DecimalMark::Dot).or_else(|| {
+    parse_decimal(text, DecimalMark::Dot).or_else(|| {
         let value: f64 = text.parse().ok()?;
         (value.is_finite() && value >= 0.0)
-            .then(|| decimal(&format!("{value:.6}"), DecimalMark::Dot))
+            .then(|| parse_decimal(&format!("{value:.6}"), DecimalMark::Dot))
             .flatten()
     })
 }
@@ -152,7 +158,7 @@ pub(crate) enum CodeWarning {
 }
 
 /// A code as text, and whether a spreadsheet may have corrupted it.
-pub(crate) fn code(cell: &Cell) -> (String, Option<CodeWarning>) {
+pub(crate) fn parse_code(cell: &Cell) -> (String, Option<CodeWarning>) {
     let text = cell.text.clone();
     let scientific = text.split_once(['E', 'e']).is_some_and(|(mantissa, exponent)| {
         let digits = |text: &str| {
@@ -176,13 +182,13 @@ pub(crate) fn code(cell: &Cell) -> (String, Option<CodeWarning>) {
 mod tests {
     use super::*;
 
-    fn cell(text: &str) -> Cell {
+    fn text_cell(text: &str) -> Cell {
         Cell::from_text(text)
     }
 
     #[test]
     fn parses_numbers_with_either_decimal_mark_only() {
-        let read = |text, decimal_mark| decimal(text, decimal_mark).map(Decimal::text);
+        let read = |text, decimal_mark| parse_decimal(text, decimal_mark).map(Decimal::to_text);
         for (text, decimal_mark, expected) in [
             ("13", DecimalMark::Dot, Some("13")),
             ("1,234.50", DecimalMark::Dot, Some("1234.5")),
@@ -212,19 +218,19 @@ mod tests {
 
     #[test]
     fn codes_stay_text_and_corruption_is_detected() {
-        assert_eq!(code(&cell("0012345")), ("0012345".to_owned(), None));
-        assert_eq!(code(&cell("6.9E+12")).1, Some(CodeWarning::Scientific));
+        assert_eq!(parse_code(&text_cell("0012345")), ("0012345".to_owned(), None));
+        assert_eq!(parse_code(&text_cell("6.9E+12")).1, Some(CodeWarning::Scientific));
         assert_eq!(
-            code(&Cell {
+            parse_code(&Cell {
                 is_numeric: true,
-                ..cell("12345")
+                ..text_cell("12345")
             })
             .1,
             Some(CodeWarning::Number)
         );
         for whole in ["1E5A", "12E5", "12e05"] {
-            assert_eq!(code(&cell(whole)), (whole.to_owned(), None));
+            assert_eq!(parse_code(&text_cell(whole)), (whole.to_owned(), None));
         }
-        assert_eq!(code(&cell("12E+5")).1, Some(CodeWarning::Scientific));
+        assert_eq!(parse_code(&text_cell("12E+5")).1, Some(CodeWarning::Scientific));
     }
 }

@@ -1,14 +1,14 @@
 //! Looks up units and transport modes in the word lists of `assets/import`.
 
-pub(super) use crate::reference::spelling::{is_han, key, tokens};
+pub(super) use crate::reference::spelling::{is_han, spelling_key, tokenize};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use systems::shared::goods::{Mode, Unit};
 
-type Index = LazyLock<BTreeMap<String, &'static str>>;
+type WordIndex = LazyLock<BTreeMap<String, &'static str>>;
 
-static UNITS: Index = LazyLock::new(|| index(include_str!("../../../../../assets/import/units.tsv")));
-static MODES: Index = LazyLock::new(|| index(include_str!("../../../../../assets/import/modes.tsv")));
+static UNITS: WordIndex = LazyLock::new(|| build_index(include_str!("../../../../../assets/import/units.tsv")));
+static MODES: WordIndex = LazyLock::new(|| build_index(include_str!("../../../../../assets/import/modes.tsv")));
 
 /// A gram in micrograms, the unit in which weights are converted.
 pub(super) const GRAM: i128 = 1_000_000;
@@ -16,17 +16,17 @@ pub(super) const GRAM: i128 = 1_000_000;
 pub(super) const KILOGRAM: i128 = 1_000 * GRAM;
 
 /// The cells of each line of a list.
-pub(super) fn lines(list: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
+pub(super) fn split_lines(list: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
     let lines = list.lines().filter(|line| !line.starts_with('#'));
     lines.map(|line| line.split('\t').collect())
 }
 
 /// The first cell of each line, by the key of each word in the other cells.
-pub(super) fn index(list: &'static str) -> BTreeMap<String, &'static str> {
+pub(super) fn build_index(list: &'static str) -> BTreeMap<String, &'static str> {
     let mut index = BTreeMap::new();
-    for cells in lines(list) {
+    for cells in split_lines(list) {
         let words = cells[1..].iter().flat_map(|cell| cell.split('|'));
-        index.extend(words.map(|word| (key(word), cells[0])));
+        index.extend(words.map(|word| (spelling_key(word), cells[0])));
     }
     index
 }
@@ -36,12 +36,12 @@ pub(super) fn is_placeholder(text: &str) -> bool {
     let words = [
         "", "na", "tba", "tbd", "tbc", "none", "null", "false", "folgt", "无", "待定", "暂无",
     ];
-    words.contains(&key(text).as_str())
+    words.contains(&spelling_key(text).as_str())
 }
 
 /// The meaning of the whole text, or else the one that all its known words share: `件 PCS`, `by sea`.
-fn meaning(index: &Index, text: &str, every_word: bool) -> Option<&'static str> {
-    let tokens = tokens(text);
+fn look_up(index: &WordIndex, text: &str, every_word: bool) -> Option<&'static str> {
+    let tokens = tokenize(text);
     index.get(&tokens.concat()).copied().or_else(|| {
         let known: Vec<&str> = tokens.iter().filter_map(|token| index.get(token).copied()).collect();
         let agreed = known.windows(2).all(|pair| pair[0] == pair[1]) && (!every_word || known.len() == tokens.len());
@@ -50,13 +50,13 @@ fn meaning(index: &Index, text: &str, every_word: bool) -> Option<&'static str> 
 }
 
 /// The unit of a product.
-pub(super) fn unit(text: &str) -> Option<Unit> {
-    serde_json::from_value(meaning(&UNITS, text, true)?.into()).ok()
+pub(super) fn parse_unit(text: &str) -> Option<Unit> {
+    serde_json::from_value(look_up(&UNITS, text, true)?.into()).ok()
 }
 
 /// The micrograms in a unit of mass.
-pub(super) fn mass(text: &str) -> Option<i128> {
-    match *UNITS.get(&key(text))? {
+pub(super) fn micrograms_per_unit(text: &str) -> Option<i128> {
+    match *UNITS.get(&spelling_key(text))? {
         "GRM" => Some(GRAM),
         "KGM" => Some(KILOGRAM),
         "TNE" => Some(1_000 * KILOGRAM),
@@ -67,8 +67,8 @@ pub(super) fn mass(text: &str) -> Option<i128> {
 }
 
 /// The mode of transport.
-pub(super) fn mode(text: &str) -> Option<Mode> {
-    serde_json::from_value(meaning(&MODES, text, false)?.into()).ok()
+pub(super) fn parse_mode(text: &str) -> Option<Mode> {
+    serde_json::from_value(look_up(&MODES, text, false)?.into()).ok()
 }
 
 #[cfg(test)]
@@ -77,14 +77,24 @@ mod tests {
 
     #[test]
     fn every_listed_word_has_a_meaning() {
-        assert!(UNITS.keys().all(|word| unit(word).is_some() || mass(word).is_some()));
-        assert!(MODES.keys().all(|word| mode(word).is_some()));
+        assert!(
+            UNITS
+                .keys()
+                .all(|word| parse_unit(word).is_some() || micrograms_per_unit(word).is_some())
+        );
+        assert!(MODES.keys().all(|word| parse_mode(word).is_some()));
     }
 
     #[test]
     fn conflicting_terms_have_no_meaning() {
-        assert_eq!((unit("件/PCS"), unit("m²")), (Some(Unit::H87), Some(Unit::MTK)));
-        assert_eq!((unit("100 pcs"), unit("pcs/ctn")), (None, None));
-        assert_eq!((mode("Sea FCL"), mode("Sea-Rail")), (Some(Mode::Vessel), None));
+        assert_eq!(
+            (parse_unit("件/PCS"), parse_unit("m²")),
+            (Some(Unit::H87), Some(Unit::MTK))
+        );
+        assert_eq!((parse_unit("100 pcs"), parse_unit("pcs/ctn")), (None, None));
+        assert_eq!(
+            (parse_mode("Sea FCL"), parse_mode("Sea-Rail")),
+            (Some(Mode::Vessel), None)
+        );
     }
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 /// Typical transit time. An arrival is sought from two months before its departure, so that a typo is reported and not
 /// moved to the next year, to ten months after.
-const TRANSIT: TimeDelta = TimeDelta::days(120);
+const TYPICAL_TRANSIT: TimeDelta = TimeDelta::days(120);
 
 /// The dates of a file that have a year.
 pub(super) struct YearInference {
@@ -40,17 +40,17 @@ impl YearInference {
     }
 
     /// Fills in the year of each interpretation of a row's date.
-    pub(super) fn complete(&self, row: u32, date: &ParsedDate) -> ParsedDate {
+    pub(super) fn fill_in_year(&self, row: u32, date: &ParsedDate) -> ParsedDate {
         let mut complete = date.clone();
         for (_, day) in complete.days.iter_mut().filter(|_| !date.has_year) {
-            *day = nearest(*day, self.reference_date(row)).unwrap_or(*day);
+            *day = in_nearest_year(*day, self.reference_date(row)).unwrap_or(*day);
         }
         complete
     }
 }
 
 /// This month and day within half a year of `anchor`; none for 29 February far from a leap year.
-fn nearest(day: NaiveDate, anchor: NaiveDate) -> Option<NaiveDate> {
+fn in_nearest_year(day: NaiveDate, anchor: NaiveDate) -> Option<NaiveDate> {
     let mut days = (-1..=1).filter_map(|shift| day.with_year(anchor.year() + shift));
     days.find(|day| (*day - anchor).num_days().abs() <= 183)
 }
@@ -68,11 +68,13 @@ impl RowParser<'_> {
             (day, false) => self.with_year("departs", day),
         };
         let anchor = match field {
-            "departs" => full("eta").or_else(|| full("due")).map(|arrival| arrival - TRANSIT),
-            "eta" | "due" => departure().map(|departure| departure + TRANSIT),
-            _ => departure().map(|departure| departure - TRANSIT),
+            "departs" => full("eta")
+                .or_else(|| full("due"))
+                .map(|arrival| arrival - TYPICAL_TRANSIT),
+            "eta" | "due" => departure().map(|departure| departure + TYPICAL_TRANSIT),
+            _ => departure().map(|departure| departure - TYPICAL_TRANSIT),
         };
-        nearest(
+        in_nearest_year(
             day,
             anchor.unwrap_or_else(|| self.conventions.years.reference_date(self.line)),
         )
@@ -81,6 +83,6 @@ impl RowParser<'_> {
     /// The day in a field, and whether its year is written.
     fn parsed_day(&self, field: &'static str) -> Option<(NaiveDate, bool)> {
         let date = dates::parse_cell(self.cell(field)?)?;
-        Some((self.conventions.day(field, &date)?, date.has_year))
+        Some((self.conventions.resolve_day(field, &date)?, date.has_year))
     }
 }

@@ -5,8 +5,8 @@ use chrono::{NaiveDateTime, TimeDelta, TimeZone as _};
 use systems::shared::goods::Place;
 
 /// The time in UTC, and a warning code if the zone is uncertain.
-pub(super) fn utc(local: NaiveDateTime, place: Option<&Place>) -> (NaiveDateTime, Option<&'static str>) {
-    let zones = place.map(gazetteer::zones).unwrap_or_default();
+pub(super) fn to_utc(local: NaiveDateTime, place: Option<&Place>) -> (NaiveDateTime, Option<&'static str>) {
+    let zones = place.map(gazetteer::possible_zones).unwrap_or_default();
     let mut moments = zones.into_iter().filter_map(|zone| {
         // An hour that summer time skips is read as the clock would show it.
         let skipped = || zone.from_local_datetime(&(local + TimeDelta::hours(1))).earliest();
@@ -49,7 +49,7 @@ mod tests {
                 Some("import.zone-unknown"),
             ),
         ] {
-            let (time, found) = utc(local.parse().unwrap(), Some(&places::parse(place, false).0));
+            let (time, found) = to_utc(local.parse().unwrap(), Some(&places::parse(place, false).0));
             assert_eq!(
                 (time.time().to_string().as_str(), found),
                 (expected, warning),

@@ -36,10 +36,10 @@ fn require_alliance(workspace: &Workspace) -> Result<()> {
 /// Lists what can be migrated from the ledger in `folder`.
 pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPreview> {
     require_alliance(workspace)?;
-    page(workspace, &SourceLedger::open(folder)?)
+    build_preview(workspace, &SourceLedger::open(folder)?)
 }
 
-fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview> {
+fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview> {
     let us = workspace.party();
     let mut lines = Vec::with_capacity(source.rows.len());
     for row in &source.rows {
@@ -64,7 +64,10 @@ fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview
             row: row.clone(),
             state: skip_reason.unwrap_or("ready").to_owned(),
             amount: amount.map(|(lot, amount)| Quantity::from_millionths(*amount, lot.unit)),
-            along: others.map(systems::view::Row::bare).map(|row| row.number).collect(),
+            along: others
+                .map(systems::view::Row::from_subject)
+                .map(|row| row.number)
+                .collect(),
         });
     }
     Ok(MigrationPreview {
@@ -99,7 +102,7 @@ pub(crate) fn migrate(workspace: &Workspace, folder: &str, subjects: &[String]) 
     let mut done = Vec::new();
     let mut refused = Vec::new();
     for creations in source.records_to_migrate(&chosen).chunks(BATCH_SIZE) {
-        let blob_store = BlobStore::at(workspace.data_path());
+        let blob_store = BlobStore::in_folder(workspace.data_path());
         let records = sign_batch(workspace, &source, &blob_store, creations, &mut refused)?;
         done.extend(submit_batch(workspace, records, &mut refused)?);
     }
@@ -107,7 +110,7 @@ pub(crate) fn migrate(workspace: &Workspace, folder: &str, subjects: &[String]) 
     Ok(MigrationResult {
         records: saturating_u32(done.len() as u64),
         refused,
-        page: page(workspace, &source)?,
+        page: build_preview(workspace, &source)?,
     })
 }
 
@@ -139,7 +142,7 @@ fn sign_batch(
         let evidence = match evidence::build(&source.node, about, Vec::new()) {
             Ok(evidence) => evidence,
             Err(why) => {
-                refused.push(refusal(about, why));
+                refused.push(migration_refusal(about, why));
                 continue;
             }
         };
@@ -156,9 +159,9 @@ fn sign_batch(
     drafts.into_iter().map(|draft| signer.sign(draft)).collect()
 }
 
-fn refusal(about: &Subject, why: UserError) -> MigrationRefusal {
+fn migration_refusal(about: &Subject, why: UserError) -> MigrationRefusal {
     MigrationRefusal {
-        number: systems::view::Row::bare(about).number,
+        number: systems::view::Row::from_subject(about).number,
         why,
     }
 }
@@ -174,17 +177,27 @@ fn submit_batch(
         match outcome {
             Ok(()) => valid.push(record.clone()),
             Err(why) if FATAL_RULES.contains(&why.rule) => return Err(why.into()),
-            Err(why) => refused.extend(record.subjects().first().map(|about| refusal(about, why.into()))),
+            Err(why) => refused.extend(
+                record
+                    .subjects()
+                    .first()
+                    .map(|about| migration_refusal(about, why.into())),
+            ),
         }
     }
     if valid.is_empty() {
         return Ok(valid);
     }
-    let receipts = submit::with_timeout(workspace, valid.clone())?;
+    let receipts = submit::submit_with_timeout(workspace, valid.clone())?;
     let mut accepted = Vec::with_capacity(valid.len());
     for (record, receipt) in valid.into_iter().zip(receipts) {
         match receipt.outcome {
-            Outcome::Refused(why) => refused.extend(record.subjects().first().map(|about| refusal(about, why.into()))),
+            Outcome::Refused(why) => refused.extend(
+                record
+                    .subjects()
+                    .first()
+                    .map(|about| migration_refusal(about, why.into())),
+            ),
             _ => accepted.push(record),
         }
     }

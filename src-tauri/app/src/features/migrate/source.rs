@@ -82,13 +82,13 @@ impl SourceLedger {
             skip_reason: BTreeMap::new(),
             _folder: folder,
         };
-        source.read()?;
+        source.load_goods()?;
         source.calculate_amounts();
         source.group_lots();
         Ok(source)
     }
 
-    fn read(&mut self) -> Result<()> {
+    fn load_goods(&mut self) -> Result<()> {
         loop {
             let query = RowQuery {
                 type_filter: vec!["product".to_owned(), "lot".to_owned()],
@@ -206,7 +206,7 @@ impl SourceLedger {
         }
         let blocked = self.creations.iter();
         let blocked: Vec<_> = blocked
-            .filter_map(|creation| Some((creation.group, self.blocker(creation)?)))
+            .filter_map(|creation| Some((creation.group, self.blocking_reason(creation)?)))
             .collect();
         self.skip_reason.extend(blocked);
     }
@@ -222,7 +222,7 @@ impl SourceLedger {
     }
 
     /// Why a record cannot be migrated: a recall, which must not be lost, or inputs of another owner.
-    fn blocker(&self, creation: &CreationRecord) -> Option<&'static str> {
+    fn blocking_reason(&self, creation: &CreationRecord) -> Option<&'static str> {
         if !self.has_remainder(creation) {
             return None;
         }
@@ -237,7 +237,7 @@ impl SourceLedger {
         if creation
             .created
             .iter()
-            .chain(&products(&creation.payload))
+            .chain(&referenced_products(&creation.payload))
             .any(recalled)
         {
             return Some("recalled");
@@ -274,7 +274,9 @@ impl SourceLedger {
         for (at, creation) in self.creations.iter().enumerate() {
             if groups.contains(&creation.group) && self.has_remainder(creation) {
                 wanted.insert(at);
-                let dependencies = products(&creation.payload).into_iter().chain(maker(&creation.payload));
+                let dependencies = referenced_products(&creation.payload)
+                    .into_iter()
+                    .chain(maker_partner(&creation.payload));
                 wanted.extend(dependencies.filter_map(|subject| self.index_by_subject.get(&subject).copied()));
             }
         }
@@ -283,7 +285,7 @@ impl SourceLedger {
 }
 
 /// The products that a lot record refers to.
-fn products(payload: &Payload) -> Vec<Subject> {
+fn referenced_products(payload: &Payload) -> Vec<Subject> {
     match payload {
         Payload::LotMade(made) => vec![made.product.clone()],
         Payload::Processed(processed) => processed.outputs.iter().map(|output| output.product.clone()).collect(),
@@ -292,7 +294,7 @@ fn products(payload: &Payload) -> Vec<Subject> {
 }
 
 /// The partner named as a lot's maker.
-fn maker(payload: &Payload) -> Option<Subject> {
+fn maker_partner(payload: &Payload) -> Option<Subject> {
     match payload {
         Payload::LotMade(made) => match &made.maker {
             Some(PartyRef::Partner(partner)) => Some(partner.clone()),

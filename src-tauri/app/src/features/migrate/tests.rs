@@ -2,7 +2,9 @@
 
 use crate::business::alliance::connect::NodeOptions;
 use crate::business::alliance::setup;
-use crate::testing::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
+use crate::testing::{
+    POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product_payload, test_profile,
+};
 use crate::{App, Options};
 use ledger::Subject;
 use node::{DataFolder, KeyLock, LocalStore};
@@ -32,14 +34,14 @@ fn pieces(count: i64) -> Value {
     json!({ "value": count, "scale": 0, "unit": "H87" })
 }
 
-fn at() -> Value {
+fn event_time() -> Value {
     json!({ "time": "2026-01-05T08:00:00.000Z", "zone": "+08:00" })
 }
 
 fn make_lot(app: &App, number: &str, of: &str, count: i64) {
     let body = json!({
         "number": number, "product": own_subject(app, "product", of), "quantity": pieces(count), "net_grams": count * 7,
-        "place": { "name": "Changchun", "country": "CN" }, "at": at(), "origin": "CN",
+        "place": { "name": "Changchun", "country": "CN" }, "at": event_time(), "origin": "CN",
     });
     sign_record(app, "supply-chain.lot-made.1", &body);
 }
@@ -49,7 +51,7 @@ fn make_lot(app: &App, number: &str, of: &str, count: i64) {
 fn fill_solo_ledger(folder: &TestFolder) -> Value {
     let app = app_with_firm(folder);
     for number in ["P-1", "P-2", "P-3"] {
-        let product = product(number);
+        let product = product_payload(number);
         sign_record(&app, product["kind"].as_str().unwrap(), &product["body"]);
     }
     make_lot(&app, "L-1", "P-1", 100);
@@ -59,11 +61,11 @@ fn fill_solo_ledger(folder: &TestFolder) -> Value {
     let processed = json!({
         "inputs": [{ "lot": own_subject(&app, "lot", "L-1"), "quantity": pieces(40) }],
         "outputs": [{ "number": "L-2", "product": own_subject(&app, "product", "P-2"), "quantity": pieces(20) }],
-        "place": place, "at": at(),
+        "place": place, "at": event_time(),
     });
     sign_record(&app, "supply-chain.processed.1", &processed);
     let single = json!({
-        "serial": "1", "product": own_subject(&app, "product", "P-1"), "lot": own_subject(&app, "lot", "L-1"), "place": place, "at": at(),
+        "serial": "1", "product": own_subject(&app, "product", "P-1"), "lot": own_subject(&app, "lot", "L-1"), "place": place, "at": event_time(),
     });
     sign_record(&app, "supply-chain.serial-made.1", &single);
     let recall = json!({
@@ -78,13 +80,13 @@ fn fill_solo_ledger(folder: &TestFolder) -> Value {
 }
 
 /// An alliance of which we are the first validator.
-fn alliance(folder: &TestFolder) -> App {
+fn found_alliance(folder: &TestFolder) -> App {
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     let own = DataFolder::open(&folder.0).unwrap();
     let descriptor = setup::create_validator(&own, &lock, "First", "127.0.0.1:1").unwrap();
     let invitation = setup::create_network("Rail lane", vec![descriptor]).unwrap();
     let local_store = LocalStore::open(&own).unwrap();
-    let profile = serde_json::from_value(profile()).unwrap();
+    let profile = serde_json::from_value(test_profile()).unwrap();
     setup::join(&own, &local_store, &lock, &invitation, setup::JoinAs::New(&profile)).unwrap();
     drop((own, local_store));
     let node_options = NodeOptions {
@@ -109,7 +111,7 @@ fn wait_for_empty_outbox(app: &App) {
     }
 }
 
-fn states(page: &Value) -> Vec<(&str, &str)> {
+fn line_states(page: &Value) -> Vec<(&str, &str)> {
     let lines = page["lines"].as_array().unwrap().iter();
     lines
         .map(|line| (line["row"]["number"].as_str().unwrap(), line["state"].as_str().unwrap()))
@@ -120,7 +122,7 @@ fn states(page: &Value) -> Vec<(&str, &str)> {
 fn solo_goods_migrate_once_with_their_evidence() {
     let (old, new) = (TestFolder::new(), TestFolder::new());
     let anchor = fill_solo_ledger(&old);
-    let app = alliance(&new);
+    let app = found_alliance(&new);
     let preview = json!({ "call": "bring-look", "folder": old.0 });
     let page = call_ok(&app, preview.clone());
     let expected = [
@@ -132,7 +134,7 @@ fn solo_goods_migrate_once_with_their_evidence() {
         ("P-2", "ready"),
         ("P-3", "recalled"),
     ];
-    assert_eq!(states(&page), expected);
+    assert_eq!(line_states(&page), expected);
     assert_eq!(page["lines"][1]["along"], json!(["P-1", "P-2", "L-1"]));
     let migrate = |subjects: &Value| {
         let done = call_ok(&app, json!({ "call": "bring", "folder": old.0, "subjects": subjects }));
@@ -145,7 +147,10 @@ fn solo_goods_migrate_once_with_their_evidence() {
     // Already migrated records are skipped, as when resuming after an interruption.
     assert_eq!(migrate(&json!([])), 1);
     assert_eq!(migrate(&json!([])), 0);
-    assert_eq!(states(&call_ok(&app, preview))[..2], [("L-1", "here"), ("L-2", "here")]);
+    assert_eq!(
+        line_states(&call_ok(&app, preview))[..2],
+        [("L-1", "here"), ("L-2", "here")]
+    );
 
     let lot = call_ok(
         &app,
@@ -175,7 +180,7 @@ fn migrates_only_from_solo_ledger_to_alliance() {
     let app = app_with_firm(&old);
     let preview = |folder: &TestFolder| json!({ "call": "bring-look", "folder": folder.0 });
     assert_eq!(call_error_code(&app, preview(&new)), "not-in-an-alliance");
-    let joined = alliance(&new);
+    let joined = found_alliance(&new);
     assert_eq!(call_error_code(&joined, preview(&old)), "node.in-use");
     assert_eq!(call_error_code(&joined, preview(&new)), "bring-not-alone");
     let nowhere = json!({ "call": "bring-look", "folder": "/nowhere" });

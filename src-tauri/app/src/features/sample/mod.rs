@@ -10,7 +10,7 @@ mod tests;
 mod tour;
 
 pub use script::ScriptResolver;
-pub use story::{MINUTE, Step, midnight, root_key_names, story};
+pub use story::{MINUTE_MS, Step, root_key_names, sample_story, start_of_day};
 pub use tour::next_step;
 
 use crate::business;
@@ -51,7 +51,7 @@ impl LoadState {
 
 /// Replays the story up to yesterday on a new sample ledger.
 pub(crate) fn replay(workspace: &Workspace, today: Time) -> Result<()> {
-    let story = story()?;
+    let story = sample_story()?;
     let mut resolver = script_resolver(workspace, today, BTreeMap::new());
     for day in story.days() {
         play_day(workspace, &mut resolver, day)?;
@@ -85,7 +85,7 @@ fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[S
     let mut now = workspace.clock.now();
     for step in steps {
         let at = resolver.step_time(step, now)?;
-        now = now.max(at.plus_millis(MINUTE));
+        now = now.max(at.plus_millis(MINUTE_MS));
         let (payload, mut fields) = resolver.build_payload(step, at)?;
         fields.extend(business::derived_private_fields(workspace, &payload)?);
         let identity = Identity {
@@ -109,5 +109,5 @@ fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[S
 
 /// The serialised item whose journey the demo proves.
 pub fn demo_item(workspace: &Workspace) -> Result<Subject> {
-    script_resolver(workspace, workspace.clock.now(), BTreeMap::new()).subject(&story()?.travelled)
+    script_resolver(workspace, workspace.clock.now(), BTreeMap::new()).subject(&sample_story()?.travelled)
 }

@@ -12,7 +12,7 @@ use ledger::{Hash, Party, Record, Subject, Time};
 use node::Node;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use systems::contracts::evaluate::outcome;
+use systems::contracts::evaluate::clause_outcome;
 use systems::{Payload, State};
 
 fn bad_sample_error(what: &str) -> UserError {
@@ -147,6 +147,6 @@ impl<'a> ScriptResolver<'a> {
             return Err(bad_sample_error(text));
         };
         let term = contract.terms.get(clause).ok_or_else(|| bad_sample_error(text))?;
-        Ok(outcome(term, contract, at).share.0)
+        Ok(clause_outcome(term, contract, at).share.0)
     }
 }

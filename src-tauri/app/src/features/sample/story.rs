@@ -10,8 +10,8 @@ use std::fmt;
 use std::sync::LazyLock;
 
 /// One minute in milliseconds.
-pub const MINUTE: i64 = 60_000;
-const DAY: i64 = 24 * 60 * MINUTE;
+pub const MINUTE_MS: i64 = 60_000;
+const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
 
 /// A step of the story.
 #[derive(Clone, Debug, Deserialize)]
@@ -91,7 +91,7 @@ impl Story {
     /// One minute before the first step.
     pub fn start_time(&self, today: Time) -> Result<Time> {
         let first = self.steps.first().map(|step| resolve_time(&step.at, &step.zone, today));
-        Ok(first.unwrap_or(Ok(today))?.plus_millis(-MINUTE))
+        Ok(first.unwrap_or(Ok(today))?.plus_millis(-MINUTE_MS))
     }
 
     /// The past steps, grouped by day.
@@ -121,20 +121,20 @@ fn parse_json<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 }
 
 /// The sample story, parsed on first use.
-pub fn story() -> Result<&'static Story> {
+pub fn sample_story() -> Result<&'static Story> {
     STORY.as_ref().map_err(|what| ErrorCode::BadSample.with("what", what))
 }
 
 /// Names of the parties' root keys. The first is the initial identity and runs the validator.
 pub fn root_key_names() -> Vec<&'static str> {
-    story()
+    sample_story()
         .map(|story| story.parties.iter().map(String::as_str).collect())
         .unwrap_or_default()
 }
 
 /// The start of the UTC day that contains `now`.
-pub fn midnight(now: Time) -> Time {
-    now.plus_millis(-now.millis().rem_euclid(DAY))
+pub fn start_of_day(now: Time) -> Time {
+    now.plus_millis(-now.millis().rem_euclid(DAY_MS))
 }
 
 /// Converts a time like `-3 18:00` in a zone like `+01:00` to minutes from midnight UTC of the day of loading.
@@ -152,5 +152,5 @@ fn offset_minutes(at: &str, zone: &str) -> Option<i64> {
 /// Like [`offset_minutes`], but as an absolute time counted from `today` (midnight UTC).
 pub(super) fn resolve_time(at: &str, zone: &str, today: Time) -> Result<Time> {
     let minutes = offset_minutes(at, zone).ok_or_else(|| ErrorCode::BadSample.with("what", at))?;
-    Ok(today.plus_millis(minutes * MINUTE))
+    Ok(today.plus_millis(minutes * MINUTE_MS))
 }

@@ -1,20 +1,20 @@
 //! Runs the sample company's guided tour to its end and checks that every step is offered, valid and has the expected
 //! effect.
 
-use super::story;
+use super::sample_story;
 use crate::App;
 use crate::api::View;
 use crate::pdf::PdfContent;
 use crate::query::views;
 use crate::testing::{
-    TestFolder, app_with_sample, call_ok, effect_sentences, follow_tour_with_review, party_with_role, table,
+    TestFolder, app_with_sample, call_ok, effect_sentences, follow_tour_with_review, list_table, party_with_role,
 };
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// Returns the detail view of the row with this number in a table.
 fn detail_view(app: &App, name: &str, number: &str) -> Value {
-    let rows = table(app, name, "all")["rows"].clone();
+    let rows = list_table(app, name, "all")["rows"].clone();
     let mut rows = rows.as_array().unwrap().iter();
     let row = rows.find(|row| row["number"] == number).unwrap();
     call_ok(app, json!({ "call": "open", "subject": row["subject"] }))["view"].clone()
@@ -30,10 +30,10 @@ fn invoice_deductions(app: &App) -> Vec<(String, i64)> {
     call_ok(app, json!({ "call": "step-into", "party": seller }));
     let firm = app.workspace().unwrap();
     let invoice = format!("invoice:{seller}:XR-0117").parse().unwrap();
-    let Some(View::Invoice(view)) = views::view(&firm, &invoice).unwrap() else {
+    let Some(View::Invoice(view)) = views::load_view(&firm, &invoice).unwrap() else {
         panic!("no invoice")
     };
-    let PdfContent::Invoice(document) = crate::business::marketplace::pdf::invoice(&firm, &view)
+    let PdfContent::Invoice(document) = crate::business::marketplace::pdf::invoice_pdf(&firm, &view)
         .unwrap()
         .content
     else {
@@ -91,7 +91,7 @@ fn every_tour_step_can_be_signed_by_its_party() {
     let covers = detail_view(&app, "listings", "DC-155220");
     assert_eq!(covers["claims"][1]["standing"], "unbacked");
     assert_eq!(first_claim_status(&app, "PC-8080"), "backed");
-    let tour = &story().unwrap().thread;
+    let tour = &sample_story().unwrap().thread;
     let codes: Vec<&str> = tour.iter().map(|step| step.code.as_str()).collect();
     let mut previews = BTreeMap::new();
     let taken = follow_tour_with_review(&app, usize::MAX, |step, review| {

@@ -1,6 +1,6 @@
 //! Finds the next step of the guided tour: the rest of the sample story, which the user signs as each party in turn.
 
-use super::story::{Step, story};
+use super::story::{Step, sample_story};
 use super::{LoadState, script_resolver};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -39,7 +39,7 @@ pub fn next_step(workspace: &Workspace) -> Result<Option<TourStep>> {
         return Ok(None);
     };
     let mut resolver = script_resolver(workspace, loaded.today, loaded.records);
-    let tour = &story()?.thread;
+    let tour = &sample_story()?.thread;
     for (taken, step) in tour.iter().enumerate() {
         let (about, party) = (resolver.subject(&step.about)?, resolver.party(&step.r#as)?);
         if let Some(record) = find_step_record(workspace, step, &about, &party, loaded.height)? {

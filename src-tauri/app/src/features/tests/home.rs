@@ -2,13 +2,13 @@
 
 use crate::api::Home;
 use crate::features::home::add_answers;
-use crate::testing::trade::Trade;
+use crate::testing::trade::TradeFixture;
 use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
 use serde_json::{Value, json};
 
 /// Builds Home for a party with a budget of `max_subjects`. Returns the subjects awaiting its answer and the count of
 /// those not examined.
-fn pending_on_home(trade: &Trade, who: &Value, max_subjects: u32) -> (Vec<String>, Option<String>) {
+fn pending_on_home(trade: &TradeFixture, who: &Value, max_subjects: u32) -> (Vec<String>, Option<String>) {
     call_ok(&trade.app, json!({ "call": "step-into", "party": who }));
     let mut home = Home {
         now: Vec::new(),
@@ -24,14 +24,14 @@ fn pending_on_home(trade: &Trade, who: &Value, max_subjects: u32) -> (Vec<String
 
 #[test]
 fn other_firms_actions_do_not_crowd_out_ours() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let identities = call_ok(&trade.app, json!({ "call": "session" }))["shoes"].clone();
     // A carrier, which has no pending actions in the sample.
     let us = &identities[2]["party"];
     let inquire = |by: &Value, about: &Value, number: &str| {
         let body = json!({ "number": number, "about": about, "purpose": "trade", "until": trade.days_from_now(9) });
         trade.submit(by, "credit.inquired", body, json!({}));
-        Trade::subject("inquiry", by, number)
+        TradeFixture::subject("inquiry", by, number)
     };
     let (all, _) = pending_on_home(&trade, us, 100);
     assert!(all.is_empty(), "{all:?}");

@@ -2,10 +2,10 @@
 
 use crate::App;
 use crate::testing::trade::{pieces, place};
-use crate::testing::{TestFolder, app_with_firm, call_ok, product, sign, table};
+use crate::testing::{TestFolder, app_with_firm, call_ok, list_table, product_payload, sign};
 use serde_json::{Value, json};
 
-fn at(day: u8) -> Value {
+fn january_time(day: u8) -> Value {
     json!({ "time": format!("2026-01-{day:02}T04:00:00.000Z"), "zone": "+08:00" })
 }
 
@@ -34,7 +34,7 @@ fn edit(app: &App, of: &str, number: &str, change: impl FnOnce(&mut Value)) {
 
 /// The numbers listed under a filter chip; asserts that the chip's count matches.
 fn numbers_under_chip(app: &App, name: &str, chip: &str) -> String {
-    let page = table(app, name, chip);
+    let page = list_table(app, name, chip);
     let rows = page["rows"].as_array().unwrap();
     assert_eq!(page["chips"][chip].as_u64().unwrap_or(0), rows.len() as u64, "{chip}");
     let numbers: Vec<&str> = rows.iter().map(|row| row["number"].as_str().unwrap()).collect();
@@ -74,33 +74,32 @@ fn forwarder_app(folder: &TestFolder) -> App {
     app
 }
 
-fn plan(app: &App, number: &str) -> Value {
+fn shipment_plan(app: &App, number: &str) -> Value {
     json!({ "number": number, "consignor": { "partner": own_subject(app, "partner", "A") },
-        "consignee": { "partner": own_subject(app, "partner", "B") }, "due": at(20)["time"],
+        "consignee": { "partner": own_subject(app, "partner", "B") }, "due": january_time(20)["time"],
         "legs": [{ "from": place("Xi'an", "CNXIA"), "to": place("Duisburg", "DEDUI"), "mode": "rail" }],
         "cargo": { "description": "Lamps", "packages": 40 } })
 }
 
 fn ship_until_arrival(app: &App, number: &str) {
-    sign_record(app, "logistics.shipment-planned", plan(app, number));
+    sign_record(app, "logistics.shipment-planned", shipment_plan(app, number));
     for (kind, place, day) in [
         ("logistics.departed", place("Xi'an", "CNXIA"), 2),
         ("logistics.arrived", place("Duisburg", "DEDUI"), 18),
     ] {
-        let body =
-            json!({ "shipment": own_subject(app, "shipment", number), "place": place, "at": at(day), "mode": "rail" });
+        let body = json!({ "shipment": own_subject(app, "shipment", number), "place": place, "at": january_time(day), "mode": "rail" });
         sign_record(app, kind, body);
     }
 }
 
 fn deliver(app: &App, number: &str, packages: u32) {
-    let body = json!({ "shipment": own_subject(app, "shipment", number), "place": place("Duisburg", "DEDUI"), "at": at(19), "packages": packages });
+    let body = json!({ "shipment": own_subject(app, "shipment", number), "place": place("Duisburg", "DEDUI"), "at": january_time(19), "packages": packages });
     sign_record(app, "logistics.delivered", body);
 }
 
 fn raise_exception(app: &App, number: &str, code: &str) {
     let body = json!({ "shipment": own_subject(app, "shipment", number), "code": code, "packages": [],
-        "place": place("Duisburg", "DEDUI"), "at": at(21), "note": "Seen when unpacking" });
+        "place": place("Duisburg", "DEDUI"), "at": january_time(21), "note": "Seen when unpacking" });
     sign_record(app, "logistics.exception-raised", body);
 }
 
@@ -108,7 +107,7 @@ fn raise_exception(app: &App, number: &str, code: &str) {
 fn assert_rebuild_is_identical(app: App, folder: &TestFolder) {
     assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["faults"], json!([]));
     let tables = |app: &App| {
-        ["products", "lots", "items", "listings", "shipments", "parties"].map(|name| table(app, name, "all"))
+        ["products", "lots", "items", "listings", "shipments", "parties"].map(|name| list_table(app, name, "all"))
     };
     let before = tables(&app);
     drop(app);
@@ -160,7 +159,7 @@ fn a_short_handover_shows_until_a_later_count_is_complete() {
     let app = forwarder_app(&folder);
     ship_until_arrival(&app, "S");
     let handover = json!({ "shipment": own_subject(&app, "shipment", "S"), "from": { "party": app.workspace().unwrap().identity().party },
-        "to": { "partner": own_subject(&app, "partner", "A") }, "place": place("Duisburg", "DEDUI"), "at": at(18), "packages": 39 });
+        "to": { "partner": own_subject(&app, "partner", "A") }, "place": place("Duisburg", "DEDUI"), "at": january_time(18), "packages": 39 });
     sign_record(&app, "logistics.custody-stated", handover);
     assert_eq!(open(&app, "shipment", "S")["row"]["discrepancy"]["missing"], 1);
     deliver(&app, "S", 40);
@@ -172,7 +171,7 @@ fn lists_show_trade_columns_and_hide_inactive_rows() {
     let folder = TestFolder::new();
     let app = forwarder_app(&folder);
     for (number, bill) in [("S-1", "ZIM9"), ("S-2", "COSU6")] {
-        let mut plan = plan(&app, number);
+        let mut plan = shipment_plan(&app, number);
         (plan["bill_of_lading"], plan["reference"]) = (json!(bill), json!("PO-4711"));
         sign_record(&app, "logistics.shipment-planned", plan);
     }
@@ -201,16 +200,16 @@ fn lists_show_trade_columns_and_hide_inactive_rows() {
     let shipments = ["active", "cancelled", "all"].map(|chip| numbers_under_chip(&app, "shipments", chip));
     assert_eq!(shipments, ["S-2", "S-1", "S-1 S-2"]);
 
-    sign(&app, product("P"));
+    sign(&app, product_payload("P"));
     edit(&app, "product", "P", |body| {
         (body["details"]["hs"], body["lifecycle"]) = (json!("940521"), json!("archived"));
     });
-    assert_eq!(table(&app, "products", "archived")["rows"][0]["hs"], "940521");
+    assert_eq!(list_table(&app, "products", "archived")["rows"][0]["hs"], "940521");
     assert_eq!(numbers_under_chip(&app, "products", "active"), "");
     edit(&app, "product", "P", |body| {
         body["details"]["tariff"] = json!("9405210090")
     });
-    assert_eq!(table(&app, "products", "archived")["rows"][0]["hs"], "9405210090");
+    assert_eq!(list_table(&app, "products", "archived")["rows"][0]["hs"], "9405210090");
 }
 
 #[test]
@@ -231,7 +230,7 @@ fn only_generated_partner_numbers_are_marked_even_after_rename() {
 fn process(app: &App, input: &str, count: i64, product: &str, outputs: &[&str]) {
     let output = |number: &&str| json!({ "number": number, "product": own_subject(app, "product", product), "quantity": pieces(10) });
     let body = json!({ "inputs": [{ "lot": own_subject(app, "lot", input), "quantity": pieces(count) }],
-        "outputs": outputs.iter().map(output).collect::<Vec<_>>(), "place": place("Ningbo", "CNNBO"), "at": at(1) });
+        "outputs": outputs.iter().map(output).collect::<Vec<_>>(), "place": place("Ningbo", "CNNBO"), "at": january_time(1) });
     sign_record(app, "supply-chain.processed", body);
 }
 
@@ -240,11 +239,11 @@ fn factory_app(folder: &TestFolder) -> App {
     let app = forwarder_app(folder);
     let (ningbo, lamp) = (place("Ningbo", "CNNBO"), own_subject(&app, "product", "LAMP"));
     for number in ["WIRE", "CABLE", "LAMP"] {
-        sign(&app, product(number));
+        sign(&app, product_payload(number));
     }
     for number in ["W-1", "W-2"] {
         let lot = json!({ "number": number, "product": own_subject(&app, "product", "WIRE"), "quantity": pieces(100), "origin": "CN",
-            "place": ningbo, "at": at(1) });
+            "place": ningbo, "at": january_time(1) });
         sign_record(&app, "supply-chain.lot-made", lot);
     }
     process(&app, "W-1", 20, "CABLE", &["C-1", "C-2"]);
@@ -252,12 +251,12 @@ fn factory_app(folder: &TestFolder) -> App {
     process(&app, "W-2", 10, "LAMP", &["L-2"]);
     let page = json!({ "origin": "CN", "materials": [], "pictures": [], "identifiers": {}, "claims": [] });
     sign_record(&app, "marketplace.listed", json!({ "product": lamp, "page": page }));
-    sign_record(&app, "logistics.shipment-planned", plan(&app, "S"));
+    sign_record(&app, "logistics.shipment-planned", shipment_plan(&app, "S"));
     edit(&app, "shipment", "S", |body| {
         body["details"]["due"] = json!("2099-01-01T00:00:00.000Z")
     });
     let contents = json!([{ "subject": own_subject(&app, "lot", "L-1"), "quantity": pieces(5) }]);
-    let packed = json!({ "shipment": own_subject(&app, "shipment", "S"), "place": ningbo, "at": at(2),
+    let packed = json!({ "shipment": own_subject(&app, "shipment", "S"), "place": ningbo, "at": january_time(2),
         "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
     sign_record(&app, "logistics.packed", packed);
     app

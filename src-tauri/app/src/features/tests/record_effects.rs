@@ -1,25 +1,25 @@
 //! Tests the reported effects of a record, using an arrival in a trade between two firms.
 
-use crate::testing::trade::{Trade, create_goods, pieces, place};
+use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
 use crate::testing::{call_error_code, call_ok};
 use serde_json::{Value, json};
 
 /// Places and accepts an order. Returns its subject and the id of the ordering record.
-fn agree_order(trade: &Trade, lines: &Value, by: &str) -> (String, Value) {
+fn agree_order(trade: &TradeFixture, lines: &Value, by: &str) -> (String, Value) {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
-    let order = Trade::subject("order", buyer, "C-PO");
+    let order = TradeFixture::subject("order", buyer, "C-PO");
     let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": by });
     let ordered = json!({ "number": "C-PO", "seller": seller, "lines": lines, "delivery": delivery });
     let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [40_000] } });
     let offer = trade.submit(buyer, "marketplace.ordered", ordered, prices);
-    let prices = Trade::commitment(&trade.open(seller, &order), &offer, "prices");
+    let prices = TradeFixture::readable_commitment(&trade.open(seller, &order), &offer, "prices");
     let accepted = json!({ "order": order, "offer": offer, "prices": prices });
     trade.submit(seller, "marketplace.accepted", accepted, json!({}));
     (order, offer)
 }
 
 /// Concludes a contract with a penalty of 0.5 % per day of delay, capped at 5 %.
-fn conclude_contract(trade: &Trade, order: &str, lines: &Value, by: &str) {
+fn conclude_contract(trade: &TradeFixture, order: &str, lines: &Value, by: &str) {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
     let clause = json!({ "when": { "late": { "grace": 0, "held_apart": true } },
         "owes": { "per-day": { "share": 50, "cap": 500 } } });
@@ -27,13 +27,13 @@ fn conclude_contract(trade: &Trade, order: &str, lines: &Value, by: &str) {
         "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": by, "clauses": [clause], "dispute_days": 14,
         "law": "DE", "forum": "Duisburg" });
     trade.submit(buyer, "contracts.offered", offered, json!({}));
-    let accepted = json!({ "contract": Trade::subject("contract", buyer, "C-V"), "order": order });
+    let accepted = json!({ "contract": TradeFixture::subject("contract", buyer, "C-V"), "order": order });
     trade.submit(seller, "contracts.accepted", accepted, json!({}));
 }
 
 /// Ships the goods and returns the id of the arrival record.
-fn ship_until_arrival(trade: &Trade, order: &str, lot: &str) -> Value {
-    let (seller, shipment) = (&trade.seller, Trade::subject("shipment", &trade.seller, "C-S"));
+fn ship_until_arrival(trade: &TradeFixture, order: &str, lot: &str) -> Value {
+    let (seller, shipment) = (&trade.seller, TradeFixture::subject("shipment", &trade.seller, "C-S"));
     let (from, to) = (place("Changchun", "CNCGC"), place("Duisburg", "DEDUI"));
     let plan = json!({ "number": "C-S", "consignor": { "party": seller }, "consignee": { "party": trade.buyer },
         "legs": [{ "from": from, "to": to, "mode": "rail" }], "orders": [order] });
@@ -61,7 +61,7 @@ fn effect_on(moved: &Value, of: &str, what: &str) -> (Value, Value, Value) {
 
 #[test]
 fn arrival_updates_every_subscribed_system() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let (product, lot) = create_goods(&trade);
     let lines = json!([{ "product": product, "quantity": pieces(20) }]);
     // Due at midnight four days ago, so it is the fifth day of delay at any time of day.

@@ -5,7 +5,7 @@ use crate::App;
 use crate::testing::{TestFolder, app_with_sample, call_ok, effect_sentences, party_with_role};
 use serde_json::{Value, json};
 
-const LATER: &str = "2099-01-01T00:00:00.000Z";
+const FAR_FUTURE: &str = "2099-01-01T00:00:00.000Z";
 
 /// Fixture: the sample's order over EUR 6,195.60, with its contract.
 struct PreviewFixture {
@@ -48,22 +48,22 @@ impl PreviewFixture {
         assert_eq!(effect_sentences(&call_ok(&self.app, review)), expected, "{kind}");
     }
 
-    fn lines(&self) -> Value {
+    fn order_lines(&self) -> Value {
         json!([{ "product": format!("product:{}:DC-155220", self.seller), "quantity": { "value": 220, "scale": 0, "unit": "H87" } }])
     }
 }
 
-fn place() -> Value {
+fn duisburg() -> Value {
     json!({ "name": "Duisburg", "country": "DE", "locode": "DEDUI" })
 }
 
 /// An order is placed and accepted.
 fn check_order_previews(deal: &PreviewFixture) {
-    let delivery = json!({ "incoterm": "DAP", "place": place(), "by": LATER });
+    let delivery = json!({ "incoterm": "DAP", "place": duisburg(), "by": FAR_FUTURE });
     deal.assert_preview(
         &deal.buyer,
         "marketplace.ordered",
-        &json!({ "number": "F-1", "seller": deal.seller, "lines": deal.lines(), "delivery": delivery }),
+        &json!({ "number": "F-1", "seller": deal.seller, "lines": deal.order_lines(), "delivery": delivery }),
         &["If Jilin Xuerong Home Textiles Co., Ltd. accepts, you have to take the goods and pay EUR 450.00."],
     );
     deal.assert_preview(
@@ -80,12 +80,12 @@ fn check_order_previews(deal: &PreviewFixture) {
 
 /// A contract is offered, and one accepted as each side would read it.
 fn check_contract_previews(deal: &PreviewFixture) {
-    let shown = json!({ "when": { "uncertified": { "standard": "EN 71", "by": LATER } }, "owes": { "once": { "share": 100 } } });
+    let shown = json!({ "when": { "uncertified": { "standard": "EN 71", "by": FAR_FUTURE } }, "owes": { "once": { "share": 100 } } });
     deal.assert_preview(
         &deal.seller,
         "contracts.offered",
-        &json!({ "number": "F-2", "order": deal.order, "buyer": deal.buyer, "seller": deal.seller, "lines": deal.lines(),
-            "place": place(), "incoterm": "DAP", "by": LATER, "clauses": [shown], "dispute_days": 14, "law": "DE", "forum": "DIS" }),
+        &json!({ "number": "F-2", "order": deal.order, "buyer": deal.buyer, "seller": deal.seller, "lines": deal.order_lines(),
+            "place": duisburg(), "incoterm": "DAP", "by": FAR_FUTURE, "clauses": [shown], "dispute_days": 14, "law": "DE", "forum": "DIS" }),
         &["Missing certificate: it costs you EUR 61.96 if no certificate is presented by …."],
     );
     let accepted = json!({ "contract": deal.contract, "order": deal.order });
@@ -117,7 +117,7 @@ fn check_contract_previews(deal: &PreviewFixture) {
 
 /// The goods are late, and a new delivery date is offered.
 fn check_postponement_preview(deal: &PreviewFixture) {
-    let delivery = json!({ "incoterm": "DAP", "place": place(), "by": LATER });
+    let delivery = json!({ "incoterm": "DAP", "place": duisburg(), "by": FAR_FUTURE });
     deal.assert_preview(
         &deal.seller,
         "marketplace.change-offered",
@@ -131,9 +131,9 @@ fn check_postponement_preview(deal: &PreviewFixture) {
 
 /// Offering changed lines warns of what becomes public, as answering does.
 fn check_line_change_preview(deal: &PreviewFixture) {
-    let mut pillows = deal.lines()[0].clone();
+    let mut pillows = deal.order_lines()[0].clone();
     pillows["product"] = json!(format!("product:{}:PC-8080", deal.seller));
-    let change = json!({ "order": deal.order, "change": { "lines": [deal.lines()[0], pillows] } });
+    let change = json!({ "order": deal.order, "change": { "lines": [deal.order_lines()[0], pillows] } });
     deal.assert_preview(
         &deal.seller,
         "marketplace.change-offered",
@@ -149,7 +149,7 @@ fn check_guarantee_previews(deal: &PreviewFixture) {
         &lender,
         "credit.guarantee-offered",
         &json!({ "number": "F-3", "contract": deal.contract, "debtor": deal.seller, "creditor": deal.buyer, "cap": 500,
-            "until": LATER }),
+            "until": FAR_FUTURE }),
         &["If Rheinbett Trading Ltd. accepts, it can call up to 5% of the contract value from you until …."],
     );
     deal.assert_preview(

@@ -1,6 +1,6 @@
 //! Fixture: the customs case of the sample trade used in the PDF tests.
 
-use super::samples::{buyer, goods, local_text, pieces, place, record, seller, subject, time};
+use super::samples::{buyer, goods, local_text, order_subject, parse_time, pieces, place, record_id, seller};
 use crate::pdf::{CustomsCase, Letterhead, Origin};
 use systems::customs::records::{Decision, Declaration, FilingLine, Regime};
 use systems::customs::trade_documents::{NamedParty, Persons};
@@ -12,7 +12,7 @@ use systems::marketplace::records::Identifiers;
 use systems::shared::goods::EventTime;
 use systems::shared::money::Prices;
 
-fn declaration() -> Declaration {
+fn sample_declaration() -> Declaration {
     let line = |place: usize| FilingLine {
         product: "gs1:01/04012345123456".parse().unwrap(),
         tariff: "6302310090".to_owned(),
@@ -40,17 +40,17 @@ fn declaration() -> Declaration {
     }
 }
 
-fn filing() -> FilingView {
+fn sample_filing() -> FilingView {
     let version = |number, reason: Option<&str>| FilingVersionView {
-        record: record(number).to_string(),
+        record: record_id(number).to_string(),
         at: "2026-12-16T08:00:00.000Z".to_owned(),
         reason: reason.map(str::to_owned),
         changes: Vec::new(),
     };
     let decision = |number, decision, appeal| FilingDecisionView {
-        record: record(number).to_string(),
+        record: record_id(number).to_string(),
         decision,
-        declaration: record(0).to_string(),
+        declaration: record_id(0).to_string(),
         basis: "Regulation (EU) No 952/2013, Article 188".to_owned(),
         reason: local_text(
             "The gross mass differs from the waybill.",
@@ -60,14 +60,14 @@ fn filing() -> FilingView {
         at_fault: decision == Decision::Hold,
         place: None,
         at: EventTime {
-            time: time("2026-12-17T10:00:00.000Z"),
+            time: parse_time("2026-12-17T10:00:00.000Z"),
             zone: "+01:00".to_owned(),
         },
         until: None,
         appeal,
     };
     let appeal = FilingAppealView {
-        record: record(3).to_string(),
+        record: record_id(3).to_string(),
         at: "2026-12-17T12:00:00.000Z".to_owned(),
         grounds: local_text(
             "The scale was not calibrated.",
@@ -78,15 +78,15 @@ fn filing() -> FilingView {
         reason: Some(local_text("Weighed again.", "已重新称重。", "Neu gewogen.")),
     };
     FilingView {
-        subject: subject().to_string(),
+        subject: order_subject().to_string(),
         number: "JL0117-H1".to_owned(),
         owner: String::new(),
         shipment: String::new(),
         status: FilingStatus::Released,
-        declaration: declaration(),
+        declaration: sample_declaration(),
         versions: vec![version(0, None), version(1, Some("A digit was wrong."))],
         requests: vec![FilingRequestView {
-            record: record(2).to_string(),
+            record: record_id(2).to_string(),
             what: local_text("The weighing slip", "过磅单", "Den Wiegeschein"),
             until: "2026-12-20T10:00:00.000Z".to_owned(),
             open: false,
@@ -117,7 +117,7 @@ pub(super) fn customs_case() -> CustomsCase {
         identifiers: Vec::new(),
     };
     CustomsCase {
-        filing: filing(),
+        filing: sample_filing(),
         declarant: buyer(),
         authority: Some(authority),
         shipment: "JL-0117".to_owned(),
@@ -144,8 +144,8 @@ pub(super) fn customs_case() -> CustomsCase {
             lot: "L-26-001".to_owned(),
             maker: seller().name,
             place: place("吉林雪绒工厂", "CNCGC"),
-            at: time("2026-10-02T08:00:00.000Z"),
-            record: record(6),
+            at: parse_time("2026-10-02T08:00:00.000Z"),
+            record: record_id(6),
         }],
     }
 }

@@ -14,13 +14,13 @@ use systems::shared::money::{Bps, Money};
 
 const LANGUAGES: [Language; 3] = [Language::En, Language::Zh, Language::De];
 
-fn sheet(document: &PdfDocument, language: Language) -> Sheet {
-    document.sheet(&document.formats(language), true)
+fn build_sheet(document: &PdfDocument, language: Language) -> Sheet {
+    document.build_sheet(&document.locale_format(language), true)
 }
 
 /// All the text of a document, in reading order.
 fn text_of(document: &PdfDocument, language: Language) -> String {
-    let sheet = sheet(document, language);
+    let sheet = build_sheet(document, language);
     let cells = sheet
         .sections
         .iter()
@@ -204,7 +204,7 @@ fn contract_text(concluded: bool) -> String {
 }
 
 /// The lines of a page, from top to bottom.
-fn lines(page: &Page) -> Vec<&str> {
+fn page_lines(page: &Page) -> Vec<&str> {
     page.lines.iter().map(|line| line.text.trim_end()).collect()
 }
 
@@ -212,7 +212,7 @@ fn lines(page: &Page) -> Vec<&str> {
 fn long_table_repeats_header_and_never_orphans_totals() {
     let fonts = FontSet::bundled().unwrap();
     for count in (6..19).chain([60]) {
-        let sheet = sheet(&document(PdfContent::Invoice(samples::invoice(count))), Language::De);
+        let sheet = build_sheet(&document(PdfContent::Invoice(samples::invoice(count))), Language::De);
         let pages = layout::paginate(&sheet, &["{page}/{pages}".to_owned(), String::new()], fonts);
         let table = sheet
             .sections
@@ -226,14 +226,17 @@ fn long_table_repeats_header_and_never_orphans_totals() {
         };
         let with_table: Vec<&Page> = pages.iter().filter(of_table).collect();
         assert!(with_table.len() > count / 14);
-        assert!(with_table.iter().all(|page| lines(page).contains(&"Menge")), "{count}");
-        let last = lines(with_table.last().unwrap());
+        assert!(
+            with_table.iter().all(|page| page_lines(page).contains(&"Menge")),
+            "{count}"
+        );
+        let last = page_lines(with_table.last().unwrap());
         assert!(
             last.contains(&"Gesamt · Total EUR") && last.contains(&&*format!("Artikel JL-{count:04}")),
             "{last:?}"
         );
         for (number, page) in pages.iter().enumerate() {
-            assert!(lines(page).contains(&&*format!("{}/{}", number + 1, pages.len())));
+            assert!(page_lines(page).contains(&&*format!("{}/{}", number + 1, pages.len())));
             for line in &page.lines {
                 let end = line.at[0] + fonts.width(&line.text, line.style.size());
                 assert!(
@@ -248,8 +251,8 @@ fn long_table_repeats_header_and_never_orphans_totals() {
 #[test]
 fn heading_is_never_last_on_a_page() {
     for count in 1..16 {
-        let sheet = sheet(
-            &document(PdfContent::Contract(samples::contract_on(count))),
+        let sheet = build_sheet(
+            &document(PdfContent::Contract(samples::contract_with_lines(count))),
             Language::En,
         );
         let pages = layout::paginate(&sheet, &Default::default(), FontSet::bundled().unwrap());
@@ -274,11 +277,11 @@ fn heading_is_never_last_on_a_page() {
 fn cell_longer_than_page_continues_on_next() {
     let mut sheet = Sheet::new("", "T".to_owned(), "");
     let text: Vec<String> = (0..150).map(|line| format!("line {line}")).collect();
-    sheet.text(Cell::new(Style::Plain, text.join("\n")));
+    sheet.add_text(Cell::new(Style::Plain, text.join("\n")));
     let pages = layout::paginate(&sheet, &Default::default(), FontSet::bundled().unwrap());
     let found: Vec<&str> = pages
         .iter()
-        .flat_map(lines)
+        .flat_map(page_lines)
         .filter(|line| line.starts_with("line"))
         .collect();
     assert_eq!((pages.len(), found), (3, text.iter().map(String::as_str).collect()));
@@ -294,7 +297,7 @@ fn values_follow_each_languages_trade_format() {
         unit: Unit::MTR,
     };
     let all = LANGUAGES.map(|language| {
-        let f = document.formats(language);
+        let f = document.locale_format(language);
         [
             f.money(-123_456_789, "CNY"),
             f.money(1_234, "JPY"),
@@ -302,8 +305,8 @@ fn values_follow_each_languages_trade_format() {
             f.percent(Bps(1_250)),
             f.date_time(time),
             f.country("DE"),
-            f.price(1_000, &metres(3, 0), "EUR"),
-            f.price(1_000, &metres(25, 1), "EUR"),
+            f.unit_price(1_000, &metres(3, 0), "EUR"),
+            f.unit_price(1_000, &metres(25, 1), "EUR"),
         ]
         .join(" | ")
         .replace('\u{a0}', " ")

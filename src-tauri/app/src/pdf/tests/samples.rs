@@ -11,11 +11,11 @@ use systems::parties::records::{Identifier, IdentifierScheme};
 use systems::shared::goods::{LocalText, Mode, Place, Quantity, Unit};
 use systems::shared::money::{Bps, Money, Prices};
 
-pub(super) fn time(text: &str) -> Time {
+pub(super) fn parse_time(text: &str) -> Time {
     text.parse().unwrap()
 }
 
-pub(super) fn record(number: u8) -> Hash {
+pub(super) fn record_id(number: u8) -> Hash {
     Hash::of(&[number])
 }
 
@@ -119,7 +119,7 @@ pub(super) fn deal(lines: usize) -> Deal {
         delivery: Delivery {
             incoterm: Incoterm::DAP,
             place: place("Duisburg", "DEDUI"),
-            by: time("2026-12-18T22:59:59.999Z"),
+            by: parse_time("2026-12-18T22:59:59.999Z"),
         },
         periods: Some(Periods {
             payment: 30,
@@ -189,8 +189,8 @@ pub(super) fn penalties() -> Penalties {
         share: Bps(share),
         outstanding: Bps(outstanding),
         status,
-        until: (status == ClaimStatus::Open).then(|| time("2027-01-08T12:00:00.000Z")),
-        records: vec![record(2), record(77)],
+        until: (status == ClaimStatus::Open).then(|| parse_time("2027-01-08T12:00:00.000Z")),
+        records: vec![record_id(2), record_id(77)],
     };
     Penalties {
         contract: "V-2026-08".to_owned(),
@@ -210,7 +210,7 @@ pub(super) fn penalties() -> Penalties {
     }
 }
 
-pub(super) fn contract_on(lines: usize) -> Contract {
+pub(super) fn contract_with_lines(lines: usize) -> Contract {
     Contract {
         deal: deal(lines),
         ..contract(true)
@@ -221,8 +221,8 @@ pub(super) fn contract(concluded: bool) -> Contract {
     Contract {
         number: "V-2026-08".to_owned(),
         deal: deal(3),
-        offered: time("2026-11-02T08:15:00.000Z"),
-        concluded: concluded.then(|| time("2026-11-03T09:40:00.000Z")),
+        offered: parse_time("2026-11-02T08:15:00.000Z"),
+        concluded: concluded.then(|| parse_time("2026-11-03T09:40:00.000Z")),
         clauses: vec![penalties().claims[0].text.clone(); 5],
         dispute_days: 14,
         law: "DE".to_owned(),
@@ -235,7 +235,7 @@ fn credit_report() -> CreditReport {
     let reason = |text: LocalText, points, records: u8| Reason {
         text,
         points,
-        records: (0..records).map(record).collect(),
+        records: (0..records).map(record_id).collect(),
     };
     let score = |role| Score {
         role,
@@ -285,14 +285,14 @@ fn credit_report() -> CreditReport {
     };
     CreditReport {
         about: seller(),
-        as_of: time("2026-12-20T14:02:31.000Z"),
+        as_of: parse_time("2026-12-20T14:02:31.000Z"),
         inquirer: Some((buyer().name, Purpose::Trade)),
-        since: Some(time("2024-03-01T00:00:00.000Z")),
+        since: Some(parse_time("2024-03-01T00:00:00.000Z")),
         scores: vec![score(ScoredRole::Merchant), score(ScoredRole::Buyer)],
     }
 }
 
-pub(super) fn subject() -> Subject {
+pub(super) fn order_subject() -> Subject {
     let party: Party = "did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK"
         .parse()
         .unwrap();
@@ -302,21 +302,21 @@ pub(super) fn subject() -> Subject {
 pub(super) fn document(content: PdfContent) -> PdfDocument {
     let kinds = ["filed", "amended", "requested", "appealed", "decided", "decided"];
     let source_record = |(number, kind): (usize, &str)| SourceRecord {
-        record: record(u8::try_from(number).unwrap()),
+        record: record_id(u8::try_from(number).unwrap()),
         kind: format!("customs.{kind}"),
         about: "JL0117-H1".to_owned(),
         by: if number % 2 == 0 { buyer().name } else { seller().name },
-        at: time("2026-12-16T08:00:00.000Z"),
+        at: parse_time("2026-12-16T08:00:00.000Z"),
     };
     PdfDocument {
         source: DocumentSource {
             by: seller().name,
-            subject: subject(),
-            record: Some(record(0)),
+            subject: order_subject(),
+            record: Some(record_id(0)),
             network: "Silk Road Alliance".to_owned(),
-            network_id: record(9),
+            network_id: record_id(9),
             height: 48_120,
-            time: time("2026-12-20T14:02:31.000Z"),
+            time: parse_time("2026-12-20T14:02:31.000Z"),
             utc_offset: |_| 0,
             records: kinds.into_iter().enumerate().map(source_record).collect(),
         },
@@ -328,8 +328,8 @@ pub(super) fn invoice(lines: usize) -> Invoice {
     Invoice {
         number: "JL-2026-117".to_owned(),
         deal: deal(lines),
-        at: time("2026-12-01T09:00:00.000Z"),
-        due: time("2027-01-15T22:59:00.000Z"),
+        at: parse_time("2026-12-01T09:00:00.000Z"),
+        due: parse_time("2027-01-15T22:59:00.000Z"),
         amount: Some(Money {
             amount: 5_000_000,
             currency: "EUR".to_owned(),
@@ -355,14 +355,17 @@ fn packing_list(packages: usize) -> PackingList {
         transport: transport(),
         orders: vec!["PO-2026-0117".to_owned()],
         invoices: vec!["JL-2026-117".to_owned()],
-        at: time("2026-11-28T09:00:00.000Z"),
+        at: parse_time("2026-11-28T09:00:00.000Z"),
         packages: (0..packages).map(package).collect(),
     }
 }
 
 /// Every type of document by name, with about this many lines.
 pub(super) fn all_documents(lines: usize) -> Vec<(&'static str, PdfDocument)> {
-    let (at, until) = (time("2026-10-20T08:00:00.000Z"), time("2026-11-20T22:59:00.000Z"));
+    let (at, until) = (
+        parse_time("2026-10-20T08:00:00.000Z"),
+        parse_time("2026-11-20T22:59:00.000Z"),
+    );
     let deal = deal(lines);
     let contents = [
         (

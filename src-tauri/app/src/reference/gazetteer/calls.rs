@@ -1,7 +1,7 @@
 //! Handles the `places` and `locate` calls, which search the gazetteer.
 
 use super::search::search;
-use super::{entry_of, zones};
+use super::{entry_of, possible_zones};
 use crate::api::{PlaceList, PlaceLocation, PlaceMatch, PlaceQuery};
 use crate::core::convert::check_limit;
 use crate::error::Result;
@@ -9,10 +9,10 @@ use chrono::Utc;
 use chrono_tz::Tz;
 use systems::shared::goods::Place;
 
-pub(crate) fn places(query: &PlaceQuery) -> Result<Vec<PlaceMatch>> {
+pub(crate) fn search_places(query: &PlaceQuery) -> Result<Vec<PlaceMatch>> {
     let limit = check_limit(query.limit, 100)? as usize;
     let found = search(&query.text).into_iter().take(limit).map(|entry| PlaceMatch {
-        place: entry.place(),
+        place: entry.to_place(),
         official_name: entry.official_name.to_owned(),
         region: entry.region_name().map(str::to_owned),
     });
@@ -20,7 +20,7 @@ pub(crate) fn places(query: &PlaceQuery) -> Result<Vec<PlaceMatch>> {
 }
 
 fn unambiguous_zone(place: &Place) -> Option<String> {
-    let (zones, now) = (zones(place), Utc::now());
+    let (zones, now) = (possible_zones(place), Utc::now());
     let clock = |zone: &Tz| now.with_timezone(zone).naive_local();
     let first = zones.first()?;
     let agree = zones.iter().all(|zone| clock(zone) == clock(first));

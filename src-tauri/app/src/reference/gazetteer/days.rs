@@ -4,9 +4,9 @@ use chrono::{DateTime, NaiveDate, NaiveTime, TimeDelta};
 use ledger::Time;
 
 /// Every offset from UTC is a multiple of this.
-const QUARTER_HOUR: i64 = 15 * 60_000;
+const QUARTER_HOUR_MS: i64 = 15 * 60_000;
 /// Subtracting this from the end of a day at any offset from −10:45 to +13:00 gives the same date in UTC.
-const ELEVEN_HOURS: i64 = 11 * 3_600_000;
+const DAY_END_SHIFT_MS: i64 = 11 * 3_600_000;
 
 /// 23:59:59.999.
 pub(crate) fn last_moment() -> NaiveTime {
@@ -14,10 +14,10 @@ pub(crate) fn last_moment() -> NaiveTime {
 }
 
 /// The day that ends at this time; none for any other time.
-pub(crate) fn whole_day(time: Time) -> Option<NaiveDate> {
+pub(crate) fn day_ending_at(time: Time) -> Option<NaiveDate> {
     let midnight = time.millis() + 1;
-    let during = DateTime::from_timestamp_millis(midnight - ELEVEN_HOURS)?;
-    (midnight % QUARTER_HOUR == 0).then(|| during.date_naive())
+    let during = DateTime::from_timestamp_millis(midnight - DAY_END_SHIFT_MS)?;
+    (midnight % QUARTER_HOUR_MS == 0).then(|| during.date_naive())
 }
 
 #[cfg(test)]
@@ -26,7 +26,7 @@ mod tests {
 
     #[test]
     fn a_day_is_recognised_in_every_zone() {
-        let day = |time: &str| whole_day(time.parse().unwrap()).map(|day| day.to_string());
+        let day = |time: &str| day_ending_at(time.parse().unwrap()).map(|day| day.to_string());
         for end in ["15T10:59", "15T15:59", "15T18:29", "15T23:59", "16T09:59"] {
             assert_eq!(day(&format!("2027-03-{end}:59.999Z")).as_deref(), Some("2027-03-15"));
         }

@@ -5,7 +5,7 @@ pub(crate) mod days;
 mod search;
 mod table;
 
-use super::spelling::key;
+use super::spelling::spelling_key;
 use chrono_tz::Tz;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -19,7 +19,7 @@ static TRADE_NAMES: LazyLock<BTreeMap<String, Vec<&'static TradePlace>>> = LazyL
         let without_umlauts = place.names[2].replace('ä', "ae").replace('ö', "oe").replace('ü', "ue");
         let names = place.names.iter().chain(&place.aliases).copied();
         for name in names.chain([without_umlauts.as_str()]) {
-            let listed = index.entry(key(name)).or_default();
+            let listed = index.entry(spelling_key(name)).or_default();
             if listed.iter().all(|other| other.code != place.code) {
                 listed.push(place);
             }
@@ -89,17 +89,17 @@ impl GazetteerEntry {
 
     /// Whether the text is the code of its country or region, or a prefix of either name.
     pub(crate) fn is_in_area(&self, text: &str) -> bool {
-        let wanted = key(text);
+        let wanted = spelling_key(text);
         if wanted.len() < 3 {
             return [self.country(), self.region].contains(&wanted.to_uppercase().as_str());
         }
-        let country = places::country(self.country()).unwrap_or_default();
-        let has_prefix = |name: &str| key(name).starts_with(&wanted);
+        let country = places::country_name(self.country()).unwrap_or_default();
+        let has_prefix = |name: &str| spelling_key(name).starts_with(&wanted);
         self.region_name().is_some_and(has_prefix) || country.texts().any(has_prefix)
     }
 
     /// Converts it to a record's `Place`, with its English name.
-    pub(crate) fn place(&self) -> Place {
+    pub(crate) fn to_place(self) -> Place {
         let name = places::trade_place(self.code).map_or(self.official_name, |place| place.names[0]);
         Place {
             name: name.to_owned(),
@@ -111,7 +111,7 @@ impl GazetteerEntry {
     }
 }
 
-fn entries(codes: Option<&'static str>) -> Vec<GazetteerEntry> {
+fn entries_for_codes(codes: Option<&'static str>) -> Vec<GazetteerEntry> {
     codes
         .unwrap_or_default()
         .split(' ')
@@ -121,7 +121,7 @@ fn entries(codes: Option<&'static str>) -> Vec<GazetteerEntry> {
 
 /// The curated trade places with this name.
 pub(crate) fn trade_places_named(name: &str) -> Vec<GazetteerEntry> {
-    let listed = TRADE_NAMES.get(&key(name)).into_iter().flatten();
+    let listed = TRADE_NAMES.get(&spelling_key(name)).into_iter().flatten();
     listed
         .filter_map(|place| GazetteerEntry::from_code(place.code))
         .collect()
@@ -129,13 +129,15 @@ pub(crate) fn trade_places_named(name: &str) -> Vec<GazetteerEntry> {
 
 /// The locations that have this name in UN/LOCODE, or in Chinese.
 pub(crate) fn by_official_name(name: &str) -> Vec<GazetteerEntry> {
-    entries(table::value(&key(name)))
+    entries_for_codes(table::value(&spelling_key(name)))
 }
 
 /// The location of an airport by its IATA code in capitals.
-pub(crate) fn airport(code: &str) -> Option<GazetteerEntry> {
+pub(crate) fn find_airport(code: &str) -> Option<GazetteerEntry> {
     let is_code = code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_uppercase());
-    entries(table::value(code).filter(|_| is_code)).first().copied()
+    entries_for_codes(table::value(code).filter(|_| is_code))
+        .first()
+        .copied()
 }
 
 fn country_of(place: &Place) -> Option<&str> {
@@ -153,7 +155,7 @@ fn entry_of(place: &Place) -> Option<GazetteerEntry> {
 }
 
 /// The possible time zones of a place, most likely first.
-pub(crate) fn zones(place: &Place) -> Vec<Tz> {
+pub(crate) fn possible_zones(place: &Place) -> Vec<Tz> {
     let entry = entry_of(place);
     let country = entry.map(|entry| entry.country()).or_else(|| country_of(place));
     let names: Vec<&str> = country.and_then(table::value).unwrap_or_default().split(' ').collect();

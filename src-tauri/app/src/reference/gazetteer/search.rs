@@ -1,7 +1,7 @@
 //! Autocompletes place names and codes, best match first.
 
-use super::{GazetteerEntry, TRADE_NAMES, airport, entries, table};
-use crate::reference::spelling::key;
+use super::{GazetteerEntry, TRADE_NAMES, entries_for_codes, find_airport, table};
+use crate::reference::spelling::spelling_key;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -22,23 +22,23 @@ enum MatchRank {
 
 /// Searches by name or code. A country, region or code may follow a comma or bracket: `Springfield, IL`.
 pub(super) fn search(text: &str) -> Vec<GazetteerEntry> {
-    let whole = ranked(text);
+    let whole = ranked_matches(text);
     let Some((name, area)) = text.split_once([',', '，', '(', '（']).filter(|_| whole.is_empty()) else {
         return whole;
     };
-    let code = key(area).to_uppercase();
-    let mut found = ranked(name);
+    let code = spelling_key(area).to_uppercase();
+    let mut found = ranked_matches(name);
     found.retain(|entry| entry.code.starts_with(&code) || entry.is_in_area(area));
     found
 }
 
-fn ranked(text: &str) -> Vec<GazetteerEntry> {
-    let query = key(text);
+fn ranked_matches(text: &str) -> Vec<GazetteerEntry> {
+    let query = spelling_key(text);
     if query.is_empty() {
         return Vec::new();
     }
     let mut found = by_name(&query);
-    found.extend(by_code(&query.to_uppercase()));
+    found.extend(matches_by_code(&query.to_uppercase()));
     found.sort_by_key(|(rank, entry)| (*rank, Reverse(entry.size), entry.code));
     let mut seen = BTreeSet::new();
     let entries = found.into_iter().map(|(_, entry)| entry);
@@ -62,20 +62,20 @@ fn by_name(query: &str) -> Vec<(MatchRank, GazetteerEntry)> {
             found.extend(others.map(|entry| (MatchRank::OtherCode, entry)));
         }
     }
-    let lines = table::starting_with(query).take(MAX_SCANNED_LINES);
+    let lines = table::lines_starting_with(query).take(MAX_SCANNED_LINES);
     for (name, codes) in lines.filter_map(|line| line.split_once('\t')) {
         let rank = if name == query {
             MatchRank::Name
         } else {
             MatchRank::NameStart
         };
-        found.extend(entries(Some(codes)).into_iter().map(|entry| (rank, entry)));
+        found.extend(entries_for_codes(Some(codes)).into_iter().map(|entry| (rank, entry)));
     }
     found
 }
 
-fn by_code(query: &str) -> Vec<(MatchRank, GazetteerEntry)> {
-    let airport = airport(query).map(|entry| {
+fn matches_by_code(query: &str) -> Vec<(MatchRank, GazetteerEntry)> {
+    let airport = find_airport(query).map(|entry| {
         (
             if entry.is_trade_place() {
                 MatchRank::Code
@@ -90,7 +90,7 @@ fn by_code(query: &str) -> Vec<(MatchRank, GazetteerEntry)> {
     } else {
         MatchRank::CodeStart
     };
-    let lines = table::starting_with(query).take(if query.len() > 2 { MAX_SCANNED_LINES } else { 0 });
+    let lines = table::lines_starting_with(query).take(if query.len() > 2 { MAX_SCANNED_LINES } else { 0 });
     let coded = lines.filter_map(|line| GazetteerEntry::from_code(line.split_once('\t')?.0));
     coded.map(|entry| (rank, entry)).chain(airport).collect()
 }

@@ -4,7 +4,7 @@
 static TABLE: &str = include_str!("../../../../../assets/reference/gazetteer.tsv");
 
 /// The lines that begin with a text.
-pub(super) fn starting_with(start: &str) -> impl Iterator<Item = &'static str> {
+pub(super) fn lines_starting_with(start: &str) -> impl Iterator<Item = &'static str> {
     let bytes = TABLE.as_bytes();
     // Both bounds are always the beginning of a line.
     let (mut low, mut high) = (0, bytes.len());
@@ -24,7 +24,7 @@ pub(super) fn starting_with(start: &str) -> impl Iterator<Item = &'static str> {
 
 /// The line with this first cell.
 pub(super) fn row(key: &str) -> Option<&'static str> {
-    starting_with(&format!("{key}\t")).next()
+    lines_starting_with(&format!("{key}\t")).next()
 }
 
 /// The rest of the line with this first cell.

@@ -5,13 +5,13 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use systems::shared::codes::{DigitalLink, Gtin, Sscc};
 
 /// ASCII 29, which ends data of variable length.
-const SEPARATOR: char = '\u{1d}';
+const GROUP_SEPARATOR: char = '\u{1d}';
 /// Substitutes that scanners and users write when the separator cannot be typed.
 const SEPARATOR_NAMES: [&str; 4] = ["<GS>", "{GS}", "[GS]", "␝"];
 /// Symbology identifiers (ISO/IEC 15424) that announce GS1 element strings.
 const GS1_SYMBOLOGIES: [&str; 5] = ["]C1", "]e0", "]d2", "]Q3", "]J1"];
 /// AIs whose data begins with the GTIN of the goods.
-const GTINS: [&str; 5] = ["01", "02", "03", "8006", "8026"];
+const GTIN_AIS: [&str; 5] = ["01", "02", "03", "8006", "8026"];
 /// AIs that may open the path of a Digital Link.
 const PRIMARY_KEYS: [&str; 16] = [
     "00", "01", "253", "255", "401", "402", "414", "415", "417", "8003", "8004", "8006", "8010", "8013", "8017", "8018",
@@ -27,7 +27,7 @@ const SHORT_NAMES: [(&str, &str); 7] = [
     ("itip", "8006"),
 ];
 /// All but the unreserved characters of RFC 3986.
-const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+const ESCAPED_CHARS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
 type Elements = Vec<(String, String)>;
 
@@ -40,7 +40,7 @@ pub(crate) struct Label {
 
 /// A value as a path segment of a URI.
 pub(crate) fn escape(value: &str) -> String {
-    utf8_percent_encode(value, RESERVED).to_string()
+    utf8_percent_encode(value, ESCAPED_CHARS).to_string()
 }
 
 /// A scan without the symbology identifier that a scanner may put before it, and without the add-on of an EAN-13.
@@ -65,7 +65,7 @@ impl Label {
             });
         // A Chinese input method turns typed brackets into full-width ones.
         let data = data.replace('（', "(").replace('）', ")");
-        let data = data.trim_matches(SEPARATOR);
+        let data = data.trim_matches(GROUP_SEPARATOR);
         let label = if data.starts_with('(') {
             Self::new(parse_bracketed(data)?)?
         } else if let Some(elements) = parse_digital_link(data).or_else(|| parse_epc_urn(data)) {
@@ -107,7 +107,7 @@ impl Label {
 
     /// The GTIN of the goods, or of what the package holds.
     pub(crate) fn gtin(&self) -> Option<&str> {
-        GTINS.iter().find_map(|ai| self.value(ai)?.get(..14))
+        GTIN_AIS.iter().find_map(|ai| self.value(ai)?.get(..14))
     }
 
     /// The lot number.
@@ -143,7 +143,7 @@ fn parse_bracketed(mut rest: &str) -> Option<Elements> {
         let mut brackets = data.match_indices('(').map(|(at, _)| at);
         let end = brackets.find(|at| data.get(*at..).and_then(split_bracketed_ai).is_some());
         let (value, next) = data.split_at_checked(end.unwrap_or(data.len()))?;
-        let mut value = value.replace(SEPARATOR, "").trim().to_owned();
+        let mut value = value.replace(GROUP_SEPARATOR, "").trim().to_owned();
         if format.numeric {
             value.retain(|c| !c.is_whitespace());
         }
@@ -162,27 +162,27 @@ fn parse_raw(mut rest: &str) -> Option<Elements> {
         let end = if format.min == format.max {
             format.max
         } else {
-            data.find(SEPARATOR).unwrap_or(data.len())
+            data.find(GROUP_SEPARATOR).unwrap_or(data.len())
         };
         let (value, next) = data.split_at_checked(end).filter(|(value, _)| format.matches(value))?;
         elements.push((ai.to_owned(), value.to_owned()));
-        rest = next.trim_start_matches(SEPARATOR);
+        rest = next.trim_start_matches(GROUP_SEPARATOR);
     }
     Some(elements)
 }
 
-fn link_element(name: &str, value: &str) -> Option<(String, String)> {
+fn parse_link_element(name: &str, value: &str) -> Option<(String, String)> {
     let short = SHORT_NAMES.iter().find(|(short, _)| short.eq_ignore_ascii_case(name));
     let ai = short.map_or(name, |(_, ai)| *ai);
-    ai::format(ai).map(|_| (ai.to_owned(), ledger::ids::decode(value)))
+    ai::format_of(ai).map(|_| (ai.to_owned(), ledger::ids::decode(value)))
 }
 
 /// The pairs of a path that opens with a primary key.
-fn link_path(segments: &[&str]) -> Option<Elements> {
-    let pair = |pair: &[&str]| link_element(pair.first()?, pair.get(1)?);
+fn parse_link_path(segments: &[&str]) -> Option<Elements> {
+    let pair = |pair: &[&str]| parse_link_element(pair.first()?, pair.get(1)?);
     let (key, value) = pair(segments)?;
     let short_gtin = key == "01" && Gtin::parse(&value).is_ok();
-    let opens = PRIMARY_KEYS.contains(&key.as_str()) && (short_gtin || ai::format(&key)?.matches(&value));
+    let opens = PRIMARY_KEYS.contains(&key.as_str()) && (short_gtin || ai::format_of(&key)?.matches(&value));
     opens.then(|| segments.chunks(2).map(pair).collect())?
 }
 
@@ -197,10 +197,10 @@ fn parse_digital_link(text: &str) -> Option<Elements> {
     let segments: Vec<&str> = path.trim_end_matches('/').split('/').collect();
     // A key has at most three qualifiers, so it is among the last eight segments.
     let mut starts = segments.len().saturating_sub(8).max(1)..segments.len();
-    let mut elements = starts.find_map(|start| link_path(segments.get(start..)?))?;
+    let mut elements = starts.find_map(|start| parse_link_path(segments.get(start..)?))?;
     let attributes = query.split('&').filter_map(|pair| pair.split_once('='));
     let attributes = attributes.filter(|(_, value)| !value.is_empty());
-    elements.extend(attributes.filter_map(|(name, value)| link_element(name, value)));
+    elements.extend(attributes.filter_map(|(name, value)| parse_link_element(name, value)));
     Some(elements)
 }
 

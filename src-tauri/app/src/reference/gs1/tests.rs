@@ -96,7 +96,7 @@ fn ai_table_matches_gs1_syntax_dictionary() {
     assert!(expected.len() > 500);
     for width in 2..=4_usize {
         for ai in (0..10_u32.pow(u32::try_from(width).unwrap())).map(|ai| format!("{ai:0width$}")) {
-            assert_eq!(ai::format(&ai), expected.get(&ai).copied(), "({ai})");
+            assert_eq!(ai::format_of(&ai), expected.get(&ai).copied(), "({ai})");
         }
     }
     for (ai, format) in expected.iter().filter(|(ai, _)| *ai != "21") {

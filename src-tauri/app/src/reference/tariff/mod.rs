@@ -12,14 +12,14 @@ mod tests;
 
 use crate::Language;
 use crate::api::TariffLine;
-use nomenclature::{Line, NOMENCLATURE};
+use nomenclature::{NOMENCLATURE, NomenclatureLine};
 use spelling::{stem, tokenize};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// A match: its score, the rank among the name's codes, and the trade term.
-type Hit = (usize, Reverse<usize>, Option<&'static str>);
-type Matches = Vec<(&'static Line, Option<&'static str>)>;
+type ScoredMatch = (usize, Reverse<usize>, Option<&'static str>);
+type Matches = Vec<(&'static NomenclatureLine, Option<&'static str>)>;
 
 /// Suggests lines, best first, for a code prefix or a name in any language. Names in `language` score higher.
 #[must_use]
@@ -93,7 +93,7 @@ fn search_pattern(stem: &str) -> String {
 }
 
 /// Scores the official English text: it must contain all query terms, or at least the last.
-fn score_official_text(line: &Line, query: &[String]) -> Option<Hit> {
+fn score_official_text(line: &NomenclatureLine, query: &[String]) -> Option<ScoredMatch> {
     let occurs = |word: &String| line.stems.contains(word.as_str());
     let score = match query.last() {
         Some(_) if query.iter().all(occurs) => 30,
@@ -104,7 +104,12 @@ fn score_official_text(line: &Line, query: &[String]) -> Option<Hit> {
 }
 
 /// Matches the query against the known names and records the best hit per code prefix.
-fn collect_name_hits(query: &[String], language: Language, bonus: usize, hits: &mut BTreeMap<&'static str, Hit>) {
+fn collect_name_hits(
+    query: &[String],
+    language: Language,
+    bonus: usize,
+    hits: &mut BTreeMap<&'static str, ScoredMatch>,
+) {
     let whole = query.concat();
     let ends: Vec<String> = (0..query.len())
         .map(|from| stem(&query[from..].concat()).to_owned())

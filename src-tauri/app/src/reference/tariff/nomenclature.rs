@@ -19,7 +19,7 @@ const TRADE_TERMS_TSV: &str = include_str!("../../../../../assets/reference/trad
 pub(super) static NOMENCLATURE: LazyLock<Nomenclature> = LazyLock::new(Nomenclature::load);
 
 /// A heading or subheading.
-pub(super) struct Line {
+pub(super) struct NomenclatureLine {
     pub(super) code: &'static str,
     text: &'static str,
     /// The stems of its text, each surrounded by spaces.
@@ -29,7 +29,7 @@ pub(super) struct Line {
 }
 
 /// A name of goods.
-pub(super) struct Name {
+pub(super) struct GoodsName {
     pub(super) whole: String,
     pub(super) stem: String,
     pub(super) language: Language,
@@ -40,7 +40,7 @@ pub(super) struct Name {
 }
 
 /// An attribute shared by many goods, such as material or intended user.
-struct Feature {
+struct GoodsFeature {
     word: String,
     language: Language,
     /// The nomenclature's terms for it, each preceded by a space.
@@ -48,13 +48,13 @@ struct Feature {
 }
 
 pub(super) struct Nomenclature {
-    pub(super) lines: Vec<Line>,
-    pub(super) names: Vec<Name>,
-    features: Vec<Feature>,
+    pub(super) lines: Vec<NomenclatureLine>,
+    pub(super) names: Vec<GoodsName>,
+    features: Vec<GoodsFeature>,
     short: BTreeMap<&'static str, LocalText>,
 }
 
-fn rows<const CELLS: usize>(table: &'static str) -> impl Iterator<Item = [&'static str; CELLS]> {
+fn parse_tsv<const CELLS: usize>(table: &'static str) -> impl Iterator<Item = [&'static str; CELLS]> {
     table.lines().map(|row| {
         let mut cells = row.split('\t');
         std::array::from_fn(|_| cells.next().unwrap_or_default())
@@ -86,7 +86,7 @@ fn without_exclusions(text: &str) -> String {
     affirmed
 }
 
-impl Line {
+impl NomenclatureLine {
     fn new([code, text]: [&'static str; 2]) -> Self {
         let stems: Vec<String> = tokenize(text).iter().map(|word| stem(word).to_owned()).collect();
         Self {
@@ -104,7 +104,7 @@ impl Line {
     }
 }
 
-impl Feature {
+impl GoodsFeature {
     /// Strips this feature from a token: `baumwollbettwäsche` becomes `bettwäsche`.
     fn strip_from(&self, word: &str) -> Option<String> {
         match self.language {
@@ -122,16 +122,16 @@ impl Feature {
 impl Nomenclature {
     fn load() -> Self {
         let mut list = Self {
-            lines: rows(NOMENCLATURE_TSV).map(Line::new).collect(),
+            lines: parse_tsv(NOMENCLATURE_TSV).map(NomenclatureLine::new).collect(),
             names: Vec::new(),
             features: Vec::new(),
             short: BTreeMap::new(),
         };
-        for [codes, texts @ ..] in rows::<4>(TRADE_TERMS_TSV) {
+        for [codes, texts @ ..] in parse_tsv::<4>(TRADE_TERMS_TSV) {
             let codes: Vec<&str> = codes.split(", ").collect();
             list.index_names(&codes, texts, true);
         }
-        for [code, texts @ ..] in rows::<4>(SHORT_NAMES_TSV) {
+        for [code, texts @ ..] in parse_tsv::<4>(SHORT_NAMES_TSV) {
             if code.len() == 4 {
                 list.index_names(&[code], texts, false);
             }
@@ -150,7 +150,7 @@ impl Nomenclature {
             for name in split_names(text) {
                 let whole = tokenize(name).concat();
                 if is_feature {
-                    self.features.push(Feature {
+                    self.features.push(GoodsFeature {
                         word: whole,
                         language,
                         official_terms: codes
@@ -159,7 +159,7 @@ impl Nomenclature {
                             .collect(),
                     });
                 } else {
-                    self.names.push(Name {
+                    self.names.push(GoodsName {
                         stem: stem(&whole).to_owned(),
                         whole,
                         language,
@@ -188,13 +188,13 @@ impl Nomenclature {
         (rest, features)
     }
 
-    pub(super) fn line(&self, code: &str) -> Option<&Line> {
+    pub(super) fn line(&self, code: &str) -> Option<&NomenclatureLine> {
         let at = self.lines.binary_search_by(|line| line.code.cmp(code)).ok()?;
         self.lines.get(at)
     }
 
     /// Converts a line for display.
-    pub(super) fn to_tariff_line(&self, line: &Line, word: Option<&str>) -> TariffLine {
+    pub(super) fn to_tariff_line(&self, line: &NomenclatureLine, word: Option<&str>) -> TariffLine {
         let short = |code: &str| self.short.get(code).cloned().unwrap_or_default();
         let heading = LocalText {
             en: self.line(&line.code[..4]).map(|heading| heading.text.to_owned()),

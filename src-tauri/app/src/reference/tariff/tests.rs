@@ -6,7 +6,7 @@ use crate::Language::{De, En, Zh};
 use serde_json::json;
 
 #[rustfmt::skip]
-const SEARCHES: &[(Language, &str, &str)] = &[
+const SEARCH_CASES: &[(Language, &str, &str)] = &[
     (En, "6302.21", "630221"),
     (En, "9503", "9503"),
     (Zh, "8507 60", "850760"),
@@ -81,7 +81,7 @@ const SEARCHES: &[(Language, &str, &str)] = &[
 #[test]
 fn typical_queries_find_expected_code() {
     let mut missed = Vec::new();
-    for (language, text, code) in SEARCHES {
+    for (language, text, code) in SEARCH_CASES {
         let found: Vec<String> = search(text, *language, 5).into_iter().map(|line| line.code).collect();
         if !found.iter().any(|found| found.starts_with(code)) {
             missed.push(format!("{text}: {code} is not among {found:?}"));

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Change, Lie, ValidEvidence, add, forgery, good, remove, replace};
+use super::{Change, Lie, ValidEvidence, add_op, forgery, good, remove_op, replace_op};
 use crate::evidence::Evidence;
 use crate::ids::Subject;
 use crate::testing::{MemoryLedger, party, sample};
@@ -30,48 +30,48 @@ pub(super) fn form_cases(valid: &ValidEvidence<'_>, bytes: &[u8]) -> Vec<Lie> {
             text.replacen("\"amount\":125000", "\"amount\":125000.0", 1),
         ),
         raw("cut off", text[..text.len() / 2].to_owned()),
-        forgery("an unknown member", check, vec![add("/note", "")]),
-        forgery("no openings member", check, vec![remove("/openings")]),
-        forgery("another form", check, vec![replace("/form", "sealroad-evidence.2")]),
+        forgery("an unknown member", check, vec![add_op("/note", "")]),
+        forgery("no openings member", check, vec![remove_op("/openings")]),
+        forgery("another form", check, vec![replace_op("/form", "sealroad-evidence.2")]),
         forgery(
             "a name with a text-direction override",
             check,
-            vec![replace("/genesis/name", "a\u{202E}b")],
+            vec![replace_op("/genesis/name", "a\u{202E}b")],
         )
         .into_raw_text(bytes),
-        forgery("a record at height 0", check, vec![replace("/records/0/height", 0)]),
+        forgery("a record at height 0", check, vec![replace_op("/records/0/height", 0)]),
         forgery(
             "records not sorted",
             check,
             vec![
-                replace("/records/0", valid.value["records"][1].clone()),
-                replace("/records/1", valid.value["records"][0].clone()),
+                replace_op("/records/0", valid.value["records"][1].clone()),
+                replace_op("/records/1", valid.value["records"][0].clone()),
             ],
         ),
         forgery(
             "a subject twice",
             check,
-            vec![add("/subjects/0", valid.value["subjects"][0].clone())],
+            vec![add_op("/subjects/0", valid.value["subjects"][0].clone())],
         ),
         forgery(
             "a value without a state",
             check,
-            vec![replace(&format!("/subjects/{shipment}/state"), Value::Null)],
+            vec![replace_op(&format!("/subjects/{shipment}/state"), Value::Null)],
         ),
         forgery(
             "an opening nine levels deep",
             check,
-            vec![replace("/openings/0/value", deep)],
+            vec![replace_op("/openings/0/value", deep)],
         ),
         forgery(
             "a certificate without signatures",
             check,
-            vec![replace("/commit/signatures", json!([]))],
+            vec![replace_op("/commit/signatures", json!([]))],
         ),
         forgery(
             "a small-order vote key",
             check,
-            vec![replace(
+            vec![replace_op(
                 "/commit/signatures/0/key",
                 crate::testing::vectors::small_order(),
             )],
@@ -80,8 +80,8 @@ pub(super) fn form_cases(valid: &ValidEvidence<'_>, bytes: &[u8]) -> Vec<Lie> {
 }
 
 pub(super) fn record_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
-    let (booked, _) = valid.record("logistics.booked.1");
-    let (departed, record) = valid.record("logistics.departed.1");
+    let (booked, _) = valid.find_record("logistics.booked.1");
+    let (departed, record) = valid.find_record("logistics.departed.1");
     let carrier = valid.subject_index(&Subject::party(record.party()));
     let outsider = Subject::party(&party("stranger"));
     let from = format!("/subjects/{carrier}/state/keys/0");
@@ -89,12 +89,12 @@ pub(super) fn record_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "a body changed after signing",
             "signature",
-            vec![replace(&format!("/records/{booked}/record/body/boxes"), 41)],
+            vec![replace_op(&format!("/records/{booked}/record/body/boxes"), 41)],
         ),
         forgery(
             "a signature of another record",
             "signature",
-            vec![replace(
+            vec![replace_op(
                 &format!("/records/{booked}/record/proof/proofValue"),
                 valid.value[&"records"][departed]["record"]["proof"]["proofValue"].clone(),
             )],
@@ -112,46 +112,46 @@ pub(super) fn record_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "a mandate for another kind",
             "mandate",
-            vec![replace(&format!("{from}/kinds"), json!(["parties.*"]))],
+            vec![replace_op(&format!("{from}/kinds"), json!(["parties.*"]))],
         ),
         forgery(
             "a mandate that begins with the block",
             "mandate",
-            vec![replace(&format!("{from}/from"), 4)],
+            vec![replace_op(&format!("{from}/from"), 4)],
         ),
         forgery(
             "a mandate revoked before",
             "mandate",
-            vec![replace(&format!("{from}/revoked"), 3)],
+            vec![replace_op(&format!("{from}/revoked"), 3)],
         ),
         forgery(
             "a mandate that ended before",
             "mandate",
-            vec![replace(&format!("{from}/until"), "2026-01-01T00:00:39.999Z")],
+            vec![replace_op(&format!("{from}/until"), "2026-01-01T00:00:39.999Z")],
         ),
         forgery(
             "a mandate of a key without its last day",
             "mandate",
-            vec![remove(&format!("{from}/until"))],
+            vec![remove_op(&format!("{from}/until"))],
         ),
         forgery(
             "a record of a block that is not in the file",
             "mandate",
-            vec![remove("/blocks/3")],
+            vec![remove_op("/blocks/3")],
         ),
     ]
 }
 
 /// Records that are not at the position the file claims.
 pub(super) fn inclusion_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
-    let (departed, _) = valid.record("logistics.departed.1");
-    let outside = vec![replace(&format!("/records/{departed}/height"), 5)];
+    let (departed, _) = valid.find_record("logistics.departed.1");
+    let outside = vec![replace_op(&format!("/records/{departed}/height"), 5)];
     vec![
         forgery("a record moved to the head", "inclusion", outside),
         forgery(
             "a record at another place",
             "inclusion",
-            vec![replace("/records/0/index", 2), remove("/records/1")],
+            vec![replace_op("/records/0/index", 2), remove_op("/records/1")],
         ),
         forgery(
             "a path with one hash changed",
@@ -161,7 +161,7 @@ pub(super) fn inclusion_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "a path with one hash more",
             "inclusion",
-            vec![add("/records/0/path/0", "00".repeat(32))],
+            vec![add_op("/records/0/path/0", "00".repeat(32))],
         ),
         forgery(
             "another body, signed again by its author",
@@ -184,7 +184,7 @@ pub(super) fn block_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "a block with another time",
             "history",
-            vec![replace("/blocks/1/header/time", "2026-01-01T00:00:20.001Z")],
+            vec![replace_op("/blocks/1/header/time", "2026-01-01T00:00:20.001Z")],
         ),
         forgery(
             "a block with a wrong path",
@@ -194,39 +194,39 @@ pub(super) fn block_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "a head with other rules",
             "quorum",
-            vec![replace("/head", serde_json::to_value(&later).unwrap())],
+            vec![replace_op("/head", serde_json::to_value(&later).unwrap())],
         ),
         forgery(
             "a head whose certificate is of another block",
             "quorum",
-            vec![replace(
+            vec![replace_op(
                 "/commit",
                 serde_json::to_value(ledger.certificate(&later, 4)).unwrap(),
             )],
         ),
-        forgery("half of the validators", "quorum", vec![replace("/commit", few(2))]),
+        forgery("half of the validators", "quorum", vec![replace_op("/commit", few(2))]),
         forgery(
             "a vote changed",
             "quorum",
             vec![valid.flip_digit("/commit/signatures/0/signature")],
         ),
-        forgery("another round", "quorum", vec![replace("/commit/round", 1)]),
+        forgery("another round", "quorum", vec![replace_op("/commit/round", 1)]),
         forgery(
             "another height in the certificate",
             "quorum",
-            vec![replace("/commit/height", 4)],
+            vec![replace_op("/commit/height", 4)],
         ),
         forgery(
             "a genesis with another name",
             "quorum",
-            vec![replace("/genesis/name", "Sample")],
+            vec![replace_op("/genesis/name", "Sample")],
         ),
         forgery(
             "validators of another network",
             "quorum",
             vec![
-                replace("/head", serde_json::to_value(&foreign).unwrap()),
-                replace("/commit", certified),
+                replace_op("/head", serde_json::to_value(&foreign).unwrap()),
+                replace_op("/commit", certified),
             ],
         ),
         Lie {
@@ -239,8 +239,8 @@ pub(super) fn block_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
 pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
     let at = |subject: &Subject| valid.subject_index(subject);
     let (shipment, lot) = (at(&valid.sample.shipment), at(&valid.sample.lot));
-    let (departed, _) = valid.record("logistics.departed.1");
-    let (origin, _) = valid.record("supply-chain.origin.1");
+    let (departed, _) = valid.find_record("logistics.departed.1");
+    let (origin, _) = valid.find_record("supply-chain.origin.1");
     let value = format!("/subjects/{shipment}/value");
     let absent_entry =
         |name| json!({ "proof": { "leaf": null, "siblings": [] }, "state": null, "subject": name, "value": null });
@@ -248,21 +248,21 @@ pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "the departure withheld",
             "completeness",
-            vec![remove(&format!("/records/{departed}")), remove("/blocks/3")],
+            vec![remove_op(&format!("/records/{departed}")), remove_op("/blocks/3")],
         ),
         forgery(
             "a record withheld and the count lowered",
             "completeness",
             vec![
-                remove(&format!("/records/{departed}")),
-                remove("/blocks/3"),
-                replace(&format!("{value}/count"), 1),
+                remove_op(&format!("/records/{departed}")),
+                remove_op("/blocks/3"),
+                replace_op(&format!("{value}/count"), 1),
             ],
         ),
         forgery(
             "a turn changed",
             "completeness",
-            vec![replace(&format!("{value}/turn"), 0)],
+            vec![replace_op(&format!("{value}/turn"), 0)],
         ),
         forgery(
             "a sibling changed",
@@ -272,12 +272,15 @@ pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "a sibling more",
             "completeness",
-            vec![add(&format!("/subjects/{shipment}/proof/siblings/0"), "00".repeat(32))],
+            vec![add_op(
+                &format!("/subjects/{shipment}/proof/siblings/0"),
+                "00".repeat(32),
+            )],
         ),
         forgery(
             "a subject said to be absent",
             "completeness",
-            vec![replace(
+            vec![replace_op(
                 &format!("/subjects/{shipment}"),
                 absent_entry(valid.sample.shipment.as_str()),
             )],
@@ -285,14 +288,14 @@ pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "a record that writes nothing listed",
             "completeness",
-            vec![remove(&format!("/subjects/{lot}"))],
+            vec![remove_op(&format!("/subjects/{lot}"))],
         ),
         forgery(
             "a block that holds no record shown",
             "completeness",
             vec![
-                remove(&format!("/records/{origin}")),
-                remove(&format!("/subjects/{lot}")),
+                remove_op(&format!("/records/{origin}")),
+                remove_op(&format!("/subjects/{lot}")),
             ],
         ),
     ]
@@ -302,7 +305,7 @@ pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
 pub(super) fn closure_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
     let at = |subject: &Subject| valid.subject_index(subject);
     let (shipment, lot) = (at(&valid.sample.shipment), at(&valid.sample.lot));
-    let (origin, _) = valid.record("supply-chain.origin.1");
+    let (origin, _) = valid.find_record("supply-chain.origin.1");
     let shown = |subject: &Subject| {
         let subjects = vec![valid.sample.ledger.shown_subject(subject)];
         let alone = Evidence {
@@ -321,36 +324,40 @@ pub(super) fn closure_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
             "a linked subject left out",
             "closure",
             vec![
-                remove(&format!("/records/{origin}")),
-                remove(&format!("/subjects/{lot}")),
-                remove("/blocks/1"),
+                remove_op(&format!("/records/{origin}")),
+                remove_op(&format!("/subjects/{lot}")),
+                remove_op("/blocks/1"),
             ],
         ),
-        forgery("a subject over", "closure", vec![add("/subjects/0", shown(&container))]),
+        forgery(
+            "a subject over",
+            "closure",
+            vec![add_op("/subjects/0", shown(&container))],
+        ),
         forgery(
             "an absent subject over",
             "closure",
-            vec![add(&format!("/subjects/{last}"), shown(&absent))],
+            vec![add_op(&format!("/subjects/{last}"), shown(&absent))],
         ),
         forgery(
             "about another subject",
             "closure",
-            vec![replace("/about", absent.as_str())],
+            vec![replace_op("/about", absent.as_str())],
         ),
         forgery(
             "about a subject that explains only a part",
             "closure",
-            vec![replace("/about", valid.sample.lot.as_str())],
+            vec![replace_op("/about", valid.sample.lot.as_str())],
         ),
         forgery(
             "a state told otherwise",
             "state",
-            vec![replace(&format!("/subjects/{shipment}/state/stage"), "arrived")],
+            vec![replace_op(&format!("/subjects/{shipment}/state/stage"), "arrived")],
         ),
         forgery(
             "a mandate widened",
             "state",
-            vec![replace(
+            vec![replace_op(
                 &format!(
                     "/subjects/{}/state/keys/0/kinds",
                     at(&Subject::party(&party("carrier")))
@@ -382,7 +389,7 @@ pub(super) fn other_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "an opening with another value",
             "openings",
-            vec![replace("/openings/0/value/amount", 1)],
+            vec![replace_op("/openings/0/value/amount", 1)],
         ),
         forgery(
             "an opening with another salt",
@@ -392,12 +399,12 @@ pub(super) fn other_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
         forgery(
             "an opening of another name",
             "openings",
-            vec![replace("/openings/0/name", "cost")],
+            vec![replace_op("/openings/0/name", "cost")],
         ),
         forgery(
             "an opening of a record not in the file",
             "openings",
-            vec![replace("/openings/0", unknown)],
+            vec![replace_op("/openings/0", unknown)],
         ),
     ]
 }

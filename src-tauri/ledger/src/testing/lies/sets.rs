@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Change, Lie, add, apply, forgery, good, remove, replace};
+use super::{Change, Lie, add_op, apply, forgery, good, remove_op, replace_op};
 use crate::block::Header;
 use crate::hash::Hash;
 use crate::testing::{
@@ -11,8 +11,8 @@ use crate::testing::{
 
 mod withheld;
 
-const FORM: &str = "canonical bytes";
-const QUORUM: &str = "quorum";
+const FORMAT_CHECK: &str = "canonical bytes";
+const QUORUM_CHECK: &str = "quorum";
 const PROVED: &[&str] = &["signed-is-not-true", "later-than-as-of"];
 const NETWORK_UNKNOWN: &[&str] = &["signed-is-not-true", "network-unknown", "later-than-as-of"];
 const SELF_CERTIFIED: &[&str] = &["signed-is-not-true", "order-and-time-own-word", "later-than-as-of"];
@@ -41,7 +41,7 @@ impl SetChangeFixture {
     }
 
     /// The header at `height` with `change` applied.
-    fn header(&self, height: u64, change: impl Fn(&mut Header)) -> Header {
+    fn modified_header(&self, height: u64, change: impl Fn(&mut Header)) -> Header {
         let mut header = self.ledger().header(height).clone();
         change(&mut header);
         header
@@ -60,7 +60,7 @@ impl SetChangeFixture {
     fn flip_digit(&self, path: &str) -> Value {
         let text = self.value.pointer(path).unwrap().as_str().unwrap();
         let other = if text.starts_with('0') { "1" } else { "0" };
-        replace(path, format!("{other}{}", &text[1..]))
+        replace_op(path, format!("{other}{}", &text[1..]))
     }
 }
 
@@ -85,47 +85,79 @@ pub fn all() -> Vec<Lie> {
     forgeries
 }
 
+#[expect(clippy::too_many_lines, reason = "a table of cases")]
 fn form_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let (first, second) = (&file.value["sets"][0], &file.value["sets"][1]);
     let no_change = serde_json::to_value(file.ledger().set_change(3)).unwrap();
     vec![
-        forgery("form 1 with sets", FORM, vec![replace("/form", "sealroad-evidence.1")]),
-        forgery("form 2 without sets", FORM, vec![remove("/sets")]),
-        forgery("form 2 with no change", FORM, vec![replace("/sets", json!([]))]),
-        forgery("sets that are null", FORM, vec![replace("/sets", Value::Null)]),
-        forgery("form 3", FORM, vec![replace("/form", "sealroad-evidence.3")]),
+        forgery(
+            "form 1 with sets",
+            FORMAT_CHECK,
+            vec![replace_op("/form", "sealroad-evidence.1")],
+        ),
+        forgery("form 2 without sets", FORMAT_CHECK, vec![remove_op("/sets")]),
+        forgery(
+            "form 2 with no change",
+            FORMAT_CHECK,
+            vec![replace_op("/sets", json!([]))],
+        ),
+        forgery(
+            "sets that are null",
+            FORMAT_CHECK,
+            vec![replace_op("/sets", Value::Null)],
+        ),
+        forgery("form 3", FORMAT_CHECK, vec![replace_op("/form", "sealroad-evidence.3")]),
         forgery(
             "the changes in the other order",
-            FORM,
-            vec![replace("/sets/0", second.clone()), replace("/sets/1", first.clone())],
+            FORMAT_CHECK,
+            vec![
+                replace_op("/sets/0", second.clone()),
+                replace_op("/sets/1", first.clone()),
+            ],
         ),
-        forgery("a change twice", FORM, vec![add("/sets/0", first.clone())]),
-        forgery("a change that is no change", FORM, vec![add("/sets/1", no_change)]),
+        forgery("a change twice", FORMAT_CHECK, vec![add_op("/sets/0", first.clone())]),
+        forgery(
+            "a change that is no change",
+            FORMAT_CHECK,
+            vec![add_op("/sets/1", no_change)],
+        ),
         forgery(
             "a change to the set there was",
-            FORM,
-            vec![replace("/sets/0/validators", json!(validator_set(SETS[0])))],
+            FORMAT_CHECK,
+            vec![replace_op("/sets/0/validators", json!(validator_set(SETS[0])))],
         ),
-        forgery("a change without its set", FORM, vec![remove("/sets/0/validators")]),
-        forgery("a change without its certificate", FORM, vec![remove("/sets/0/commit")]),
+        forgery(
+            "a change without its set",
+            FORMAT_CHECK,
+            vec![remove_op("/sets/0/validators")],
+        ),
+        forgery(
+            "a change without its certificate",
+            FORMAT_CHECK,
+            vec![remove_op("/sets/0/commit")],
+        ),
         forgery(
             "a change with a member more",
-            FORM,
-            vec![add("/sets/1/path", json!([]))],
+            FORMAT_CHECK,
+            vec![add_op("/sets/1/path", json!([]))],
         ),
-        forgery("a change at height 0", FORM, vec![replace("/sets/0/header/height", 0)]),
+        forgery(
+            "a change at height 0",
+            FORMAT_CHECK,
+            vec![replace_op("/sets/0/header/height", 0)],
+        ),
         forgery(
             "a signer twice in the certificate of a change",
-            FORM,
-            vec![add(
+            FORMAT_CHECK,
+            vec![add_op(
                 "/sets/0/commit/signatures/0",
                 first["commit"]["signatures"][0].clone(),
             )],
         ),
         forgery(
             "a certificate of a change with no signature",
-            FORM,
-            vec![replace("/sets/1/commit/signatures", json!([]))],
+            FORMAT_CHECK,
+            vec![replace_op("/sets/1/commit/signatures", json!([]))],
         ),
     ]
 }
@@ -141,41 +173,44 @@ fn malformed_set_cases(file: &SetChangeFixture) -> Vec<Lie> {
     vec![
         forgery(
             "a next set that is not sorted",
-            FORM,
+            FORMAT_CHECK,
             vec![
-                replace("/sets/0/validators/0", set[1].clone()),
-                replace("/sets/0/validators/1", set[0].clone()),
+                replace_op("/sets/0/validators/0", set[1].clone()),
+                replace_op("/sets/0/validators/1", set[0].clone()),
             ],
         ),
         forgery(
             "a validator twice in the next set",
-            FORM,
-            vec![add("/sets/0/validators/0", set[0].clone())],
+            FORMAT_CHECK,
+            vec![add_op("/sets/0/validators/0", set[0].clone())],
         ),
         forgery(
             "a next set of nobody",
-            FORM,
-            vec![replace("/sets/0/validators", json!([]))],
+            FORMAT_CHECK,
+            vec![replace_op("/sets/0/validators", json!([]))],
         ),
         forgery(
             "a next set of 101",
-            FORM,
-            vec![replace("/sets/0/validators", json!(crowd.values().collect::<Vec<_>>()))],
+            FORMAT_CHECK,
+            vec![replace_op(
+                "/sets/0/validators",
+                json!(crowd.values().collect::<Vec<_>>()),
+            )],
         ),
         forgery(
             "a next validator without weight",
-            FORM,
-            vec![replace("/sets/0/validators/0/weight", 0)],
+            FORMAT_CHECK,
+            vec![replace_op("/sets/0/validators/0/weight", 0)],
         ),
         forgery(
             "a next validator that weighs too much",
-            FORM,
-            vec![replace("/sets/0/validators/0/weight", 1_000_001)],
+            FORMAT_CHECK,
+            vec![replace_op("/sets/0/validators/0/weight", 1_000_001)],
         ),
         forgery(
             "a small-order key in the next set",
-            FORM,
-            vec![replace(
+            FORMAT_CHECK,
+            vec![replace_op(
                 "/sets/0/validators/0/key",
                 crate::testing::vectors::small_order(),
             )],
@@ -189,68 +224,68 @@ fn set_chain_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let mut joined = SETS[1].to_vec();
     joined.push(("stranger", 20));
     let hash = |set: &[(&str, u64)]| validator_set(set).hash();
-    let seized = file.header(6, |header| header.next_validators = hash(outsiders));
-    let head = file.header(7, |header| header.validators = hash(outsiders));
-    let skipped = file.header(4, |header| header.validators = hash(SETS[0]));
+    let seized = file.modified_header(6, |header| header.next_validators = hash(outsiders));
+    let head = file.modified_header(7, |header| header.validators = hash(outsiders));
+    let skipped = file.modified_header(4, |header| header.validators = hash(SETS[0]));
     vec![
-        forgery("the first change left out", QUORUM, vec![remove("/sets/0")]),
-        forgery("the second change left out", QUORUM, vec![remove("/sets/1")]),
+        forgery("the first change left out", QUORUM_CHECK, vec![remove_op("/sets/0")]),
+        forgery("the second change left out", QUORUM_CHECK, vec![remove_op("/sets/1")]),
         forgery(
             "both changes left out, as form 1",
-            QUORUM,
-            vec![remove("/sets"), replace("/form", "sealroad-evidence.1")],
+            QUORUM_CHECK,
+            vec![remove_op("/sets"), replace_op("/form", "sealroad-evidence.1")],
         ),
         forgery(
             "a next set with another weight",
-            QUORUM,
-            vec![replace("/sets/0/validators/0/weight", 5)],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/0/validators/0/weight", 5)],
         ),
         forgery(
             "a next set with another party",
-            QUORUM,
-            vec![replace("/sets/1/validators/0/party", json!(party("stranger")))],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/1/validators/0/party", json!(party("stranger")))],
         ),
         forgery(
             "a next set with one validator less",
-            QUORUM,
-            vec![remove("/sets/1/validators/0")],
+            QUORUM_CHECK,
+            vec![remove_op("/sets/1/validators/0")],
         ),
         forgery(
             "a next set with one validator more",
-            QUORUM,
-            vec![replace("/sets/0/validators", json!(validator_set(&joined)))],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/0/validators", json!(validator_set(&joined)))],
         ),
         forgery(
             "the last set given for both changes",
-            QUORUM,
-            vec![replace("/sets/0/validators", json!(validator_set(SETS[2])))],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/0/validators", json!(validator_set(SETS[2])))],
         ),
         forgery(
             "a change to strangers, certified by them",
-            QUORUM,
+            QUORUM_CHECK,
             vec![
-                add(
+                add_op(
                     "/sets/2",
                     SetChangeFixture::set_entry(&seized, &["stranger"], outsiders),
                 ),
-                replace("/head", json!(head)),
-                replace("/commit", json!(certificate_of(&head, 0, &["stranger"]))),
+                replace_op("/head", json!(head)),
+                replace_op("/commit", json!(certificate_of(&head, 0, &["stranger"]))),
             ],
         ),
         forgery(
             "a second change that goes on from the genesis set",
-            QUORUM,
-            vec![replace(
+            QUORUM_CHECK,
+            vec![replace_op(
                 "/sets/1",
                 SetChangeFixture::set_entry(&skipped, &SetChangeFixture::validator_names(0), SETS[2]),
             )],
         ),
         forgery(
             "a genesis with the second set",
-            QUORUM,
+            QUORUM_CHECK,
             vec![
-                replace("/genesis/validators", json!(validator_set(SETS[1]))),
-                remove("/sets/0"),
+                replace_op("/genesis/validators", json!(validator_set(SETS[1]))),
+                remove_op("/sets/0"),
             ],
         ),
     ]
@@ -262,38 +297,44 @@ fn certificate_cases(file: &SetChangeFixture) -> Vec<Lie> {
     vec![
         forgery(
             "a change certified by the genesis set, two changes on",
-            QUORUM,
-            vec![replace(second, certified(4, &SetChangeFixture::validator_names(0)))],
+            QUORUM_CHECK,
+            vec![replace_op(second, certified(4, &SetChangeFixture::validator_names(0)))],
         ),
         forgery(
             "a change certified by the set it makes",
-            QUORUM,
-            vec![replace(first, certified(2, &SetChangeFixture::validator_names(1)))],
+            QUORUM_CHECK,
+            vec![replace_op(first, certified(2, &SetChangeFixture::validator_names(1)))],
         ),
         forgery(
             "a head certified by the set before",
-            QUORUM,
-            vec![replace("/commit", certified(7, &SetChangeFixture::validator_names(1)))],
+            QUORUM_CHECK,
+            vec![replace_op(
+                "/commit",
+                certified(7, &SetChangeFixture::validator_names(1)),
+            )],
         ),
         forgery(
             "a head certified by the genesis set",
-            QUORUM,
-            vec![replace("/commit", certified(7, &SetChangeFixture::validator_names(0)))],
+            QUORUM_CHECK,
+            vec![replace_op(
+                "/commit",
+                certified(7, &SetChangeFixture::validator_names(0)),
+            )],
         ),
         forgery(
             "too few signers of the first change",
-            QUORUM,
-            vec![replace(first, certified(2, &["carrier", "chamber"]))],
+            QUORUM_CHECK,
+            vec![replace_op(first, certified(2, &["carrier", "chamber"]))],
         ),
         forgery(
             "exactly two thirds of the weight for the second change",
-            QUORUM,
-            vec![replace(second, certified(4, &["carrier", "exporter"]))],
+            QUORUM_CHECK,
+            vec![replace_op(second, certified(4, &["carrier", "exporter"]))],
         ),
         forgery(
             "two of four with half of the weight for the head",
-            QUORUM,
-            vec![replace("/commit", certified(7, &["bank", "insurer"]))],
+            QUORUM_CHECK,
+            vec![replace_op("/commit", certified(7, &["bank", "insurer"]))],
         ),
     ]
 }
@@ -306,66 +347,66 @@ fn vote_cases(file: &SetChangeFixture) -> Vec<Lie> {
     vec![
         forgery(
             "a stranger among the signers of a change",
-            QUORUM,
-            vec![replace("/sets/1/commit", json!(joined))],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/1/commit", json!(joined))],
         ),
         forgery(
             "a vote for a change altered",
-            QUORUM,
+            QUORUM_CHECK,
             vec![file.flip_digit("/sets/0/commit/signatures/0/signature")],
         ),
         forgery(
             "a vote for a change under another's name",
-            QUORUM,
-            vec![replace(
+            QUORUM_CHECK,
+            vec![replace_op(
                 "/sets/1/commit/signatures/0/signature",
                 file.value["sets"][1]["commit"]["signatures"][1]["signature"].clone(),
             )],
         ),
         forgery(
             "a change in another round",
-            QUORUM,
-            vec![replace("/sets/0/commit/round", 1)],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/0/commit/round", 1)],
         ),
         forgery(
             "a change at another height in its certificate",
-            QUORUM,
-            vec![replace("/sets/0/commit/height", 3)],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/0/commit/height", 3)],
         ),
         forgery(
             "a certificate of another change",
-            QUORUM,
-            vec![replace("/sets/0/commit", file.value["sets"][1]["commit"].clone())],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/0/commit", file.value["sets"][1]["commit"].clone())],
         ),
     ]
 }
 
 fn header_cases(file: &SetChangeFixture) -> Vec<Lie> {
-    let foreign = file.header(2, |header| header.network = Hash::of(b"another network"));
+    let foreign = file.modified_header(2, |header| header.network = Hash::of(b"another network"));
     let before = file.ledger().header(2).time;
     let second = |change: &dyn Fn(&mut Header)| {
-        let header = file.header(4, change);
-        replace(
+        let header = file.modified_header(4, change);
+        replace_op(
             "/sets/1",
             SetChangeFixture::set_entry(&header, &SetChangeFixture::validator_names(1), SETS[2]),
         )
     };
     let back: &[(&str, u64)] = SETS[0];
     let hash = validator_set(back).hash();
-    let at_head = file.header(7, |header| header.next_validators = hash);
-    let beyond = file.header(7, |header| {
+    let at_head = file.modified_header(7, |header| header.next_validators = hash);
+    let beyond = file.modified_header(7, |header| {
         header.next_validators = hash;
         header.height = 8;
     });
-    let head = file.header(7, |header| header.validators = hash);
+    let head = file.modified_header(7, |header| header.validators = hash);
     let moved = |late: &Header| {
         vec![
-            add(
+            add_op(
                 "/sets/2",
                 SetChangeFixture::set_entry(late, &SetChangeFixture::validator_names(2), back),
             ),
-            replace("/head", json!(head)),
-            replace(
+            replace_op("/head", json!(head)),
+            replace_op(
                 "/commit",
                 json!(certificate_of(&head, 0, &SetChangeFixture::validator_names(0))),
             ),
@@ -374,42 +415,42 @@ fn header_cases(file: &SetChangeFixture) -> Vec<Lie> {
     vec![
         forgery(
             "a change with other rules",
-            QUORUM,
+            QUORUM_CHECK,
             vec![file.flip_digit("/sets/0/header/rules")],
         ),
         forgery(
             "a change at another time",
-            QUORUM,
-            vec![replace("/sets/1/header/time", "2026-01-01T00:00:40.001Z")],
+            QUORUM_CHECK,
+            vec![replace_op("/sets/1/header/time", "2026-01-01T00:00:40.001Z")],
         ),
         forgery(
             "a next set and its name altered",
-            QUORUM,
+            QUORUM_CHECK,
             vec![
-                replace("/sets/1/validators", json!(validator_set(back))),
-                replace("/sets/1/header/next_validators", json!(hash)),
+                replace_op("/sets/1/validators", json!(validator_set(back))),
+                replace_op("/sets/1/header/next_validators", json!(hash)),
             ],
         ),
         forgery(
             "a change of another network",
-            QUORUM,
-            vec![replace(
+            QUORUM_CHECK,
+            vec![replace_op(
                 "/sets/0",
                 SetChangeFixture::set_entry(&foreign, &SetChangeFixture::validator_names(0), SETS[1]),
             )],
         ),
         forgery(
             "a change at the time of the one before",
-            QUORUM,
+            QUORUM_CHECK,
             vec![second(&|header| header.time = before)],
         ),
         forgery(
             "a change earlier than the one before",
-            QUORUM,
+            QUORUM_CHECK,
             vec![second(&|header| header.time = before.plus_millis(-1))],
         ),
-        forgery("a change at the height of the head", QUORUM, moved(&at_head)),
-        forgery("a change above the head", QUORUM, moved(&beyond)),
+        forgery("a change at the height of the head", QUORUM_CHECK, moved(&at_head)),
+        forgery("a change above the head", QUORUM_CHECK, moved(&beyond)),
     ]
 }
 
@@ -430,9 +471,9 @@ fn other_cases(file: &SetChangeFixture) -> Vec<Lie> {
         forgery(
             "a body changed after signing",
             "signature",
-            vec![replace(&format!("/records/{booked}/record/body/boxes"), 41)],
+            vec![replace_op(&format!("/records/{booked}/record/body/boxes"), 41)],
         ),
-        forgery("a block left out", "mandate", vec![remove("/blocks/3")]),
+        forgery("a block left out", "mandate", vec![remove_op("/blocks/3")]),
     ]
 }
 
@@ -459,11 +500,11 @@ pub fn truths() -> Vec<Truth> {
     let neutral: &[(&str, u64)] = &[("chamber", 1), ("port", 1)];
     let authors: &[(&str, u64)] = &[("carrier", 1), ("exporter", 1)];
     let enough = vec![
-        replace("/sets/0/commit", certified(2, 0, &["carrier", "chamber", "port"])),
-        replace("/sets/1/commit", certified(4, 0, &["carrier", "chamber", "exporter"])),
-        replace("/commit", certified(7, 0, &["bank", "chamber", "port"])),
+        replace_op("/sets/0/commit", certified(2, 0, &["carrier", "chamber", "port"])),
+        replace_op("/sets/1/commit", certified(4, 0, &["carrier", "chamber", "exporter"])),
+        replace_op("/commit", certified(7, 0, &["bank", "chamber", "port"])),
     ];
-    let later = vec![replace(
+    let later = vec![replace_op(
         "/sets/0/commit",
         certified(2, 3, &SetChangeFixture::validator_names(0)),
     )];

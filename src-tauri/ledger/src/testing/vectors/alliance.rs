@@ -15,7 +15,7 @@ use crate::testing::{MemoryLedger, SETS, certificate_of, changed_alliance, seed,
 use crate::vote::{DoubleVote, DoubleVoteError, SignedProposal, SignedVote, VoteKind};
 
 /// Vectors for evidence of form 2: forgeries, and valid files that resemble them.
-pub(super) fn sets() -> Value {
+pub(super) fn set_change_vectors() -> Value {
     let mut file = forgery_vectors("evidence-sets-good.json", sets::all());
     for forgery in file["lies"].as_array_mut().unwrap() {
         forgery["verdict"] = json!("refused");
@@ -71,7 +71,7 @@ impl Voter {
 }
 
 /// Vectors for signed votes, proposals and double votes.
-pub(super) fn votes() -> Value {
+pub(super) fn vote_vectors() -> Value {
     let network = changed_alliance().ledger.genesis.network();
     let port = Voter {
         key: vote_key("port"),
@@ -119,9 +119,9 @@ pub(super) fn votes() -> Value {
     })
 }
 
-type DoubleCase = (&'static str, DoubleVote, Option<DoubleVoteError>);
+type DoubleVoteCase = (&'static str, DoubleVote, Option<DoubleVoteError>);
 
-fn double_votes(port: &Voter, one: Hash, other: Hash) -> Vec<DoubleCase> {
+fn double_votes(port: &Voter, one: Hash, other: Hash) -> Vec<DoubleVoteCase> {
     use VoteKind::{Precommit, Prevote};
     let vote = |kind, block| port.vote(kind, 7, 2, block);
     let votes = |name, right: SignedVote, error| {
@@ -221,12 +221,12 @@ struct LightCases<'a> {
 }
 
 impl LightCases<'_> {
-    fn newest(&self, height: u64) -> Value {
+    fn newest_header_step(&self, height: u64) -> Value {
         let header = self.ledger.header(height);
         json!({ "header": header, "commit": self.ledger.certificate(header, usize::MAX) })
     }
 
-    fn change(&self, height: u64) -> Value {
+    fn set_change_step(&self, height: u64) -> Value {
         json!({ "change": self.ledger.set_change(height) })
     }
 
@@ -275,11 +275,11 @@ impl LightCases<'_> {
 
     fn add_valid_cases(&mut self) {
         let none = &Value::Null;
-        let (newest, five) = (self.newest(7), self.checkpoint(5, SETS[2]));
+        let (newest, five) = (self.newest_header_step(7), self.checkpoint(5, SETS[2]));
         self.add_case("the anchor alone", (none, 0), Value::Null, None, 0);
-        self.add_case("the first header", (none, 0), self.newest(1), None, 1);
-        self.add_case("a change", (none, 0), self.change(2), None, 2);
-        self.add_case("a second change", (none, 1), self.change(4), None, 4);
+        self.add_case("the first header", (none, 0), self.newest_header_step(1), None, 1);
+        self.add_case("a change", (none, 0), self.set_change_step(2), None, 2);
+        self.add_case("a second change", (none, 1), self.set_change_step(4), None, 4);
         self.add_case("the newest header", (none, 2), newest.clone(), None, 7);
         self.add_case("a checkpoint alone", (&five, 0), Value::Null, None, 5);
         self.add_case("from a checkpoint on", (&five, 0), newest.clone(), None, 7);
@@ -297,23 +297,35 @@ impl LightCases<'_> {
         self.add_case("a checkpoint with another set", (&other, 0), Value::Null, wrong, 0);
         let missing = Some("next set missing");
         self.add_case("a checkpoint that changes the set", (&turn, 0), Value::Null, missing, 0);
-        self.add_case("the checkpoint's header again", (&five, 0), self.newest(5), again, 5);
+        self.add_case(
+            "the checkpoint's header again",
+            (&five, 0),
+            self.newest_header_step(5),
+            again,
+            5,
+        );
         self.add_case(
             "the second change before the first",
             (none, 0),
-            self.change(4),
+            self.set_change_step(4),
             wrong,
             0,
         );
         self.add_case(
             "the newest header before the changes",
             (none, 0),
-            self.newest(7),
+            self.newest_header_step(7),
             wrong,
             0,
         );
-        self.add_case("a change again", (none, 2), self.change(4), again, 4);
-        self.add_case("a change that is none", (none, 2), self.change(6), Some("no change"), 4);
+        self.add_case("a change again", (none, 2), self.set_change_step(4), again, 4);
+        self.add_case(
+            "a change that is none",
+            (none, 2),
+            self.set_change_step(6),
+            Some("no change"),
+            4,
+        );
         let mut other = self.ledger.set_change(2);
         other.validators = validator_set(SETS[2]);
         let step = json!({ "change": other });
@@ -353,7 +365,7 @@ impl LightCases<'_> {
 }
 
 /// Vectors for light-node steps and their outcomes.
-pub(super) fn light() -> Value {
+pub(super) fn light_vectors() -> Value {
     let ledger = changed_alliance().ledger;
     let mut all = LightCases {
         ledger: &ledger,

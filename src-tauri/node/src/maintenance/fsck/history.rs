@@ -2,7 +2,7 @@
 
 use super::Checker;
 use crate::error::Result;
-use crate::store::{Sql, Store, signed};
+use crate::store::{Sql, Store, to_sql_int};
 use ledger::Header;
 use ledger::history::{self, HashReader, StoreError, StoredHash, stored_hash_index};
 
@@ -12,7 +12,7 @@ impl StoredHashes<'_> {
     fn hash(&self, number: u64) -> rusqlite::Result<[u8; 32]> {
         self.0
             .connection
-            .query_value("SELECT hash FROM history WHERE number = ?1", [signed(number)])
+            .query_value("SELECT hash FROM history WHERE number = ?1", [to_sql_int(number)])
     }
 }
 
@@ -28,7 +28,7 @@ impl Checker {
     pub(super) fn check_history(&mut self, head: &Header) -> Result<()> {
         let mut count = 0;
         for height in 1..=head.height {
-            let Some(block) = self.store.block_row(height)? else {
+            let Some(block) = self.store.read_block_row(height)? else {
                 continue;
             };
             let first = stored_hash_index(0, height - 1);

@@ -1,7 +1,7 @@
 //! Checks a light node's ledger: headers are certified, records are included in their blocks, and subjects match their
 //! records.
 
-use super::{Checker, LEDGER};
+use super::{Checker, LEDGER_FILE};
 use crate::error::{NodeError, Result};
 use ledger::history::Frontier;
 use ledger::{Hash, Header, InclusionProof, Record, Subject, Trusted, ValidatorSet};
@@ -17,7 +17,7 @@ impl Checker {
     }
 
     fn check_light_snapshot(&mut self) -> Result<Option<Header>> {
-        let trusted = self.store.trusted()?;
+        let trusted = self.store.trusted_state()?;
         if trusted.as_ref().map(Trusted::genesis) != Some(&self.genesis) {
             self.report_ledger("what is trusted is of another network");
         }
@@ -26,7 +26,7 @@ impl Checker {
         if !self.store.scan_heights_are_valid(height)? {
             self.report_ledger("how far blocks were looked through, and offers named, is not known");
         }
-        for height in self.store.heights()? {
+        for height in self.store.header_heights()? {
             let description = match self.is_header_valid(height) {
                 Ok(true) => continue,
                 Ok(false) => "the header is not the one that was certified".to_owned(),
@@ -41,7 +41,7 @@ impl Checker {
         }
         // A damaged record would also be reported for every subject it wrote.
         if self.faults.is_empty() {
-            for subject in self.store.followed()? {
+            for subject in self.store.followed_subjects()? {
                 if let Err(error) = self.check_followed_subject(&subject, height) {
                     self.report_ledger(error.to_string());
                 }
@@ -53,7 +53,7 @@ impl Checker {
     /// Whether a stored header is consistent. Directly trusted headers have a certificate and stored validator sets;
     /// the others were proved by later headers.
     fn is_header_valid(&self, height: u64) -> Result<bool> {
-        let Some((row, block)) = self.store.block_row(height)?.zip(self.store.block(height)?) else {
+        let Some((row, block)) = self.store.read_block_row(height)?.zip(self.store.block(height)?) else {
             return Ok(false);
         };
         let header = &block.header;
@@ -73,8 +73,8 @@ impl Checker {
     }
 
     fn check_inclusion(&mut self, number: u64) -> Result<()> {
-        let unplaced = || NodeError::damaged(LEDGER, format!("record number {number} stands nowhere"));
-        let place = self.store.position(number)?.ok_or_else(unplaced)?;
+        let unplaced = || NodeError::damaged(LEDGER_FILE, format!("record number {number} stands nowhere"));
+        let place = self.store.record_position(number)?.ok_or_else(unplaced)?;
         let at = (place.height, u32::try_from(place.index).unwrap_or(u32::MAX));
         let mut found = Err("it is missing".to_owned());
         let read = self.store.for_each_line(number, 1, |_, line| {
@@ -148,7 +148,7 @@ impl Checker {
             ),
         ];
         for (_, description) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
-            self.report(LEDGER, changed, None, format!("subject {subject} {description}"));
+            self.report_fault(LEDGER_FILE, changed, None, format!("subject {subject} {description}"));
         }
         Ok(())
     }

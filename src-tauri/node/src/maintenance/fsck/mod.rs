@@ -12,7 +12,7 @@ pub use side_files::fsck_keys;
 
 use crate::error::{NodeError, Result};
 use crate::membership::Invitation;
-use crate::store::{BlockRow, LEDGER, Sql, Store, TreeCache, VOTES};
+use crate::store::{BlockRow, LEDGER_FILE, Sql, Store, TreeCache, VOTES_FILE};
 use ledger::history::Frontier;
 use ledger::{Genesis, Hash, Header, Record, Subject, ValidatorSet};
 use rand::SeedableRng;
@@ -59,7 +59,7 @@ struct SubjectHistory {
 
 const MAX_FAULTS: usize = 100;
 /// Files whose presence shows that the folder once had a ledger.
-const LEDGER_TRACES: [&str; 3] = [VOTES, "views.db", "keys.sealed"];
+const LEDGER_TRACES: [&str; 3] = [VOTES_FILE, "views.db", "keys.sealed"];
 /// Advice for an unreadable ledger.
 const RESTORE_ADVICE: &str = "restore the newest backup into another folder";
 /// Advice for an unreadable ledger that other validators also hold.
@@ -127,7 +127,11 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
     check.check_pages();
     check.check_schema();
     let light = check.store.light;
-    let head = if light { check.check_light() } else { check.blocks() };
+    let head = if light {
+        check.check_light()
+    } else {
+        check.check_blocks()
+    };
     let head = match head {
         Ok(head) => head,
         Err(error) => {
@@ -140,7 +144,7 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
         check.check_views(folder)?;
     }
     if !light
-        && check.faults.iter().all(|fault| fault.file != LEDGER)
+        && check.faults.iter().all(|fault| fault.file != LEDGER_FILE)
         && let Err(error) = check.check_states(head.as_ref())
     {
         let description = describe_fault(folder, error)?;
@@ -164,14 +168,14 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
 
 /// Opens the ledger read-only. The error is a fault description, or the error that prevented a diagnosis.
 fn open_ledger(folder: &Path) -> Result<Store, Result<String>> {
-    if !folder.join(LEDGER).exists() {
+    if !folder.join(LEDGER_FILE).exists() {
         return Err(if LEDGER_TRACES.iter().any(|name| folder.join(name).exists()) {
             Ok(format!("it is missing: {}", recovery_advice(folder)))
         } else {
             Err(NodeError::NoLedger(folder.to_path_buf()))
         });
     }
-    Store::reader(folder).map_err(|error| {
+    Store::open_read_only(folder).map_err(|error| {
         describe_fault(folder, error).map(|description| format!("{description}: {}", recovery_advice(folder)))
     })
 }
@@ -190,7 +194,7 @@ fn unreadable_report(description: String) -> FsckReport {
         height: 0,
         root: ledger::index::EMPTY,
         faults: vec![FsckFault {
-            file: LEDGER,
+            file: LEDGER_FILE,
             height: None,
             record: None,
             place: None,
@@ -221,7 +225,7 @@ fn is_disk_full(folder: &Path) -> bool {
 }
 
 impl Checker {
-    fn report(
+    fn report_fault(
         &mut self,
         file: &'static str,
         height: Option<u64>,
@@ -241,11 +245,11 @@ impl Checker {
 
     /// Reports a fault of the ledger that belongs to no block.
     fn report_ledger(&mut self, description: impl Into<String>) {
-        self.report(LEDGER, None, None, description);
+        self.report_fault(LEDGER_FILE, None, None, description);
     }
 
     fn report_block(&mut self, height: u64, description: impl Into<String>) {
-        self.report(LEDGER, Some(height), None, description);
+        self.report_fault(LEDGER_FILE, Some(height), None, description);
     }
 
     /// Runs SQLite's integrity check.
@@ -267,7 +271,7 @@ impl Checker {
     }
 
     /// Checks every block's chaining, certificate, records and signatures. Returns the newest header.
-    fn blocks(&mut self) -> Result<Option<Header>> {
+    fn check_blocks(&mut self) -> Result<Option<Header>> {
         let newest = self.store.newest_block(false)?.map_or(0, |block| block.height);
         let mut number = 0;
         for height in 1..=newest {
@@ -275,7 +279,7 @@ impl Checker {
             if self.faults.len() >= MAX_FAULTS {
                 break;
             }
-            let row = match self.store.block_row(height) {
+            let row = match self.store.read_block_row(height) {
                 Ok(Some(row)) => row,
                 Ok(None) => {
                     self.report_block(height, "the block is missing");
@@ -400,8 +404,8 @@ impl Checker {
         let nodes = std::collections::BTreeMap::new();
         let Ok(rebuilt) = ledger::index::update(&nodes, &changes);
         if rebuilt.root != expected {
-            self.report(
-                LEDGER,
+            self.report_fault(
+                LEDGER_FILE,
                 head.map(|header| header.height),
                 None,
                 "the states do not have the root that the newest header commits",
@@ -437,7 +441,7 @@ impl Checker {
                     later.push((*key, *value));
                 }
             }
-            TreeCache::new().update(&self.store, &later)?.root != head.index_root
+            TreeCache::new().compute_update(&self.store, &later)?.root != head.index_root
         };
         if damaged {
             self.report_ledger("the written subject index is damaged");
@@ -459,7 +463,7 @@ impl Checker {
                         Some(_) => continue,
                         None => "the outbox holds what is no record under this id",
                     };
-                    self.report(LEDGER, None, Some(id), description);
+                    self.report_fault(LEDGER_FILE, None, Some(id), description);
                 }
             }
             Err(error) => self.report_ledger(format!("outbox: {error}")),
@@ -483,7 +487,7 @@ impl Checker {
                 Ok(records) => {
                     for record in records.iter().filter(|record| record.verify_signature().is_err()) {
                         let description = "the signature of this record beside the outbox does not verify";
-                        self.report(LEDGER, None, Some(record.id()), description);
+                        self.report_fault(LEDGER_FILE, None, Some(record.id()), description);
                     }
                 }
                 Err(error) => self.report_ledger(format!("beside the outbox: {error}")),

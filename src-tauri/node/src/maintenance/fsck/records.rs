@@ -2,7 +2,7 @@
 
 use super::{Checker, FsckFault, MAX_FAULTS};
 use crate::error::Result;
-use crate::store::{BlockRow, LEDGER, unsigned};
+use crate::store::{BlockRow, LEDGER_FILE, from_sql_int};
 use ledger::{Hash, Header, Record, merkle};
 use rusqlite::{Connection, params};
 
@@ -16,7 +16,7 @@ pub fn record_chunks(file: &Connection, first: u64, count: u64) -> rusqlite::Res
         "SELECT first, body FROM bodies WHERE first >= (SELECT max(first) FROM bodies WHERE first <= ?1) AND first < ?2 ORDER BY first",
     )?;
     let rows = statement.query_map(params![bound(first), bound(first.saturating_add(count))], |row| {
-        Ok((unsigned(row.get(0)?), row.get(1)?))
+        Ok((from_sql_int(row.get(0)?), row.get(1)?))
     })?;
     rows.collect()
 }
@@ -29,14 +29,19 @@ impl Checker {
             Ok(records) => records,
             Err(error) => {
                 if !self.report_unparsable_records(row) {
-                    self.report(LEDGER, height, None, error.to_string());
+                    self.report_fault(LEDGER_FILE, height, None, error.to_string());
                 }
                 return;
             }
         };
         let leaves: Vec<Hash> = records.iter().map(Record::leaf).collect();
         if u64::try_from(records.len()) != Ok(row.count) || merkle::root(&leaves) != header.records_root {
-            self.report(LEDGER, height, None, "its records are not those the header commits");
+            self.report_fault(
+                LEDGER_FILE,
+                height,
+                None,
+                "its records are not those the header commits",
+            );
         }
         let good: Vec<bool> = records
             .chunks(256)
@@ -92,7 +97,7 @@ impl Checker {
     pub(super) fn report_record(&mut self, (height, place): (u64, u32), record: Option<Hash>, description: &str) {
         if self.faults.len() < MAX_FAULTS {
             self.faults.push(FsckFault {
-                file: LEDGER,
+                file: LEDGER_FILE,
                 height: Some(height),
                 record,
                 place: Some(place),

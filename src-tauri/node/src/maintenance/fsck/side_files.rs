@@ -5,13 +5,13 @@ use crate::error::{NodeError, Result};
 use crate::keystore::Keystore;
 use crate::membership::Invitation;
 use crate::store::blob_store::BlobStore;
-use crate::store::{Sql, VOTES, VoteStore, open_reader};
+use crate::store::{Sql, VOTES_FILE, VoteStore, open_reader};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags};
 use std::path::Path;
 
 const LOCAL_STORE: &str = "desk.db";
-const KEYS: &str = "keys.sealed";
+const KEYSTORE_FILE: &str = "keys.sealed";
 /// Advice for a lost vote log in solo mode: see `Node::confirm_votes_lost`.
 const CONFIRM_ADVICE: &str = "open Sealroad and give your word that this ledger signed nothing later elsewhere; until then nothing new is confirmed";
 /// Advice for a lost vote log when there are other validators.
@@ -24,8 +24,8 @@ impl Checker {
     /// node reports itself.
     pub(super) fn check_votes(&mut self, folder: &Path) -> Result<()> {
         if !VoteStore::exists(folder) {
-            self.report(
-                VOTES,
+            self.report_fault(
+                VOTES_FILE,
                 None,
                 None,
                 format!("it is missing: {}", lost_votes_advice(folder)),
@@ -34,8 +34,8 @@ impl Checker {
         }
         if let Err(error) = self.compare_votes(folder) {
             let description = describe_fault(folder, error)?;
-            self.report(
-                VOTES,
+            self.report_fault(
+                VOTES_FILE,
                 None,
                 None,
                 format!("{description}: put it aside, then {}", lost_votes_advice(folder)),
@@ -45,10 +45,10 @@ impl Checker {
     }
 
     fn compare_votes(&mut self, folder: &Path) -> Result<()> {
-        let votes = VoteStore::reader(folder, &self.genesis.network())?;
+        let votes = VoteStore::open_read_only(folder, &self.genesis.network())?;
         let pages = votes.integrity_check()?;
         if pages != "ok" {
-            return Err(NodeError::damaged(VOTES, pages));
+            return Err(NodeError::damaged(VOTES_FILE, pages));
         }
         let newest = self.store.newest_block(false)?.map_or(0, |block| block.height);
         let certified = self.store.newest_block(true)?.map_or(0, |block| block.height);
@@ -61,7 +61,7 @@ impl Checker {
             if set.validators().len() > 1 {
                 continue;
             }
-            let block = self.store.block_row(height)?;
+            let block = self.store.read_block_row(height)?;
             let description = match (votes.vote_at(height)?, block) {
                 (Some(vote), Some(block)) if vote.block != block.id => {
                     "another block was signed at this height".to_owned()
@@ -72,7 +72,7 @@ impl Checker {
                 }
                 _ => continue,
             };
-            self.report(VOTES, Some(height), None, description);
+            self.report_fault(VOTES_FILE, Some(height), None, description);
         }
         Ok(())
     }
@@ -85,7 +85,7 @@ impl Checker {
             && !(has_no_schema(&file) && self.is_new())
         {
             let description = describe_fault(folder, error)?;
-            self.report(LOCAL_STORE, None, None, format!("{description}: {BACKUP_ADVICE}"));
+            self.report_fault(LOCAL_STORE, None, None, format!("{description}: {BACKUP_ADVICE}"));
         }
         Ok(())
     }
@@ -98,10 +98,10 @@ impl Checker {
     }
 
     pub(super) fn check_documents(&mut self, folder: &Path) {
-        let documents = BlobStore::at(folder);
+        let documents = BlobStore::in_folder(folder);
         for hash in documents.list().unwrap_or_default() {
             if let Err(error) = documents.get(&hash) {
-                self.report("documents", None, None, error.to_string());
+                self.report_fault("documents", None, None, error.to_string());
             }
         }
     }
@@ -163,7 +163,7 @@ pub fn fsck_keys(folder: &Path, passphrase: Option<&str>) -> Vec<FsckFault> {
     };
     if let Some(description) = description {
         let advice = "copy it from the newest backup; without it nothing can be signed";
-        faults.push(fault(KEYS, format!("{description}: {advice}")));
+        faults.push(fault(KEYSTORE_FILE, format!("{description}: {advice}")));
     }
     if !folder.join(LOCAL_STORE).exists() {
         faults.push(fault(LOCAL_STORE, format!("it is missing: {BACKUP_ADVICE}")));

@@ -3,7 +3,7 @@
 use super::side_files::has_no_schema;
 use super::{Checker, SubjectHistory, describe_fault};
 use crate::error::{NodeError, Result, warn_on_error};
-use crate::store::{LEDGER, Sql, Store, open_reader, unsigned};
+use crate::store::{LEDGER_FILE, Sql, Store, from_sql_int, open_reader};
 use crate::views;
 use ledger::Subject;
 use rusqlite::{Connection, OptionalExtension};
@@ -14,7 +14,7 @@ use std::sync::Arc;
 use systems::State;
 use systems::view::Row;
 
-const VIEWS: &str = "views.db";
+const VIEWS_FILE: &str = "views.db";
 /// Marker file that makes the next start rebuild the views (see `views`).
 const REBUILD_MARKER: &str = "views.damaged";
 const REBUILD_ADVICE: &str = "the tables are made anew when Sealroad is next started";
@@ -33,7 +33,7 @@ impl Checker {
     /// Compares each row with its subject, up to the height that the views have reached, one row at a time.
     pub(super) fn check_views(&mut self, folder: &Path) -> Result<()> {
         // Views are derived data: missing ones, or ones due for a rebuild, are not a fault.
-        let file = folder.join(VIEWS);
+        let file = folder.join(VIEWS_FILE);
         if !file.exists() || folder.join(REBUILD_MARKER).exists() || has_no_schema(&file) {
             return Ok(());
         }
@@ -43,7 +43,7 @@ impl Checker {
         let description = match compared {
             Ok(None) => return Ok(()),
             Ok(Some(description)) => description,
-            Err(error @ NodeError::Damaged { file: LEDGER, .. }) => {
+            Err(error @ NodeError::Damaged { file: LEDGER_FILE, .. }) => {
                 let description = describe_fault(folder, error)?;
                 self.report_ledger(description);
                 return Ok(());
@@ -55,7 +55,7 @@ impl Checker {
             "mark the views for rebuilding",
             std::fs::write(folder.join(REBUILD_MARKER), b""),
         );
-        self.report(VIEWS, None, None, format!("{description}: {REBUILD_ADVICE}"));
+        self.report_fault(VIEWS_FILE, None, None, format!("{description}: {REBUILD_ADVICE}"));
         Ok(())
     }
 
@@ -65,7 +65,7 @@ impl Checker {
         folder: &Path,
         subjects: &std::collections::HashMap<Subject, SubjectHistory>,
     ) -> Result<Option<String>> {
-        let views = open_reader(&folder.join(VIEWS), VIEWS, 1)?;
+        let views = open_reader(&folder.join(VIEWS_FILE), VIEWS_FILE, 1)?;
         let progress = views.query_row("SELECT height, code FROM progress", [], |row| {
             Ok((row.get::<_, i64>(0)?, row.get::<_, String>(1)?))
         });
@@ -80,7 +80,7 @@ impl Checker {
         if pages != "ok" {
             return Ok(Some(pages));
         }
-        let view_height = unsigned(view_height);
+        let view_height = from_sql_int(view_height);
         let (mut wrong, mut first, mut expected) = (0_u64, None, 0_u64);
         for (subject, written) in subjects.iter().filter(|(_, written)| written.changed <= view_height) {
             expected += 1;
@@ -97,7 +97,7 @@ impl Checker {
         let rows: i64 = views.query_value("SELECT count(*) FROM rows", [])?;
         // Rows may be added during the check, also for subjects that the views had not reached.
         let known = subjects.len();
-        let count_is_wrong = unsigned(rows) < expected
+        let count_is_wrong = from_sql_int(rows) < expected
             || (usize::try_from(rows).is_ok_and(|rows| rows > known) && view_height <= self.blocks.count());
         Ok(count_is_wrong.then(|| format!("{rows} rows for {known} subjects")))
     }

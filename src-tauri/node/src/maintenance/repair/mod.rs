@@ -20,7 +20,7 @@ use crate::light::{HighWaterMark, LightClient};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
-use crate::store::{LEDGER, Store, VOTES, VoteStore};
+use crate::store::{LEDGER_FILE, Store, VOTES_FILE, VoteStore};
 use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
@@ -120,7 +120,7 @@ pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool> {
         return Ok(false);
     };
     // The old file's WAL would be applied to the new file.
-    remove_logs(folder.path(), LEDGER)?;
+    remove_logs(folder.path(), LEDGER_FILE)?;
     warn!("the ledger is missing; refetching it from peers");
     Driver::recreate(folder.path(), &invitation.genesis, true)?;
     Ok(true)
@@ -157,7 +157,7 @@ pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u6
     }
     warn!(faults = report.before.len(), "repairing the ledger");
     let quarantine = swap::Quarantine::in_folder(path);
-    if report.before.iter().any(|fault| fault.file == LEDGER) {
+    if report.before.iter().any(|fault| fault.file == LEDGER_FILE) {
         let old = Salvage::open(path);
         match invitation.as_ref().filter(|_| old.is_light().unwrap_or(light)) {
             Some(invitation) => {
@@ -177,7 +177,8 @@ pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u6
         report.votes_reset = reset_damaged_votes(path, &invitation.genesis, &quarantine)?;
     }
     report.after = crate::fsck(path)?;
-    let proven = report.after.faults.iter().all(|fault| fault.file != LEDGER) && report.head_unchanged != Some(false);
+    let proven =
+        report.after.faults.iter().all(|fault| fault.file != LEDGER_FILE) && report.head_unchanged != Some(false);
     report.quarantine = quarantine.finish(proven)?;
     info!(
         rebuilt = report.rebuilt,
@@ -199,7 +200,7 @@ fn rebuild_ledger(
     progress: &mut dyn FnMut(u64, u64),
 ) -> Result<()> {
     let genesis = invitation.map(|invitation| invitation.genesis.clone());
-    let Some(genesis) = genesis.or_else(|| old.genesis()) else {
+    let Some(genesis) = genesis.or_else(|| old.read_genesis()) else {
         report.failure = Some(RepairFailure::NoGenesis);
         return Ok(());
     };
@@ -243,8 +244,8 @@ pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Op
     EvidenceCache::for_folder(path).clear()?;
     remove_database(path, "views.db")?;
     let old = Salvage::open(path);
-    let since = invitation.trusted()?.time();
-    let resubmit = party.map_or_else(Vec::new, |party| old.signed_by(party, since));
+    let since = invitation.trusted_state()?.time();
+    let resubmit = party.map_or_else(Vec::new, |party| old.records_signed_by(party, since));
     reset_light_ledger(path, &invitation, old, &resubmit, &quarantine)?;
     quarantine.finish(false)
 }
@@ -259,7 +260,7 @@ fn reset_light_ledger(
     quarantine: &swap::Quarantine,
 ) -> Result<u64> {
     let draft = swap::StagedLedger::create(path)?;
-    LightClient::create(draft.path(), &invitation.trusted()?)?;
+    LightClient::create(draft.path(), &invitation.trusted_state()?)?;
     let store = Store::open(draft.path())?;
     let (outbox, lost) = old.outbox(&invitation.genesis.network());
     for record in resubmit.iter().chain(&outbox) {
@@ -268,11 +269,11 @@ fn reset_light_ledger(
     for one in old.rejected_records() {
         store.save_rejected(&one.record, &one.violation, one.at)?;
     }
-    for subject in old.followed() {
+    for subject in old.followed_subjects() {
         store.follow(&subject)?;
     }
     drop(old);
-    close(store)?;
+    checkpoint_and_close(store)?;
     draft.verify()?;
     draft.replace(path, quarantine)?;
     Ok(lost)
@@ -289,14 +290,14 @@ fn create_empty_chain(draft: &Path, genesis: &Genesis) -> Result<Chain> {
 /// On a networked ledger, quarantines an unreadable vote log and creates one that prevents signing until it is safe.
 fn reset_damaged_votes(path: &Path, genesis: &Genesis, quarantine: &swap::Quarantine) -> Result<bool> {
     let network = genesis.network();
-    let readable = VoteStore::reader(path, &network).and_then(|votes| votes.integrity_check());
+    let readable = VoteStore::open_read_only(path, &network).and_then(|votes| votes.integrity_check());
     match readable {
         Ok(pages) if pages == "ok" => return Ok(false),
         Err(error @ (NodeError::DiskFull | NodeError::TooNew { .. })) => return Err(error),
         _ => {}
     }
-    quarantine.preserve(path, VOTES)?;
-    remove_database(path, VOTES)?;
+    quarantine.preserve(path, VOTES_FILE)?;
+    remove_database(path, VOTES_FILE)?;
     drop(VoteStore::create(path, &network, VoteStore::FLOOR_UNKNOWN)?);
     Ok(true)
 }
@@ -318,11 +319,11 @@ struct Rebuild<'a> {
 impl Rebuild<'_> {
     /// Imports blocks up to the newest one known here or, if there is none, as far as peers supply them.
     fn run(&mut self, progress: &mut dyn FnMut(u64, u64)) -> Result<Option<RepairFailure>> {
-        let peer_height = self.sources.as_ref().map_or(0, BlockSources::newest);
+        let peer_height = self.sources.as_ref().map_or(0, BlockSources::newest_height);
         loop {
             let height = self.chain.height() + 1;
-            let known = height <= self.old.newest();
-            if !known && self.old.newest() > 0 {
+            let known = height <= self.old.newest_height();
+            if !known && self.old.newest_height() > 0 {
                 break;
             }
             if !self.import_local(height)? && !self.import_from_peers(height)? {
@@ -338,7 +339,7 @@ impl Rebuild<'_> {
                     None => RepairFailure::NoOtherCopy(height),
                 }));
             }
-            progress(height, peer_height.max(self.old.newest()).max(height));
+            progress(height, peer_height.max(self.old.newest_height()).max(height));
         }
         // No block was recovered, here or from peers, so the result is unusable.
         let lost = self.chain.height() == 0 && !self.old.is_empty();
@@ -361,7 +362,7 @@ impl Rebuild<'_> {
         let waits = certificate.is_none()
             && self.chain.validators().validators().len() == 1
             && self.sources.is_none()
-            && height == self.old.newest();
+            && height == self.old.newest_height();
         if certificate.is_none() && !waits {
             return Ok(false);
         }
@@ -380,13 +381,13 @@ impl Rebuild<'_> {
     }
 
     fn import_from(&mut self, sources: &mut BlockSources, height: u64) -> Result<bool> {
-        while let Some(FetchedBlock { from, decided }) = sources.block(height) {
+        while let Some(FetchedBlock { from, decided }) = sources.fetch_block(height) {
             let first = self.next_record;
             if self.import_block(&decided.header, Some(&decided.certificate), &decided.records)? {
                 *self.report.blocks_by_peer.entry(from).or_default() += 1;
                 // Blocks that were missing entirely are not listed individually.
-                if height <= self.old.newest() && self.report.repaired_blocks.len() < MAX_LISTED_BLOCKS {
-                    let missing = self.old.differing(first, &decided.records);
+                if height <= self.old.newest_height() && self.report.repaired_blocks.len() < MAX_LISTED_BLOCKS {
+                    let missing = self.old.differing_ids(first, &decided.records);
                     let records = missing.into_iter().take(MAX_LISTED_RECORDS).collect();
                     self.report
                         .repaired_blocks
@@ -424,7 +425,7 @@ impl Rebuild<'_> {
         if !signed {
             return Ok(false);
         }
-        let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::read).collect();
+        let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::parse).collect();
         let Ok(prepared) = self.chain.validate_block(header, &candidates)? else {
             return Ok(false);
         };
@@ -455,21 +456,21 @@ impl Rebuild<'_> {
             chain.store.save_rejected(&one.record, &one.violation, one.at)?;
         }
         chain.flush()?;
-        report.head_unchanged = match old.header(old.newest()) {
+        report.head_unchanged = match old.header(old.newest_height()) {
             Some(header) => Some(
                 chain
                     .store
-                    .block_row(header.height)?
+                    .read_block_row(header.height)?
                     .is_some_and(|row| row.id == header.id()),
             ),
             None => None,
         };
-        close(chain.store)
+        checkpoint_and_close(chain.store)
     }
 }
 
 /// Checkpoints the WAL and closes the ledger, leaving a single synced file.
-fn close(store: Store) -> Result<()> {
+fn checkpoint_and_close(store: Store) -> Result<()> {
     store.connection.pragma_update(None, "synchronous", "FULL")?;
     store
         .connection

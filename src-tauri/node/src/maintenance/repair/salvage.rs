@@ -2,7 +2,7 @@
 
 use crate::maintenance::fsck::{RecordChunk, record_chunks};
 use crate::membership::Invitation;
-use crate::store::{LEDGER, RejectedRecord, VoteStore};
+use crate::store::{LEDGER_FILE, RejectedRecord, VoteStore};
 use ledger::commit::CommitSignature;
 use ledger::{CommitCertificate, Genesis, Hash, Header, Party, Record, Subject, Time, ValidatorSet};
 use rusqlite::{Connection, OpenFlags};
@@ -36,7 +36,7 @@ struct BlockScan {
 impl Salvage {
     /// Opens whatever is left of a folder's ledger.
     pub fn open(folder: &Path) -> Self {
-        let path = folder.join(LEDGER);
+        let path = folder.join(LEDGER_FILE);
         let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
         // The schema version is not checked: it may be the damaged part, and the preceding fsck refuses newer versions.
         let file = path
@@ -65,7 +65,7 @@ impl Salvage {
     }
 
     /// The newest height of which there is a trace; 0 if there is none.
-    pub const fn newest(&self) -> u64 {
+    pub const fn newest_height(&self) -> u64 {
         self.newest
     }
 
@@ -74,8 +74,8 @@ impl Salvage {
         self.empty
     }
 
-    pub fn genesis(&self) -> Option<Genesis> {
-        genesis(self.file.as_ref()?)
+    pub fn read_genesis(&self) -> Option<Genesis> {
+        read_genesis(self.file.as_ref()?)
     }
 
     /// Whether it is a light node's ledger; `None` if that is unreadable.
@@ -85,7 +85,7 @@ impl Salvage {
     }
 
     /// The readable subjects that a light node follows for its own firm; offers are listed again by peers.
-    pub fn followed(&self) -> Vec<Subject> {
+    pub fn followed_subjects(&self) -> Vec<Subject> {
         let read = || -> rusqlite::Result<Vec<Subject>> {
             let Some(file) = &self.file else { return Ok(Vec::new()) };
             // Older schemas have no `offered` column.
@@ -101,7 +101,7 @@ impl Salvage {
         read().unwrap_or_default()
     }
 
-    fn row(&self, height: u64) -> i64 {
+    fn row_id(&self, height: u64) -> i64 {
         let misplaced = self.misplaced.get(&height).copied();
         misplaced.unwrap_or_else(|| i64::try_from(height).unwrap_or(i64::MAX))
     }
@@ -112,7 +112,7 @@ impl Salvage {
             .as_ref()?
             .query_row(
                 "SELECT header FROM blocks WHERE height = ?1",
-                [self.row(height)],
+                [self.row_id(height)],
                 |row| row.get(0),
             )
             .ok()?;
@@ -126,7 +126,7 @@ impl Salvage {
             return Some(stored);
         }
         let [validator] = set.validators() else { return None };
-        let vote = VoteStore::reader(&self.folder, &header.network)
+        let vote = VoteStore::open_read_only(&self.folder, &header.network)
             .ok()?
             .vote_at(header.height)
             .ok()??;
@@ -148,7 +148,7 @@ impl Salvage {
             .as_ref()?
             .query_row(
                 "SELECT certificate FROM blocks WHERE height = ?1",
-                [self.row(height)],
+                [self.row_id(height)],
                 |row| row.get(0),
             )
             .ok()?;
@@ -172,7 +172,7 @@ impl Salvage {
     }
 
     /// The ids of those of `records`, numbered from `first`, that are missing or altered here.
-    pub fn differing(&self, first: u64, records: &[Record]) -> Vec<Hash> {
+    pub fn differing_ids(&self, first: u64, records: &[Record]) -> Vec<Hash> {
         let count = u64::try_from(records.len()).unwrap_or(u64::MAX);
         let pieces = self.chunks(first, count);
         let lines: HashSet<&[u8]> = pieces
@@ -192,7 +192,7 @@ impl Salvage {
     }
 
     /// A party's confirmed records that are valid until `since` or later, in ledger order.
-    pub fn signed_by(&self, party: &Party, since: Time) -> Vec<Record> {
+    pub fn records_signed_by(&self, party: &Party, since: Time) -> Vec<Record> {
         let pieces = self.chunks(0, u64::MAX);
         let lines = pieces.iter().flat_map(|(_, chunk)| chunk.split(|byte| *byte == b'\n'));
         lines
@@ -310,7 +310,7 @@ fn indexed_block_count(file: Option<&Connection>) -> u64 {
     counts.max().unwrap_or(0)
 }
 
-fn genesis(file: &Connection) -> Option<Genesis> {
+fn read_genesis(file: &Connection) -> Option<Genesis> {
     let bytes: Vec<u8> = file
         .query_row("SELECT value FROM meta WHERE key = 'genesis'", [], |row| row.get(0))
         .ok()?;
@@ -319,8 +319,8 @@ fn genesis(file: &Connection) -> Option<Genesis> {
 
 /// The highest height that this sole validator voted for.
 fn highest_vote(folder: &Path, file: Option<&Connection>) -> u64 {
-    let network = file.and_then(genesis).map(|genesis| genesis.network());
-    let highest = network.and_then(|network| VoteStore::reader(folder, &network).ok()?.highest_height().ok());
+    let network = file.and_then(read_genesis).map(|genesis| genesis.network());
+    let highest = network.and_then(|network| VoteStore::open_read_only(folder, &network).ok()?.highest_height().ok());
     highest
         .filter(|height| *height < VoteStore::FLOOR_CONFIRMED)
         .unwrap_or(0)

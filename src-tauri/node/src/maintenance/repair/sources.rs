@@ -88,18 +88,18 @@ impl BlockSources {
         sources.newest = sources
             .peers
             .iter()
-            .filter_map(|peer| sources.head(*peer))
+            .filter_map(|peer| sources.request_height(*peer))
             .max()
             .unwrap_or(0);
         Ok(sources)
     }
 
     /// The highest height that a validator reported; unverified.
-    pub const fn newest(&self) -> u64 {
+    pub const fn newest_height(&self) -> u64 {
         self.newest
     }
 
-    fn head(&self, peer: PublicKey) -> Option<u64> {
+    fn request_height(&self, peer: PublicKey) -> Option<u64> {
         let body = self.request(peer, Path::Head, "")?;
         let newest: HeadResponse = serde_json::from_slice(&body).ok()?;
         (newest.commit.height == newest.header.height).then_some(newest.header.height)
@@ -119,7 +119,7 @@ impl BlockSources {
     }
 
     /// The block at this height from the first peer that supplies one.
-    pub fn block(&mut self, height: u64) -> Option<FetchedBlock> {
+    pub fn fetch_block(&mut self, height: u64) -> Option<FetchedBlock> {
         if let Some(fetched) = self.ready.remove(&height) {
             return Some(fetched);
         }
@@ -128,7 +128,7 @@ impl BlockSources {
         for _ in 0..self.peers.len() {
             at %= self.peers.len();
             let peer = *self.peers.get(at)?;
-            self.fetch(peer, height);
+            self.fetch_batch(peer, height);
             if let Some(fetched) = self.ready.remove(&height) {
                 self.preferred = at;
                 return Some(fetched);
@@ -139,14 +139,14 @@ impl BlockSources {
     }
 
     /// Fetches one batch of blocks starting at `from`.
-    fn fetch(&mut self, peer: PublicKey, from: u64) {
+    fn fetch_batch(&mut self, peer: PublicKey, from: u64) {
         let Some(body) = self.request(peer, Path::Blocks, &format!("from={from}")) else {
             return;
         };
         let blame = || {
             self.transport
                 .book()
-                .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
+                .penalise(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
         };
         let Ok(frames) = decode_frames(&body, MAX_MESSAGE_BYTES) else {
             return blame();
@@ -165,7 +165,9 @@ impl BlockSources {
 
     /// Penalises a peer for an invalid block and stops using it.
     pub fn distrust(&mut self, peer: PublicKey, what: &'static str) {
-        self.transport.book().blame(peer, what, FORGERY_PENALTY, Instant::now());
+        self.transport
+            .book()
+            .penalise(peer, what, FORGERY_PENALTY, Instant::now());
         self.peers.retain(|one| *one != peer);
         self.ready.retain(|_, fetched| fetched.from != peer);
     }

@@ -2,7 +2,7 @@
 
 use crate::error::{NodeError, Result};
 use crate::folder::{LOG_SUFFIXES, remove_logs};
-use crate::store::LEDGER;
+use crate::store::LEDGER_FILE;
 use std::path::{Path, PathBuf};
 
 /// The folder in which the ledger is rebuilt.
@@ -40,9 +40,9 @@ impl StagedLedger {
     /// Runs fsck on the staged ledger.
     pub fn verify(&self) -> Result<()> {
         let report = crate::fsck(&self.0)?;
-        match report.faults.into_iter().find(|fault| fault.file == LEDGER) {
+        match report.faults.into_iter().find(|fault| fault.file == LEDGER_FILE) {
             Some(fault) => Err(NodeError::damaged(
-                LEDGER,
+                LEDGER_FILE,
                 format!("what was made anew does not read back: {}", fault.description),
             )),
             None => Ok(()),
@@ -51,12 +51,12 @@ impl StagedLedger {
 
     /// Quarantines the damaged ledger and moves the staged one into its place.
     pub fn replace(&self, folder: &Path, quarantine: &Quarantine) -> Result<()> {
-        quarantine.preserve(folder, LEDGER)?;
-        let staged = self.0.join(LEDGER);
+        quarantine.preserve(folder, LEDGER_FILE)?;
+        let staged = self.0.join(LEDGER_FILE);
         sync_file(&staged)?;
         // The damaged file's WAL would be applied to the new file.
-        remove_logs(folder, LEDGER)?;
-        crate::folder::rename(&staged, &folder.join(LEDGER))
+        remove_logs(folder, LEDGER_FILE)?;
+        crate::folder::rename_durably(&staged, &folder.join(LEDGER_FILE))
     }
 }
 

@@ -12,7 +12,7 @@ const MAX_MEDIA_TYPE_CHARS: usize = 127;
 /// Maximum readers of one document.
 const MAX_READERS: usize = 16;
 /// Characters that some supported file system forbids in names.
-const FORBIDDEN: [char; 9] = ['/', '\\', '<', '>', ':', '"', '|', '?', '*'];
+const FORBIDDEN_NAME_CHARS: [char; 9] = ['/', '\\', '<', '>', ':', '"', '|', '?', '*'];
 
 /// A document's metadata, as referenced by a record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,7 +57,7 @@ impl DocumentMetadata {
 #[must_use]
 pub fn sanitize_file_name(name: &str) -> String {
     let good = |c: char| match c {
-        _ if FORBIDDEN.contains(&c) || c.is_control() => '_',
+        _ if FORBIDDEN_NAME_CHARS.contains(&c) || c.is_control() => '_',
         _ => c,
     };
     let cut: String = name.trim().chars().take(MAX_NAME_CHARS).map(good).collect();

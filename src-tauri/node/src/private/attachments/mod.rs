@@ -20,7 +20,7 @@ use std::sync::Arc;
 use transport::MAX_DOCUMENT_BYTES;
 
 /// Namespace of the attachments' openings, by record and name.
-const SPACE: &str = "documents";
+const ATTACHMENTS_SPACE: &str = "documents";
 /// Namespace of each peer's last known restore time, by node key.
 const PEER_RESTORE_SPACE: &str = "documents-desks";
 /// Maximum characters stored of a rule code from a peer.
@@ -87,7 +87,7 @@ impl AttachmentIndex {
     /// If the local store cannot be read.
     pub fn open(us: Party, documents: BlobStore, local_store: Arc<LocalStore>) -> Result<Self> {
         let mut attachments = AttachmentMap::new();
-        for (_, value, _) in local_store.list(SPACE)? {
+        for (_, value, _) in local_store.list(ATTACHMENTS_SPACE)? {
             let Ok(stored) = serde_json::from_value::<StoredAttachment>(value) else {
                 continue;
             };
@@ -168,7 +168,8 @@ impl AttachmentIndex {
         };
         let value = serde_json::to_value(stored).map_err(|error| NodeError::Unknown(error.to_string()))?;
         let (record, name) = (attachment.opening.record, attachment.opening.name.clone());
-        self.local_store.put(SPACE, &format!("{record} {name}"), &value)?;
+        self.local_store
+            .put(ATTACHMENTS_SPACE, &format!("{record} {name}"), &value)?;
         attachments.insert((record, name), attachment);
         Ok(())
     }
@@ -201,7 +202,8 @@ impl AttachmentIndex {
     pub fn withdraw(&self, record: &Hash) -> Result<()> {
         for attachment in self.for_record(record) {
             let name = attachment.opening.name;
-            self.local_store.delete(SPACE, &format!("{record} {name}"))?;
+            self.local_store
+                .delete(ATTACHMENTS_SPACE, &format!("{record} {name}"))?;
             self.attachments.lock().remove(&(*record, name));
         }
         Ok(())
@@ -265,7 +267,7 @@ impl AttachmentIndex {
         if self.attachments.lock().get(&key).is_some_and(known) {
             return Ok(Ok(()));
         }
-        let document = match self.admit(contact, &opening) {
+        let document = match self.check_admissible(contact, &opening) {
             Ok(document) => document,
             Err(rule) => return Ok(Err(rule)),
         };
@@ -282,7 +284,7 @@ impl AttachmentIndex {
     }
 
     /// Checks an attachment's form, size, readers and quota; the error is the first failed rule.
-    fn admit(&self, contact: &Contact, opening: &Opening) -> Result<DocumentMetadata, &'static str> {
+    fn check_admissible(&self, contact: &Contact, opening: &Opening) -> Result<DocumentMetadata, &'static str> {
         let document = DocumentMetadata::from_opening(opening).ok_or("documents.bad-opening")?;
         if document.bytes > MAX_DOCUMENT_BYTES {
             return Err("documents.over-limit");
@@ -360,7 +362,7 @@ impl AttachmentIndex {
     }
 
     /// Peers' attachments that are not fully downloaded, oldest first.
-    pub(crate) fn missing(&self) -> Vec<Attachment> {
+    pub(crate) fn pending_downloads(&self) -> Vec<Attachment> {
         let all = self.all().into_iter().rev();
         all.filter(|attachment| attachment.from.is_some() && self.documents.size(&attachment.document.hash).is_none())
             .collect()

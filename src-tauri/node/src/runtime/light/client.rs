@@ -36,7 +36,7 @@ impl Node {
     /// On storage errors.
     pub fn light_status(&self) -> Result<Option<LightStatus>> {
         self.read(|store| {
-            let Some(trusted) = store.trusted()? else {
+            let Some(trusted) = store.trusted_state()? else {
                 return Ok(None);
             };
             let (subjects, waiting) = store.count_followed()?;
@@ -82,7 +82,7 @@ impl Node {
         self.with_driver(move |driver| {
             let (light, chain) = light_and_chain(driver)?;
             light.trust_checkpoint(chain, trusted)?;
-            driver.halt = light.halt();
+            driver.halt = light.halt_reason();
             Ok(())
         })
     }
@@ -116,9 +116,9 @@ impl Driver {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn followed(&self) -> Result<Vec<(Subject, u64)>> {
+    pub fn followed_subjects(&self) -> Result<Vec<(Subject, u64)>> {
         let store = &self.chain.store;
-        let all = store.followed()?.into_iter().map(|subject| {
+        let all = store.followed_subjects()?.into_iter().map(|subject| {
             let seen = store.synced_height(&subject)?.unwrap_or(0);
             Ok((subject, seen))
         });
@@ -146,7 +146,7 @@ impl Driver {
     /// # Errors
     /// On storage errors.
     pub fn outbox(&self) -> Result<Vec<Record>> {
-        self.chain.store.pending()
+        self.chain.store.pending_records()
     }
 
     /// Starts following subjects.
@@ -188,13 +188,13 @@ impl Driver {
 
     /// Advances trust through a peer's headers. The inner error is the failed check.
     pub(crate) fn apply_headers(&mut self, response: &HeadersResponse) -> Result<Result<bool, LightError>> {
-        let now = self.time();
+        let now = self.wall_time();
         let (light, chain) = light_and_chain(self)?;
         let advanced = light.advance(chain, now, response)?;
         self.halt = match &advanced {
             Err(LightError::TrustExpired) => Some(Halt::TrustExpired),
             Err(LightError::FromFuture) if light.is_valid_at_own_time(response) => Some(Halt::ClockBehind),
-            _ => light.halt(),
+            _ => light.halt_reason(),
         };
         Ok(advanced)
     }
@@ -202,7 +202,7 @@ impl Driver {
     /// The trusted state and the subjects to request, with how much of each we have. `outbox`: also request those that
     /// our pending records write.
     pub(crate) fn subjects_to_request(&mut self, peer: PublicKey, outbox: bool) -> Result<(Trusted, Vec<Follower>)> {
-        let now = self.time();
+        let now = self.wall_time();
         let (light, chain) = light_and_chain(self)?;
         if outbox {
             light.watch_outbox(&chain.store)?;
@@ -226,7 +226,7 @@ impl Driver {
 
     /// Stores a verified page.
     pub(crate) fn apply_page(&mut self, peer: &PublicKey, page: &Page, taken: Vec<VerifiedSubject>) -> Result<()> {
-        let now = self.time();
+        let now = self.wall_time();
         let (light, chain) = light_and_chain(self)?;
         let applied = light.apply_page(chain, now, peer, page, taken)?;
         self.settled.extend(applied.outcomes);

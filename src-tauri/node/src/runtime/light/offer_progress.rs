@@ -28,7 +28,7 @@ impl OfferProgress {
     }
 
     /// The height up to which a peer has listed all offers.
-    pub fn up_to(&self, peer: &PublicKey) -> Option<u64> {
+    pub fn listed_height(&self, peer: &PublicKey) -> Option<u64> {
         self.0.get(peer).map(|progress| progress.above)
     }
 
@@ -42,9 +42,9 @@ impl OfferProgress {
     ) -> Result<Option<OffersRequest>> {
         let (above, after) = match self.0.get(peer) {
             Some(progress) => (progress.above, progress.after.clone()),
-            None => (access.with(|driver| driver.chain.store.offers_listed())?, None),
+            None => (access.with_driver(|driver| driver.chain.store.offers_listed())?, None),
         };
-        if above >= head || access.with(|driver| Ok(!driver.chain.store.offers_due(1)?.is_empty()))? {
+        if above >= head || access.with_driver(|driver| Ok(!driver.chain.store.offers_due(1)?.is_empty()))? {
             return Ok(None);
         }
         Ok(Some(OffersRequest { above, after }))
@@ -61,7 +61,7 @@ impl OfferProgress {
     ) -> Result<()> {
         let last = offers.last().filter(|_| offers.len() >= OFFERS).cloned();
         if !offers.is_empty() {
-            access.with(move |driver| store_offers(&driver.chain.store, &offers))?;
+            access.with_driver(move |driver| store_offers(&driver.chain.store, &offers))?;
         }
         let progress = self.0.entry(peer).or_default();
         if request.after.is_none() {

@@ -24,24 +24,24 @@ mod tests {
     use ledger::{Party, PublicKey, SecretKey, Validator, ValidatorSet};
     use std::collections::BTreeMap;
 
-    fn key(at: usize) -> PublicKey {
+    fn validator_key(at: usize) -> PublicKey {
         SecretKey::from_seed(&[u8::try_from(at).unwrap(); 32]).public()
     }
 
     /// The quorum height of validators with these weights and heights.
     fn quorum_height_of(validators: &[(u64, Option<u64>)]) -> Option<u64> {
         let validator = |(at, (weight, _)): (usize, &(u64, Option<u64>))| Validator {
-            key: key(at),
-            party: Party::of(key(at)),
+            key: validator_key(at),
+            party: Party::of(validator_key(at)),
             weight: *weight,
         };
         let set = ValidatorSet::new(validators.iter().enumerate().map(validator).collect()).unwrap();
         let reached = validators.iter().enumerate();
         let mut reached: BTreeMap<PublicKey, u64> = reached
-            .filter_map(|(at, (_, reached))| Some((key(at), (*reached)?)))
+            .filter_map(|(at, (_, reached))| Some((validator_key(at), (*reached)?)))
             .collect();
         // A former validator's height is ignored.
-        reached.insert(key(99), u64::MAX);
+        reached.insert(validator_key(99), u64::MAX);
         quorum_height(&set, |vote| reached.get(vote).copied())
     }
 

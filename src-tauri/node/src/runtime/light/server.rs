@@ -23,12 +23,12 @@ const MAX_SCANNED_RECORDS: u64 = 16_384;
 ///
 /// # Errors
 /// On storage errors.
-pub fn headers(node: &Node, request: &HeadersRequest) -> Result<HeadersResponse> {
+pub fn serve_headers(node: &Node, request: &HeadersRequest) -> Result<HeadersResponse> {
     node.read(|store| headers_response(store, request))
 }
 
 fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersResponse> {
-    let Some(newest) = store.newest()?.filter(|_| !store.light) else {
+    let Some(newest) = store.newest_certified()?.filter(|_| !store.light) else {
         return Ok(HeadersResponse {
             changes: Vec::new(),
             head: None,
@@ -39,7 +39,7 @@ fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersRe
     let changes = store.set_changes(request.from, top + 1, CHANGES)?;
     let reached = changes.last().map_or(request.from, |change| change.header.height);
     let more = u32::try_from(changes.len()).is_ok_and(|count| count == CHANGES);
-    let local = store.certified(request.from)?;
+    let local = store.certified_header(request.from)?;
     Ok(HeadersResponse {
         changes,
         head: Some(newest).filter(|_| top > reached && !more),
@@ -82,7 +82,7 @@ struct ProvedSubject {
 ///
 /// # Errors
 /// On storage errors.
-pub fn page(node: &Node, request: PageRequest) -> Result<Option<Page>> {
+pub fn serve_page(node: &Node, request: PageRequest) -> Result<Option<Page>> {
     let known = request.subjects.clone();
     let Some(proved) = node.with_driver(move |driver| prove_subjects(driver, known))? else {
         return Ok(None);
@@ -111,7 +111,11 @@ fn build_page(store: &Store, (head, proved): (Certified, Vec<ProvedSubject>), re
 /// header.
 fn prove_subjects(driver: &mut Driver, known: Vec<Known>) -> Result<Option<(Certified, Vec<ProvedSubject>)>> {
     let chain = &driver.chain;
-    let Some(head) = chain.store.certified(chain.height())?.filter(|_| !chain.store.light) else {
+    let Some(head) = chain
+        .store
+        .certified_header(chain.height())?
+        .filter(|_| !chain.store.light)
+    else {
         return Ok(None);
     };
     let proved = known.into_iter().map(|known| {
@@ -120,7 +124,8 @@ fn prove_subjects(driver: &mut Driver, known: Vec<Known>) -> Result<Option<(Cert
         let present = match &row {
             None => None,
             Some(row) => {
-                let damaged = || NodeError::damaged(crate::store::LEDGER, format!("the state of {}", known.subject));
+                let damaged =
+                    || NodeError::damaged(crate::store::LEDGER_FILE, format!("the state of {}", known.subject));
                 let bytes = chain.store.state_bytes(&known.subject)?.ok_or_else(damaged)?;
                 let state = ledger::State::parse(&bytes).map_err(|_| damaged())?;
                 Some((row.index_value(state.hash()), state))
@@ -214,9 +219,9 @@ impl<'a> PageBuilder<'a> {
             return Ok(*place);
         }
         let stored = self.store.stored_record(number)?;
-        let damaged = || NodeError::damaged(crate::store::LEDGER, format!("record number {number}"));
+        let damaged = || NodeError::damaged(crate::store::LEDGER_FILE, format!("record number {number}"));
         if !self.leaves.contains_key(&stored.height) {
-            let row = self.store.block_row(stored.height)?.ok_or_else(damaged)?;
+            let row = self.store.read_block_row(stored.height)?.ok_or_else(damaged)?;
             self.leaves
                 .insert(stored.height, self.store.leaves(row.first, row.count)?);
             self.add_block(stored.height)?;
@@ -242,7 +247,7 @@ impl<'a> PageBuilder<'a> {
         }
         let block = self.store.block(height)?;
         let header = block
-            .ok_or_else(|| NodeError::damaged(crate::store::LEDGER, format!("block {height} is missing")))?
+            .ok_or_else(|| NodeError::damaged(crate::store::LEDGER_FILE, format!("block {height} is missing")))?
             .header;
         let path = self.store.history_path(head - 1, height)?;
         self.bytes += 1_024 + 70 * path.len();
@@ -263,7 +268,7 @@ fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageRequest) -> Re
     let (mut until, mut records) = (from.min(head), 0);
     while until < head && until - from < MAX_SCANNED_BLOCKS && records < MAX_SCANNED_RECORDS {
         let mut found = BTreeSet::new();
-        if let Some(block) = store.block_row(until + 1)?.filter(|block| block.count > 0) {
+        if let Some(block) = store.read_block_row(until + 1)?.filter(|block| block.count > 0) {
             records += block.count;
             store.for_each_line(block.first, block.count, |_, line| {
                 found.extend(relevant_subjects(line, &parties, &keys));

@@ -36,18 +36,27 @@ pub trait DriverAccess {
     ///
     /// # Errors
     /// The closure's error, or if the node has stopped.
-    fn with<T: Send + 'static>(&mut self, task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static) -> Result<T>;
+    fn with_driver<T: Send + 'static>(
+        &mut self,
+        task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static,
+    ) -> Result<T>;
 }
 
 impl DriverAccess for Driver {
-    fn with<T: Send + 'static>(&mut self, task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static) -> Result<T> {
+    fn with_driver<T: Send + 'static>(
+        &mut self,
+        task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static,
+    ) -> Result<T> {
         task(self)
     }
 }
 
 impl DriverAccess for &Node {
-    fn with<T: Send + 'static>(&mut self, task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static) -> Result<T> {
-        self.with_driver(task)
+    fn with_driver<T: Send + 'static>(
+        &mut self,
+        task: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static,
+    ) -> Result<T> {
+        Node::with_driver(self, task)
     }
 }
 
@@ -110,7 +119,7 @@ struct PendingPage {
     round: usize,
 }
 
-enum Stage {
+enum SyncStage {
     /// `from`: the height above which headers were requested.
     Headers {
         further: bool,
@@ -124,7 +133,7 @@ struct ActiveRound {
     peer: PublicKey,
     /// Whether our outbox is non-empty.
     waiting: bool,
-    stage: Stage,
+    stage: SyncStage,
 }
 
 /// The sync state machine of a light node, with its per-peer progress.
@@ -191,8 +200,10 @@ impl SyncRound {
             return Ok(SyncStep::default());
         };
         match stage {
-            Stage::Headers { further, from } => self.on_headers(access, millis, (peer, waiting, further, from), body),
-            Stage::Page(pending) => self.on_page(access, millis, peer, *pending, body),
+            SyncStage::Headers { further, from } => {
+                self.on_headers(access, millis, (peer, waiting, further, from), body)
+            }
+            SyncStage::Page(pending) => self.on_page(access, millis, peer, *pending, body),
         }
     }
 
@@ -203,9 +214,9 @@ impl SyncRound {
         waiting: bool,
         further: bool,
     ) -> Result<SyncRequest> {
-        let request = access.with(Driver::headers_request)?;
+        let request = access.with_driver(Driver::headers_request)?;
         let from = request.from;
-        let stage = Stage::Headers { further, from };
+        let stage = SyncStage::Headers { further, from };
         self.active = Some(ActiveRound { peer, waiting, stage });
         Ok(SyncRequest::Headers(request))
     }
@@ -222,7 +233,7 @@ impl SyncRound {
             return Ok(SyncStep::penalise("light.unreadable", UNREADABLE_PENALTY));
         };
         let more = !response.changes.is_empty() && response.head.is_none();
-        match access.with(move |driver| driver.apply_headers(&response))? {
+        match access.with_driver(move |driver| driver.apply_headers(&response))? {
             Ok(true) if more => {
                 let question = self.request_headers(access, peer, waiting, true)?;
                 Ok(SyncStep::request(question))
@@ -247,7 +258,7 @@ impl SyncRound {
         if round == 0 {
             self.save_scan_progress(access)?;
         }
-        let (trusted, mut followers) = access.with(move |driver| driver.subjects_to_request(peer, outbox))?;
+        let (trusted, mut followers) = access.with_driver(move |driver| driver.subjects_to_request(peer, outbox))?;
         let head = trusted.height();
         let (scan_start, offers) = match round {
             0 => (
@@ -258,7 +269,7 @@ impl SyncRound {
         };
         let last = scan_start.is_none() && offers.is_none() && followers.is_empty();
         if last {
-            followers = access.with(move |driver| driver.offers_to_request(&peer))?;
+            followers = access.with_driver(move |driver| driver.offers_to_request(&peer))?;
         }
         let mut request = page_request(&followers);
         request.offers = offers;
@@ -270,7 +281,7 @@ impl SyncRound {
             request.parties.extend(self.party);
             request.governing = !self.governance_requested.contains(&peer);
             if all {
-                request.keys = access.with(|driver| driver.watched_keys(KEYS))?;
+                request.keys = access.with_driver(|driver| driver.watched_keys(KEYS))?;
             }
         }
         if head == 0 || (followers.is_empty() && !wants_hints(&request)) {
@@ -284,7 +295,7 @@ impl SyncRound {
             offers_only: last,
             round,
         };
-        let stage = Stage::Page(Box::new(pending));
+        let stage = SyncStage::Page(Box::new(pending));
         let waiting = false;
         self.active = Some(ActiveRound { peer, waiting, stage });
         Ok(SyncStep::request(SyncRequest::Page(request)))
@@ -302,7 +313,7 @@ impl SyncRound {
         let (scanned, searched) = match (self.scanned.get(peer), self.fully_scanned.get(peer)) {
             (Some(scanned), Some(searched)) => (*scanned, *searched),
             _ => {
-                let stored = access.with(|driver| driver.chain.store.scanned())?;
+                let stored = access.with_driver(|driver| driver.chain.store.scanned_height())?;
                 (stored, stored)
             }
         };
@@ -312,7 +323,7 @@ impl SyncRound {
         if scanned_to >= head {
             return Ok(None);
         }
-        let all = due || access.with(|driver| driver.chain.store.count_followed())?.0 <= MAX_ALWAYS_WATCHED;
+        let all = due || access.with_driver(|driver| driver.chain.store.count_followed())?.0 <= MAX_ALWAYS_WATCHED;
         Ok(Some((if all { searched } else { scanned }, all)))
     }
 
@@ -341,7 +352,7 @@ impl SyncRound {
         self.on_hints(access, millis, peer, &pending, hints, head)?;
         let round = pending.round + 1;
         // Only one page of offers per round, so that subjects that concern us are synced between them.
-        let over = pending.offers_only && !access.with(move |driver| driver.has_partial_subject(&peer))?;
+        let over = pending.offers_only && !access.with_driver(move |driver| driver.has_partial_subject(&peer))?;
         if over || round >= MAX_PAGES_PER_ROUND || (took == 0 && !wants_hints(&pending.request)) {
             return Ok(SyncStep::default());
         }
@@ -366,7 +377,7 @@ impl SyncRound {
         // Governance subjects get a response of their own if the first block has too many subjects.
         let cut = hints.until == from && !request.governing && hints.touched.len() == TOUCHED;
         let last = hints.touched.last().filter(|_| cut).cloned();
-        if !access.with(move |driver| driver.add_hints(&hints.touched))? {
+        if !access.with_driver(move |driver| driver.add_hints(&hints.touched))? {
             return Ok(());
         }
         match last {
@@ -392,15 +403,17 @@ impl SyncRound {
     /// Persists the height that a quorum of peers has scanned, as the starting point after a restart. It waits until
     /// all hints have been requested, because they are held only in memory.
     fn save_scan_progress(&self, access: &mut impl DriverAccess) -> Result<()> {
-        let set = access.with(|driver| Ok(driver.chain.validators().clone()))?;
+        let set = access.with_driver(|driver| Ok(driver.chain.validators().clone()))?;
         let searched = quorum_height(&set, |vote| self.fully_scanned.get(self.validators.get(vote)?).copied());
-        let named = quorum_height(&set, |vote| self.offer_progress.up_to(self.validators.get(vote)?));
-        access.with(move |driver| {
+        let named = quorum_height(&set, |vote| {
+            self.offer_progress.listed_height(self.validators.get(vote)?)
+        });
+        access.with_driver(move |driver| {
             if let Some(mark) = searched
                 && driver.is_queue_empty()?
-                && driver.chain.store.scanned()? < mark
+                && driver.chain.store.scanned_height()? < mark
             {
-                driver.chain.store.save_scanned(mark)?;
+                driver.chain.store.save_scanned_height(mark)?;
             }
             // Listed offers are already stored on disk.
             match named {
@@ -430,7 +443,7 @@ fn verify_and_apply(
             head: Some(page.head.clone()),
             rival: None,
         };
-        if let Err(error) = access.with(move |driver| driver.apply_headers(&response))? {
+        if let Err(error) = access.with_driver(move |driver| driver.apply_headers(&response))? {
             // The set may have changed since the headers were fetched; the next round requests it.
             let changed = matches!(error, LightError::WrongSet | LightError::NextSetMissing);
             let misbehaviour = misbehaviour_code(&error).filter(|_| !changed);
@@ -438,7 +451,9 @@ fn verify_and_apply(
                 SyncStep::penalise(code, FALSE_RESPONSE_PENALTY)
             })));
         }
-        trusted = access.with(move |driver| driver.subjects_to_request(peer, false))?.0;
+        trusted = access
+            .with_driver(move |driver| driver.subjects_to_request(peer, false))?
+            .0;
     }
     if page.head.header.height < trusted.height() {
         return Ok(Err(SyncStep::default())); // the peer lags, which is not misbehaviour
@@ -446,7 +461,7 @@ fn verify_and_apply(
     let mut random = StdRng::from_seed(crate::random()?);
     match verify(&page, &trusted, &pending.followers, &mut random) {
         Ok(taken) => {
-            access.with(move |driver| driver.apply_page(&peer, &page, taken))?;
+            access.with_driver(move |driver| driver.apply_page(&peer, &page, taken))?;
             Ok(Ok(()))
         }
         // Another peer may have advanced our head meanwhile.

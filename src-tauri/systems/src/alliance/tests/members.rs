@@ -1,39 +1,39 @@
 //! Scenarios for admitting, suspending and recognising alliance members.
 
 use super::{
-    AllianceScenario, FOUR_OPERATORS, activate_set, admits, alliance_scenario, expect_decided_size, expect_status,
-    expect_value, proposes, registers, suspends, updates_profile, votes_on_member, votes_on_proposal,
+    AllianceScenario, FOUR_OPERATORS, activate_set, admit_step, alliance_scenario, expect_decided_size, expect_status,
+    expect_value, propose_step, register_step, suspend_step, updates_profile, votes_on_member, votes_on_proposal,
 };
 use crate::testing::{Scenario, Step, World};
 use serde_json::{Value, json};
 
 /// Admission of new members.
-fn admission() -> Vec<AllianceScenario> {
+fn admission_scenarios() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
             "a non-member is rejected until more than a third admit it",
             vec![
-                registers("S", "alliance.not-a-member"),
-                admits("M", "S", ""),
+                register_step("S", "alliance.not-a-member"),
+                admit_step("M", "S", ""),
                 expect_status("S", "proposed"),
-                registers("S", "alliance.not-a-member"),
-                admits("M", "S", "alliance.vote-unchanged"),
-                admits("C", "S", ""),
+                register_step("S", "alliance.not-a-member"),
+                admit_step("M", "S", "alliance.vote-unchanged"),
+                admit_step("C", "S", ""),
                 expect_status("S", "admitted"),
                 expect_value("alliance:member/^S", "/votes", json!([])),
-                registers("S", ""),
+                register_step("S", ""),
                 updates_profile("S", ""),
-                admits("B", "S", "alliance.vote-unchanged"),
+                admit_step("B", "S", "alliance.vote-unchanged"),
             ],
         ),
         alliance_scenario(
             &[("M", 1), ("C", 1), ("B", 1)],
             "exactly a third admits nobody",
             vec![
-                admits("M", "S", ""),
+                admit_step("M", "S", ""),
                 expect_status("S", "proposed"),
-                admits("C", "S", ""),
+                admit_step("C", "S", ""),
                 expect_status("S", "admitted"),
             ],
         ),
@@ -41,9 +41,9 @@ fn admission() -> Vec<AllianceScenario> {
             &[("M", 5), ("C", 4), ("B", 3)],
             "weights count, not heads",
             vec![
-                admits("C", "S", ""),
+                admit_step("C", "S", ""),
                 expect_status("S", "proposed"),
-                admits("M", "T", ""),
+                admit_step("M", "T", ""),
                 expect_status("T", "admitted"),
             ],
         ),
@@ -51,15 +51,15 @@ fn admission() -> Vec<AllianceScenario> {
 }
 
 /// Which votes count, and with what weight.
-fn votes() -> Vec<AllianceScenario> {
+fn voting_scenarios() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &[("M", 1), ("M", 1), ("C", 1), ("B", 1), ("D", 1)],
             "an operator votes with the weight of all its validators",
             vec![
-                admits("C", "T", ""),
+                admit_step("C", "T", ""),
                 expect_status("T", "proposed"),
-                admits("M", "S", ""),
+                admit_step("M", "S", ""),
                 expect_status("S", "admitted"),
             ],
         ),
@@ -67,13 +67,13 @@ fn votes() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "an operator's latest vote counts",
             vec![
-                admits("M", "S", ""),
-                suspends("M", "S", ""),
+                admit_step("M", "S", ""),
+                suspend_step("M", "S", ""),
                 expect_value("alliance:member/^S", "/votes/0/standing", json!("suspended")),
                 expect_value("alliance:member/^S", "/votes/1", json!(null)),
-                admits("C", "S", ""),
+                admit_step("C", "S", ""),
                 expect_status("S", "proposed"),
-                admits("M", "S", ""),
+                admit_step("M", "S", ""),
                 expect_status("S", "admitted"),
             ],
         ),
@@ -81,13 +81,13 @@ fn votes() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "only operators vote",
             vec![
-                admits("M", "S", ""),
-                admits("C", "S", ""),
-                registers("S", ""),
-                admits("S", "T", "alliance.operator-only"),
-                suspends("S", "M", "alliance.operator-only"),
-                proposes("", "S", &[("VE", "S", 1)], "alliance.operator-only"),
-                proposes("p", "M", &[("VE", "E", 1)], ""),
+                admit_step("M", "S", ""),
+                admit_step("C", "S", ""),
+                register_step("S", ""),
+                admit_step("S", "T", "alliance.operator-only"),
+                suspend_step("S", "M", "alliance.operator-only"),
+                propose_step("", "S", &[("VE", "S", 1)], "alliance.operator-only"),
+                propose_step("p", "M", &[("VE", "E", 1)], ""),
                 votes_on_proposal("S", true, "p", "alliance.operator-only"),
             ],
         ),
@@ -95,15 +95,15 @@ fn votes() -> Vec<AllianceScenario> {
 }
 
 /// Recognition of public authorities.
-fn authorities() -> Vec<AllianceScenario> {
+fn authority_scenarios() -> Vec<AllianceScenario> {
     let recognises = |who, rule| votes_on_member(who, "S", "authority", rule);
     vec![alliance_scenario(
         &FOUR_OPERATORS,
         "more than two thirds recognise an authority, and more than a third revoke that",
         vec![
-            admits("M", "S", ""),
-            admits("C", "S", ""),
-            registers("S", ""),
+            admit_step("M", "S", ""),
+            admit_step("C", "S", ""),
+            register_step("S", ""),
             recognises("S", "alliance.operator-only"),
             recognises("M", ""),
             recognises("C", ""),
@@ -111,29 +111,29 @@ fn authorities() -> Vec<AllianceScenario> {
             recognises("B", ""),
             expect_status("S", "authority"),
             updates_profile("S", ""),
-            admits("D", "S", ""),
+            admit_step("D", "S", ""),
             expect_status("S", "authority"),
-            admits("M", "S", ""),
+            admit_step("M", "S", ""),
             expect_status("S", "admitted"),
         ],
     )]
 }
 
 /// Suspension and readmission.
-fn suspension() -> Vec<AllianceScenario> {
+fn suspension_scenarios() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &[("M", 1), ("C", 1), ("B", 1)],
             "exactly two thirds suspend nobody",
             vec![
-                admits("M", "S", ""),
-                admits("C", "S", ""),
-                registers("S", ""),
-                suspends("M", "S", ""),
-                suspends("C", "S", ""),
+                admit_step("M", "S", ""),
+                admit_step("C", "S", ""),
+                register_step("S", ""),
+                suspend_step("M", "S", ""),
+                suspend_step("C", "S", ""),
                 expect_status("S", "admitted"),
                 updates_profile("S", ""),
-                suspends("B", "S", ""),
+                suspend_step("B", "S", ""),
                 expect_status("S", "suspended"),
                 updates_profile("S", "alliance.suspended"),
             ],
@@ -142,14 +142,14 @@ fn suspension() -> Vec<AllianceScenario> {
             &[("M", 4), ("C", 4), ("B", 2), ("D", 2)],
             "thirds are of the weight",
             vec![
-                admits("M", "S", ""),
+                admit_step("M", "S", ""),
                 expect_status("S", "proposed"),
-                admits("D", "S", ""),
+                admit_step("D", "S", ""),
                 expect_status("S", "admitted"),
-                suspends("M", "S", ""),
-                suspends("C", "S", ""),
+                suspend_step("M", "S", ""),
+                suspend_step("C", "S", ""),
                 expect_status("S", "admitted"),
-                suspends("D", "S", ""),
+                suspend_step("D", "S", ""),
                 expect_status("S", "suspended"),
             ],
         ),
@@ -157,17 +157,17 @@ fn suspension() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "a suspended member is refused, and admitted again by more than a third",
             vec![
-                admits("M", "S", ""),
-                admits("C", "S", ""),
-                registers("S", ""),
-                suspends("M", "S", ""),
-                suspends("C", "S", ""),
-                suspends("B", "S", ""),
+                admit_step("M", "S", ""),
+                admit_step("C", "S", ""),
+                register_step("S", ""),
+                suspend_step("M", "S", ""),
+                suspend_step("C", "S", ""),
+                suspend_step("B", "S", ""),
                 updates_profile("S", "alliance.suspended"),
-                suspends("D", "S", "alliance.vote-unchanged"),
-                admits("B", "S", ""),
+                suspend_step("D", "S", "alliance.vote-unchanged"),
+                admit_step("B", "S", ""),
                 updates_profile("S", "alliance.suspended"),
-                admits("D", "S", ""),
+                admit_step("D", "S", ""),
                 expect_status("S", "admitted"),
                 updates_profile("S", ""),
             ],
@@ -187,14 +187,14 @@ fn stolen_key() -> AllianceScenario {
         &FOUR_OPERATORS,
         "a suspended member can still revoke a stolen key, but a thief cannot lock the member out",
         vec![
-            admits("M", "S", ""),
-            admits("C", "S", ""),
-            registers("S", ""),
+            admit_step("M", "S", ""),
+            admit_step("C", "S", ""),
+            register_step("S", ""),
             Step("", "S", "parties.mandate-granted", clerk, ""),
             Step("", "S", "parties.recovery-named", json!({"key": "@E"}), ""),
-            suspends("M", "S", ""),
-            suspends("C", "S", ""),
-            suspends("B", "S", ""),
+            suspend_step("M", "S", ""),
+            suspend_step("C", "S", ""),
+            suspend_step("B", "S", ""),
             revokes("K", ""),
             revokes("K", "alliance.suspended"),
             revokes("E", "alliance.suspended"),
@@ -218,21 +218,21 @@ fn stolen_key() -> AllianceScenario {
 }
 
 /// The rights of current and former operators.
-fn operators() -> Vec<AllianceScenario> {
+fn operator_scenarios() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
             "a vote can be taken back",
             vec![
-                admits("M", "S", ""),
-                admits("C", "S", ""),
-                suspends("M", "S", ""),
-                suspends("C", "S", ""),
-                admits("M", "S", ""),
+                admit_step("M", "S", ""),
+                admit_step("C", "S", ""),
+                suspend_step("M", "S", ""),
+                suspend_step("C", "S", ""),
+                admit_step("M", "S", ""),
                 expect_value("alliance:member/^S", "/votes/1", json!(null)),
-                suspends("B", "S", ""),
+                suspend_step("B", "S", ""),
                 expect_status("S", "admitted"),
-                suspends("M", "S", ""),
+                suspend_step("M", "S", ""),
                 expect_status("S", "suspended"),
             ],
         ),
@@ -240,13 +240,13 @@ fn operators() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "an operator submits and votes even when suspended",
             vec![
-                suspends("M", "D", ""),
-                suspends("C", "D", ""),
-                suspends("B", "D", ""),
+                suspend_step("M", "D", ""),
+                suspend_step("C", "D", ""),
+                suspend_step("B", "D", ""),
                 expect_status("D", "suspended"),
                 updates_profile("D", ""),
-                admits("D", "S", ""),
-                proposes("p", "D", &[("VE", "E", 1)], ""),
+                admit_step("D", "S", ""),
+                propose_step("p", "D", &[("VE", "E", 1)], ""),
                 votes_on_proposal("M", true, "p", ""),
             ],
         ),
@@ -254,16 +254,16 @@ fn operators() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "votes of a former operator do not count",
             vec![
-                admits("M", "S", ""),
-                proposes("p", "C", &[("VM", "M", 0)], ""),
+                admit_step("M", "S", ""),
+                propose_step("p", "C", &[("VM", "M", 0)], ""),
                 votes_on_proposal("B", true, "p", ""),
                 votes_on_proposal("D", true, "p", ""),
                 activate_set(),
                 updates_profile("M", "alliance.not-a-member"),
-                admits("C", "S", ""),
+                admit_step("C", "S", ""),
                 expect_status("S", "proposed"),
                 expect_value("alliance:member/^S", "/votes/1", json!(null)),
-                admits("B", "S", ""),
+                admit_step("B", "S", ""),
                 expect_status("S", "admitted"),
             ],
         ),
@@ -277,28 +277,28 @@ fn solo_to_alliance() -> Vec<AllianceScenario> {
         solo(
             "on a single-firm ledger any party may submit",
             vec![
-                registers("S", ""),
+                register_step("S", ""),
                 updates_profile("B", ""),
-                admits("B", "S", "alliance.operator-only"),
+                admit_step("B", "S", "alliance.operator-only"),
                 // The founder holds all the weight.
-                suspends("M", "B", ""),
+                suspend_step("M", "B", ""),
                 updates_profile("B", ""),
             ],
         ),
         solo(
             "the founder's vote turns a single-firm ledger into an alliance that requires membership",
             vec![
-                proposes("p", "M", &[("VC", "C", 1), ("VD", "D", 1)], ""),
+                propose_step("p", "M", &[("VC", "C", 1), ("VD", "D", 1)], ""),
                 expect_decided_size(Some(3)),
                 updates_profile("M", ""),
                 updates_profile("B", "alliance.not-a-member"),
-                registers("C", "alliance.not-a-member"),
+                register_step("C", "alliance.not-a-member"),
                 activate_set(),
-                registers("C", ""),
-                registers("S", "alliance.not-a-member"),
-                admits("M", "B", ""),
+                register_step("C", ""),
+                register_step("S", "alliance.not-a-member"),
+                admit_step("M", "B", ""),
                 updates_profile("B", "alliance.not-a-member"),
-                admits("C", "B", ""),
+                admit_step("C", "B", ""),
                 updates_profile("B", ""),
             ],
         ),
@@ -327,7 +327,7 @@ fn solo_to_alliance() -> Vec<AllianceScenario> {
 
 /// A solo ledger publishes its endpoint.
 fn endpoint_published() -> Vec<AllianceScenario> {
-    let vote_key = crate::testing::key("V").public().to_string();
+    let vote_key = crate::testing::secret_key("V").public().to_string();
     let known = json!({"key": vote_key, "party": "@M", "weight": 1});
     let mut with_endpoint = known.clone();
     with_endpoint["seat"] = json!({"addresses": ["bern.example:4747"], "name": "Bern", "node": "@R"});
@@ -343,9 +343,9 @@ fn endpoint_published() -> Vec<AllianceScenario> {
         expect_decided_size(Some(1)),
         updates_profile("M", ""),
         updates_profile("B", "alliance.not-a-member"),
-        registers("S", "alliance.not-a-member"),
-        admits("M", "S", ""),
-        registers("S", ""),
+        register_step("S", "alliance.not-a-member"),
+        admit_step("M", "S", ""),
+        register_step("S", ""),
     ];
     let title = "a founder that publishes an address still decides alone, and membership is required";
     vec![(World::with_parties(&["M", "B"]), Scenario(title, steps))]
@@ -353,11 +353,11 @@ fn endpoint_published() -> Vec<AllianceScenario> {
 
 pub(super) fn scenarios() -> Vec<AllianceScenario> {
     [
-        admission(),
-        votes(),
-        authorities(),
-        suspension(),
-        operators(),
+        admission_scenarios(),
+        voting_scenarios(),
+        authority_scenarios(),
+        suspension_scenarios(),
+        operator_scenarios(),
         solo_to_alliance(),
         endpoint_published(),
     ]

@@ -2,7 +2,7 @@
 
 use crate::alliance::records::MemberVote;
 use crate::alliance::state::{MemberStatus, decided_validator_set};
-use crate::testing::{World, key, party};
+use crate::testing::{World, party, secret_key};
 use crate::{Payload, State};
 use ledger::{Hash, Party, Time, ValidatorSet};
 use proptest::prelude::*;
@@ -10,7 +10,7 @@ use serde_json::json;
 use std::collections::BTreeMap;
 
 const OPERATORS: [&str; 4] = ["M", "C", "B", "D"];
-const OTHERS: [&str; 2] = ["S", "T"];
+const NON_OPERATORS: [&str; 2] = ["S", "T"];
 
 #[derive(Clone, Debug)]
 enum Action {
@@ -55,7 +55,7 @@ impl Model {
             Payload::MemberVoted(vote) => {
                 let (status, votes) = self.members.entry(vote.party).or_default();
                 votes.insert(by, vote.standing);
-                let of = |wanted| weight(set, |one| votes.get(one) == Some(&wanted));
+                let of = |wanted| weight_where(set, |one| votes.get(one) == Some(&wanted));
                 let admitted = of(MemberVote::Admitted) * 3 > set.weight();
                 let suspended = of(MemberVote::Suspended) * 3 > set.weight() * 2;
                 let authority = of(MemberVote::Authority) * 3 > set.weight() * 2;
@@ -88,7 +88,7 @@ impl Model {
             _ => return,
         }
         self.proposals.retain(|one| now <= one.until);
-        let of = |one: &Proposal, approve| weight(set, |operator| one.votes.get(operator) == Some(&approve));
+        let of = |one: &Proposal, approve| weight_where(set, |operator| one.votes.get(operator) == Some(&approve));
         if self.proposals.iter().any(|one| of(one, true) * 3 > set.weight() * 2) {
             self.decisions += 1;
             self.proposals.clear();
@@ -119,12 +119,12 @@ impl Model {
     }
 }
 
-fn weight(set: &ValidatorSet, counts: impl Fn(&Party) -> bool) -> u64 {
+fn weight_where(set: &ValidatorSet, counts: impl Fn(&Party) -> bool) -> u64 {
     let those = set.validators().iter().filter(|one| counts(&one.party));
     those.map(|one| one.weight).sum()
 }
 
-fn perform(world: &mut World, action: &Action, ids: &[Hash]) -> bool {
+fn perform_action(world: &mut World, action: &Action, ids: &[Hash]) -> bool {
     let (who, kind, body) = match action {
         Action::VoteOnMember {
             who,
@@ -132,11 +132,11 @@ fn perform(world: &mut World, action: &Action, ids: &[Hash]) -> bool {
             wants,
         } => {
             let status = ["admitted", "suspended", "authority"][*wants];
-            let body = json!({"party": party(OTHERS[*target]), "standing": status, "reason": "r"});
+            let body = json!({"party": party(NON_OPERATORS[*target]), "standing": status, "reason": "r"});
             (*who, "alliance.member-voted", body)
         }
         Action::Propose { who, weight } => {
-            let change = json!({"key": key("VE").public(), "party": party("E"), "weight": weight});
+            let change = json!({"key": secret_key("VE").public(), "party": party("E"), "weight": weight});
             (
                 *who,
                 "alliance.validators-proposed",
@@ -180,7 +180,7 @@ proptest! {
         let mut set = None;
         for step in &steps {
             let decisions = model.decisions;
-            if perform(&mut world, step, &ids) {
+            if perform_action(&mut world, step, &ids) {
                 model.apply(&world, world.time());
                 let (record, payload, _) = world.history.last().unwrap();
                 if matches!(payload, Payload::ValidatorsProposed(_)) {

@@ -1,11 +1,11 @@
 //! Tests that alliance states stay within 16 KiB (the test ledger measures each one), and that the views match the
 //! states.
 
-use super::{FOUR_OPERATORS, admits, proposes, registers, votes_on_proposal};
+use super::{FOUR_OPERATORS, admit_step, propose_step, register_step, votes_on_proposal};
 use crate::alliance::rules::{MAX_OPEN_PROPOSALS, MAX_VALIDATORS};
 use crate::alliance::state::{MemberStatus, ValidatorsState, decided_validator_set};
 use crate::alliance::view;
-use crate::testing::{Scenario, World, key, party, profile, run_scenario_in};
+use crate::testing::{Scenario, World, party, profile, run_scenario_in, secret_key};
 use crate::{CommittedRecord, State};
 use serde_json::{Value, json};
 
@@ -17,7 +17,7 @@ fn world_with_operators(firms: usize) -> World {
         .iter()
         .enumerate()
         .map(|(n, name)| ledger::Validator {
-            key: key(&format!("V{n:02}")).public(),
+            key: secret_key(&format!("V{n:02}")).public(),
             party: party(name),
             weight: 1_000_000,
         })
@@ -34,7 +34,7 @@ fn world_with_operators(firms: usize) -> World {
 fn largest_proposal(weight: u64, firms: usize) -> Value {
     let mut changes: Vec<(ledger::PublicKey, Value)> = (0..8)
         .map(|n| {
-            let vote_key = key(&format!("V{n:02}")).public();
+            let vote_key = secret_key(&format!("V{n:02}")).public();
             let operator = party(&format!("O{:02}", n % firms)).to_string();
             (
                 vote_key,
@@ -118,8 +118,8 @@ fn forty_firms_fit_two_full_proposals() {
 fn rejects_more_than_forty_validators() {
     let mut world = world_with_operators(40);
     let another =
-        |n: usize| json!({"key": key(&format!("N{n}")).public().to_string(), "party": party("E"), "weight": 1});
-    let gone = json!({"key": key("V00").public().to_string(), "party": party("O00"), "weight": 0});
+        |n: usize| json!({"key": secret_key(&format!("N{n}")).public().to_string(), "party": party("E"), "weight": 1});
+    let gone = json!({"key": secret_key("V00").public().to_string(), "party": party("O00"), "weight": 0});
     let mut body = json!({"changes": [another(0)], "reason": "r"});
     let refused = world.submit("", "O00", "alliance.validators-proposed", body.clone());
     assert_eq!(refused.unwrap_err().rule, "alliance.set-size");
@@ -158,7 +158,7 @@ fn committed_records(world: &World) -> Vec<CommittedRecord<'_>> {
             record,
             payload,
             height: *height,
-            time: World::now(),
+            time: World::start_time(),
         })
         .collect()
 }
@@ -166,14 +166,14 @@ fn committed_records(world: &World) -> Vec<CommittedRecord<'_>> {
 #[test]
 fn views_show_votes_and_weights() {
     let steps = vec![
-        admits("M", "S", ""),
-        proposes("p", "M", &[("VE", "E", 3)], ""),
+        admit_step("M", "S", ""),
+        propose_step("p", "M", &[("VE", "E", 3)], ""),
         votes_on_proposal("C", true, "p", ""),
         votes_on_proposal("B", false, "p", ""),
     ];
     let world = run_scenario_in(World::with_validators(&FOUR_OPERATORS), Scenario("views", steps));
     let subject = world.subject("alliance:member/^S");
-    let member = view::member(&subject, &world.entries[&subject], &committed_records(&world)).unwrap();
+    let member = view::member_view(&subject, &world.entries[&subject], &committed_records(&world)).unwrap();
     assert_eq!(member.party, party("S").to_string());
     assert_eq!(member.standing, MemberStatus::Proposed);
     assert_eq!(member.votes[0].party, party("M").to_string());
@@ -182,13 +182,17 @@ fn views_show_votes_and_weights() {
         panic!("no validators");
     };
     let in_force = &world.alliance.validators;
-    let seen = view::validators(in_force, Some(state), &committed_records(&world), World::now());
+    let seen = view::validators_view(in_force, Some(state), &committed_records(&world), World::start_time());
     assert_eq!((seen.in_force.len(), seen.pending, seen.proposals.len()), (4, None, 1));
     let proposal = &seen.proposals[0];
     assert_eq!((proposal.yes_weight, proposal.no_weight, proposal.weight), (2, 1, 4));
     assert_eq!((proposal.reason.as_str(), proposal.changes[0].weight), ("r", 3));
-    let late = World::now().plus_millis(15 * 24 * 60 * 60 * 1000);
-    assert!(view::validators(in_force, Some(state), &[], late).proposals.is_empty());
+    let late = World::start_time().plus_millis(15 * 24 * 60 * 60 * 1000);
+    assert!(
+        view::validators_view(in_force, Some(state), &[], late)
+            .proposals
+            .is_empty()
+    );
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let row = crate::view::row(
         &subject,
@@ -202,7 +206,11 @@ fn views_show_votes_and_weights() {
 
 #[test]
 fn member_row_uses_party_name() {
-    let steps = vec![admits("M", "S", ""), admits("C", "S", ""), registers("S", "")];
+    let steps = vec![
+        admit_step("M", "S", ""),
+        admit_step("C", "S", ""),
+        register_step("S", ""),
+    ];
     let world = run_scenario_in(World::with_validators(&FOUR_OPERATORS), Scenario("names", steps));
     let subject = world.subject("alliance:member/^S");
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
@@ -224,20 +232,20 @@ fn decided_set_is_pending_until_active() {
         None
     );
     let steps = vec![
-        proposes("p", "M", &[("VM", "M", 0), ("WM", "M", 1)], ""),
+        propose_step("p", "M", &[("VM", "M", 0), ("WM", "M", 1)], ""),
         votes_on_proposal("C", true, "p", ""),
         votes_on_proposal("B", true, "p", ""),
     ];
     let world = run_scenario_in(World::with_validators(&FOUR_OPERATORS), Scenario("decided", steps));
     let set = decided_validator_set(world.state("alliance:validators")).unwrap();
-    assert!(set.get(&key("VM").public()).is_none());
-    assert_eq!(set.get(&key("WM").public()).unwrap().party, party("M"));
+    assert!(set.get(&secret_key("VM").public()).is_none());
+    assert_eq!(set.get(&secret_key("WM").public()).unwrap().party, party("M"));
     assert_eq!(set.weight(), 4);
     let State::Validators(state) = world.state("alliance:validators") else {
         panic!("no validators");
     };
     assert!(state.is_pending(&world.alliance.validators));
     assert!(!state.is_pending(&set));
-    let seen = view::validators(&world.alliance.validators, Some(state), &[], World::now());
+    let seen = view::validators_view(&world.alliance.validators, Some(state), &[], World::start_time());
     assert_eq!(seen.pending.map(|pending| pending.len()), Some(4));
 }

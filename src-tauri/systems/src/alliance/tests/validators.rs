@@ -1,19 +1,20 @@
 //! Scenarios for proposing and voting on changes of the validator set.
 
 use super::{
-    AllianceScenario, FOUR_OPERATORS, activate_set, admits, alliance_scenario, changes, days_pass, expect_decided_size,
-    expect_proposal_count, expect_value, proposes, registers, updates_profile, votes_on_proposal,
+    AllianceScenario, FOUR_OPERATORS, activate_set, admit_step, advance_days, alliance_scenario, expect_decided_size,
+    expect_proposal_count, expect_value, propose_step, register_step, sorted_changes, updates_profile,
+    votes_on_proposal,
 };
 use crate::testing::Step;
 use serde_json::{Value, json};
 
 fn invalid_proposals() -> Vec<AllianceScenario> {
     let wrong = |body: Value, rule| Step("", "M", "alliance.validators-proposed", body, rule);
-    let of = |of: &[(&str, &str, u64)]| changes(of);
+    let of = |of: &[(&str, &str, u64)]| sorted_changes(of);
     let mut backwards = of(&[("VE", "E", 1), ("WM", "M", 1)]);
     backwards.as_array_mut().unwrap().reverse();
     let nine: Vec<Value> = (0..9)
-        .map(|n| json!({"key": crate::testing::key(&format!("n{n}")).public().to_string(), "party": "@E", "weight": 1}))
+        .map(|n| json!({"key": crate::testing::secret_key(&format!("n{n}")).public().to_string(), "party": "@E", "weight": 1}))
         .collect();
     vec![alliance_scenario(
         &FOUR_OPERATORS,
@@ -26,29 +27,29 @@ fn invalid_proposals() -> Vec<AllianceScenario> {
                 json!({"changes": of(&[("VE", "E", 1)]), "reason": ""}),
                 "shared.text-length",
             ),
-            proposes("", "M", &[("VE", "E", 1_000_001)], "shared.range"),
-            proposes("", "M", &[("VE", "E", 0)], "alliance.validator-unknown"),
-            proposes("", "M", &[("VC", "E", 2)], "alliance.validator-party"),
-            proposes("", "M", &[("VC", "C", 1)], "alliance.change-nothing"),
-            proposes("", "M", &[("VE", "E", 1), ("VC", "C", 1)], "alliance.change-nothing"),
-            proposes(
+            propose_step("", "M", &[("VE", "E", 1_000_001)], "shared.range"),
+            propose_step("", "M", &[("VE", "E", 0)], "alliance.validator-unknown"),
+            propose_step("", "M", &[("VC", "E", 2)], "alliance.validator-party"),
+            propose_step("", "M", &[("VC", "C", 1)], "alliance.change-nothing"),
+            propose_step("", "M", &[("VE", "E", 1), ("VC", "C", 1)], "alliance.change-nothing"),
+            propose_step(
                 "",
                 "M",
                 &[("VM", "M", 0), ("VC", "C", 0), ("VB", "B", 0), ("VD", "D", 0)],
                 "alliance.set-size",
             ),
-            proposes("", "M", &[("VE", "E", 1_000_000)], ""),
+            propose_step("", "M", &[("VE", "E", 1_000_000)], ""),
         ],
     )]
 }
 
-fn quorums() -> Vec<AllianceScenario> {
+fn quorum_scenarios() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
             "more than two thirds change the set at once",
             vec![
-                proposes("p", "M", &[("VE", "E", 1)], ""),
+                propose_step("p", "M", &[("VE", "E", 1)], ""),
                 expect_decided_size(None),
                 votes_on_proposal("C", true, "p", ""),
                 expect_decided_size(None),
@@ -56,17 +57,17 @@ fn quorums() -> Vec<AllianceScenario> {
                 expect_decided_size(Some(5)),
                 expect_value("alliance:validators", "/proposals", json!([])),
                 votes_on_proposal("D", true, "p", "alliance.proposal-unknown"),
-                registers("E", "alliance.not-a-member"),
+                register_step("E", "alliance.not-a-member"),
                 activate_set(),
-                registers("E", ""),
-                admits("E", "S", ""),
+                register_step("E", ""),
+                admit_step("E", "S", ""),
             ],
         ),
         alliance_scenario(
             &[("M", 1), ("C", 1), ("B", 1)],
             "exactly two thirds change nothing",
             vec![
-                proposes("p", "M", &[("VE", "E", 1)], ""),
+                propose_step("p", "M", &[("VE", "E", 1)], ""),
                 votes_on_proposal("C", true, "p", ""),
                 expect_decided_size(None),
                 votes_on_proposal("B", true, "p", ""),
@@ -77,8 +78,8 @@ fn quorums() -> Vec<AllianceScenario> {
             &[("M", 7), ("C", 2), ("B", 1)],
             "an operator with more than two thirds decides alone",
             vec![
-                proposes("", "C", &[("VE", "E", 1)], ""),
-                proposes("", "M", &[("VC", "C", 1), ("VM", "M", 1)], ""),
+                propose_step("", "C", &[("VE", "E", 1)], ""),
+                propose_step("", "M", &[("VC", "C", 1), ("VM", "M", 1)], ""),
                 expect_decided_size(Some(3)),
                 expect_value("alliance:validators", "/proposals", json!([])),
             ],
@@ -92,7 +93,7 @@ fn no_votes() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "the latest vote on a proposal counts",
             vec![
-                proposes("p", "M", &[("VE", "E", 1)], ""),
+                propose_step("p", "M", &[("VE", "E", 1)], ""),
                 votes_on_proposal("M", true, "p", "alliance.vote-unchanged"),
                 votes_on_proposal("C", true, "p", ""),
                 votes_on_proposal("C", false, "p", ""),
@@ -108,7 +109,7 @@ fn no_votes() -> Vec<AllianceScenario> {
             "a third voting no ends a proposal",
             [
                 vec![
-                    proposes("p", "M", &[("VE", "E", 1)], ""),
+                    propose_step("p", "M", &[("VE", "E", 1)], ""),
                     votes_on_proposal("C", false, "p", ""),
                 ],
                 expect_proposal_count(1),
@@ -124,11 +125,11 @@ fn no_votes() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "a proposer can withdraw its proposal",
             vec![
-                proposes("p", "M", &[("VE", "E", 1)], ""),
+                propose_step("p", "M", &[("VE", "E", 1)], ""),
                 votes_on_proposal("C", true, "p", ""),
                 votes_on_proposal("M", false, "p", ""),
                 votes_on_proposal("B", true, "p", "alliance.proposal-unknown"),
-                proposes("q", "M", &[("VE", "E", 2)], ""),
+                propose_step("q", "M", &[("VE", "E", 2)], ""),
             ],
         ),
     ]
@@ -141,13 +142,13 @@ fn expiry_and_limits() -> Vec<AllianceScenario> {
             &FOUR_OPERATORS,
             "a proposal waits fourteen days and no longer",
             [vec![
-                proposes("p", "M", &[("VE", "E", 1)], ""),
-                days_pass(14),
+                propose_step("p", "M", &[("VE", "E", 1)], ""),
+                advance_days(14),
                 votes_on_proposal("C", true, "p", ""),
-                days_pass(1),
+                advance_days(1),
                 votes_on_proposal("B", true, "p", "alliance.proposal-unknown"),
                 expect_value("alliance:validators", "/proposals/0/by", json!("@M")),
-                proposes("q", "M", &[("VE", "E", 1)], ""),
+                propose_step("q", "M", &[("VE", "E", 1)], ""),
                 expect_value("alliance:validators", "/proposals/1", Value::Null),
                 expect_value(
                     "alliance:validators",
@@ -162,8 +163,8 @@ fn expiry_and_limits() -> Vec<AllianceScenario> {
             "of two proposals one passes, and the other, made for the set as it was, is gone",
             [
                 vec![
-                    proposes("p", "M", &[("VE", "E", 1)], ""),
-                    proposes("q", "C", &[("VD", "D", 0)], ""),
+                    propose_step("p", "M", &[("VE", "E", 1)], ""),
+                    propose_step("q", "C", &[("VD", "D", 0)], ""),
                 ],
                 expect_proposal_count(2),
                 vec![
@@ -182,17 +183,17 @@ fn expiry_and_limits() -> Vec<AllianceScenario> {
             "four proposals wait, one of each operator",
             [
                 vec![
-                    proposes("p", "M", &[("WM", "M", 1)], ""),
-                    proposes("", "M", &[("WM", "M", 2)], "alliance.proposal-open"),
-                    proposes("", "C", &[("WM", "M", 2)], ""),
-                    proposes("", "B", &[("WM", "M", 3)], ""),
-                    proposes("", "D", &[("WM", "M", 4)], ""),
+                    propose_step("p", "M", &[("WM", "M", 1)], ""),
+                    propose_step("", "M", &[("WM", "M", 2)], "alliance.proposal-open"),
+                    propose_step("", "C", &[("WM", "M", 2)], ""),
+                    propose_step("", "B", &[("WM", "M", 3)], ""),
+                    propose_step("", "D", &[("WM", "M", 4)], ""),
                 ],
                 expect_proposal_count(4),
                 vec![
-                    proposes("", "E", &[("WM", "M", 5)], "alliance.proposals-full"),
+                    propose_step("", "E", &[("WM", "M", 5)], "alliance.proposals-full"),
                     votes_on_proposal("M", false, "p", ""),
-                    proposes("", "E", &[("WM", "M", 5)], ""),
+                    propose_step("", "E", &[("WM", "M", 5)], ""),
                 ],
                 expect_proposal_count(4),
             ]
@@ -206,60 +207,60 @@ fn pending_set() -> Vec<AllianceScenario> {
         &FOUR_OPERATORS,
         "while a set decided on is not in force, nothing is proposed",
         vec![
-            proposes("p", "M", &[("VE", "E", 1)], ""),
+            propose_step("p", "M", &[("VE", "E", 1)], ""),
             votes_on_proposal("C", true, "p", ""),
             votes_on_proposal("B", true, "p", ""),
-            proposes("", "D", &[("VD", "D", 2)], "alliance.change-pending"),
+            propose_step("", "D", &[("VD", "D", 2)], "alliance.change-pending"),
             activate_set(),
-            proposes("", "D", &[("VD", "D", 2)], ""),
+            propose_step("", "D", &[("VD", "D", 2)], ""),
         ],
     )]
 }
 
-fn changed_sets() -> Vec<AllianceScenario> {
+fn set_change_scenarios() -> Vec<AllianceScenario> {
     vec![
         alliance_scenario(
             &FOUR_OPERATORS,
             "a validator gets another key: the old one goes, the new one comes with its weight",
             vec![
-                proposes("p", "M", &[("VM", "M", 0), ("WM", "M", 1)], ""),
+                propose_step("p", "M", &[("VM", "M", 0), ("WM", "M", 1)], ""),
                 votes_on_proposal("C", true, "p", ""),
                 votes_on_proposal("D", true, "p", ""),
                 expect_decided_size(Some(4)),
                 activate_set(),
                 updates_profile("M", ""),
-                proposes("q", "C", &[("VM", "M", 0)], "alliance.validator-unknown"),
-                proposes("q", "C", &[("WM", "M", 0)], ""),
+                propose_step("q", "C", &[("VM", "M", 0)], "alliance.validator-unknown"),
+                propose_step("q", "C", &[("WM", "M", 0)], ""),
             ],
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
             "a removed operator cannot vote, and submits only if it is a member",
             vec![
-                proposes("p", "M", &[("VD", "D", 0)], ""),
+                propose_step("p", "M", &[("VD", "D", 0)], ""),
                 votes_on_proposal("D", false, "p", ""),
                 votes_on_proposal("B", true, "p", ""),
                 votes_on_proposal("C", true, "p", ""),
                 expect_decided_size(Some(3)),
-                admits("D", "S", ""),
+                admit_step("D", "S", ""),
                 activate_set(),
-                admits("D", "T", "alliance.not-a-member"),
-                admits("M", "D", ""),
-                admits("C", "D", ""),
+                admit_step("D", "T", "alliance.not-a-member"),
+                admit_step("M", "D", ""),
+                admit_step("C", "D", ""),
                 updates_profile("D", ""),
-                admits("D", "T", "alliance.operator-only"),
+                admit_step("D", "T", "alliance.operator-only"),
             ],
         ),
         alliance_scenario(
             &FOUR_OPERATORS,
             "the next change starts from the set in force",
             vec![
-                proposes("p", "M", &[("VE", "E", 1)], ""),
+                propose_step("p", "M", &[("VE", "E", 1)], ""),
                 votes_on_proposal("C", true, "p", ""),
                 votes_on_proposal("B", true, "p", ""),
                 activate_set(),
-                registers("E", ""),
-                proposes("q", "E", &[("VD", "D", 0)], ""),
+                register_step("E", ""),
+                propose_step("q", "E", &[("VD", "D", 0)], ""),
                 votes_on_proposal("M", true, "q", ""),
                 votes_on_proposal("C", true, "q", ""),
                 votes_on_proposal("B", true, "q", ""),
@@ -272,11 +273,11 @@ fn changed_sets() -> Vec<AllianceScenario> {
     ]
 }
 
-trait Steps {
+trait ConcatSteps {
     fn concat_steps(self) -> Vec<Step>;
 }
 
-impl<const N: usize> Steps for [Vec<Step>; N] {
+impl<const N: usize> ConcatSteps for [Vec<Step>; N] {
     fn concat_steps(self) -> Vec<Step> {
         self.into_iter().flatten().collect()
     }
@@ -285,11 +286,11 @@ impl<const N: usize> Steps for [Vec<Step>; N] {
 pub(super) fn scenarios() -> Vec<AllianceScenario> {
     [
         invalid_proposals(),
-        quorums(),
+        quorum_scenarios(),
         no_votes(),
         expiry_and_limits(),
         pending_set(),
-        changed_sets(),
+        set_change_scenarios(),
     ]
     .into_iter()
     .flatten()

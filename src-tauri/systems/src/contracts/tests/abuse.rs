@@ -1,8 +1,9 @@
 //! Scenarios of abuse: writing to another's contract, making a guarantor pay, or evading a debt.
 
 use super::lifecycle::{
-    CONTRACT, accept_settlement, accepted_contract, advance_days, arrival_correction, carried_by_c, claim, deposit,
-    dispute, late, offer_settlement, once, scenario_from_parts, short, step,
+    CONTRACT, accept_settlement, accepted_contract, advance_days, arrival_correction, carried_by_c, claim_step,
+    deposit_clause, dispute_step, late_delivery_clause, offer_settlement, one_off_clause, scenario_from_parts,
+    shortage_clause, step,
 };
 use super::order_status;
 use crate::testing::trade::{self, ORDER, SHIPMENT};
@@ -28,7 +29,7 @@ fn unnamed_inspector() -> Scenario {
         let body = json!({"about": "lot:@M:COVERS", "outcome": "failed", "contract": CONTRACT, "at": day(12)});
         step("", who, "supply-chain.inspected", body, rule)
     };
-    let failed = once(json!({"failed": {"inspector": "@T"}}), 100);
+    let failed = one_off_clause(json!({"failed": {"inspector": "@T"}}), 100);
     scenario_from_parts(
         "only the named inspector inspects for a contract",
         vec![
@@ -47,10 +48,10 @@ fn inflated_settlement() -> Scenario {
     scenario_from_parts(
         "a settlement cannot exceed the accrued amount",
         vec![
-            accepted_contract(json!([late(0)])),
+            accepted_contract(json!([late_delivery_clause(0)])),
             carried_by_c(25),
             vec![
-                claim("five", "B", (0, 250), ""),
+                claim_step("five", "B", (0, 250), ""),
                 offer_settlement("", "M", ("five", 251), "contracts.settle-most"),
                 offer_settlement("all", "M", ("five", 250), ""),
                 arrival_correction("C", 23),
@@ -64,10 +65,10 @@ fn cancelled_by_debtor() -> Scenario {
     scenario_from_parts(
         "a party that cancels still owes its deposit",
         vec![
-            accepted_contract(json!([deposit()])),
+            accepted_contract(json!([deposit_clause()])),
             vec![
                 step("", "B", "marketplace.declined", json!({ "order": ORDER }), ""),
-                claim("", "M", (0, 2_000), ""),
+                claim_step("", "M", (0, 2_000), ""),
             ],
         ],
     )
@@ -77,10 +78,10 @@ fn cancelled_by_creditor() -> Scenario {
     scenario_from_parts(
         "a party that cancels cannot claim a deposit",
         vec![
-            accepted_contract(json!([deposit()])),
+            accepted_contract(json!([deposit_clause()])),
             vec![
                 step("", "M", "marketplace.declined", json!({ "order": ORDER }), ""),
-                claim("", "M", (0, 2_000), "contracts.reckoned"),
+                claim_step("", "M", (0, 2_000), "contracts.reckoned"),
             ],
         ],
     )
@@ -102,18 +103,18 @@ fn hidden_claim() -> Scenario {
     scenario_from_parts(
         "a claim cannot be hidden until its dispute period ends",
         vec![
-            accepted_contract(json!([short()])),
+            accepted_contract(json!([shortage_clause()])),
             carried_by_c(19),
             vec![
                 goods_receipt(18, None, 19),
-                claim("hidden", "B", (0, 1_000), ""),
+                claim_step("hidden", "B", (0, 1_000), ""),
                 goods_receipt(20, Some(18), 19),
-                dispute("M", "hidden", "contracts.claim-gone"),
+                dispute_step("M", "hidden", "contracts.claim-gone"),
                 advance_days(11),
                 goods_receipt(18, Some(20), 19),
                 step("", "B", "contracts.met", met, "contracts.nothing-due"),
-                claim("anew", "B", (0, 1_000), ""),
-                dispute("M", "anew", ""),
+                claim_step("anew", "B", (0, 1_000), ""),
+                dispute_step("M", "anew", ""),
             ],
         ],
     )
@@ -124,12 +125,12 @@ fn colluding_carrier() -> Scenario {
     scenario_from_parts(
         "a colluding carrier cannot prevent a claim",
         vec![
-            accepted_contract(json!([late(0)])),
+            accepted_contract(json!([late_delivery_clause(0)])),
             carried_by_c(11),
             vec![
                 goods_receipt(20, None, 25),
-                claim("", "B", (0, 200), "contracts.reckoned"),
-                claim("", "B", (0, 250), ""),
+                claim_step("", "B", (0, 200), "contracts.reckoned"),
+                claim_step("", "B", (0, 250), ""),
             ],
         ],
     )
@@ -140,10 +141,10 @@ fn settlement_after_correction() -> Scenario {
     scenario_from_parts(
         "an amount due can be settled despite later carrier reports",
         vec![
-            accepted_contract(json!([late(0)])),
+            accepted_contract(json!([late_delivery_clause(0)])),
             carried_by_c(25),
             vec![
-                claim("five", "B", (0, 250), ""),
+                claim_step("five", "B", (0, 250), ""),
                 advance_days(11),
                 arrival_correction("C", 19),
                 offer_settlement("", "M", ("five", 251), "contracts.settle-most"),
@@ -163,19 +164,19 @@ fn partly_met_dispute() -> Scenario {
     scenario_from_parts(
         "marking a part as met does not end a dispute",
         vec![
-            accepted_contract(json!([short()])),
+            accepted_contract(json!([shortage_clause()])),
             carried_by_c(19),
             vec![
                 goods_receipt(18, None, 19),
-                claim("missing", "B", (0, 1_000), ""),
-                dispute("M", "missing", ""),
+                claim_step("missing", "B", (0, 1_000), ""),
+                dispute_step("M", "missing", ""),
                 advance_days(11),
                 goods_receipt(19, Some(18), 19),
                 met(""),
                 goods_receipt(18, Some(19), 19),
                 met("contracts.nothing-due"),
-                claim("anew", "B", (0, 1_000), ""),
-                dispute("M", "anew", ""),
+                claim_step("anew", "B", (0, 1_000), ""),
+                dispute_step("M", "anew", ""),
             ],
         ],
     )
@@ -194,15 +195,15 @@ fn collected_by_buyer() -> Scenario {
     scenario_from_parts(
         "a claim on collected goods can be disputed before the goods receipt",
         vec![
-            accepted_contract(json!([late(0)])),
+            accepted_contract(json!([late_delivery_clause(0)])),
             vec![
                 order_status::plan_step("B", "F1"),
                 order_status::plan_step("B", "F2"),
                 first,
                 packed,
                 step("", "B", "logistics.departed", left, ""),
-                claim("five", "B", (0, 250), ""),
-                dispute("M", "five", ""),
+                claim_step("five", "B", (0, 250), ""),
+                dispute_step("M", "five", ""),
             ],
         ],
     )

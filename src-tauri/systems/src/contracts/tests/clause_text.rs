@@ -17,8 +17,8 @@ fn templates_are_valid_and_render_as_expected() {
     let by = "2026-03-20T23:59:59.000Z".parse().unwrap();
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let (mut rendered, mut titles) = (String::new(), Vec::new());
-    for template in templates(World::now(), by, party("T")) {
-        titles.push(translations(wording::title(&template.clause.when)));
+    for template in templates(World::start_time(), by, party("T")) {
+        titles.push(translations(wording::clause_title(&template.clause.when)));
         let clause = serde_json::to_value(&template.clause).unwrap();
         // The template passes contract validation.
         let harness = ContractHarness::with_clause(&clause);
@@ -26,7 +26,7 @@ fn templates_are_valid_and_render_as_expected() {
             by,
             place: &harness.contract.place,
         };
-        let [en, zh, de] = translations(wording::clause(&template.clause, &delivery, &lookup));
+        let [en, zh, de] = translations(wording::clause_text(&template.clause, &delivery, &lookup));
         rendered.push_str(&format!("{en}\n{zh}\n{de}\n\n"));
     }
     assert_eq!(rendered, include_str!("clauses.txt"));
@@ -39,7 +39,7 @@ fn templates_are_valid_and_render_as_expected() {
 fn every_step_renders_in_three_languages() {
     use crate::contracts::evaluate::Step::{By, Came, Cancelled, Cap, Days, Each, Held, Met, Open, Part, Uncounted};
     use crate::shared::money::Bps;
-    let at = World::now();
+    let at = World::start_time();
     let steps = [
         By { at },
         Came { at },
@@ -73,7 +73,7 @@ fn every_step_renders_in_three_languages() {
     };
     let mut rendered = String::new();
     for (when, step) in steps.iter().map(|step| (&late, step)).chain([(&short, &part)]) {
-        let [en, zh, de] = translations(wording::step(when, step));
+        let [en, zh, de] = translations(wording::step_text(when, step));
         rendered.push_str(&format!("{en} | {zh} | {de}\n"));
     }
     assert_eq!(rendered, include_str!("steps.txt"));
@@ -82,7 +82,7 @@ fn every_step_renders_in_three_languages() {
 /// The debtor follows from the condition, so no clause can make the buyer owe for late goods.
 #[test]
 fn condition_determines_debtor() {
-    let clauses = templates(World::now(), World::now(), party("T"));
+    let clauses = templates(World::start_time(), World::start_time(), party("T"));
     let debtors: Vec<_> = clauses
         .iter()
         .map(|template| Clause::debtor(&template.clause))

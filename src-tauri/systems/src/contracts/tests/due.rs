@@ -3,23 +3,23 @@
 
 use super::abuse::goods_receipt;
 use super::lifecycle::{
-    CONTRACT, accepted_contract, advance_days, arrival_correction, carried_by_c, claim, contract, dispute, late, once,
-    run_contract_scenario, scenario_from_parts, step,
+    CONTRACT, accepted_contract, advance_days, arrival_correction, carried_by_c, claim_step, contract_state,
+    dispute_step, late_delivery_clause, one_off_clause, run_contract_scenario, scenario_from_parts, step,
 };
 use crate::shared::subject_state::SubjectState;
 use crate::testing::{Step, day};
 use serde_json::{Value, json};
 
 /// Description, steps up to the claim, later steps, and the basis points due at the end.
-type Case = (&'static str, Vec<Step>, Vec<Step>, Option<u32>);
+type DueCase = (&'static str, Vec<Step>, Vec<Step>, Option<u32>);
 
-fn assert_due(clause: &Value, cases: Vec<Case>) {
+fn assert_due(clause: &Value, cases: Vec<DueCase>) {
     for (promise, claimed, then, share) in cases {
         let world = run_contract_scenario(scenario_from_parts(
             promise,
             vec![accepted_contract(json!([clause])), claimed, then],
         ));
-        let due = contract(&world).contract().unwrap().due(0, world.time());
+        let due = contract_state(&world).contract().unwrap().due(0, world.time());
         assert_eq!(due.map(|due| due.share.0), share, "{promise}");
     }
 }
@@ -32,7 +32,7 @@ fn mistyped_arrival() -> [Step; 2] {
 }
 
 /// The goods are still in transit, and these claims are made.
-fn undelivered(claims: Vec<Step>) -> Vec<Step> {
+fn undelivered_steps(claims: Vec<Step>) -> Vec<Step> {
     let mut steps = carried_by_c(12);
     steps.pop();
     steps.extend(claims);
@@ -43,17 +43,17 @@ fn undelivered(claims: Vec<Step>) -> Vec<Step> {
 fn late_carrier_correction_does_not_reduce_amount_due() {
     let came_late = || {
         let mut steps = carried_by_c(25);
-        steps.extend([goods_receipt(20, None, 25), claim("", "B", (0, 250), "")]);
+        steps.extend([goods_receipt(20, None, 25), claim_step("", "B", (0, 250), "")]);
         steps
     };
-    let never_came = || undelivered(vec![claim("", "B", (0, 500), "")]);
+    let never_came = || undelivered_steps(vec![claim_step("", "B", (0, 500), "")]);
     let mistyped = |between: u32, after: u32| {
         let [wrong, right] = mistyped_arrival();
         vec![wrong, advance_days(between), right, advance_days(after)]
     };
     let [wrong, _] = self::mistyped_arrival();
     assert_due(
-        &late(0),
+        &late_delivery_clause(0),
         vec![
             (
                 "it reports nothing more",
@@ -94,20 +94,20 @@ fn late_carrier_correction_does_not_reduce_amount_due() {
 #[test]
 fn further_claim_preserves_amount_due() {
     let rest = || {
-        let mut five = claim("five", "B", (0, 250), "");
+        let mut five = claim_step("five", "B", (0, 250), "");
         five.3["as_of"] = json!("2026-01-25T12:00:00.000Z");
-        undelivered(vec![five, advance_days(11), claim("rest", "B", (0, 500), "")])
+        undelivered_steps(vec![five, advance_days(11), claim_step("rest", "B", (0, 500), "")])
     };
     let met = step("", "B", "contracts.met", json!({"contract": CONTRACT, "clause": 0}), "");
     let [wrong, _] = mistyped_arrival();
     assert_due(
-        &late(0),
+        &late_delivery_clause(0),
         vec![
             ("the rest can be disputed", rest(), vec![], Some(250)),
             (
                 "it is",
                 rest(),
-                vec![dispute("M", "rest", ""), advance_days(11)],
+                vec![dispute_step("M", "rest", ""), advance_days(11)],
                 Some(250),
             ),
             ("it is not", rest(), vec![advance_days(11)], Some(500)),
@@ -133,9 +133,9 @@ fn inspector_can_retract_only_within_dispute_period() {
         let body = json!({"about": "lot:@M:COVERS", "outcome": outcome, "contract": CONTRACT, "at": day(12)});
         step("", "T", "supply-chain.inspected", body, "")
     };
-    let found = || vec![inspects("failed"), claim("", "B", (0, 100), "")];
+    let found = || vec![inspects("failed"), claim_step("", "B", (0, 100), "")];
     assert_due(
-        &once(json!({"failed": {"inspector": "@T"}}), 100),
+        &one_off_clause(json!({"failed": {"inspector": "@T"}}), 100),
         vec![
             ("in time", found(), vec![inspects("passed"), advance_days(11)], None),
             (

@@ -1,11 +1,11 @@
 //! Test harness that applies events directly to a contract's state, with builders for those events.
 
 use crate::Payload;
-use crate::contracts::evaluate::{Outcome, outcome};
+use crate::contracts::evaluate::{Outcome, clause_outcome};
 use crate::contracts::state::{ContractState, Stage};
 use crate::shared::context::{BlockContext, RecordMeta};
 use crate::shared::subject_state::SubjectState;
-use crate::testing::trade::{DEADLINE, ORDER, SHIPMENT, covers};
+use crate::testing::trade::{DEADLINE, ORDER, SHIPMENT, cover_lines};
 use crate::testing::{World, amount, party, place};
 use ledger::{Hash, Time};
 use serde_json::{Value, json};
@@ -29,7 +29,7 @@ pub(super) struct ContractHarness {
 
 impl ContractHarness {
     pub(super) fn with_clause(clause: &Value) -> Self {
-        Self::with_lines(covers(20), clause)
+        Self::with_lines(cover_lines(20), clause)
     }
 
     pub(super) fn with_lines(lines: Value, clause: &Value) -> Self {
@@ -41,7 +41,7 @@ impl ContractHarness {
         };
         let mut contract = ContractState::from_offer(&record);
         contract.stage = Stage::Binding;
-        let now = World::now();
+        let now = World::start_time();
         Self { contract, world, now }
     }
 
@@ -69,12 +69,12 @@ impl ContractHarness {
     }
 
     pub(super) fn outcome_at(&self, at: &str) -> Outcome {
-        outcome(&self.contract.terms[0], &self.contract, time(at))
+        clause_outcome(&self.contract.terms[0], &self.contract, parse_short_date(at))
     }
 }
 
 /// Parses a short date: `20` is 20 January, 04:00 UTC; `20T05:00:00.000` adds a time; `02-03` is 3 February.
-pub(super) fn time(at: &str) -> Time {
+pub(super) fn parse_short_date(at: &str) -> Time {
     let (month, rest) = match at.split_once('-') {
         Some((month, rest)) => (month, rest),
         None => ("01", at),
@@ -84,7 +84,7 @@ pub(super) fn time(at: &str) -> Time {
 }
 
 pub(super) fn zoned_time(at: &str) -> Value {
-    json!({"time": time(at).to_string(), "zone": "+01:00"})
+    json!({"time": parse_short_date(at).to_string(), "zone": "+01:00"})
 }
 
 pub(super) fn test_event(label: &str, who: &'static str, kind: &'static str, body: Value) -> TestEvent {
@@ -151,7 +151,7 @@ pub(super) fn receipt_event(label: &str, shipment: &str, (received, rejected): (
 }
 
 pub(super) fn invoice_event(number: &str, due: &str) -> TestEvent {
-    let body = json!({"number": number, "order": ORDER, "due": time(due).to_string()});
+    let body = json!({"number": number, "order": ORDER, "due": parse_short_date(due).to_string()});
     test_event(&format!("invoice {number}"), "M", "marketplace.invoiced", body)
 }
 
@@ -176,9 +176,9 @@ pub(super) fn order_change_event(change: Value) -> TestEvent {
 }
 
 /// Description, events, time of evaluation, and the expected basis points.
-pub(super) type Case = (&'static str, Vec<TestEvent>, &'static str, u32);
+pub(super) type PenaltyCase = (&'static str, Vec<TestEvent>, &'static str, u32);
 
-pub(super) fn assert_cases(clause: &Value, cases: Vec<Case>) {
+pub(super) fn assert_cases(clause: &Value, cases: Vec<PenaltyCase>) {
     for (description, events, at, share) in cases {
         for rules in crate::RuleSet::ALL {
             let mut harness = ContractHarness::with_clause(clause);

@@ -84,7 +84,7 @@ fn late_delivery_accrues_per_started_day() {
                 concat_events(vec![
                     arrival_events("25"),
                     vec![order_change_event(
-                        json!({"delivery": {"incoterm": "DAP", "place": place("DEDUI"), "by": time("24").to_string()}}),
+                        json!({"delivery": {"incoterm": "DAP", "place": place("DEDUI"), "by": parse_short_date("24").to_string()}}),
                     )],
                 ]),
                 "31",
@@ -359,11 +359,12 @@ fn assert_debtor_correction(days: i64, disputed: bool) {
     let without = evaluate_clause(
         &harness.contract.terms[0],
         &harness.contract,
-        time("31"),
+        parse_short_date("31"),
         TrustLevel::Independent,
     );
     assert_eq!(without.share.0, 220);
-    let claim = json!({"contract": "contract:@B:K1", "clause": 0, "as_of": time("31").to_string(), "share": 100});
+    let claim =
+        json!({"contract": "contract:@B:K1", "clause": 0, "as_of": parse_short_date("31").to_string(), "share": 100});
     assert_eq!(
         apply(&mut harness, test_event("claim", "B", "contracts.claimed", claim)),
         Some((100, false))
@@ -466,7 +467,7 @@ fn carrier_report_must_fit_buyer_receipt_date() {
             .for_each(|events| harness.apply(events));
         let (contract, term) = (&harness.contract, &harness.contract.terms[0]);
         assert_eq!(
-            evaluate_clause(term, contract, time("31"), TrustLevel::Independent)
+            evaluate_clause(term, contract, parse_short_date("31"), TrustLevel::Independent)
                 .share
                 .0,
             share,

@@ -6,7 +6,7 @@ use crate::contracts::state::ContractState;
 use crate::contracts::view::{ClaimStage, ContractView};
 use crate::shared::context::CommittedRecord;
 use crate::shared::subject_state::SubjectState;
-use crate::testing::trade::{self, DEADLINE, ORDER, SHIPMENT, covers};
+use crate::testing::trade::{self, DEADLINE, ORDER, SHIPMENT, cover_lines};
 use crate::testing::{Scenario, Step, World, amount, day, party, place, run_scenario_in};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -16,30 +16,30 @@ pub(super) const CONTRACT: &str = "contract:@B:K1";
 const AS_OF: &str = "2026-02-28T12:00:00.000Z";
 
 /// A late-delivery clause: 0.5 % a day, at most 5 %.
-pub(super) fn late(grace: u8) -> Value {
+pub(super) fn late_delivery_clause(grace: u8) -> Value {
     json!({"when": {"late": {"grace": grace, "held_apart": true}}, "owes": {"per-day": {"share": 50, "cap": 500}}})
 }
 
 /// A clause with a one-off penalty.
-pub(super) fn once(when: Value, share: u32) -> Value {
+pub(super) fn one_off_clause(when: Value, share: u32) -> Value {
     json!({"when": when, "owes": {"once": {"share": share}}})
 }
 
 /// A shortage clause with a proportional penalty.
-pub(super) fn short() -> Value {
+pub(super) fn shortage_clause() -> Value {
     json!({"when": {"short": {}}, "owes": {"in-proportion": {"times": 10_000, "cap": 10_000}}})
 }
 
 /// A clause for a 20 % deposit by the buyer.
-pub(super) fn deposit() -> Value {
-    once(
+pub(super) fn deposit_clause() -> Value {
+    one_off_clause(
         json!({"due": {"debtor": "buyer", "by": "2026-01-10T00:00:00.000Z"}}),
         2_000,
     )
 }
 
-pub(super) fn offer(clauses: &Value) -> Value {
-    json!({"number": "K1", "order": ORDER, "buyer": "@B", "seller": "@M", "lines": covers(20), "incoterm": "DAP",
+pub(super) fn offer_body(clauses: &Value) -> Value {
+    json!({"number": "K1", "order": ORDER, "buyer": "@B", "seller": "@M", "lines": cover_lines(20), "incoterm": "DAP",
         "place": place("DEDUI"), "by": DEADLINE,
         "clauses": clauses, "dispute_days": 10, "law": "DE", "forum": "Landgericht Duisburg"})
 }
@@ -59,7 +59,7 @@ pub(super) fn step(
     Step(label, who, kind, body, rule)
 }
 
-fn accept(who: &'static str, rule: &'static str) -> Step {
+fn accept_step(who: &'static str, rule: &'static str) -> Step {
     step(
         "",
         who,
@@ -71,9 +71,9 @@ fn accept(who: &'static str, rule: &'static str) -> Step {
 
 /// B has offered M a contract with these clauses, and M has accepted.
 pub(super) fn accepted_contract(clauses: Value) -> Vec<Step> {
-    let mut steps = trade::agreed();
-    steps.push(step("", "B", "contracts.offered", offer(&clauses), ""));
-    steps.push(accept("M", ""));
+    let mut steps = trade::agreed_steps();
+    steps.push(step("", "B", "contracts.offered", offer_body(&clauses), ""));
+    steps.push(accept_step("M", ""));
     steps
 }
 
@@ -98,12 +98,17 @@ pub(super) fn arrival_correction(who: &'static str, on: u32) -> Step {
     step("", who, "logistics.corrected", body, "")
 }
 
-pub(super) fn claim(label: &'static str, who: &'static str, (clause, share): (u8, u32), rule: &'static str) -> Step {
+pub(super) fn claim_step(
+    label: &'static str,
+    who: &'static str,
+    (clause, share): (u8, u32),
+    rule: &'static str,
+) -> Step {
     let body = json!({"contract": CONTRACT, "clause": clause, "as_of": AS_OF, "share": share});
     step(label, who, "contracts.claimed", body, rule)
 }
 
-pub(super) fn dispute(who: &'static str, claim: &str, rule: &'static str) -> Step {
+pub(super) fn dispute_step(who: &'static str, claim: &str, rule: &'static str) -> Step {
     let body = json!({"contract": CONTRACT, "claim": format!("#{claim}"), "reason": "facts"});
     step("", who, "contracts.disputed", body, rule)
 }
@@ -147,44 +152,47 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         offer_and_acceptance(),
         acceptance_after_delivery(),
         claims_and_disputes(),
-        settlements(),
+        settlement_scenario(),
         certificates_in_time(),
-        obligations(),
+        obligation_scenario(),
         super::propagation::customs_hold(),
-        super::propagation::paid_late(),
+        super::propagation::late_payment_scenario(),
     ]
 }
 
 fn invalid_offers() -> Scenario {
-    let tried = |clauses: Value, rule| step("", "B", "contracts.offered", offer(&clauses), rule);
+    let tried = |clauses: Value, rule| step("", "B", "contracts.offered", offer_body(&clauses), rule);
     let with = |member: &str, value: Value, rule| {
         step(
             "",
             "B",
             "contracts.offered",
-            with_member(offer(&json!([late(0)])), member, value),
+            with_member(offer_body(&json!([late_delivery_clause(0)])), member, value),
             rule,
         )
     };
     let per_day = json!({"per-day": {"share": 50, "cap": 500}});
-    let long = once(
+    let long = one_off_clause(
         json!({"uncertified": {"standard": "标".repeat(100), "by": DEADLINE}}),
         100,
     );
     scenario_from_parts(
         "a contract has valid clauses and matches its order",
         vec![
-            trade::agreed(),
+            trade::agreed_steps(),
             vec![
                 tried(json!([]), "shared.list-length"),
-                tried(json!([late(61)]), "shared.range"),
+                tried(json!([late_delivery_clause(61)]), "shared.range"),
                 tried(json!([{"when": {"short": {}}, "owes": per_day}]), "contracts.owes"),
-                tried(json!([once(json!({"late": {"grace": 0}}), 1)]), "shared.body"),
-                tried(json!([once(json!({"short": {"colour": 1}}), 1)]), "shared.body"),
-                tried(json!([once(json!({"short": {}}), 10_001)]), "shared.share"),
+                tried(json!([one_off_clause(json!({"late": {"grace": 0}}), 1)]), "shared.body"),
+                tried(
+                    json!([one_off_clause(json!({"short": {"colour": 1}}), 1)]),
+                    "shared.body",
+                ),
+                tried(json!([one_off_clause(json!({"short": {}}), 10_001)]), "shared.share"),
                 tried(json!(vec![long; 12]), "contracts.full"),
                 with("law", json!("XX"), "shared.country"),
-                with("lines", covers(19), "contracts.as-ordered"),
+                with("lines", cover_lines(19), "contracts.as-ordered"),
                 with("place", place("DEHAM"), "contracts.as-ordered"),
                 with("incoterm", json!("FOB"), "contracts.as-ordered"),
                 with("seller", json!("@C"), "contracts.as-ordered"),
@@ -192,17 +200,17 @@ fn invalid_offers() -> Scenario {
                     "",
                     "C",
                     "contracts.offered",
-                    offer(&json!([late(0)])),
+                    offer_body(&json!([late_delivery_clause(0)])),
                     "contracts.stranger",
                 ),
-                tried(json!(vec![late(0); 12]), ""),
+                tried(json!(vec![late_delivery_clause(0); 12]), ""),
             ],
         ],
     )
 }
 
 fn offer_and_acceptance() -> Scenario {
-    let second = with_member(offer(&json!([late(0)])), "number", json!("K2"));
+    let second = with_member(offer_body(&json!([late_delivery_clause(0)])), "number", json!("K2"));
     let decline = |who, rule| {
         step(
             "",
@@ -214,23 +222,29 @@ fn offer_and_acceptance() -> Scenario {
     };
     let change = json!({"order": ORDER, "change": {"cancel": {}}});
     let answer = json!({"order": ORDER, "offer": "#cancel", "agreed": {"cancel": {}}});
-    let mut early = trade::agreed();
+    let mut early = trade::agreed_steps();
     let accepted = early.pop().unwrap();
     scenario_from_parts(
         "a binding order gets one contract, accepted by the other side",
         vec![
             early,
             vec![
-                step("", "B", "contracts.offered", offer(&json!([late(0), deposit()])), ""),
+                step(
+                    "",
+                    "B",
+                    "contracts.offered",
+                    offer_body(&json!([late_delivery_clause(0), deposit_clause()])),
+                    "",
+                ),
                 step("", "B", "contracts.offered", second.clone(), ""),
-                accept("M", "contracts.order-open"),
+                accept_step("M", "contracts.order-open"),
                 accepted,
-                claim("", "B", (0, 500), "contracts.stage"),
-                accept("B", "contracts.own-offer"),
-                accept("C", "contracts.stranger"),
+                claim_step("", "B", (0, 500), "contracts.stage"),
+                accept_step("B", "contracts.own-offer"),
+                accept_step("C", "contracts.stranger"),
                 decline("C", "contracts.stranger"),
-                accept("M", ""),
-                accept("M", "contracts.stage"),
+                accept_step("M", ""),
+                accept_step("M", "contracts.stage"),
                 step(
                     "",
                     "M",
@@ -244,8 +258,8 @@ fn offer_and_acceptance() -> Scenario {
                 step("cancel", "B", "marketplace.change-offered", change, ""),
                 step("", "M", "marketplace.change-answered", answer, ""),
                 advance_days(1),
-                claim("", "M", (1, 2_000), "contracts.reckoned"),
-                claim("", "B", (0, 500), ""),
+                claim_step("", "M", (1, 2_000), "contracts.reckoned"),
+                claim_step("", "B", (0, 500), ""),
             ],
         ],
     )
@@ -257,13 +271,19 @@ fn acceptance_after_delivery() -> Scenario {
     scenario_from_parts(
         "a contract cannot be accepted after delivery",
         vec![
-            trade::packed(),
-            trade::transported(25),
-            trade::delivered(26),
+            trade::packed_steps(),
+            trade::transport_steps(25),
+            trade::delivery_steps(26),
             vec![
-                step("", "B", "contracts.offered", offer(&json!([late(0)])), ""),
+                step(
+                    "",
+                    "B",
+                    "contracts.offered",
+                    offer_body(&json!([late_delivery_clause(0)])),
+                    "",
+                ),
                 step("", "B", "marketplace.received", received, ""),
-                accept("M", "contracts.too-late"),
+                accept_step("M", "contracts.too-late"),
             ],
         ],
     )
@@ -271,7 +291,10 @@ fn acceptance_after_delivery() -> Scenario {
 
 /// Goods came on the 25th, five days late; a second clause is owed once after two days.
 fn claims_and_disputes() -> Scenario {
-    let two = json!([late(0), once(json!({"late": {"grace": 2, "held_apart": false}}), 100)]);
+    let two = json!([
+        late_delivery_clause(0),
+        one_off_clause(json!({"late": {"grace": 2, "held_apart": false}}), 100)
+    ]);
     let future_claim = json!({"contract": CONTRACT, "clause": 0, "as_of": "2026-03-02T12:00:00.000Z", "share": 250});
     scenario_from_parts(
         "every validator recomputes a claim, and it can be disputed in time",
@@ -279,22 +302,22 @@ fn claims_and_disputes() -> Scenario {
             accepted_contract(two),
             carried_by_c(25),
             vec![
-                claim("", "B", (0, 300), "contracts.reckoned"),
-                claim("", "M", (0, 250), "contracts.not-creditor"),
-                claim("", "C", (0, 250), "contracts.stranger"),
-                claim("", "B", (2, 250), "contracts.no-such-clause"),
+                claim_step("", "B", (0, 300), "contracts.reckoned"),
+                claim_step("", "M", (0, 250), "contracts.not-creditor"),
+                claim_step("", "C", (0, 250), "contracts.stranger"),
+                claim_step("", "B", (2, 250), "contracts.no-such-clause"),
                 step("", "B", "contracts.claimed", future_claim, "contracts.ahead"),
                 mark_met("B", 0, "contracts.nothing-due"),
-                claim("five", "B", (0, 250), ""),
+                claim_step("five", "B", (0, 250), ""),
                 step("", "", "same-block", json!(null), ""),
-                claim("once", "B", (1, 100), ""),
-                claim("", "B", (0, 250), "contracts.claim-stands"),
-                dispute("B", "five", "contracts.not-debtor"),
+                claim_step("once", "B", (1, 100), ""),
+                claim_step("", "B", (0, 250), "contracts.claim-stands"),
+                dispute_step("B", "five", "contracts.not-debtor"),
                 advance_days(10),
-                dispute("M", "five", ""),
-                dispute("M", "five", "contracts.claim-gone"),
+                dispute_step("M", "five", ""),
+                dispute_step("M", "five", "contracts.claim-gone"),
                 advance_days(1),
-                dispute("M", "once", "contracts.dispute-late"),
+                dispute_step("M", "once", "contracts.dispute-late"),
                 mark_met("M", 1, "contracts.not-creditor"),
                 mark_met("B", 1, ""),
                 mark_met("B", 1, "contracts.nothing-due"),
@@ -303,25 +326,25 @@ fn claims_and_disputes() -> Scenario {
     )
 }
 
-fn settlements() -> Scenario {
+fn settlement_scenario() -> Scenario {
     scenario_from_parts(
         "a claim reflects corrections and is closed by a settlement",
         vec![
-            accepted_contract(json!([late(0)])),
+            accepted_contract(json!([late_delivery_clause(0)])),
             carried_by_c(25),
             vec![
-                claim("five", "B", (0, 250), ""),
-                dispute("M", "five", ""),
+                claim_step("five", "B", (0, 250), ""),
+                dispute_step("M", "five", ""),
                 arrival_correction("C", 23),
-                claim("three", "B", (0, 150), "contracts.claim-stands"),
+                claim_step("three", "B", (0, 150), "contracts.claim-stands"),
                 offer_settlement("", "C", ("five", 100), "contracts.stranger"),
                 offer_settlement("low", "M", ("five", 50), ""),
                 offer_settlement("fair", "M", ("five", 100), ""),
                 accept_settlement("B", "low", "contracts.offer-gone"),
                 accept_settlement("M", "fair", "contracts.own-offer"),
                 accept_settlement("B", "fair", ""),
-                claim("", "B", (0, 150), "contracts.settled"),
-                dispute("M", "five", "contracts.claim-gone"),
+                claim_step("", "B", (0, 150), "contracts.settled"),
+                dispute_step("M", "five", "contracts.claim-gone"),
                 mark_met("B", 0, ""),
             ],
         ],
@@ -330,7 +353,7 @@ fn settlements() -> Scenario {
 
 fn certificates_in_time() -> Scenario {
     let by = "2026-03-05T00:00:00.000Z";
-    let clause = once(json!({"uncertified": {"standard": "EN 71-3", "by": by}}), 300);
+    let clause = one_off_clause(json!({"uncertified": {"standard": "EN 71-3", "by": by}}), 300);
     let issued = |number: &str, standard: &str, product: &str| {
         let body = json!({"number": number, "standard": standard, "holder": "@M", "scope": [format!("product:@M:{product}")],
             "valid_from": "2026-01-01T00:00:00.000Z", "valid_until": "2027-01-01T00:00:00.000Z"});
@@ -344,7 +367,7 @@ fn certificates_in_time() -> Scenario {
     scenario_from_parts(
         "certificates of all goods are shown in time",
         vec![
-            accepted_contract(json!([clause, late(0)])),
+            accepted_contract(json!([clause, late_delivery_clause(0)])),
             vec![
                 issued("COVERS", "EN 71-3", "COVER"),
                 issued("YARN", "EN 71-3", "YARN"),
@@ -356,22 +379,22 @@ fn certificates_in_time() -> Scenario {
                 show("M", (0, "COVERS"), ""),
                 advance_days(5),
                 show("M", (0, "COVERS"), "contracts.shown-late"),
-                claim("", "B", (0, 300), "contracts.reckoned"),
+                claim_step("", "B", (0, 300), "contracts.reckoned"),
             ],
         ],
     )
 }
 
-fn obligations() -> Scenario {
+fn obligation_scenario() -> Scenario {
     scenario_from_parts(
         "the creditor marks a deposit as met, before or after a claim",
         vec![
-            accepted_contract(json!([deposit(), deposit(), short()])),
+            accepted_contract(json!([deposit_clause(), deposit_clause(), shortage_clause()])),
             vec![
                 mark_met("B", 0, "contracts.not-creditor"),
                 mark_met("M", 0, ""),
-                claim("", "M", (0, 2_000), "contracts.reckoned"),
-                claim("", "M", (1, 2_000), ""),
+                claim_step("", "M", (0, 2_000), "contracts.reckoned"),
+                claim_step("", "M", (1, 2_000), ""),
                 mark_met("M", 1, ""),
                 mark_met("M", 1, "contracts.nothing-due"),
             ],
@@ -383,7 +406,7 @@ pub(super) fn run_contract_scenario(scenario: Scenario) -> World {
     run_scenario_in(World::with_parties(&["M", "C", "B"]), scenario)
 }
 
-pub(super) fn contract(world: &World) -> &ContractState {
+pub(super) fn contract_state(world: &World) -> &ContractState {
     match world.state(CONTRACT) {
         State::Contract(contract) => contract,
         other => panic!("{other:?}"),
@@ -403,14 +426,14 @@ fn every_rule_is_triggered_by_a_scenario() {
 #[test]
 fn amount_due_is_exposed_to_other_systems() {
     let steps = vec![
-        accepted_contract(json!([late(0)])),
+        accepted_contract(json!([late_delivery_clause(0)])),
         carried_by_c(25),
-        vec![claim("five", "B", (0, 250), "")],
+        vec![claim_step("five", "B", (0, 250), "")],
     ];
     let world = run_contract_scenario(scenario_from_parts("claimed", steps));
-    let contract = contract(&world);
+    let contract = contract_state(&world);
     let facts = contract.contract().unwrap();
-    let days = |days: i64| World::now().plus_millis(days * 24 * 60 * 60 * 1000);
+    let days = |days: i64| World::start_time().plus_millis(days * 24 * 60 * 60 * 1000);
     assert_eq!(facts.due(0, days(9)), None);
     let due = facts.due(0, days(10)).unwrap();
     assert_eq!((due.debtor, due.share.0), (party("M"), 250));
@@ -429,7 +452,7 @@ fn current_view(world: &World) -> ContractView {
             record,
             payload,
             height: *height,
-            time: World::now(),
+            time: World::start_time(),
         })
         .collect();
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
@@ -439,19 +462,19 @@ fn current_view(world: &World) -> ContractView {
         (row.name.en.as_deref(), row.due.as_deref()),
         (Some("B"), Some(DEADLINE))
     );
-    crate::view::contract(&subject, entry, &history, world.time(), &lookup).unwrap()
+    crate::view::contract_view(&subject, entry, &history, world.time(), &lookup).unwrap()
 }
 
 /// The view shows the original claim, the carrier's correction and the remaining amount together.
 #[test]
 fn corrected_claim_keeps_its_history() {
     let steps = vec![
-        accepted_contract(json!([late(0), deposit()])),
+        accepted_contract(json!([late_delivery_clause(0), deposit_clause()])),
         carried_by_c(27),
         vec![
-            claim("seven", "B", (0, 350), ""),
+            claim_step("seven", "B", (0, 350), ""),
             arrival_correction("C", 25),
-            claim("five", "B", (0, 250), "contracts.claim-stands"),
+            claim_step("five", "B", (0, 250), "contracts.claim-stands"),
         ],
     ];
     let view = current_view(&run_contract_scenario(scenario_from_parts("corrected", steps)));
@@ -475,7 +498,7 @@ fn corrected_claim_keeps_its_history() {
         (2_000, view.buyer.as_str())
     );
     // The claim covers the whole amount; nothing is claimed on the deposit yet.
-    let a_minute_ago = World::now().plus_millis(-60_000).to_string();
+    let a_minute_ago = World::start_time().plus_millis(-60_000).to_string();
     assert_eq!(late.now.claim_as_of, None);
     assert_eq!(deposit.now.claim_as_of, Some(a_minute_ago));
 }

@@ -2,10 +2,10 @@
 //! sets.
 
 use super::harness::{
-    self, ContractHarness, arrival_events, hold_events, invoice_event, payment_confirmed_event, plan_event, test_event,
-    time,
+    self, ContractHarness, arrival_events, hold_events, invoice_event, parse_short_date, payment_confirmed_event,
+    plan_event, test_event,
 };
-use super::lifecycle::{CONTRACT, accepted_contract, late, once, step};
+use super::lifecycle::{CONTRACT, accepted_contract, late_delivery_clause, one_off_clause, step};
 use crate::contracts::evaluate::Step as Calculation;
 use crate::contracts::state::ContractState;
 use crate::testing::trade::ORDER;
@@ -13,31 +13,31 @@ use crate::testing::{Scenario, Step, World, day, run_scenario_in};
 use crate::{CommittedRecord, RuleSet, State};
 use serde_json::{Value, json};
 
-const EARLY: &str = "2026-03-02T12:00:00.000Z";
-const LATE: &str = "2026-06-01T12:00:00.000Z";
+const EARLY_DUE_DATE: &str = "2026-03-02T12:00:00.000Z";
+const LATE_DUE_DATE: &str = "2026-06-01T12:00:00.000Z";
 
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![hundred_invoices(), failed_inspections()]
 }
 
 /// One basis point a day.
-fn unpaid() -> Value {
+fn late_payment_clause() -> Value {
     json!({"when": {"unpaid": {"grace": 0}}, "owes": {"per-day": {"share": 1, "cap": 10_000}}})
 }
 
-fn invoice(label: &'static str, number: usize, due: &str, rule: &'static str) -> Step {
+fn invoice_step(label: &'static str, number: usize, due: &str, rule: &'static str) -> Step {
     let amount = json!({"amount": {"amount": 100, "currency": "EUR"}});
     let body = json!({"number": format!("R{number}"), "order": ORDER, "due": due, "~": amount});
     step(label, "M", "marketplace.invoiced", body, rule)
 }
 
-fn payment(label: &'static str, number: usize, at: &str) -> Step {
+fn payment_step(label: &'static str, number: usize, at: &str) -> Step {
     let body = json!({"invoice": format!("invoice:@M:R{number}"), "whole": true, "at": {"time": at, "zone": "+01:00"}});
     step(label, "M", "marketplace.payment-confirmed", body, "")
 }
 
-/// Eleven days pass, and the seller claims the ten since [`EARLY`].
-fn claim(rule: &'static str) -> [Step; 2] {
+/// Eleven days pass, and the seller claims the ten since [`EARLY_DUE_DATE`].
+fn claim_steps(rule: &'static str) -> [Step; 2] {
     let body = json!({"contract": CONTRACT, "clause": 0, "as_of": "2026-03-12T12:00:00.000Z", "share": 10});
     [
         step("", "", "days-pass", json!(11), ""),
@@ -47,12 +47,12 @@ fn claim(rule: &'static str) -> [Step; 2] {
 
 /// A contract with this many open invoices, all due much later.
 fn with_open_invoices(count: usize) -> Vec<Step> {
-    let mut steps = accepted_contract(json!([unpaid()]));
-    steps.extend((1..=count).map(|number| invoice("", number, LATE, "")));
+    let mut steps = accepted_contract(json!([late_payment_clause()]));
+    steps.extend((1..=count).map(|number| invoice_step("", number, LATE_DUE_DATE, "")));
     steps
 }
 
-fn contract(world: &World) -> &ContractState {
+fn contract_state(world: &World) -> &ContractState {
     let State::Contract(contract) = world.state(CONTRACT) else {
         panic!("not a contract")
     };
@@ -61,12 +61,12 @@ fn contract(world: &World) -> &ContractState {
 
 fn hundred_invoices() -> Scenario {
     let mut steps = with_open_invoices(99);
-    steps.push(invoice("overdue", 100, EARLY, ""));
-    steps.push(invoice("", 101, LATE, "contracts.invoices-full"));
-    steps.extend(claim(""));
-    steps.push(payment("", 1, "2026-03-12T11:00:00.000Z"));
-    steps.push(invoice("", 101, LATE, ""));
-    steps.push(payment("came", 100, "2026-03-12T12:00:00.000Z"));
+    steps.push(invoice_step("overdue", 100, EARLY_DUE_DATE, ""));
+    steps.push(invoice_step("", 101, LATE_DUE_DATE, "contracts.invoices-full"));
+    steps.extend(claim_steps(""));
+    steps.push(payment_step("", 1, "2026-03-12T11:00:00.000Z"));
+    steps.push(invoice_step("", 101, LATE_DUE_DATE, ""));
+    steps.push(payment_step("came", 100, "2026-03-12T12:00:00.000Z"));
     Scenario("the hundredth open invoice accrues a penalty", steps)
 }
 
@@ -86,7 +86,8 @@ fn hundredth_open_invoice_can_be_claimed_and_shows_its_records() {
             time: world.time(),
         })
         .collect();
-    let view = crate::contracts::view::contract(&subject, &world.entries[&subject], &history, world.time(), &|_| None);
+    let view =
+        crate::contracts::view::contract_view(&subject, &world.entries[&subject], &history, world.time(), &|_| None);
     let claim = view.unwrap().clauses.remove(0).claim.unwrap();
     let mut expected = ["overdue", "came"].map(|label| world.labels[label].clone());
     expected.sort();
@@ -97,8 +98,8 @@ fn hundredth_open_invoice_can_be_claimed_and_shows_its_records() {
 #[test]
 fn fifth_open_invoice_is_tracked_only_under_rule_set_2() {
     let fifth = |rule| {
-        let mut steps = vec![invoice("", 5, EARLY, "")];
-        steps.extend(claim(rule));
+        let mut steps = vec![invoice_step("", 5, EARLY_DUE_DATE, "")];
+        steps.extend(claim_steps(rule));
         Scenario("the fifth invoice", steps)
     };
     let four = || {
@@ -112,20 +113,23 @@ fn fifth_open_invoice_is_tracked_only_under_rule_set_2() {
     assert_eq!(frozen.state(CONTRACT).to_canonical(), before);
     let mut switched = four();
     switched.alliance.rules = RuleSet::Two;
-    assert_eq!(contract(&run_scenario_in(switched, fifth(""))).open_invoices(), 5);
+    assert_eq!(
+        contract_state(&run_scenario_in(switched, fifth(""))).count_open_invoices(),
+        5
+    );
 }
 
 #[test]
 fn invoices_are_unlimited_without_payment_clause() {
-    let mut steps = accepted_contract(json!([late(0)]));
-    steps.extend((0..102).map(|number| invoice("", number, LATE, "")));
+    let mut steps = accepted_contract(json!([late_delivery_clause(0)]));
+    steps.extend((0..102).map(|number| invoice_step("", number, LATE_DUE_DATE, "")));
     run_scenario_in(World::with_rule_set(RuleSet::Two), Scenario("102 invoices", steps));
 }
 
 #[test]
 fn evicting_paid_invoices_preserves_penalty_and_claim() {
-    let mut harness = ContractHarness::with_clause(&unpaid());
-    let claimed = json!({"contract": CONTRACT, "clause": 0, "as_of": time("03").to_string(), "share": 2});
+    let mut harness = ContractHarness::with_clause(&late_payment_clause());
+    let claimed = json!({"contract": CONTRACT, "clause": 0, "as_of": parse_short_date("03").to_string(), "share": 2});
     harness.apply(&invoice_event("first", "01"));
     harness.apply(&test_event("claim", "M", "contracts.claimed", claimed));
     harness.apply(&payment_confirmed_event("first", true, "03"));
@@ -136,13 +140,13 @@ fn evicting_paid_invoices_preserves_penalty_and_claim() {
     }
     (0..100).for_each(|number| harness.apply(&invoice_event(&format!("open {number}"), "02-10")));
     let contract = &harness.contract;
-    assert_eq!((contract.open_invoices(), contract.invoices.len()), (100, 126));
+    assert_eq!((contract.count_open_invoices(), contract.invoices.len()), (100, 126));
     assert_eq!(contract.claim_value(&contract.terms[0]).unwrap().share.0, 2);
     assert_eq!(["31", "03-12"].map(|at| harness.outcome_at(at).share.0), [20, 30]);
 }
 
 /// A contract with this many excused customs holds of six hours each. The goods arrive eleven days late.
-fn after_holds(count: u32, rules: RuleSet) -> ContractHarness {
+fn contract_with_holds(count: u32, rules: RuleSet) -> ContractHarness {
     let mut harness = ContractHarness::with_clause(&harness::late_delivery_clause(0, true));
     harness.world.alliance.rules = rules;
     for number in 0..count {
@@ -158,7 +162,7 @@ fn after_holds(count: u32, rules: RuleSet) -> ContractHarness {
 #[test]
 fn every_hold_counts_and_condensing_is_flagged() {
     for (count, rules, counted) in [(8, RuleSet::One, 6), (24, RuleSet::Two, 24), (40, RuleSet::Two, 40)] {
-        let harness = after_holds(count, rules);
+        let harness = contract_with_holds(count, rules);
         let steps = harness.outcome_at("02-05").steps;
         let held = Calculation::Held {
             minutes: counted * 6 * 60,
@@ -171,38 +175,38 @@ fn every_hold_counts_and_condensing_is_flagged() {
     }
 }
 
-fn inspection(on: u32, outcome: &str, rule: &'static str) -> Step {
+fn inspection_step(on: u32, outcome: &str, rule: &'static str) -> Step {
     let body = json!({"about": "lot:@M:COVERS", "outcome": outcome, "contract": CONTRACT, "at": day(on)});
     step("", "T", "supply-chain.inspected", body, rule)
 }
 
 /// Five inspections fail, then a sixth; the first four are retracted.
-fn inspections(sixth: &'static str) -> Scenario {
-    let mut steps = accepted_contract(json!([once(json!({"failed": {"inspector": "@T"}}), 200)]));
-    steps.extend((11..16).map(|on| inspection(on, "failed", "")));
-    steps.extend([inspection(16, "failed", sixth), inspection(15, "failed", "")]);
-    steps.extend((11..15).map(|on| inspection(on, "passed", "")));
+fn inspection_scenario(sixth: &'static str) -> Scenario {
+    let mut steps = accepted_contract(json!([one_off_clause(json!({"failed": {"inspector": "@T"}}), 200)]));
+    steps.extend((11..16).map(|on| inspection_step(on, "failed", "")));
+    steps.extend([inspection_step(16, "failed", sixth), inspection_step(15, "failed", "")]);
+    steps.extend((11..15).map(|on| inspection_step(on, "passed", "")));
     Scenario("no failed inspection is lost", steps)
 }
 
 fn failed_inspections() -> Scenario {
-    inspections("contracts.inspections-full")
+    inspection_scenario("contracts.inspections-full")
 }
 
 #[test]
 fn failed_inspection_survives_retraction_of_others() {
     let left = |rules, scenario| {
-        contract(&run_scenario_in(World::with_rule_set(rules), scenario))
+        contract_state(&run_scenario_in(World::with_rule_set(rules), scenario))
             .failed
             .len()
     };
-    assert_eq!(left(RuleSet::One, inspections("")), 0);
+    assert_eq!(left(RuleSet::One, inspection_scenario("")), 0);
     assert_eq!(left(RuleSet::Two, failed_inspections()), 1);
 }
 
 #[test]
 fn order_rejects_shipments_beyond_contract_capacity() {
-    let mut steps = accepted_contract(json!([late(0)]));
+    let mut steps = accepted_contract(json!([late_delivery_clause(0)]));
     for (who, limit) in [("M", 10), ("B", 2)] {
         for number in 0..=limit {
             let rule = if number < limit {
@@ -215,5 +219,5 @@ fn order_rejects_shipments_beyond_contract_capacity() {
         }
     }
     let world = run_scenario_in(World::with_rule_set(RuleSet::Two), Scenario("twelve shipments", steps));
-    assert_eq!(contract(&world).shipments.len(), 12);
+    assert_eq!(contract_state(&world).shipments.len(), 12);
 }

@@ -1,6 +1,6 @@
 //! Scenarios for agreed changes to an order that has a contract.
 
-use super::lifecycle::{accepted_contract, once, scenario_from_parts, step};
+use super::lifecycle::{accepted_contract, one_off_clause, scenario_from_parts, step};
 use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, DEADLINE, ORDER};
 use crate::testing::{Scenario, Step, amount};
@@ -11,7 +11,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 /// B offers a change with `prices` line prices, and M accepts unless `rule` rejects it.
-fn change(change: &Value, prices: usize, rule: &'static str) -> Vec<Step> {
+fn order_change_steps(change: &Value, prices: usize, rule: &'static str) -> Vec<Step> {
     let prices = json!({"currency": "EUR", "freight": 0, "lines": vec![100; prices]});
     let offered = json!({"order": ORDER, "change": change, "~": {"prices": prices}});
     let answered = json!({"order": ORDER, "offer": "#change", "agreed": change});
@@ -31,8 +31,8 @@ fn too_many_lines() -> Scenario {
         let body = json!({"number": format!("P{n}"), "name": {"en": "Cover"}, "unit": "H87"});
         step("", "M", "supply-chain.product-defined", body, "")
     });
-    let later = json!({"delivery": with_field(trade::delivery(), "by", json!("2026-03-20T12:00:00.000Z"))});
-    let certified = once(
+    let later = json!({"delivery": with_field(trade::delivery_terms(), "by", json!("2026-03-20T12:00:00.000Z"))});
+    let certified = one_off_clause(
         json!({"uncertified": {"standard": "x".repeat(100), "by": DEADLINE}}),
         100,
     );
@@ -41,9 +41,9 @@ fn too_many_lines() -> Scenario {
         vec![
             accepted_contract(json!(vec![certified; 8])),
             defined.collect(),
-            change(&later, 0, ""),
-            change(&products(20), 20, "contracts.full"),
-            change(&products(2), 2, ""),
+            order_change_steps(&later, 0, ""),
+            order_change_steps(&products(20), 20, "contracts.full"),
+            order_change_steps(&products(2), 2, ""),
         ],
     )
 }

@@ -227,7 +227,7 @@ fn one_off_conditions_are_owed_once() {
             ),
         ],
     );
-    let by = time("10").to_string();
+    let by = parse_short_date("10").to_string();
     let deposit = json!({"when": {"due": {"debtor": "buyer", "by": by}}, "owes": {"once": {"share": 2_000}}});
     let met = test_event(
         "met",

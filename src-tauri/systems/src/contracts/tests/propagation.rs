@@ -1,7 +1,8 @@
 //! Scenarios in which customs and payment records reach a contract by propagation, without naming it.
 
 use super::lifecycle::{
-    CONTRACT, accepted_contract, advance_days, carried_by_c, claim, late, scenario_from_parts, step,
+    CONTRACT, accepted_contract, advance_days, carried_by_c, claim_step, late_delivery_clause, scenario_from_parts,
+    step,
 };
 use crate::testing::trade::{ORDER, SHIPMENT};
 use crate::testing::{Scenario, Step, amount, day};
@@ -23,21 +24,21 @@ pub(super) fn customs_hold() -> Scenario {
     scenario_from_parts(
         "customs holds are excluded from the delay",
         vec![
-            accepted_contract(json!([late(0)])),
+            accepted_contract(json!([late_delivery_clause(0)])),
             carried_by_c(25),
             vec![
                 step("filed", "M", "customs.filed", filed, ""),
                 decides("inspect", 21),
                 decides("release", 23),
-                claim("", "B", (0, 250), "contracts.reckoned"),
-                claim("", "B", (0, 150), ""),
+                claim_step("", "B", (0, 250), "contracts.reckoned"),
+                claim_step("", "B", (0, 150), ""),
             ],
         ],
     )
 }
 
 /// An invoice due at the end of March is paid on 2 April; the buyer reports it before the seller confirms.
-pub(super) fn paid_late() -> Scenario {
+pub(super) fn late_payment_scenario() -> Scenario {
     let unpaid = json!({"when": {"unpaid": {"grace": 0}}, "owes": {"per-day": {"share": 10, "cap": 500}}});
     let amount = json!({"amount": {"amount": 45_000, "currency": "EUR"}});
     let invoiced = json!({"number": "R1", "order": ORDER, "due": "2026-03-31T00:00:00.000Z", "~": amount});

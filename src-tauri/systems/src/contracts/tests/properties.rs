@@ -1,8 +1,8 @@
 //! Property tests of clause evaluation for arbitrary events in any order.
 
 use super::harness::{
-    ContractHarness, TestEvent, decision_event, invoice_event, late_delivery_clause, movement_event,
-    payment_confirmed_event, payment_event, plan_event, receipt_event, time,
+    ContractHarness, TestEvent, decision_event, invoice_event, late_delivery_clause, movement_event, parse_short_date,
+    payment_confirmed_event, payment_event, plan_event, receipt_event,
 };
 use crate::State;
 use crate::contracts::evaluate::{TrustLevel, evaluate_clause};
@@ -97,7 +97,7 @@ proptest! {
     fn trusting_fewer_reports_never_lowers_amount((who, event_groups) in trade_strategy()) {
         let contract = harness_after(who, &event_groups).contract;
         for day in 10..32 {
-            let by = |trust| evaluate_clause(&contract.terms[0], &contract, time(&day.to_string()), trust).share;
+            let by = |trust| evaluate_clause(&contract.terms[0], &contract, parse_short_date(&day.to_string()), trust).share;
             let shares = [TrustLevel::All, TrustLevel::Independent, TrustLevel::BuyerOnly].map(by);
             prop_assert!(shares.is_sorted(), "{day}: {shares:?}");
         }

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 /// A worst-case contract with these clauses and this many lines: every list is full.
 #[expect(clippy::too_many_lines, reason = "every member at its greatest")]
 fn worst_case_contract(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
-    let (now, record, mark) = (World::now(), Hash::of(b""), "f".repeat(32));
+    let (now, record, mark) = (World::start_time(), Hash::of(b""), "f".repeat(32));
     let report = EventReport { at: now, record };
     let sent = TrackedShipment {
         confirmed: Some(now),
@@ -141,7 +141,7 @@ fn largest_valid_contract_fits_state_limit() {
 fn rejects_non_canonical_packed_form() {
     let clause = serde_json::from_value(late_delivery_clause(0, true)).unwrap();
     let contract = worst_case_contract(&[clause], 1, RuleSet::Two);
-    let mut written_out = contract.unpacked();
+    let mut written_out = contract.to_unpacked_json();
     written_out["form"] = json!("contract.1");
     assert!(serde_json::from_value::<State>(written_out).is_err());
     let good = serde_json::to_value(State::Contract(Box::new(contract))).unwrap();
@@ -175,7 +175,7 @@ fn packed_form_matches_protocol() {
 
 /// The size in bytes of the largest contract; also asserts that each one round-trips.
 fn max_state_bytes(rules: RuleSet) -> usize {
-    let certified = |standard: usize| json!({"uncertified": {"standard": "\u{20000}".repeat(standard), "issuer": party("T"), "by": World::now().to_string()}});
+    let certified = |standard: usize| json!({"uncertified": {"standard": "\u{20000}".repeat(standard), "issuer": party("T"), "by": World::start_time().to_string()}});
     let inspected = json!({"failed": {"inspector": party("T")}});
     let clause = |when: &Value| -> Clause {
         serde_json::from_value(json!({"when": when, "owes": {"once": {"share": 10_000}}})).unwrap()

@@ -1,9 +1,9 @@
 //! Checks the deposit model's closed forms against payoffs summed period by period.
 
 use super::wording::NOTE_CASE_COUNTS;
-use super::{CurveParameter, Trade, WHOLE, curve, propose};
+use super::{CurveParameter, Trade, WHOLE, deposit_curve, propose_deposit};
 
-const CERTAIN: Trade = Trade {
+const CERTAIN_TRADE: Trade = Trade {
     worth: 3,
     cost: 2,
     discount: WHOLE,
@@ -44,20 +44,20 @@ fn summed_payoffs(trade: &Trade, deposit: i64) -> (f64, f64) {
 
 #[test]
 fn worked_example_needs_a_deposit() {
-    let proposal = propose(&CERTAIN).unwrap();
+    let proposal = propose_deposit(&CERTAIN_TRADE).unwrap();
     assert!(!proposal.keeps);
     // 3/2 − 1/2 = 1 makes both alike; anything above it decides.
     assert_eq!((proposal.threshold, proposal.deposit), (333_334, 2));
-    let (keeping, breaking) = summed_payoffs(&CERTAIN, 0);
+    let (keeping, breaking) = summed_payoffs(&CERTAIN_TRADE, 0);
     assert!(
         (keeping - 1.0).abs() < 1e-9 && (breaking - 2.0).abs() < 1e-9,
         "{keeping} {breaking}"
     );
     let patient = Trade {
         discount: 333_333,
-        ..CERTAIN
+        ..CERTAIN_TRADE
     };
-    assert!(propose(&patient).unwrap().keeps);
+    assert!(propose_deposit(&patient).unwrap().keeps);
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn closed_form_matches_direct_sums_on_random_cases() {
             survival: chance(&mut rng),
             detection: chance(&mut rng),
         };
-        let proposal = propose(&trade).unwrap();
+        let proposal = propose_deposit(&trade).unwrap();
         assert_eq!(proposal.keeps, trade.discount < proposal.threshold, "{trade:?}");
         assert_eq!(proposal.keeps, proposal.deposit == 0, "{trade:?}");
         let (keeping, breaking) = summed_payoffs(&trade, proposal.deposit);
@@ -100,7 +100,7 @@ fn closed_form_matches_direct_sums_on_random_cases() {
         let discount = i128::from(trade.discount);
         let predicts_keep = discount * cost < worth;
         let predicts_break = (discount - i128::from(WHOLE)) * cost > worth;
-        match propose(&plain).unwrap().keeps {
+        match propose_deposit(&plain).unwrap().keeps {
             _ if !predicts_keep && !predicts_break => silent += 1,
             keeps => wrong += u32::from(keeps != predicts_keep),
         }
@@ -114,11 +114,11 @@ fn low_survival_or_detection_raises_deposit() {
         worth: 10_000,
         cost: 2_000,
         discount: 100_000,
-        ..CERTAIN
+        ..CERTAIN_TRADE
     };
     // q > (1 + δ) · U / (2U − C) = 0.6111…
     let deposit = |survival, detection| {
-        propose(&Trade {
+        propose_deposit(&Trade {
             survival,
             detection,
             ..trade
@@ -135,19 +135,28 @@ fn low_survival_or_detection_raises_deposit() {
 fn rejects_out_of_range_parameters_and_handles_extremes() {
     let most = crate::shared::check::MAX_MILLIONTHS;
     for bad in [
-        Trade { worth: 0, ..CERTAIN },
-        Trade { cost: -1, ..CERTAIN },
-        Trade { discount: 0, ..CERTAIN },
+        Trade {
+            worth: 0,
+            ..CERTAIN_TRADE
+        },
+        Trade {
+            cost: -1,
+            ..CERTAIN_TRADE
+        },
+        Trade {
+            discount: 0,
+            ..CERTAIN_TRADE
+        },
         Trade {
             survival: WHOLE + 1,
-            ..CERTAIN
+            ..CERTAIN_TRADE
         },
         Trade {
             detection: 0,
-            ..CERTAIN
+            ..CERTAIN_TRADE
         },
     ] {
-        assert_eq!(propose(&bad), None, "{bad:?}");
+        assert_eq!(propose_deposit(&bad), None, "{bad:?}");
     }
     let great = Trade {
         worth: most,
@@ -156,38 +165,38 @@ fn rejects_out_of_range_parameters_and_handles_extremes() {
         survival: 1,
         detection: 1,
     };
-    assert_eq!(propose(&great).unwrap().deposit, most);
+    assert_eq!(propose_deposit(&great).unwrap().deposit, most);
 }
 
 #[test]
 fn deposit_falls_as_detection_rises() {
-    let points = curve(&CERTAIN, CurveParameter::Detection, (0, WHOLE), 4);
+    let points = deposit_curve(&CERTAIN_TRADE, CurveParameter::Detection, (0, WHOLE), 4);
     let found: Vec<(i64, i64)> = points.iter().map(|point| (point.at, point.deposit)).collect();
     // P* = 3/2p − 1/2; at 0 there is none.
     assert_eq!(found, [(250_000, 6), (500_000, 3), (750_000, 2), (1_000_000, 2)]);
-    assert_eq!(curve(&CERTAIN, CurveParameter::Cost, (0, 3), 3).len(), 4);
+    assert_eq!(deposit_curve(&CERTAIN_TRADE, CurveParameter::Cost, (0, 3), 3).len(), 4);
 }
 
 #[test]
 fn explanations_exist_in_three_languages() {
     let cheap = Trade {
         discount: 100_000,
-        ..CERTAIN
+        ..CERTAIN_TRADE
     };
     for text in [
-        propose(&CERTAIN).unwrap().explanation,
-        propose(&cheap).unwrap().explanation,
-        super::note(),
+        propose_deposit(&CERTAIN_TRADE).unwrap().explanation,
+        propose_deposit(&cheap).unwrap().explanation,
+        super::threshold_note(),
     ] {
         assert_eq!(text.texts().count(), 3, "{text:?}");
     }
-    let explanation = propose(&cheap).unwrap().explanation.de.unwrap();
+    let explanation = propose_deposit(&cheap).unwrap().explanation.de.unwrap();
     assert!(
         explanation.contains(" 50\u{A0}%") && explanation.contains("166,6\u{A0}%"),
         "{explanation}"
     );
     // The explanation omits the deposit, which would otherwise be rounded in two ways on one screen.
-    let explanation = propose(&CERTAIN).unwrap().explanation.de.unwrap();
+    let explanation = propose_deposit(&CERTAIN_TRADE).unwrap().explanation.de.unwrap();
     let found = (
         explanation.matches('%').count(),
         explanation.contains("einer Anzahlung"),

@@ -16,7 +16,7 @@ fn local_text(en: String, zh: String, de: String) -> LocalText {
 }
 
 /// Formats millionths as a percentage with at most one decimal: for English and Chinese, and for German.
-fn percent(millionths: i64) -> [String; 2] {
+fn format_percent(millionths: i64) -> [String; 2] {
     let tenths = millionths / 1_000;
     let number = match (tenths / 10, tenths % 10) {
         (whole, 0) => whole.to_string(),
@@ -28,7 +28,7 @@ fn percent(millionths: i64) -> [String; 2] {
 /// Explains whether a deposit is needed. `at_risk` is future trade, in millionths of one trade's value. The UI shows
 /// the deposit itself separately.
 pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
-    let ([half, half_de], [later, later_de]) = (percent(WHOLE / 2), percent(at_risk.max(0)));
+    let ([half, half_de], [later, later_de]) = (format_percent(WHOLE / 2), format_percent(at_risk.max(0)));
     if keeps {
         return local_text(
             format!(
@@ -55,7 +55,7 @@ pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
 
 /// A note for readers of the founding paper: its printed thresholds do not follow from its payoffs.
 #[must_use]
-pub fn note() -> LocalText {
+pub fn threshold_note() -> LocalText {
     let [cases, wrong, silent] = NOTE_CASE_COUNTS.map(|count| {
         let thousands = count / 1_000;
         [

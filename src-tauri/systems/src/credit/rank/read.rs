@@ -14,7 +14,7 @@ pub struct BadLine {
 ///
 /// # Errors
 /// The first invalid line.
-pub fn read(text: &str) -> Result<Vec<Rating<'_>>, BadLine> {
+pub fn parse_ratings(text: &str) -> Result<Vec<Rating<'_>>, BadLine> {
     let lines = text.trim_start_matches('\u{feff}').lines().enumerate();
     let filled = lines.filter(|(_, line)| !line.trim().is_empty());
     filled

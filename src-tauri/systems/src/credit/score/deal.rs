@@ -4,7 +4,7 @@ use super::Side;
 use crate::Payload;
 use crate::contracts::records::ContractClaimed;
 use crate::customs::records::Decision;
-use crate::logistics::records::{Arrived, Corrected, CorrectionReason, Delivered, Departed, ShipmentPlanned};
+use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
 use crate::marketplace::records::{Change, Delivery, ReturnReason};
 use crate::shared::context::CommittedRecord;
 use crate::shared::goods::{PartyRef, Place};
@@ -147,7 +147,7 @@ impl Deal {
     }
 
     /// The party's side in this deal, if it has exactly one.
-    pub(super) fn side(&self, party: &Party) -> Option<Side> {
+    pub(super) fn side_of(&self, party: &Party) -> Option<Side> {
         match (*party == self.seller, *party == self.buyer) {
             (true, false) => Some(Side::Seller),
             (false, true) => Some(Side::Buyer),
@@ -180,7 +180,7 @@ impl Deal {
     pub(super) fn apply(&mut self, committed: &CommittedRecord<'_>, answered: Option<&Payload>) {
         match committed.payload {
             Payload::ChangeAnswered(record) => match &record.agreed {
-                Some(Change::Delivery(delivery)) => self.redirect(delivery),
+                Some(Change::Delivery(delivery)) => self.change_delivery(delivery),
                 Some(Change::Cancel {}) => self.cancelled = true,
                 Some(Change::Lines(_)) | None => {}
             },
@@ -194,7 +194,7 @@ impl Deal {
             _ => {
                 if let Some(kind) = self.event_kind(committed, answered) {
                     let party = committed.record.party();
-                    let reporter = self.side(party).map_or(Reporter::Other(*party), Reporter::Side);
+                    let reporter = self.side_of(party).map_or(Reporter::Other(*party), Reporter::Side);
                     let time = committed.time;
                     self.said.insert(
                         committed.record.id(),
@@ -210,7 +210,7 @@ impl Deal {
     }
 
     /// Applies new delivery terms. If the place changes, arrivals of shipments without counted goods no longer count.
-    fn redirect(&mut self, delivery: &Delivery) {
+    fn change_delivery(&mut self, delivery: &Delivery) {
         let place = StoredPlace::from_place(&delivery.place);
         if !self.place.is_same(&place) {
             let found = self.counted_quantities().into_iter().filter(|(_, found)| *found > 0);
@@ -226,15 +226,9 @@ impl Deal {
         Some(match committed.payload {
             Payload::ShipmentPlanned(record) => return self.return_shipment(committed.record.party(), record),
             // A departure from the place of delivery counts too: the buyer may take the goods over there.
-            Payload::Departed(Departed {
-                shipment, place, at, ..
-            })
-            | Payload::Arrived(Arrived {
-                shipment, place, at, ..
-            })
-            | Payload::Delivered(Delivered {
-                shipment, place, at, ..
-            }) => return self.arrival_at_destination(shipment, place, at.time),
+            Payload::Departed(record) => return self.arrival(&record.shipment, &record.place, record.at.time),
+            Payload::Arrived(record) => return self.arrival(&record.shipment, &record.place, record.at.time),
+            Payload::Delivered(record) => return self.arrival(&record.shipment, &record.place, record.at.time),
             Payload::GoodsReceived(record) => DealEventKind::Counted {
                 shipment: record.shipment.clone(),
                 at: record.at.time,
@@ -305,7 +299,8 @@ impl Deal {
         back.then_some(DealEventKind::Back(shipment))
     }
 
-    fn arrival_at_destination(&self, shipment: &Subject, place: &Place, at: Time) -> Option<DealEventKind> {
+    /// An arrival counts only at the place of delivery.
+    fn arrival(&self, shipment: &Subject, place: &Place, at: Time) -> Option<DealEventKind> {
         let shipment = shipment.clone();
         self.place
             .is_same(&StoredPlace::from_place(place))

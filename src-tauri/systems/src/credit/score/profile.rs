@@ -109,7 +109,7 @@ impl Profile {
                 .as_ref()
                 .and_then(|agreed| Deal::from_acceptance(order, committed, agreed))
             {
-                let own_deal = deal.side(&self.party).map(|_| (order.clone(), deal));
+                let own_deal = deal.side_of(&self.party).map(|_| (order.clone(), deal));
                 self.deals.extend(own_deal);
             }
         }
@@ -125,7 +125,10 @@ impl Profile {
 
     /// The marks of its deals on one side, without negative marks older than five years.
     pub(super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
-        let deals = self.deals.values().filter(|deal| deal.side(&self.party) == Some(side));
+        let deals = self
+            .deals
+            .values()
+            .filter(|deal| deal.side_of(&self.party) == Some(side));
         let mut found: Vec<DealMark> = deals.flat_map(|deal| deal.marks(side, now)).collect();
         found.retain(|found| {
             found.mark.effect() == MarkEffect::Honoured || now.millis() - found.time.millis() < FAULT_RETENTION
@@ -142,7 +145,10 @@ impl Profile {
             u32::try_from(found.count()).unwrap_or(u32::MAX)
         };
         let deals = || {
-            let deals = self.deals.values().filter(|deal| deal.side(&self.party) == Some(side));
+            let deals = self
+                .deals
+                .values()
+                .filter(|deal| deal.side_of(&self.party) == Some(side));
             deals.filter(|deal| !deal.is_cancelled())
         };
         let many = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);

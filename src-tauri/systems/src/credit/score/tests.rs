@@ -9,7 +9,7 @@ mod disjoint_paths;
 mod market;
 mod propagation;
 
-use super::{MODEL, Side};
+use super::{MODEL_NAME, Side};
 use market::{Market, day};
 
 #[test]
@@ -24,7 +24,7 @@ fn points_add_up_and_reasons_have_three_languages() {
     for side in [Side::Seller, Side::Buyer] {
         let score = market.score("M", side, 100);
         assert_eq!(score.parts.iter().map(|part| part.points).sum::<i32>(), score.score);
-        assert_eq!((score.model.as_str(), score.as_of), (MODEL, market.height()));
+        assert_eq!((score.model.as_str(), score.as_of), (MODEL_NAME, market.height()));
         for part in &score.parts {
             assert_eq!(part.reason.texts().count(), 3);
             assert!(part.records.iter().all(|record| market.has_record(record)));
@@ -44,7 +44,7 @@ fn profile_resumes_from_snapshot() {
     );
     market.request_return(&order, 60, "defect", Some(true));
     let mut resumed: super::Profile = serde_json::from_str(&snapshot).unwrap();
-    market.fold(&mut resumed, until);
+    market.update_profile(&mut resumed, until);
     assert_eq!(resumed, market.profile("M"));
 }
 

@@ -22,8 +22,8 @@ pub(super) fn base_reason() -> LocalText {
 }
 
 /// The reason for a component based on `times` orders or invoices.
-pub(super) fn reason(reason: Reason, times: u32) -> LocalText {
-    let [en, zh, de] = heading(reason);
+pub(super) fn reason_text(reason: Reason, times: u32) -> LocalText {
+    let [en, zh, de] = reason_heading(reason);
     local_text(
         format!("{en}: {times}"),
         format!("{zh}：{times}"),
@@ -31,7 +31,7 @@ pub(super) fn reason(reason: Reason, times: u32) -> LocalText {
     )
 }
 
-const fn heading(reason: Reason) -> [&'static str; 3] {
+const fn reason_heading(reason: Reason) -> [&'static str; 3] {
     match reason {
         Reason::Mark(mark) => mark_heading(mark),
         Reason::Uncorroborated => [

@@ -1,6 +1,6 @@
 //! Scenarios for guarantees and invoice financing, on top of contracts and invoices.
 
-use super::{advance_days, expect_value, labelled, step, until, with_member};
+use super::{advance_days, credit_step, deadline, expect_value, labelled_step, with_member};
 use crate::credit::view;
 use crate::shared::money::Bps;
 use crate::testing::{Scenario, Step, World, amount, day, party, place, run_scenario_in, trade};
@@ -11,19 +11,19 @@ const CONTRACT: &str = "contract:@B:K1";
 const GUARANTEE: &str = "guarantee:@E:G1";
 const INVOICE: &str = "invoice:@M:R1";
 const LOAN: &str = "finance:@M:F1";
-const SECOND: &str = "finance:@M:F2";
+const SECOND_LOAN: &str = "finance:@M:F2";
 
 /// M owes half a per cent for each started day of delay, at most a tenth.
-fn contract(number: &str) -> Value {
+fn contract_body(number: &str) -> Value {
     let late = json!({"late": {"grace": 0, "held_apart": true}});
     let clause = json!({"when": late, "owes": {"per-day": {"share": 50, "cap": 1_000}}});
-    json!({"number": number, "order": trade::ORDER, "buyer": "@B", "seller": "@M", "lines": trade::covers(20),
+    json!({"number": number, "order": trade::ORDER, "buyer": "@B", "seller": "@M", "lines": trade::cover_lines(20),
         "incoterm": "DAP", "place": place("DEDUI"), "by": trade::DEADLINE, "clauses": [clause], "dispute_days": 7, "law": "DE",
         "forum": "Landgericht Duisburg"})
 }
 
 fn guarantee_offer_body(number: &str) -> Value {
-    json!({"number": number, "contract": CONTRACT, "debtor": "@M", "creditor": "@B", "cap": 200, "until": until(4, 30)})
+    json!({"number": number, "contract": CONTRACT, "debtor": "@M", "creditor": "@B", "cap": 200, "until": deadline(4, 30)})
 }
 
 fn call_body(share: u32) -> Value {
@@ -33,12 +33,12 @@ fn call_body(share: u32) -> Value {
 /// E offers to guarantee M's debts under a contract that M then accepts.
 fn guarantee_offer_steps() -> Vec<Step> {
     let accepted = json!({"contract": CONTRACT, "order": trade::ORDER});
-    let offered = |body: Value, rule| step("E", "guarantee-offered", body, rule);
+    let offered = |body: Value, rule| credit_step("E", "guarantee-offered", body, rule);
     vec![
-        Step("", "B", "contracts.offered", contract("K1"), ""),
-        Step("", "B", "contracts.offered", contract("K2"), ""),
+        Step("", "B", "contracts.offered", contract_body("K1"), ""),
+        Step("", "B", "contracts.offered", contract_body("K2"), ""),
         offered(
-            with_member(guarantee_offer_body("G1"), "until", until(2, 28)),
+            with_member(guarantee_offer_body("G1"), "until", deadline(2, 28)),
             "credit.over",
         ),
         offered(
@@ -53,7 +53,7 @@ fn guarantee_offer_steps() -> Vec<Step> {
             with_member(guarantee_offer_body("G1"), "cap", json!(10_001)),
             "shared.share",
         ),
-        step("M", "guarantee-offered", guarantee_offer_body("G1"), "credit.guarantor"),
+        credit_step("M", "guarantee-offered", guarantee_offer_body("G1"), "credit.guarantor"),
         offered(guarantee_offer_body("G1"), ""),
         offered(guarantee_offer_body("G2"), ""),
         Step("", "M", "contracts.accepted", accepted, ""),
@@ -63,43 +63,43 @@ fn guarantee_offer_steps() -> Vec<Step> {
 fn guarantee_lifecycle() -> Scenario {
     let accepted = |contract: &str| json!({"guarantee": GUARANTEE, "contract": contract});
     let released = |guarantee: &str| json!({ "guarantee": guarantee });
-    let claimed = json!({"contract": CONTRACT, "clause": 0, "as_of": until(2, 1), "share": 250});
-    let mut steps = trade::agreed();
+    let claimed = json!({"contract": CONTRACT, "clause": 0, "as_of": deadline(2, 1), "share": 250});
+    let mut steps = trade::agreed_steps();
     steps.extend(guarantee_offer_steps());
     steps.extend([
-        step("B", "guarantee-called", call_body(200), "credit.stage"),
-        step("M", "guarantee-accepted", accepted(CONTRACT), "credit.not-guaranteed"),
-        step(
+        credit_step("B", "guarantee-called", call_body(200), "credit.stage"),
+        credit_step("M", "guarantee-accepted", accepted(CONTRACT), "credit.not-guaranteed"),
+        credit_step(
             "B",
             "guarantee-accepted",
             accepted("contract:@B:K2"),
             "credit.not-about",
         ),
-        step("B", "guarantee-accepted", accepted(CONTRACT), ""),
-        step("B", "guarantee-accepted", accepted(CONTRACT), "credit.stage"),
+        credit_step("B", "guarantee-accepted", accepted(CONTRACT), ""),
+        credit_step("B", "guarantee-accepted", accepted(CONTRACT), "credit.stage"),
         // An offer can be withdrawn; a guarantee in force cannot.
-        step("E", "guarantee-released", released("guarantee:@E:G2"), ""),
+        credit_step("E", "guarantee-released", released("guarantee:@E:G2"), ""),
         expect_value("guarantee:@E:G2", "/stage", json!("declined")),
-        step("E", "guarantee-released", released(GUARANTEE), "credit.stage"),
-        step("M", "guarantee-released", released(GUARANTEE), "credit.not-guaranteed"),
+        credit_step("E", "guarantee-released", released(GUARANTEE), "credit.stage"),
+        credit_step("M", "guarantee-released", released(GUARANTEE), "credit.not-guaranteed"),
     ]);
     steps.extend(trade::plan_and_pack());
-    steps.extend(trade::transported(25));
+    steps.extend(trade::transport_steps(25));
     steps.extend([
-        step("B", "guarantee-called", call_body(200), "credit.not-due"),
+        credit_step("B", "guarantee-called", call_body(200), "credit.not-due"),
         Step("", "B", "contracts.claimed", claimed, ""),
         // M may still dispute it.
-        step("B", "guarantee-called", call_body(200), "credit.not-due"),
+        credit_step("B", "guarantee-called", call_body(200), "credit.not-due"),
         advance_days(8),
-        step("E", "guarantee-called", call_body(200), "credit.not-guaranteed"),
-        step("B", "guarantee-called", call_body(201), "credit.call-share"),
-        step("B", "guarantee-called", call_body(200), ""),
-        step("B", "guarantee-called", call_body(1), "credit.call-share"),
+        credit_step("E", "guarantee-called", call_body(200), "credit.not-guaranteed"),
+        credit_step("B", "guarantee-called", call_body(201), "credit.call-share"),
+        credit_step("B", "guarantee-called", call_body(200), ""),
+        credit_step("B", "guarantee-called", call_body(1), "credit.call-share"),
         expect_value(GUARANTEE, "/calls/0/share", json!(200)),
-        step("B", "guarantee-released", released(GUARANTEE), ""),
-        step("B", "guarantee-called", call_body(1), "credit.stage"),
+        credit_step("B", "guarantee-released", released(GUARANTEE), ""),
+        credit_step("B", "guarantee-called", call_body(1), "credit.stage"),
         advance_days(60),
-        step("B", "guarantee-called", call_body(1), "credit.over"),
+        credit_step("B", "guarantee-called", call_body(1), "credit.over"),
     ]);
     Scenario(
         "a guarantor covers what is due, undisputed and not met, up to its cap",
@@ -116,11 +116,11 @@ fn claim_step(as_of: Value, share: u32) -> Step {
 /// E guarantees M, whose goods arrive five days late.
 fn late_delivery_steps() -> Vec<Step> {
     let accepted = json!({"guarantee": GUARANTEE, "contract": CONTRACT});
-    let mut steps = trade::agreed();
+    let mut steps = trade::agreed_steps();
     steps.extend(guarantee_offer_steps());
-    steps.push(step("B", "guarantee-accepted", accepted, ""));
+    steps.push(credit_step("B", "guarantee-accepted", accepted, ""));
     steps.extend(trade::plan_and_pack());
-    steps.extend(trade::transported(25));
+    steps.extend(trade::transport_steps(25));
     steps
 }
 
@@ -128,9 +128,9 @@ fn late_delivery_steps() -> Vec<Step> {
 fn partly_paid_steps() -> Vec<Step> {
     let mut steps = late_delivery_steps();
     steps.extend([
-        claim_step(until(1, 23), 150),
+        claim_step(deadline(1, 23), 150),
         Step("", "B", "contracts.met", json!({"contract": CONTRACT, "clause": 0}), ""),
-        claim_step(until(2, 1), 250),
+        claim_step(deadline(2, 1), 250),
         advance_days(8),
     ]);
     steps
@@ -138,7 +138,7 @@ fn partly_paid_steps() -> Vec<Step> {
 
 fn call_after_partial_payment() -> Scenario {
     let calls = |share, rule| {
-        step(
+        credit_step(
             "B",
             "guarantee-called",
             with_member(call_body(share), "met", json!(150)),
@@ -147,7 +147,7 @@ fn call_after_partial_payment() -> Scenario {
     };
     let mut steps = partly_paid_steps();
     steps.extend([
-        step("B", "guarantee-called", call_body(100), "credit.call-met"),
+        credit_step("B", "guarantee-called", call_body(100), "credit.call-met"),
         calls(101, "credit.call-share"),
         calls(100, ""),
         calls(1, "credit.call-share"),
@@ -155,18 +155,18 @@ fn call_after_partial_payment() -> Scenario {
     Scenario("a guarantor does not pay what the debtor has paid itself", steps)
 }
 
-fn lenders(names: &[&str]) -> Value {
+fn sorted_lenders(names: &[&str]) -> Value {
     let mut parties: Vec<_> = names.iter().map(|name| party(name)).collect();
     parties.sort();
     json!(parties)
 }
 
 fn request_body(number: &str, names: &[&str]) -> Value {
-    json!({"number": number, "invoice": INVOICE, "lenders": lenders(names)})
+    json!({"number": number, "invoice": INVOICE, "lenders": sorted_lenders(names)})
 }
 
 fn offer_body(finance: &str, fee: u32) -> Value {
-    json!({"finance": finance, "advance": 9_000, "fee": fee, "until": until(3, 8)})
+    json!({"finance": finance, "advance": 9_000, "fee": fee, "until": deadline(3, 8)})
 }
 
 fn acceptance_body(finance: &str, offer: &str, lender: &str) -> Value {
@@ -176,20 +176,20 @@ fn acceptance_body(finance: &str, offer: &str, lender: &str) -> Value {
 /// The goods have come, and M has invoiced them: due by the end of March, and B owes it.
 fn invoiced_steps() -> Vec<Step> {
     let invoice = |number: &str| {
-        json!({"number": number, "order": trade::ORDER, "due": until(3, 31),
+        json!({"number": number, "order": trade::ORDER, "due": deadline(3, 31),
             "~": {"amount": {"amount": 45_000, "currency": "EUR"}}})
     };
     let line = json!({"product": "product:@M:COVER", "received": amount(20, "H87")});
     let received = json!({"order": trade::ORDER, "shipment": trade::SHIPMENT, "lines": [line], "at": day(26)});
     let owed = json!({"invoice": INVOICE, "owed": true, "amount": "%invoice.amount"});
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(19));
-    steps.extend(trade::delivered(19));
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(19));
+    steps.extend(trade::delivery_steps(19));
     steps.extend([
         Step("", "B", "marketplace.received", received, ""),
         Step("invoice", "M", "marketplace.invoiced", invoice("R1"), ""),
         Step("", "M", "marketplace.invoiced", invoice("R2"), ""),
-        step(
+        credit_step(
             "M",
             "finance-asked",
             request_body("F1", &["E"]),
@@ -206,39 +206,43 @@ fn finance_offer_steps() -> Vec<Step> {
         lenders.as_array_mut().unwrap().reverse();
         lenders
     };
-    let asks = |body: Value, rule| step("M", "finance-asked", body, rule);
+    let asks = |body: Value, rule| credit_step("M", "finance-asked", body, rule);
     vec![
-        step("E", "finance-asked", request_body("F1", &["T"]), "shared.not-yours"),
+        credit_step("E", "finance-asked", request_body("F1", &["T"]), "shared.not-yours"),
         asks(request_body("F1", &["M"]), "credit.lender"),
         asks(request_body("F1", &["B", "E"]), "credit.lender"),
         asks(request_body("F1", &[]), "shared.list-length"),
         asks(
-            with_member(request_body("F1", &[]), "lenders", backwards(lenders(&["E", "T"]))),
+            with_member(
+                request_body("F1", &[]),
+                "lenders",
+                backwards(sorted_lenders(&["E", "T"])),
+            ),
             "shared.sorted",
         ),
         asks(request_body("F1", &["E", "T"]), ""),
         asks(request_body("F2", &["T"]), ""),
-        step("C", "finance-offered", offer_body(LOAN, 100), "credit.not-asked"),
-        step("E", "finance-offered", offer_body(LOAN, 1_001), "shared.share"),
-        step(
+        credit_step("C", "finance-offered", offer_body(LOAN, 100), "credit.not-asked"),
+        credit_step("E", "finance-offered", offer_body(LOAN, 1_001), "shared.share"),
+        credit_step(
             "E",
             "finance-offered",
-            with_member(offer_body(LOAN, 100), "until", until(2, 28)),
+            with_member(offer_body(LOAN, 100), "until", deadline(2, 28)),
             "credit.over",
         ),
-        labelled("dear", "E", "finance-offered", offer_body(LOAN, 300), ""),
-        labelled("cheap", "E", "finance-offered", offer_body(LOAN, 100), ""),
-        labelled("second", "T", "finance-offered", offer_body(SECOND, 100), ""),
+        labelled_step("dear", "E", "finance-offered", offer_body(LOAN, 300), ""),
+        labelled_step("cheap", "E", "finance-offered", offer_body(LOAN, 100), ""),
+        labelled_step("second", "T", "finance-offered", offer_body(SECOND_LOAN, 100), ""),
     ]
 }
 
-fn pledge() -> Scenario {
-    let accepts = |body: Value, rule| step("M", "finance-accepted", body, rule);
+fn pledge_scenario() -> Scenario {
+    let accepts = |body: Value, rule| credit_step("M", "finance-accepted", body, rule);
     let cheap = || acceptance_body(LOAN, "#cheap", "@E");
     let mut steps = invoiced_steps();
     steps.extend(finance_offer_steps());
     steps.extend([
-        step("E", "finance-accepted", cheap(), "shared.not-yours"),
+        credit_step("E", "finance-accepted", cheap(), "shared.not-yours"),
         accepts(acceptance_body(LOAN, "#dear", "@E"), "credit.offer-gone"),
         accepts(acceptance_body(LOAN, "#cheap", "@T"), "credit.offer-gone"),
         accepts(
@@ -246,18 +250,18 @@ fn pledge() -> Scenario {
             "credit.not-about",
         ),
         accepts(cheap(), ""),
-        accepts(acceptance_body(SECOND, "#second", "@T"), "credit.invoice-pledged"),
-        step("T", "finance-offered", offer_body(LOAN, 50), "credit.stage"),
-        step(
+        accepts(acceptance_body(SECOND_LOAN, "#second", "@T"), "credit.invoice-pledged"),
+        credit_step("T", "finance-offered", offer_body(LOAN, 50), "credit.stage"),
+        credit_step(
             "M",
             "finance-asked",
             request_body("F3", &["T"]),
             "credit.invoice-pledged",
         ),
         // E does not pay, so M withdraws the pledge and can pledge to another lender.
-        step("M", "finance-ended", json!({ "finance": LOAN }), ""),
-        accepts(acceptance_body(SECOND, "#second", "@T"), ""),
-        expect_value(SECOND, "/stage", json!("pledged")),
+        credit_step("M", "finance-ended", json!({ "finance": LOAN }), ""),
+        accepts(acceptance_body(SECOND_LOAN, "#second", "@T"), ""),
+        expect_value(SECOND_LOAN, "/stage", json!("pledged")),
     ]);
     Scenario("an invoice is pledged once, to a lender that made an offer", steps)
 }
@@ -266,8 +270,13 @@ fn pledge() -> Scenario {
 fn drawn_steps() -> Vec<Step> {
     let mut steps = invoiced_steps();
     steps.extend(finance_offer_steps());
-    steps.push(step("M", "finance-accepted", acceptance_body(LOAN, "#cheap", "@E"), ""));
-    steps.push(step("M", "finance-drawn", dated_body(LOAN), ""));
+    steps.push(credit_step(
+        "M",
+        "finance-accepted",
+        acceptance_body(LOAN, "#cheap", "@E"),
+        "",
+    ));
+    steps.push(credit_step("M", "finance-drawn", dated_body(LOAN), ""));
     steps
 }
 
@@ -275,33 +284,33 @@ fn dated_body(finance: &str) -> Value {
     json!({"finance": finance, "at": day(28)})
 }
 
-fn loan() -> Scenario {
+fn loan_scenario() -> Scenario {
     let ended = || json!({ "finance": LOAN });
     let mut steps = invoiced_steps();
     steps.extend(finance_offer_steps());
     steps.extend([
-        step("M", "finance-drawn", dated_body(LOAN), "credit.stage"),
-        step("M", "finance-accepted", acceptance_body(LOAN, "#cheap", "@E"), ""),
-        step("B", "finance-drawn", dated_body(LOAN), "credit.loan-sides"),
-        step("T", "finance-ended", ended(), "credit.loan-sides"),
-        step("E", "finance-repaid", dated_body(LOAN), "credit.stage"),
-        step("E", "finance-drawn", dated_body(LOAN), ""),
+        credit_step("M", "finance-drawn", dated_body(LOAN), "credit.stage"),
+        credit_step("M", "finance-accepted", acceptance_body(LOAN, "#cheap", "@E"), ""),
+        credit_step("B", "finance-drawn", dated_body(LOAN), "credit.loan-sides"),
+        credit_step("T", "finance-ended", ended(), "credit.loan-sides"),
+        credit_step("E", "finance-repaid", dated_body(LOAN), "credit.stage"),
+        credit_step("E", "finance-drawn", dated_body(LOAN), ""),
         // E has paid, so M can no longer withdraw the pledge.
-        step("M", "finance-ended", ended(), "credit.stage"),
-        step("M", "finance-drawn", dated_body(LOAN), ""),
-        step("E", "finance-ended", ended(), "credit.stage"),
-        step("M", "finance-repaid", dated_body(LOAN), "credit.loan-sides"),
-        step("E", "finance-repaid", dated_body(LOAN), ""),
+        credit_step("M", "finance-ended", ended(), "credit.stage"),
+        credit_step("M", "finance-drawn", dated_body(LOAN), ""),
+        credit_step("E", "finance-ended", ended(), "credit.stage"),
+        credit_step("M", "finance-repaid", dated_body(LOAN), "credit.loan-sides"),
+        credit_step("E", "finance-repaid", dated_body(LOAN), ""),
         expect_value(LOAN, "/stage", json!("repaid")),
         advance_days(8),
-        step(
+        credit_step(
             "M",
             "finance-accepted",
-            acceptance_body(SECOND, "#second", "@T"),
+            acceptance_body(SECOND_LOAN, "#second", "@T"),
             "credit.over",
         ),
         advance_days(30),
-        step("M", "finance-asked", request_body("F3", &["T"]), "credit.invoice-over"),
+        credit_step("M", "finance-asked", request_body("F3", &["T"]), "credit.invoice-over"),
     ]);
     Scenario("each side of a loan submits only its own records", steps)
 }
@@ -322,12 +331,12 @@ fn payment_to_seller() -> Scenario {
         ),
         expect_value("credit:@M:self", "/settled", json!(0)),
         // M has passed the money on.
-        step("E", "finance-repaid", dated_body(LOAN), ""),
+        credit_step("E", "finance-repaid", dated_body(LOAN), ""),
         // An invoice that B has already paid cannot be financed again.
-        step(
+        credit_step(
             "M",
             "finance-accepted",
-            acceptance_body(SECOND, "#second", "@T"),
+            acceptance_body(SECOND_LOAN, "#second", "@T"),
             "credit.invoice-over",
         ),
         Step("", "M", "marketplace.payment-confirmed", confirmed, ""),
@@ -341,8 +350,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         guarantee_lifecycle(),
         call_after_partial_payment(),
-        pledge(),
-        loan(),
+        pledge_scenario(),
+        loan_scenario(),
         payment_to_seller(),
     ]
 }
@@ -353,7 +362,7 @@ fn arrears_grow_with_time_until_paid() {
     let seen = |world: &World, time: &str| {
         let subject = world.subject(LOAN);
         let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
-        let view = view::finance(&subject, &world.entries[&subject], time.parse().unwrap(), &lookup).unwrap();
+        let view = view::finance_view(&subject, &world.entries[&subject], time.parse().unwrap(), &lookup).unwrap();
         assert!(view.received && view.offers.len() == 1, "{view:?}");
         (view.arrears, view.paid)
     };
@@ -371,7 +380,7 @@ fn arrears_grow_with_time_until_paid() {
 fn guarantee_amounts(world: &World) -> (Bps, Bps, Bps) {
     let subject = world.subject(GUARANTEE);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
-    let view = view::guarantee(&subject, &world.entries[&subject], world.time(), &lookup).unwrap();
+    let view = view::guarantee_view(&subject, &world.entries[&subject], world.time(), &lookup).unwrap();
     (view.left, view.calls[0].share, view.calls[0].open)
 }
 
@@ -401,13 +410,13 @@ fn amount_due_stays_callable_while_rest_is_disputed() {
     let disputed = json!({"contract": CONTRACT, "claim": "#claim", "reason": "facts"});
     let mut steps = late_delivery_steps();
     steps.extend([
-        claim_step(until(1, 23), 150),
+        claim_step(deadline(1, 23), 150),
         advance_days(8),
-        step("B", "guarantee-called", call_body(100), ""),
-        claim_step(until(2, 1), 250),
+        credit_step("B", "guarantee-called", call_body(100), ""),
+        claim_step(deadline(2, 1), 250),
         Step("", "M", "contracts.disputed", disputed, ""),
-        step("B", "guarantee-called", call_body(51), "credit.call-share"),
-        step("B", "guarantee-called", call_body(50), ""),
+        credit_step("B", "guarantee-called", call_body(51), "credit.call-share"),
+        credit_step("B", "guarantee-called", call_body(50), ""),
     ]);
     let world = run_scenario_in(
         World::with_parties(&["M", "C", "B"]),

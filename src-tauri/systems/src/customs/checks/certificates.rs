@@ -20,7 +20,7 @@ pub(super) fn check_required(
             let satisfies = |certificate: &Certificate| {
                 let standard = tokenize(certificate.standard.as_deref().unwrap_or_default());
                 certificate.is_valid_on(day)
-                    && covers(certificate, line)
+                    && covers_line(certificate, line)
                     && need
                         .standards
                         .iter()
@@ -28,7 +28,7 @@ pub(super) fn check_required(
             };
             if !checker.documents.certificates.iter().any(satisfies) {
                 checker
-                    .missing("certificate.missing", format!("declaration.lines.{at}.certificates"))
+                    .report_missing("certificate.missing", format!("declaration.lines.{at}.certificates"))
                     .rule_id(&need.rule.id)
                     .with_line(line.number, at)
                     .with_text("needed", need.name.clone());
@@ -37,7 +37,7 @@ pub(super) fn check_required(
     }
 }
 
-fn covers(certificate: &Certificate, line: &DeclaredLine) -> bool {
+fn covers_line(certificate: &Certificate, line: &DeclaredLine) -> bool {
     certificate.covers.is_empty() || line.item.as_ref().is_none_or(|item| certificate.covers.contains(item))
 }
 
@@ -67,14 +67,14 @@ pub(super) fn check_listed(
                 .position(|certificate| certificate.number.as_ref() == Some(name));
             let Some(which) = known else { continue };
             let certificate = &documents.certificates[which];
-            let other = (!covers(certificate, line)).then_some("certificate.scope");
+            let other = (!covers_line(certificate, line)).then_some("certificate.scope");
             if let Some(message_key) = invalidity_code(certificate, day).or(other) {
                 let label = certificate.standard.as_ref().unwrap_or(name);
                 checker
-                    .contradiction(message_key, format!("declaration.lines.{at}.certificates.{place}"))
+                    .report_contradiction(message_key, format!("declaration.lines.{at}.certificates.{place}"))
                     .against(format!("certificates.{which}"))
                     .with_line(line.number, at)
-                    .with("certificate", label);
+                    .with_arg("certificate", label);
             }
         }
     }
@@ -92,17 +92,17 @@ pub(super) fn check_omitted(
                 .number
                 .as_ref()
                 .is_some_and(|name| line.certificates.contains(name));
-            if named || !covers(certificate, line) {
+            if named || !covers_line(certificate, line) {
                 continue;
             }
-            let renewed = certificates
-                .iter()
-                .any(|other| other.standard == certificate.standard && other.is_valid_on(day) && covers(other, line));
+            let renewed = certificates.iter().any(|other| {
+                other.standard == certificate.standard && other.is_valid_on(day) && covers_line(other, line)
+            });
             let field = format!("declaration.lines.{at}.certificates");
             let draft = match (invalidity_code(certificate, day), renewed) {
-                (Some(message_key @ "certificate.revoked"), true) => checker.warning(message_key, field),
+                (Some(message_key @ "certificate.revoked"), true) => checker.report_warning(message_key, field),
                 (Some(message_key @ ("certificate.revoked" | "certificate.expired")), false) => {
-                    checker.missing(message_key, field)
+                    checker.report_missing(message_key, field)
                 }
                 _ => continue,
             };
@@ -110,7 +110,7 @@ pub(super) fn check_omitted(
             draft
                 .against(format!("certificates.{which}"))
                 .with_line(line.number, at)
-                .with("certificate", name.map_or("", String::as_str));
+                .with_arg("certificate", name.map_or("", String::as_str));
         }
     }
 }

@@ -28,8 +28,10 @@ fn check_references(checker: &mut Checker<'_>) {
             continue;
         };
         if !orders.iter().any(|order| same_number(order, found)) {
-            let draft = checker.contradiction("number.order", field).against("orders.0.number");
-            draft.with("order", order).with("found", found);
+            let draft = checker
+                .report_contradiction("number.order", field)
+                .against("orders.0.number");
+            draft.with_arg("order", order).with_arg("found", found);
         }
     }
     let carried = waybill.and_then(|it| it.number.as_ref());
@@ -38,9 +40,9 @@ fn check_references(checker: &mut Checker<'_>) {
         && !same_number(carried, declared)
     {
         let draft = checker
-            .contradiction("number.transport", "declaration.transport_document")
+            .report_contradiction("number.transport", "declaration.transport_document")
             .against("waybill.number");
-        draft.with("waybill", carried).with("declared", declared);
+        draft.with_arg("waybill", carried).with_arg("declared", declared);
     }
 }
 
@@ -86,14 +88,14 @@ fn check_same_party(
     for ((before, one), (field, other)) in named.zip(next) {
         let draft = match compare_parties(one, other) {
             NameMatch::Same => continue,
-            NameMatch::Partly => checker.warning("party.partly", field),
-            NameMatch::Different => checker.add(level, code, field),
+            NameMatch::Partly => checker.report_warning("party.partly", field),
+            NameMatch::Different => checker.add_finding(level, code, field),
         };
         let label = |party: &NamedParty| party.name.clone().or_else(|| party.number.clone()).unwrap_or_default();
         draft
             .against(before)
-            .with("one", label(one))
-            .with("other", label(other));
+            .with_arg("one", label(one))
+            .with_arg("other", label(other));
     }
 }
 

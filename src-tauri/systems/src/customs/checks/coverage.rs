@@ -39,13 +39,13 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     check_goods_coverage(checker, declaration);
     let waybill = documents.waybill.clone().unwrap_or_default();
     if waybill.gross.is_none() || declaration.gross.is_none() {
-        checker.warning("mass.uncompared", "declaration.gross");
+        checker.report_warning("mass.uncompared", "declaration.gross");
     }
     if waybill.packages.is_none() || declaration.packages.is_none() {
-        checker.warning("packages.uncompared", "declaration.packages");
+        checker.report_warning("packages.uncompared", "declaration.packages");
     }
     if waybill.number.is_none() {
-        checker.warning("number.uncompared", "declaration.transport_document");
+        checker.report_warning("number.uncompared", "declaration.transport_document");
     }
     for (at, line) in declaration.lines.iter().enumerate() {
         let known = |name: &String| {
@@ -56,7 +56,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         };
         if let Some(place) = line.certificates.iter().position(|name| !known(name)) {
             checker
-                .missing(
+                .report_missing(
                     "certificate.unknown",
                     format!("declaration.lines.{at}.certificates.{place}"),
                 )
@@ -68,12 +68,12 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 fn check_value_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let orders = &checker.documents.orders;
     if orders.is_empty() {
-        checker.missing("amount.no-order", "declaration.goods");
+        checker.report_missing("amount.no-order", "declaration.goods");
     } else if declaration.goods.is_none() {
-        checker.missing("amount.no-values", "declaration.goods");
+        checker.report_missing("amount.no-values", "declaration.goods");
     } else if let Some(at) = orders.iter().position(|order| order.goods.is_none()) {
         checker
-            .missing("amount.no-prices", "declaration.goods")
+            .report_missing("amount.no-prices", "declaration.goods")
             .against(format!("orders.{at}.goods"));
     } else {
         for (at, line) in declaration.lines.iter().enumerate() {
@@ -81,7 +81,7 @@ fn check_value_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
             let priced = ordered.any(|other| other.item == line.item && other.total.is_some());
             if !priced || line.total.is_none() {
                 checker
-                    .missing("amount.no-line", format!("declaration.lines.{at}.total"))
+                    .report_missing("amount.no-line", format!("declaration.lines.{at}.total"))
                     .with_line(line.number, at);
             }
         }
@@ -91,8 +91,8 @@ fn check_value_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
 fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let packed = &checker.documents.packed;
     if packed.is_empty() {
-        checker.warning("quantity.unpacked", "declaration.lines");
-        checker.warning("origin.unpacked", "declaration.lines");
+        checker.report_warning("quantity.unpacked", "declaration.lines");
+        checker.report_warning("origin.unpacked", "declaration.lines");
         return;
     }
     for (at, line) in declaration.lines.iter().enumerate() {
@@ -100,12 +100,12 @@ fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
         let both = sum_quantities(amounts!(same())).zip(line.quantity);
         if both.is_none_or(|((quantity, unit), _)| convert_quantity(quantity, unit, line.unit.as_deref()).is_none()) {
             checker
-                .warning("quantity.uncompared", format!("declaration.lines.{at}.quantity"))
+                .report_warning("quantity.uncompared", format!("declaration.lines.{at}.quantity"))
                 .with_line(line.number, at);
         }
         if line.origin.is_none() || same().next().is_none() || same().any(|goods| goods.origin.is_none()) {
             checker
-                .warning("origin.uncompared", format!("declaration.lines.{at}.origin"))
+                .report_warning("origin.uncompared", format!("declaration.lines.{at}.origin"))
                 .with_line(line.number, at);
         }
     }

@@ -14,8 +14,8 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         .and_then(|waybill| waybill.description.as_ref());
     if let Some(text) = waybill_text.filter(|text| lexicon.is_vague(text)) {
         checker
-            .missing("description.vague", "waybill.description")
-            .with("text", text);
+            .report_missing("description.vague", "waybill.description")
+            .with_arg("text", text);
     }
     let Some(declaration) = &documents.declaration else {
         return;
@@ -23,8 +23,8 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     for (at, line) in declaration.lines.iter().enumerate() {
         if let Some(text) = line.description.as_ref().filter(|text| lexicon.is_vague(text)) {
             checker
-                .missing("description.vague", format!("declaration.lines.{at}.description"))
-                .with("text", text);
+                .report_missing("description.vague", format!("declaration.lines.{at}.description"))
+                .with_arg("text", text);
         }
     }
     for pair in checker.pairs {
@@ -59,13 +59,13 @@ fn check_tariff(
     for (source, text) in declared.iter().chain(&sold) {
         if let Some((wanted, rule)) = lexicon.tariff_mismatch(text, code) {
             checker
-                .contradiction("tariff.words", field)
+                .report_contradiction("tariff.words", field)
                 .against(source)
                 .rule_id(&rule.id)
-                .with("line", number)
-                .with("text", text)
-                .with("code", code)
-                .with("wanted", wanted.join(", "));
+                .with_arg("line", number)
+                .with_arg("text", text)
+                .with_arg("code", code)
+                .with_arg("wanted", wanted.join(", "));
             return;
         }
     }
@@ -83,17 +83,17 @@ fn check_tariff(
         "tariff.others"
     };
     let draft = if other.known {
-        checker.contradiction(message_key, field)
+        checker.report_contradiction(message_key, field)
     } else {
-        checker.warning(message_key, field)
+        checker.report_warning(message_key, field)
     };
     draft
         .against(lot.map_or(format!("declaration.lines.{at}.description"), |lot| {
             format!("packed.{lot}.materials")
         }))
         .rule_id(&other.found.rule.id)
-        .with("line", number)
-        .with("code", code)
+        .with_arg("line", number)
+        .with_arg("code", code)
         .with_text("found", other.found.name.clone())
         .with_text(
             "wanted",

@@ -29,24 +29,24 @@ pub(super) fn check(checker: &mut Checker<'_>) {
                 near && earlier
                     .transport_document
                     .as_deref()
-                    .is_some_and(|other| normalise(other) == normalise(document))
+                    .is_some_and(|other| normalise_number(other) == normalise_number(document))
             });
             if let Some((at, used)) = again {
                 checker
-                    .contradiction("transport.used", "declaration.transport_document")
+                    .report_contradiction("transport.used", "declaration.transport_document")
                     .against(format!("earlier.{at}.transport_document"))
-                    .with("document", document)
-                    .with("earlier", used.number.as_deref().unwrap_or("?"));
+                    .with_arg("document", document)
+                    .with_arg("earlier", used.number.as_deref().unwrap_or("?"));
             }
         }
         None => {
-            checker.missing("transport.missing", "declaration.transport_document");
+            checker.report_missing("transport.missing", "declaration.transport_document");
         }
     }
     check_split(checker, declaration, &earlier().collect::<Vec<_>>());
 }
 
-fn normalise(number: &str) -> String {
+fn normalise_number(number: &str) -> String {
     number
         .chars()
         .filter(char::is_ascii_alphanumeric)
@@ -98,13 +98,13 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
             "split.buyer"
         };
         checker
-            .warning(code, "declaration.goods")
+            .report_warning(code, "declaration.goods")
             .against(format!("earlier.{at}.euros"))
             .rule_id(&limit.rule.id)
-            .with("count", near.len() + 1)
+            .with_arg("count", near.len() + 1)
             .with_figure("sum", sum)
             .with_figure("most", threshold)
-            .with("days", limit.days);
+            .with_arg("days", limit.days);
     }
 }
 
@@ -112,7 +112,7 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
 fn same_buyer(one: &NamedParty, other: &NamedParty) -> bool {
     let known = one.name.is_some() || one.number.is_some();
     let moved = matches!((&one.address, &other.address), (Some(one), Some(other)) if compare_names(one, other) != NameMatch::Same);
-    let reached = matches!((&one.phone, &other.phone), (Some(one), Some(other)) if normalise(one) == normalise(other));
+    let reached = matches!((&one.phone, &other.phone), (Some(one), Some(other)) if normalise_number(one) == normalise_number(other));
     known && compare_parties(one, other) == NameMatch::Same && (reached || !moved)
 }
 

@@ -30,7 +30,7 @@ fn check_masses(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
             && net > gross
         {
             let draft = checker
-                .contradiction("mass.net", format!("{path}.net"))
+                .report_contradiction("mass.net", format!("{path}.net"))
                 .against(format!("{path}.gross"));
             draft.with_figure("net", net).with_figure("gross", gross);
         }
@@ -43,9 +43,9 @@ fn check_masses(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     ] {
         let Some(whole) = whole else { continue };
         // Allow for lines being weighed and rounded separately.
-        if sum > whole + whole.share(1.into(), 20.into()) + Decimal::from_minor(10, 3) {
+        if sum > whole + whole.pro_rata(1.into(), 20.into()) + Decimal::from_minor(10, 3) {
             checker
-                .contradiction("mass.sum", format!("declaration.{field}"))
+                .report_contradiction("mass.sum", format!("declaration.{field}"))
                 .with_figure("sum", sum)
                 .with_figure("whole", whole);
             return;
@@ -55,7 +55,7 @@ fn check_masses(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
 
 /// Tolerance for scales and carriers' rounding: five percent, or half a kilogram for parcels.
 fn mass_tolerance(mass: Decimal) -> Decimal {
-    mass.share(1.into(), 20.into())
+    mass.pro_rata(1.into(), 20.into())
         .max(Decimal::from_minor(500, 3).min(mass))
 }
 
@@ -72,9 +72,9 @@ fn check_against_waybill(checker: &mut Checker<'_>, declaration: &DeclarationDoc
         let exact = declaration.regime.is_some_and(is_chinese_regime);
         if far || exact {
             let draft = if far {
-                checker.contradiction("mass.waybill", "declaration.gross")
+                checker.report_contradiction("mass.waybill", "declaration.gross")
             } else {
-                checker.warning("mass.waybill", "declaration.gross")
+                checker.report_warning("mass.waybill", "declaration.gross")
             };
             draft
                 .against("waybill.gross")
@@ -90,17 +90,17 @@ fn check_against_waybill(checker: &mut Checker<'_>, declaration: &DeclarationDoc
         && !other_kinds
     {
         checker
-            .contradiction("packages.waybill", "declaration.packages")
+            .report_contradiction("packages.waybill", "declaration.packages")
             .against("waybill.packages")
-            .with("waybill", carried)
-            .with("declared", declared);
+            .with_arg("waybill", carried)
+            .with_arg("declared", declared);
     }
 }
 
 type Amount<'a> = Option<(Decimal, Option<&'a str>)>;
 
 /// Both quantities, if they differ and can be converted to the unit of the first.
-fn differ(one: Amount<'_>, other: Amount<'_>) -> Option<(Decimal, Decimal)> {
+fn quantity_mismatch(one: Amount<'_>, other: Amount<'_>) -> Option<(Decimal, Decimal)> {
     let ((one, unit), (other, other_unit)) = (one?, other?);
     let other = convert_quantity(other, other_unit.or(unit), unit.or(other_unit))?;
     (one != other).then_some((one, other))
@@ -117,32 +117,34 @@ fn check_quantity(checker: &mut Checker<'_>, declaration: &DeclarationDocument, 
     let line = line_number(declaration.lines[*at].number, *at);
     if let Some(lot) = pair.packed.first() {
         let packed = sum_quantities(amounts!(pair.packed.iter().map(|at| &documents.packed[*at])));
-        if let Some((declared, packed)) = differ(declared, packed) {
+        if let Some((declared, packed)) = quantity_mismatch(declared, packed) {
             let draft = checker
-                .contradiction("quantity.packed", field)
+                .report_contradiction("quantity.packed", field)
                 .against(format!("packed.{lot}.quantity"));
             draft
-                .with("line", line)
+                .with_arg("line", line)
                 .with_figure("declared", declared)
                 .with_figure("packed", packed);
         }
     } else if !documents.packed.is_empty() && !pair.item.is_empty() {
-        checker.contradiction("quantity.absent", field).with("line", line);
+        checker
+            .report_contradiction("quantity.absent", field)
+            .with_arg("line", line);
     } else if let Some((order, at)) = pair.ordered.first() {
         let ordered = sum_quantities(amounts!(
             pair.ordered
                 .iter()
                 .map(|(order, at)| &documents.orders[*order].lines[*at])
         ));
-        if let Some((declared, ordered)) = differ(declared, ordered) {
+        if let Some((declared, ordered)) = quantity_mismatch(declared, ordered) {
             let draft = if declared > ordered {
-                checker.contradiction("quantity.more", field)
+                checker.report_contradiction("quantity.more", field)
             } else {
-                checker.warning("quantity.less", field)
+                checker.report_warning("quantity.less", field)
             };
             let draft = draft.against(format!("orders.{order}.lines.{at}.quantity"));
             draft
-                .with("line", line)
+                .with_arg("line", line)
                 .with_figure("declared", declared)
                 .with_figure("ordered", ordered);
         }
@@ -154,16 +156,16 @@ fn check_quantity(checker: &mut Checker<'_>, declaration: &DeclarationDocument, 
 fn report_undeclared(checker: &mut Checker<'_>, pair: &LineMatch) {
     let draft = if let Some(lot) = pair.packed.first() {
         checker
-            .contradiction("quantity.hidden", "declaration.lines")
+            .report_contradiction("quantity.hidden", "declaration.lines")
             .against(format!("packed.{lot}.quantity"))
     } else if let Some((order, at)) = pair.ordered.first().filter(|_| checker.documents.packed.is_empty()) {
         checker
-            .warning("quantity.left", "declaration.lines")
+            .report_warning("quantity.left", "declaration.lines")
             .against(format!("orders.{order}.lines.{at}.quantity"))
     } else {
         return;
     };
-    draft.with("item", &pair.item);
+    draft.with_arg("item", &pair.item);
 }
 
 /// Compares the declared origin with where the lots were made, regardless of the country of dispatch.
@@ -184,20 +186,20 @@ fn check_origin(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pa
         let draft = match other {
             Some((lot, lot_origin)) if !known => {
                 let draft = checker
-                    .contradiction("origin.traced", field)
+                    .report_contradiction("origin.traced", field)
                     .against(format!("packed.{lot}.origin"));
                 draft.with_country("traced", lot_origin)
             }
             // Lots from two countries need separate lines.
             Some((lot, lot_origin)) if pair.declared.len() == 1 => {
                 let draft = checker
-                    .contradiction("origin.mixed", field)
+                    .report_contradiction("origin.mixed", field)
                     .against(format!("packed.{lot}.origin"));
                 draft.with_country("other", lot_origin)
             }
             _ => match from.filter(|from| traced.is_empty() && *from != declared) {
                 Some(from) => checker
-                    .warning("origin.dispatch", field)
+                    .report_warning("origin.dispatch", field)
                     .against("waybill.from")
                     .with_country("from", from),
                 None => continue,
@@ -217,7 +219,7 @@ fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) 
                 && *one != other
             {
                 checker
-                    .contradiction(
+                    .report_contradiction(
                         "quantity.unit",
                         format!("declaration.lines.{at}.measures.{place}.quantity"),
                     )
@@ -225,7 +227,7 @@ fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) 
                     .with_line(line.number, at)
                     .with_figure("one", one)
                     .with_figure("other", other)
-                    .with("unit", unit);
+                    .with_arg("unit", unit);
             }
             known.push(next);
         }

@@ -60,12 +60,12 @@ fn check_tariff_digits(checker: &mut Checker<'_>, case: DeclarationContext<'_>) 
         let found = code.bytes().filter(u8::is_ascii_digit).count();
         if let Some((least, rule)) = wanted.filter(|(least, _)| found < usize::from(*least)) {
             checker
-                .missing("tariff.digits", format!("declaration.lines.{at}.tariff"))
+                .report_missing("tariff.digits", format!("declaration.lines.{at}.tariff"))
                 .rule_id(rule)
                 .with_line(line.number, at)
-                .with("code", code)
-                .with("found", found)
-                .with("least", least);
+                .with_arg("code", code)
+                .with_arg("found", found)
+                .with_arg("least", least);
         }
     }
 }
@@ -93,15 +93,17 @@ fn check_procedures(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
                 .chain(shared)
                 .find(|other| rule.excludes.contains(other));
             let draft = if !rule.rule.is_in_force(case.day) {
-                checker.contradiction("procedure.gone", &field)
+                checker.report_contradiction("procedure.gone", &field)
             } else if !rule.regimes.contains(&case.regime) {
-                checker.contradiction("procedure.regime", &field)
+                checker.report_contradiction("procedure.regime", &field)
             } else if let Some(other) = conflicting {
-                checker.contradiction("procedure.together", &field).with("other", other)
+                checker
+                    .report_contradiction("procedure.together", &field)
+                    .with_arg("other", other)
             } else {
                 continue;
             };
-            draft.rule_id(&rule.rule.id).with("code", code);
+            draft.rule_id(&rule.rule.id).with_arg("code", code);
         }
     }
 }
@@ -119,16 +121,16 @@ fn check_vat(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
     let wanted = case.regime == Regime::EuH7 && schemes.iter().all(known) && !declaration.lines.is_empty();
     if wanted && !schemes.iter().any(|code| has_procedure(declaration, code)) {
         checker
-            .missing("procedure.missing", "declaration.procedures")
-            .with("wanted", schemes.join(", "));
+            .report_missing("procedure.missing", "declaration.procedures")
+            .with_arg("wanted", schemes.join(", "));
     }
     match &declaration.ioss {
         _ if !has_procedure(declaration, "F48") => {}
-        None => drop(checker.missing("procedure.ioss", "declaration.ioss")),
+        None => drop(checker.report_missing("procedure.ioss", "declaration.ioss")),
         Some(number) if !is_ioss_number(number) => {
             checker
-                .contradiction("procedure.ioss-form", "declaration.ioss")
-                .with("number", number);
+                .report_contradiction("procedure.ioss-form", "declaration.ioss")
+                .with_arg("number", number);
         }
         Some(_) => {}
     }
@@ -151,15 +153,15 @@ fn check_low_value(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
             declared_currency(declaration).filter(|currency| currency != "EUR" && declared_value(declaration).is_some())
         {
             let draft = checker
-                .missing("procedure.rate", "declaration.euro")
+                .report_missing("procedure.rate", "declaration.euro")
                 .rule_id(&limit.rule.id);
-            draft.with("currency", currency).with_figure("most", max);
+            draft.with_arg("currency", currency).with_figure("most", max);
         }
         return;
     };
     if euros > max {
         let draft = checker
-            .contradiction("procedure.value", "declaration.regime")
+            .report_contradiction("procedure.value", "declaration.regime")
             .against("declaration.goods");
         draft
             .rule_id(&limit.rule.id)
@@ -181,7 +183,7 @@ fn check_identifiers(checker: &mut Checker<'_>, DeclarationContext { declaration
         .eu
         .product_numbers
         .iter()
-        .find(|rule| declaration.for_consumer() && rule.rule.is_in_force(day))
+        .find(|rule| declaration.is_for_consumer() && rule.rule.is_in_force(day))
     else {
         return;
     };
@@ -207,10 +209,10 @@ fn check_line_identifiers(checker: &mut Checker<'_>, rule: &ProductNumbers, line
     if let Some((name, _)) = missing.first() {
         let codes: Vec<&str> = missing.iter().map(|(_, code)| *code).collect();
         checker
-            .missing("identifiers.missing", field(name))
+            .report_missing("identifiers.missing", field(name))
             .rule_id(&rule.rule.id)
-            .with("line", number)
-            .with("codes", codes.join(", "));
+            .with_arg("line", number)
+            .with_arg("codes", codes.join(", "));
     }
     let long = |text: &Option<String>, limit: u8| {
         text.as_ref()
@@ -222,33 +224,33 @@ fn check_line_identifiers(checker: &mut Checker<'_>, rule: &ProductNumbers, line
     ] {
         if long(text, limit) {
             checker
-                .contradiction("identifiers.long", field(name))
+                .report_contradiction("identifiers.long", field(name))
                 .rule_id(&rule.rule.id)
-                .with("line", number)
-                .with("most", limit);
+                .with_arg("line", number)
+                .with_arg("most", limit);
         }
     }
     match &line.standard {
         Some(_) if none => {
             checker
-                .contradiction("identifiers.both", field("no_standard"))
+                .report_contradiction("identifiers.both", field("no_standard"))
                 .against(field("standard"))
                 .rule_id(&rule.rule.id)
-                .with("line", number);
+                .with_arg("line", number);
         }
         // Standard numbers other than GTINs (for books, say) have letters or other lengths and are not checked.
-        Some(code) if gtin_like(code) && Gtin::parse(code).is_err() => {
+        Some(code) if is_gtin_like(code) && Gtin::parse(code).is_err() => {
             checker
-                .contradiction("identifiers.digit", field("standard"))
+                .report_contradiction("identifiers.digit", field("standard"))
                 .rule_id(&rule.rule.id)
-                .with("line", number)
-                .with("code", code);
+                .with_arg("line", number)
+                .with_arg("code", code);
         }
         _ => {}
     }
 }
 
-fn gtin_like(code: &str) -> bool {
+fn is_gtin_like(code: &str) -> bool {
     matches!(code.len(), 8 | 12 | 13 | 14) && code.bytes().all(|byte| byte.is_ascii_digit())
 }
 
@@ -265,10 +267,10 @@ fn check_export_mode(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
     };
     if let Some(written) = case.declaration.mode.as_ref().filter(|written| **written != mode.code) {
         checker
-            .contradiction("procedure.mode", "declaration.mode")
+            .report_contradiction("procedure.mode", "declaration.mode")
             .rule_id(&mode.rule.id)
-            .with("written", written)
-            .with("code", &mode.code);
+            .with_arg("written", written)
+            .with_arg("code", &mode.code);
     }
     let present = [
         (SupportingDocument::Order, !documents.orders.is_empty()),
@@ -289,8 +291,8 @@ fn check_export_mode(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
             SupportingDocument::Waybill => ("papers.waybill", "waybill"),
         };
         checker
-            .missing(message_key, field)
+            .report_missing(message_key, field)
             .rule_id(&mode.rule.id)
-            .with("code", &mode.code);
+            .with_arg("code", &mode.code);
     }
 }

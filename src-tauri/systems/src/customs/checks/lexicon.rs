@@ -38,13 +38,13 @@ pub(super) struct MaterialMismatch<'a> {
     pub(super) known: bool,
 }
 
-fn phrases(texts: &[String]) -> Phrases {
+fn tokenize_phrases(texts: &[String]) -> Phrases {
     texts.iter().map(|text| singular_tokens(text)).collect()
 }
 
 /// The normalised words of a text.
 fn singular_tokens(text: &str) -> Vec<String> {
-    singular(tokenize(text))
+    strip_plurals(tokenize(text))
 }
 
 fn has_prefix(code: &str, prefixes: &[String]) -> bool {
@@ -52,7 +52,7 @@ fn has_prefix(code: &str, prefixes: &[String]) -> bool {
 }
 
 /// Strips the English plural `s`, so that lists need only one form.
-fn singular(mut words: Vec<String>) -> Vec<String> {
+fn strip_plurals(mut words: Vec<String>) -> Vec<String> {
     for word in words.iter_mut().filter(|word| word.len() > 2 && word.ends_with('s')) {
         word.pop();
     }
@@ -69,8 +69,8 @@ impl<'a> Lexicon<'a> {
         };
         let goods = rules.goods.iter().map(|rule| KeywordRule {
             rule: &rule.rule,
-            keywords: phrases(&rule.words),
-            unless: phrases(&rule.unless),
+            keywords: tokenize_phrases(&rule.words),
+            unless: tokenize_phrases(&rule.unless),
             head_only: true,
             never: &[],
             except: &[],
@@ -78,8 +78,8 @@ impl<'a> Lexicon<'a> {
         });
         let kinds = rules.kinds.iter().map(|rule| KeywordRule {
             rule: &rule.rule,
-            keywords: phrases(&rule.words),
-            unless: phrases(&rule.unless),
+            keywords: tokenize_phrases(&rule.words),
+            unless: tokenize_phrases(&rule.unless),
             head_only: false,
             never: &rule.never,
             except: &rule.except,
@@ -92,9 +92,9 @@ impl<'a> Lexicon<'a> {
             materials: rules
                 .materials
                 .iter()
-                .map(|rule| (phrases(&rule.words), rule))
+                .map(|rule| (tokenize_phrases(&rule.words), rule))
                 .collect(),
-            mixed: phrases(&rules.mixed),
+            mixed: tokenize_phrases(&rules.mixed),
         }
     }
 
@@ -116,7 +116,7 @@ impl<'a> Lexicon<'a> {
 
     /// The expected tariff prefixes and their rule, if `code` does not fit the described goods.
     pub(super) fn tariff_mismatch(&self, text: &str, code: &str) -> Option<(&'a [String], &'a RuleInfo)> {
-        let (all, head_noun) = (singular_tokens(text), singular(head_phrase(text)));
+        let (all, head_noun) = (singular_tokens(text), strip_plurals(head_phrase(text)));
         let named = |names: &KeywordRule<'_>| {
             let mentioned = |phrase: &Vec<String>| {
                 if names.head_only {

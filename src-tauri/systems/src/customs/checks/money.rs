@@ -55,20 +55,20 @@ fn check_payment(checker: &mut Checker<'_>) {
     {
         let same = due == paid;
         let draft = report_currency_mismatch(checker, same.then_some(paid), "currency.paid", "payments.0.currency");
-        draft.with("one", one).with("other", other);
+        draft.with_arg("one", one).with_arg("other", other);
         return;
     }
     let is_business = documents
         .declaration
         .as_ref()
-        .is_some_and(|document| !document.for_consumer());
+        .is_some_and(|document| !document.is_for_consumer());
     if paid.abs_diff(due) <= minor_unit(ordered.as_deref()) || (paid < due && is_business) {
         return;
     }
     let draft = if paid > due {
-        checker.contradiction("amount.paid", "payments.0.amount")
+        checker.report_contradiction("amount.paid", "payments.0.amount")
     } else {
-        checker.warning("amount.less", "payments.0.amount")
+        checker.report_warning("amount.less", "payments.0.amount")
     };
     draft
         .against("orders.0.total")
@@ -97,9 +97,9 @@ fn check_without_order(checker: &mut Checker<'_>) {
         return;
     };
     let all = goods + declaration.freight.unwrap_or_default() + declaration.insurance.unwrap_or_default();
-    if paid > all + all.share(1.into(), 2.into()) {
+    if paid > all + all.pro_rata(1.into(), 2.into()) {
         let draft = checker
-            .contradiction("amount.declared", "declaration.goods")
+            .report_contradiction("amount.declared", "declaration.goods")
             .against("payments.0.amount");
         draft.with_figure("paid", paid).with_figure("declared", all);
     }
@@ -125,9 +125,9 @@ fn check_carriage(checker: &mut Checker<'_>) {
         if carried != declared {
             let field = format!("declaration.{name}");
             let draft = if declaration.regime.is_some_and(is_chinese_regime) {
-                checker.contradiction("amount.carriage", field)
+                checker.report_contradiction("amount.carriage", field)
             } else {
-                checker.warning("amount.carriage", field)
+                checker.report_warning("amount.carriage", field)
             };
             let draft = draft.against(format!("waybill.{name}"));
             draft.with_figure("waybill", carried).with_figure("declared", declared);
@@ -176,8 +176,8 @@ fn report_missing_rate(checker: &mut Checker<'_>, declaration: &DeclarationDocum
     let ordered = order.and_then(|order| order.currency.as_deref()).map(currency_code);
     let draft = report_currency_mismatch(checker, same, "currency.rate", "declaration.currency");
     draft
-        .with("one", ordered.unwrap_or_default())
-        .with("other", declared_currency(declaration).unwrap_or_default());
+        .with_arg("one", ordered.unwrap_or_default())
+        .with_arg("other", declared_currency(declaration).unwrap_or_default());
 }
 
 /// The same figure in two currencies is a contradiction; different figures may be the same value, and give a warning.
@@ -189,9 +189,9 @@ fn report_currency_mismatch<'a>(
 ) -> &'a mut FindingDraft {
     let draft = match same {
         Some(amount) => checker
-            .contradiction("currency.same", field)
+            .report_contradiction("currency.same", field)
             .with_figure("amount", amount),
-        None => checker.warning(code, field),
+        None => checker.report_warning(code, field),
     };
     draft.against("orders.0.currency")
 }
@@ -211,9 +211,9 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
         compared = true;
         if !bounds.allows(declared, ordered) {
             checker
-                .contradiction("amount.line", format!("declaration.lines.{at}.total"))
+                .report_contradiction("amount.line", format!("declaration.lines.{at}.total"))
                 .against(format!("orders.{order}.lines.{line}.total"))
-                .with("line", line_number(declaration.lines[*at].number, *at))
+                .with_arg("line", line_number(declaration.lines[*at].number, *at))
                 .with_figure("declared", declared)
                 .with_figure("ordered", ordered.times(rate));
         }
@@ -228,7 +228,7 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
         && !bounds.allows(declared, ordered)
     {
         let draft = checker
-            .contradiction("amount.goods", "declaration.goods")
+            .report_contradiction("amount.goods", "declaration.goods")
             .against("orders.0.goods");
         draft
             .with_figure("declared", declared)
@@ -256,7 +256,7 @@ fn declared_and_ordered(
         .sum::<Option<Decimal>>()?;
     let both = sum_quantities(amounts!(lines())).zip(sum_quantities(amounts!(orders())));
     match both.and_then(|((part, one), (whole, other))| Some((part, convert_quantity(whole, other, one)?))) {
-        Some((part, whole)) => Some((declared, ordered.share(part, whole))),
+        Some((part, whole)) => Some((declared, ordered.pro_rata(part, whole))),
         // Sold by the piece and declared by the kilogram: only the whole can be compared.
         None => Some((declared, ordered)),
     }
@@ -306,7 +306,7 @@ impl ValueBounds {
     }
 
     fn allows(&self, declared: Decimal, ordered: Decimal) -> bool {
-        let bound = |part: Decimal| ordered.share(part, self.goods).times(self.rate);
+        let bound = |part: Decimal| ordered.pro_rata(part, self.goods).times(self.rate);
         let slack = ordered.times(self.rate).times(self.tolerance) + self.minor_unit;
         (bound(self.min) - slack..=bound(self.max) + slack).contains(&declared)
     }

@@ -110,7 +110,7 @@ pub(super) fn convert_quantity(quantity: Decimal, from: Option<&str>, to: Option
     };
     match from == to {
         true => Some(quantity),
-        false => Some(quantity.share(grams(from)?, grams(to)?)),
+        false => Some(quantity.pro_rata(grams(from)?, grams(to)?)),
     }
 }
 

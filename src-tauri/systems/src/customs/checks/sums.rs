@@ -43,7 +43,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         let near = |sum: &Decimal| sum.abs_diff(total) <= minor_unit(order.currency.as_deref());
         if !sums.iter().any(near) {
             checker
-                .contradiction("arithmetic.paid", format!("orders.{at}.total"))
+                .report_contradiction("arithmetic.paid", format!("orders.{at}.total"))
                 .with_figure("sum", sums[0])
                 .with_figure("total", total);
         }
@@ -97,8 +97,8 @@ fn check_numbering(checker: &mut Checker<'_>, priced: &PricedDocument<'_>) {
             .take(12)
             .map(|number| number.map_or("–".to_owned(), |number| number.to_string()));
         checker
-            .contradiction("numbering.gap", format!("{}.lines", priced.path))
-            .with("found", found.collect::<Vec<_>>().join(", "));
+            .report_contradiction("numbering.gap", format!("{}.lines", priced.path))
+            .with_arg("found", found.collect::<Vec<_>>().join(", "));
     }
 }
 
@@ -110,23 +110,23 @@ fn check_line(checker: &mut Checker<'_>, priced: &PricedDocument<'_>, at: usize,
         && currency_code(line) != currency_code(whole)
     {
         checker
-            .contradiction("currency.line", format!("{path}.currency"))
+            .report_contradiction("currency.line", format!("{path}.currency"))
             .against(format!("{}.currency", priced.path))
-            .with("line", number)
-            .with("one", line)
-            .with("other", whole);
+            .with_arg("line", number)
+            .with_arg("one", line)
+            .with_arg("other", whole);
     }
     for (name, value) in [("quantity", row.quantity), ("price", row.price), ("total", row.total)] {
         let Some(value) = value else { continue };
         if value < Decimal::ZERO || (value == Decimal::ZERO && name == "quantity") {
             checker
-                .contradiction("zero.line", format!("{path}.{name}"))
-                .with("line", number)
+                .report_contradiction("zero.line", format!("{path}.{name}"))
+                .with_arg("line", number)
                 .with_figure("value", value);
         } else if value == Decimal::ZERO && name == "total" && priced.is_declaration {
             checker
-                .missing("zero.gift", format!("{path}.{name}"))
-                .with("line", number);
+                .report_missing("zero.gift", format!("{path}.{name}"))
+                .with_arg("line", number);
         }
     }
     if let (Some(quantity), Some(price), Some(total)) = (row.quantity, row.price, row.total) {
@@ -137,9 +137,9 @@ fn check_line(checker: &mut Checker<'_>, priced: &PricedDocument<'_>, at: usize,
             .abs_diff(Decimal::ZERO);
         if right.abs_diff(total) + right.abs_diff(total) > rounded + minor_unit(currency) {
             checker
-                .contradiction("arithmetic.line", format!("{path}.total"))
+                .report_contradiction("arithmetic.line", format!("{path}.total"))
                 .against(format!("{path}.price"))
-                .with("line", number)
+                .with_arg("line", number)
                 .with_figure("quantity", quantity)
                 .with_figure("price", price)
                 .with_figure("right", right)
@@ -162,7 +162,7 @@ fn check_total(checker: &mut Checker<'_>, priced: &PricedDocument<'_>) {
     let sums = [Decimal::ZERO, priced.discount].map(|more| [goods + more, goods + more + priced.tax]);
     if !sums.into_iter().flatten().any(near) {
         checker
-            .contradiction("arithmetic.sum", format!("{}.goods", priced.path))
+            .report_contradiction("arithmetic.sum", format!("{}.goods", priced.path))
             .with_figure("sum", sum)
             .with_figure("total", goods);
     }
@@ -191,7 +191,9 @@ fn check_positive(checker: &mut Checker<'_>) {
     }
     for (field, value) in cells {
         if let Some(value) = value.filter(|value| *value <= Decimal::ZERO) {
-            checker.contradiction("zero.cell", field).with_figure("value", value);
+            checker
+                .report_contradiction("zero.cell", field)
+                .with_figure("value", value);
         }
     }
 }

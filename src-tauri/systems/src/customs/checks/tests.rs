@@ -28,7 +28,7 @@ type CheckCase = (
 /// Loads one of three consistent fixtures: `parcel`, T-shirts and a watch for a consumer by post (H7 under IOSS);
 /// `container`, toys for a shop by rail (H1); `retail`, silk scarves out of China (9610). `cells` overrides fields;
 /// `null` removes one.
-fn fixture(documents: &str, cells: &[(&str, Value)]) -> TradeDocuments {
+fn load_fixture(documents: &str, cells: &[(&str, Value)]) -> TradeDocuments {
     let mut all: Value = serde_json::from_str(include_str!("tests/papers.json")).unwrap();
     let mut documents = all[documents].take();
     for (path, value) in cells {
@@ -57,7 +57,7 @@ fn run_case(
     source: Source,
     failures: &mut Vec<String>,
 ) -> Vec<&'static str> {
-    let documents = fixture(documents, cells);
+    let documents = load_fixture(documents, cells);
     let codes: Vec<&str> = run_checks(&documents, Packs::bundled(), source)
         .iter()
         .map(|draft| draft.code)
@@ -105,13 +105,13 @@ fn each_defect_is_found_by_its_check() {
         "a message without a test case: {found:?}"
     );
     let checks: BTreeSet<&str> = found.iter().filter_map(|code| code.split('.').next()).collect();
-    assert!(checks.iter().eq(CHECKS), "{checks:?}");
+    assert!(checks.iter().eq(CHECK_NAMES), "{checks:?}");
 }
 
 #[test]
 fn only_compared_aspects_are_verified() {
     let agreeing = |cells: &[(&str, Value)]| {
-        let documents = fixture("parcel", cells);
+        let documents = load_fixture("parcel", cells);
         verified_aspects(&documents, check_filing(&documents).iter()).join(" ")
     };
     assert_eq!(agreeing(&[]), "value quantity origin mass packages transport");
@@ -128,17 +128,17 @@ fn only_compared_aspects_are_verified() {
 
 #[test]
 fn rule_packs_have_no_unknown_fields() {
-    fn same<T: serde::de::DeserializeOwned + Serialize>(text: &str) {
+    fn assert_round_trip<T: serde::de::DeserializeOwned + Serialize>(text: &str) {
         let rules: T = serde_json::from_str(text).unwrap();
         assert_eq!(
             serde_json::to_value(rules).unwrap(),
             serde_json::from_str::<Value>(text).unwrap()
         );
     }
-    same::<packs::EuRules>(packs::EU);
-    same::<Vec<packs::ExportMode>>(packs::CN);
-    same::<Vec<packs::Basis>>(packs::BASES);
-    same::<packs::KeywordRules>(packs::KEYWORDS);
+    assert_round_trip::<packs::EuRules>(packs::EU_IMPORT_JSON);
+    assert_round_trip::<Vec<packs::ExportMode>>(packs::CN_EXPORT_JSON);
+    assert_round_trip::<Vec<packs::Basis>>(packs::LEGAL_BASES_JSON);
+    assert_round_trip::<packs::KeywordRules>(packs::KEYWORDS_JSON);
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn finding_names_its_records() {
         ("declaration.record", json!(filing)),
         ("declaration.lines.0.total", json!("6")),
     ];
-    let findings = check(&fixture("parcel", &cells));
+    let findings = check(&load_fixture("parcel", &cells));
     let line = findings.iter().find(|finding| finding.check == "amount").unwrap();
     let mut records = vec![order, filing];
     records.sort();
@@ -169,7 +169,10 @@ fn finding_names_its_records() {
 
 #[test]
 fn messages_show_country_names() {
-    let findings = check(&fixture("container", &[("declaration.lines.0.origin", json!("VN"))]));
+    let findings = check(&load_fixture(
+        "container",
+        &[("declaration.lines.0.origin", json!("VN"))],
+    ));
     let reason = &findings
         .iter()
         .find(|finding| finding.check == "origin")
@@ -185,7 +188,7 @@ fn messages_show_country_names() {
 
 #[test]
 fn long_filings_are_checked_line_by_line() {
-    let mut documents = fixture("parcel", &[]);
+    let mut documents = load_fixture("parcel", &[]);
     let grow = |documents: &mut TradeDocuments| {
         let (order, declaration) = (&mut documents.orders[0], documents.declaration.as_mut().unwrap());
         for at in 2..200 {
@@ -219,7 +222,7 @@ fn long_filings_are_checked_line_by_line() {
 /// The checks finish without panicking for any numbers in an untrusted file.
 #[test]
 fn extreme_numbers_do_not_panic() {
-    fn cells(path: &str, value: &Value, found: &mut Vec<String>) {
+    fn collect_field_paths(path: &str, value: &Value, found: &mut Vec<String>) {
         let inner = |name: &str| {
             if path.is_empty() {
                 name.to_owned()
@@ -230,23 +233,27 @@ fn extreme_numbers_do_not_panic() {
         match value {
             Value::Object(members) => members
                 .iter()
-                .for_each(|(name, value)| cells(&inner(name), value, found)),
+                .for_each(|(name, value)| collect_field_paths(&inner(name), value, found)),
             Value::Array(list) => (0..)
                 .zip(list)
-                .for_each(|(at, value)| cells(&inner(&format!("{at}")), value, found)),
+                .for_each(|(at, value)| collect_field_paths(&inner(&format!("{at}")), value, found)),
             Value::String(text) if Decimal::parse(text).is_ok() => found.push(path.to_owned()),
             _ => {}
         }
     }
     for documents in ["parcel", "container", "retail"] {
         let mut found = Vec::new();
-        cells("", &serde_json::to_value(fixture(documents, &[])).unwrap(), &mut found);
+        collect_field_paths(
+            "",
+            &serde_json::to_value(load_fixture(documents, &[])).unwrap(),
+            &mut found,
+        );
         for value in ["99999999999999.999999", "-99999999999999.999999", "-0.000001", "0"] {
             for cell in &found {
-                drop(check(&fixture(documents, &[(cell, json!(value))])));
+                drop(check(&load_fixture(documents, &[(cell, json!(value))])));
             }
             let all: Vec<(&str, Value)> = found.iter().map(|cell| (cell.as_str(), json!(value))).collect();
-            drop(check(&fixture(documents, &all)));
+            drop(check(&load_fixture(documents, &all)));
         }
     }
 }

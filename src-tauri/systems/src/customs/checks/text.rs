@@ -1,7 +1,7 @@
 //! Text normalisation and fuzzy matching of names, reference numbers and goods descriptions.
 
 /// Folds case, accents and full-width forms; `ä` and `ae` become `a`, so that Müller, Mueller and MULLER match.
-pub(super) fn fold(text: &str) -> String {
+pub(super) fn fold_text(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     for c in text.chars() {
         let c = char::from_u32(u32::from(c).wrapping_sub(0xFEE0))
@@ -43,7 +43,7 @@ fn is_chinese(c: char) -> bool {
 pub(super) fn tokenize(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     let mut last = None;
-    for c in fold(text).chars() {
+    for c in fold_text(text).chars() {
         let kind = c.is_alphanumeric().then(|| is_chinese(c));
         match words.last_mut().filter(|_| kind.is_some() && last == kind) {
             Some(word) => word.push(c),
@@ -124,7 +124,7 @@ fn is_listed(word: &str, list: &str) -> bool {
 
 /// Whether two names may mean the same firm or person, however they are written.
 pub(super) fn compare_names(one: &str, other: &str) -> NameMatch {
-    if script(one) != script(other) {
+    if detect_script(one) != detect_script(other) {
         return NameMatch::Same;
     }
     if one.contains(is_chinese) {
@@ -150,8 +150,8 @@ pub(super) fn compare_names(one: &str, other: &str) -> NameMatch {
 }
 
 /// Chinese, Latin, or another.
-fn script(text: &str) -> u8 {
-    let latin = || fold(text).chars().all(|c| c.is_ascii() || !c.is_alphabetic());
+fn detect_script(text: &str) -> u8 {
+    let latin = || fold_text(text).chars().all(|c| c.is_ascii() || !c.is_alphabetic());
     if text.contains(is_chinese) {
         0
     } else {

@@ -13,16 +13,16 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         return;
     };
     let Some(incoterm) = declaration.incoterm else {
-        checker.missing("valuation.no-incoterm", "declaration.incoterm");
+        checker.report_missing("valuation.no-incoterm", "declaration.incoterm");
         return;
     };
     for (at, order) in documents.orders.iter().enumerate() {
         if let Some(ordered) = order.incoterm.filter(|ordered| *ordered != incoterm) {
             checker
-                .contradiction("valuation.incoterm", "declaration.incoterm")
+                .report_contradiction("valuation.incoterm", "declaration.incoterm")
                 .against(format!("orders.{at}.incoterm"))
-                .with("declared", format!("{incoterm:?}"))
-                .with("ordered", format!("{ordered:?}"));
+                .with_arg("declared", format!("{incoterm:?}"))
+                .with_arg("ordered", format!("{ordered:?}"));
         }
     }
     if let Some(valuation) = Valuation::from_declared(declaration) {
@@ -31,31 +31,31 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 }
 
 fn check_costs(checker: &mut Checker<'_>, declaration: &DeclarationDocument, valuation: &Valuation) {
-    for cost in valuation.missing() {
+    for cost in valuation.missing_costs() {
         if let Some(amount) = declaration.costs.as_ref().and_then(|costs| costs.get(&cost)) {
             checker
-                .contradiction("valuation.amount", cost.field())
+                .report_contradiction("valuation.amount", cost.field_path())
                 .with_figure("amount", amount)
-                .with("currency", &valuation.currency);
+                .with_arg("currency", &valuation.currency);
         } else if let Some(message_key) = missing_cost_key(cost) {
             checker
-                .missing(message_key, cost.field())
-                .with("incoterm", format!("{:?}", valuation.incoterm));
+                .report_missing(message_key, cost.field_path())
+                .with_arg("incoterm", format!("{:?}", valuation.incoterm));
         }
     }
-    if valuation.missing().next().is_some() {
+    if valuation.missing_costs().next().is_some() {
         return;
     }
     if valuation.value.is_none() {
-        checker.contradiction("valuation.exceeded", "declaration.costs");
+        checker.report_contradiction("valuation.exceeded", "declaration.costs");
     }
-    let added = valuation.amount(&[Cost::PreCarriage, Cost::Loading, Cost::Freight, Cost::Insurance]);
+    let added = valuation.sum_of(&[Cost::PreCarriage, Cost::Loading, Cost::Freight, Cost::Insurance]);
     if let (Basis::EuBorder, Some(invoiced), Some(added)) =
-        (valuation.basis, valuation.amount(&[Cost::InvoicedFreight]), added)
+        (valuation.basis, valuation.sum_of(&[Cost::InvoicedFreight]), added)
         && added < invoiced
     {
         checker
-            .warning("valuation.invoiced", Cost::Freight.field())
+            .report_warning("valuation.invoiced", Cost::Freight.field_path())
             .with_figure("invoiced", invoiced)
             .with_figure("added", added);
     }

@@ -35,7 +35,7 @@ pub struct ExportChoice {
 /// The export modes that apply on `day`, best first. None applies to goods that a consumer buys in person and carries
 /// home.
 #[must_use]
-pub fn choose(sale: &Sale, day: Day, packs: &Packs) -> Vec<ExportChoice> {
+pub fn choose_export_modes(sale: &Sale, day: Day, packs: &Packs) -> Vec<ExportChoice> {
     let fits = |mode: &&ExportMode| {
         mode.rule.is_in_force(day) && mode.buyers.contains(&sale.buyer) && (sale.online || !mode.online)
     };

@@ -1,6 +1,6 @@
 //! Worked examples of landed cost with the rule for each charge, and tests of export mode selection.
 
-use super::modes::{Sale, choose};
+use super::modes::{Sale, choose_export_modes};
 use super::*;
 use crate::customs::packs::Buyer;
 use serde_json::{Value, json};
@@ -136,7 +136,7 @@ fn each_member_state_has_exactly_one_vat_rate() {
 fn selects_chinese_export_modes() {
     let ways = |buyer, online, fen, day: &str| {
         let way = |choice: modes::ExportChoice| format!("{} {:?}", choice.mode.code, choice.list);
-        choose(&Sale { buyer, online, fen }, Day::parse(day).unwrap(), Packs::bundled())
+        choose_export_modes(&Sale { buyer, online, fen }, Day::parse(day).unwrap(), Packs::bundled())
             .into_iter()
             .map(way)
             .collect::<Vec<_>>()

@@ -146,12 +146,12 @@ pub fn write(documents: &TradeDocuments) -> Result<Declaration, FormatError> {
                 .map(|twin| format!("{twin}.{name}"))
                 .chain([(*other).to_owned()]);
             let mut first = others.filter(|other| field_at(&cells, other) == Some(value));
-            let record = first.find_map(|other| documents.record(&other));
+            let record = first.find_map(|other| documents.source_record(&other));
             Some(Element {
                 element: (!code.is_empty()).then(|| (*code).to_owned()),
                 name: (*name).to_owned(),
                 value: value.clone(),
-                record: record.or_else(|| documents.record(path)),
+                record: record.or_else(|| documents.source_record(path)),
             })
         };
         rows.iter().filter_map(element).collect()

@@ -23,11 +23,11 @@ use super::trade_documents::TradeDocuments;
 use crate::Violation;
 use consignments::CollectedDocuments;
 
-/// An error in a file or a deviation from its format: `rule` is one of [`CODES`], `field` the location.
+/// An error in a file or a deviation from its format: `rule` is one of [`ERROR_CODES`], `field` the location.
 pub type FormatError = Violation;
 
 /// All format error codes.
-pub const CODES: &[&str] = &[
+pub const ERROR_CODES: &[&str] = &[
     "format.broken",
     "format.characters",
     "format.code",
@@ -83,7 +83,7 @@ pub struct ParsedFiles {
 
 /// Detects a file's format from its first bytes.
 #[must_use]
-pub fn recognise(bytes: &[u8]) -> Option<Format> {
+pub fn detect_format(bytes: &[u8]) -> Option<Format> {
     let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start();
     let start = bytes.get(..4096).unwrap_or(bytes);
     let has = |name: &[u8]| start.windows(name.len()).any(|part| part == name);
@@ -104,7 +104,7 @@ pub fn read(files: &[(&str, &[u8])]) -> Result<ParsedFiles, FormatError> {
     for (name, bytes) in files {
         let named = |error: FormatError| error.with("file", name);
         let text = decode_text(bytes).map_err(named)?;
-        let found = match recognise(bytes) {
+        let found = match detect_format(bytes) {
             Some(Format::Ceb) => ceb::read(text, &mut collected),
             Some(Format::Eu) => eu::read(text, &mut collected),
             None => Err(FormatError::new("format.unknown", "")),

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 const MESSAGES: [Message; 3] = [Message::Order, Message::Waybill, Message::Declaration];
 
 /// Scarves and a tea set bound for Lyon, with the fields that China's messages can express.
-fn retail() -> Value {
+fn retail_consignment() -> Value {
     let seller = json!({"name": "西安丝路电子商务有限公司", "number": "6101960ABC"});
     json!({
         "orders": [{
@@ -38,7 +38,7 @@ fn retail() -> Value {
     })
 }
 
-fn particulars() -> Value {
+fn sample_particulars() -> Value {
     let us = json!({"name": "西安丝路电子商务有限公司", "number": "6101960ABC"});
     json!({
         "at": "2026-12-01T23:30:00.000Z", "sender": us, "exchange": "DXPENT0000012345", "platform": {"name": "Boutique de la Soie"},
@@ -85,13 +85,13 @@ fn read_back(documents: &[Document]) -> ParsedFiles {
 fn written_messages_round_trip() {
     for (regime, mode) in [("cn9610", "9610"), ("cn9710", "9710"), ("cn9810", "9810")] {
         let trade_documents = with_overrides(
-            retail(),
+            retail_consignment(),
             &[
                 ("/declaration/regime", json!(regime)),
                 ("/declaration/mode", json!(mode)),
             ],
         );
-        let documents = write_all(&trade_documents, &particulars());
+        let documents = write_all(&trade_documents, &sample_particulars());
         let reading = read_back(&documents);
         assert_eq!(reading.deviations, []);
         assert_eq!(
@@ -116,7 +116,10 @@ fn assert_rejected(refusals: &[RejectionCase], places: fn(&str, &Value) -> (Valu
         let errors = write_message(*message, &trade_documents, &more).unwrap_err();
         let found: Vec<String> = errors.iter().map(ToString::to_string).collect();
         assert!(found.iter().any(|found| found == error), "{error}: {found:#?}");
-        assert!(errors.iter().all(|error| CODES.contains(&error.rule)), "{found:?}");
+        assert!(
+            errors.iter().all(|error| ERROR_CODES.contains(&error.rule)),
+            "{found:?}"
+        );
     }
 }
 
@@ -139,14 +142,14 @@ fn writer_rejects_data_that_violates_schema() {
         (Declaration, "/declaration/lines/0/measures", json!([]), "format.missing at declaration.lines.0.measures.0.quantity"),
         (Declaration, "/declaration/destination", json!("KP"), "format.code at declaration.destination"),
     ];
-    assert_rejected(&trade_documents, |path, value| (with_overrides(retail(), &[(path, value.clone())]), particulars()));
+    assert_rejected(&trade_documents, |path, value| (with_overrides(retail_consignment(), &[(path, value.clone())]), sample_particulars()));
     let more = [
         (Waybill, "/carrier/number", long(19), "format.length at particulars.carrier.number"),
         (Declaration, "/border", json!("90"), "format.length at particulars.border"),
         (Declaration, "/models", json!(["丝"]), "format.missing at particulars.models.1"),
         (Declaration, "/exchange", json!(""), "format.missing at particulars.exchange"),
     ];
-    assert_rejected(&more, |path, value| (retail(), with_overrides(particulars(), &[(path, value.clone())])));
+    assert_rejected(&more, |path, value| (retail_consignment(), with_overrides(sample_particulars(), &[(path, value.clone())])));
 }
 
 #[test]
@@ -158,11 +161,11 @@ fn documents_are_grouped_into_consignments() {
             "/waybill/number",
             "/declaration/transport_document",
         ];
-        with_overrides(retail(), &cells.map(|cell| (cell, json!(number))))
+        with_overrides(retail_consignment(), &cells.map(|cell| (cell, json!(number))))
     };
     let both = [
-        write_all(&parcel("A"), &particulars()),
-        write_all(&parcel("B"), &particulars()),
+        write_all(&parcel("A"), &sample_particulars()),
+        write_all(&parcel("B"), &sample_particulars()),
     ]
     .concat();
     let order = |trade_documents: &TradeDocuments| trade_documents.orders[0].number.clone().unwrap();
@@ -197,7 +200,7 @@ fn documents_are_grouped_into_consignments() {
 }
 
 /// A parcel for Düsseldorf under IOSS; its goods are traced on the ledger.
-fn parcel() -> Value {
+fn ioss_parcel() -> Value {
     let record = |name: &str| json!(ledger::Hash::of(name.as_bytes()));
     json!({
         "orders": [{"record": record("order"), "number": "W-1001", "currency": "EUR", "goods": "60",
@@ -215,7 +218,7 @@ fn parcel() -> Value {
 
 #[test]
 fn eu_declaration_names_elements_and_source_records() {
-    let trade_documents: TradeDocuments = serde_json::from_value(parcel()).unwrap();
+    let trade_documents: TradeDocuments = serde_json::from_value(ioss_parcel()).unwrap();
     let declaration = eu::write(&trade_documents).unwrap();
     let summary = |element: &eu::Element| {
         (

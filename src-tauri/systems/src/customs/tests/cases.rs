@@ -1,16 +1,16 @@
 //! Scenarios for an authority's requests and decisions, and for appeals.
 
 use super::{
-    FILING, answers, appeals, days_pass, decides, decision, expect_held_by, expect_value, filed_scenario, files,
-    packed_scenario, requests_document, supplies,
+    FILING, advance_days, appeal_answer_step, appeal_step, decision_body, decision_step, expect_held_by, expect_value,
+    filed_scenario, filing_step, packed_scenario, requests_document, supply_step,
 };
 use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, SHIPMENT};
 use crate::testing::{Scenario, Step, day};
 use serde_json::{Value, json};
 
-fn at_fault(label: &'static str, what: &str, on: u32, rule: &'static str) -> Step {
-    let body = with_field(decision(what, on), "at_fault", json!(true));
+fn at_fault_step(label: &'static str, what: &str, on: u32, rule: &'static str) -> Step {
+    let body = with_field(decision_body(what, on), "at_fault", json!(true));
     Step(label, "D", "customs.decided", body, rule)
 }
 
@@ -18,7 +18,7 @@ fn request_scenarios() -> Vec<Scenario> {
     let mut many: Vec<Step> = (0..8).map(|_| requests_document("asked", 9, "")).collect();
     many.extend([
         requests_document("", 9, "customs.requests-full"),
-        supplies("M", "asked", json!([]), ""),
+        supply_step("M", "asked", json!([]), ""),
         requests_document("", 9, ""),
     ]);
     vec![
@@ -27,11 +27,11 @@ fn request_scenarios() -> Vec<Scenario> {
             vec![
                 requests_document("asked", 9, ""),
                 expect_value("/requests/0/record", json!("#asked")),
-                decides("held", "hold", 12, ""),
+                decision_step("held", "hold", 12, ""),
                 expect_held_by(json!("#held")),
-                supplies("M", "asked", json!([]), ""),
+                supply_step("M", "asked", json!([]), ""),
                 expect_value("/requests", json!([])),
-                decides("", "release", 15, ""),
+                decision_step("", "release", 15, ""),
                 expect_value("/decisions/0/until", day(15)["time"].clone()),
                 expect_held_by(Value::Null),
             ],
@@ -39,13 +39,13 @@ fn request_scenarios() -> Vec<Scenario> {
         filed_scenario(
             "a document needs an open request",
             vec![
-                supplies("M", "filed", json!([]), "customs.request-gone"),
+                supply_step("M", "filed", json!([]), "customs.request-gone"),
                 requests_document("asked", 9, ""),
-                supplies("M", "asked", json!([]), ""),
-                supplies("M", "asked", json!([]), "customs.request-gone"),
+                supply_step("M", "asked", json!([]), ""),
+                supply_step("M", "asked", json!([]), "customs.request-gone"),
                 requests_document("late", 9, ""),
-                decides("", "release", 12, ""),
-                supplies("M", "late", json!([]), "customs.request-gone"),
+                decision_step("", "release", 12, ""),
+                supply_step("M", "late", json!([]), "customs.request-gone"),
             ],
         ),
         filed_scenario(
@@ -60,18 +60,18 @@ fn request_scenarios() -> Vec<Scenario> {
                     "customs.deadline",
                 ),
                 requests_document("asked", 9, ""),
-                decides("", "refuse", 12, "customs.time-given"),
-                decides("", "detain", 12, ""),
-                days_pass(9),
-                decides("", "refuse", 13, ""),
+                decision_step("", "refuse", 12, "customs.time-given"),
+                decision_step("", "detain", 12, ""),
+                advance_days(9),
+                decision_step("", "refuse", 13, ""),
             ],
         ),
         filed_scenario(
             "goods may be refused as soon as the request is answered",
             vec![
                 requests_document("asked", 9, ""),
-                supplies("M", "asked", json!([]), ""),
-                decides("", "refuse", 12, ""),
+                supply_step("M", "asked", json!([]), ""),
+                decision_step("", "refuse", 12, ""),
             ],
         ),
         filed_scenario("a declarant answers eight questions at a time", many),
@@ -79,21 +79,21 @@ fn request_scenarios() -> Vec<Scenario> {
 }
 
 fn decision_scenarios() -> Vec<Scenario> {
-    let mut many: Vec<Step> = (0..15).map(|_| decides("", "hold", 12, "")).collect();
+    let mut many: Vec<Step> = (0..15).map(|_| decision_step("", "hold", 12, "")).collect();
     many.extend([
-        decides("", "inspect", 12, "customs.decisions-full"),
-        decides("", "release", 12, ""),
+        decision_step("", "inspect", 12, "customs.decisions-full"),
+        decision_step("", "release", 12, ""),
     ]);
     vec![
         filed_scenario(
             "no decision follows a final one",
             vec![
-                decides("", "inspect", 12, ""),
-                decides("", "release", 11, "customs.time-order"),
-                at_fault("", "release", 13, "customs.fault"),
-                decides("", "release", 13, ""),
-                decides("", "hold", 14, "customs.stage"),
-                decides("", "refuse", 14, "customs.stage"),
+                decision_step("", "inspect", 12, ""),
+                decision_step("", "release", 11, "customs.time-order"),
+                at_fault_step("", "release", 13, "customs.fault"),
+                decision_step("", "release", 13, ""),
+                decision_step("", "hold", 14, "customs.stage"),
+                decision_step("", "refuse", 14, "customs.stage"),
                 requests_document("", 9, "customs.stage"),
             ],
         ),
@@ -101,9 +101,9 @@ fn decision_scenarios() -> Vec<Scenario> {
         packed_scenario(
             "a decision on one filing does not affect another",
             vec![
-                files("filed", "M", "F1", ""),
-                files("", "M", "F2", ""),
-                at_fault("held", "hold", 12, ""),
+                filing_step("filed", "M", "F1", ""),
+                filing_step("", "M", "F2", ""),
+                at_fault_step("held", "hold", 12, ""),
                 Step(
                     "",
                     "",
@@ -127,14 +127,14 @@ fn decision_scenarios() -> Vec<Scenario> {
                     "",
                     "D",
                     "customs.decided",
-                    with_field(decision("release", 12), "declaration", json!("#packed")),
+                    with_field(decision_body("release", 12), "declaration", json!("#packed")),
                     "customs.superseded",
                 ),
                 Step(
                     "",
                     "D",
                     "customs.decided",
-                    with_field(decision("release", 12), "filing", json!("filing:@M:F9")),
+                    with_field(decision_body("release", 12), "filing", json!("filing:@M:F9")),
                     "shared.no-such-subject",
                 ),
             ],
@@ -147,25 +147,25 @@ fn appeal_scenarios() -> Vec<Scenario> {
         filed_scenario(
             "an upheld appeal releases the goods without fault",
             vec![
-                at_fault("refused", "refuse", 12, ""),
+                at_fault_step("refused", "refuse", 12, ""),
                 expect_held_by(json!("#refused")),
-                appeals("appeal", "refused", ""),
-                answers("M", "appeal", "refused", true, "customs.not-the-authority"),
-                answers("D", "appeal", "refused", true, ""),
+                appeal_step("appeal", "refused", ""),
+                appeal_answer_step("M", "appeal", "refused", true, "customs.not-the-authority"),
+                appeal_answer_step("D", "appeal", "refused", true, ""),
                 expect_value("/decisions/0/at_fault", json!(false)),
                 expect_held_by(Value::Null),
-                decides("", "release", 13, ""),
+                decision_step("", "release", 13, ""),
             ],
         ),
         filed_scenario(
             "a rejected appeal changes nothing and cannot be repeated",
             vec![
-                at_fault("held", "hold", 12, ""),
-                appeals("appeal", "held", ""),
-                appeals("", "held", "customs.appeal-unknown"),
-                answers("D", "appeal", "held", false, ""),
-                answers("D", "appeal", "held", true, "customs.appeal-gone"),
-                appeals("", "held", "customs.appeal-unknown"),
+                at_fault_step("held", "hold", 12, ""),
+                appeal_step("appeal", "held", ""),
+                appeal_step("", "held", "customs.appeal-unknown"),
+                appeal_answer_step("D", "appeal", "held", false, ""),
+                appeal_answer_step("D", "appeal", "held", true, "customs.appeal-gone"),
+                appeal_step("", "held", "customs.appeal-unknown"),
                 expect_value("/decisions/0/at_fault", json!(true)),
                 expect_held_by(json!("#held")),
             ],
@@ -173,13 +173,13 @@ fn appeal_scenarios() -> Vec<Scenario> {
         filed_scenario(
             "a merchant can still appeal after the release",
             vec![
-                at_fault("held", "hold", 12, ""),
-                decides("released", "release", 13, ""),
-                appeals("", "released", "customs.appeal-unknown"),
-                appeals("appeal", "held", ""),
-                answers("D", "filed", "held", true, "customs.appeal-gone"),
-                answers("D", "appeal", "released", true, "customs.appeal-gone"),
-                answers("D", "appeal", "held", true, ""),
+                at_fault_step("held", "hold", 12, ""),
+                decision_step("released", "release", 13, ""),
+                appeal_step("", "released", "customs.appeal-unknown"),
+                appeal_step("appeal", "held", ""),
+                appeal_answer_step("D", "filed", "held", true, "customs.appeal-gone"),
+                appeal_answer_step("D", "appeal", "released", true, "customs.appeal-gone"),
+                appeal_answer_step("D", "appeal", "held", true, ""),
                 expect_value("/decisions/0/at_fault", json!(false)),
                 expect_value("/decisions/1/until", Value::Null),
             ],
@@ -187,31 +187,31 @@ fn appeal_scenarios() -> Vec<Scenario> {
         filed_scenario(
             "an appeal is accepted within sixty days",
             vec![
-                decides("early", "hold", 12, ""),
-                days_pass(60),
-                decides("late", "hold", 13, ""),
-                appeals("", "early", ""),
-                days_pass(1),
-                appeals("", "early", "customs.appeal-unknown"),
-                appeals("", "late", ""),
+                decision_step("early", "hold", 12, ""),
+                advance_days(60),
+                decision_step("late", "hold", 13, ""),
+                appeal_step("", "early", ""),
+                advance_days(1),
+                appeal_step("", "early", "customs.appeal-unknown"),
+                appeal_step("", "late", ""),
             ],
         ),
         filed_scenario(
             "an appeal is rejected after sixty days",
             vec![
-                decides("held", "hold", 12, ""),
-                days_pass(61),
-                appeals("", "held", "customs.appeal-late"),
+                decision_step("held", "hold", 12, ""),
+                advance_days(61),
+                appeal_step("", "held", "customs.appeal-late"),
             ],
         ),
     ]
 }
 
 /// An arrival recorded on the shipment also updates the filing.
-fn arrivals() -> Scenario {
+fn arrival_scenario() -> Scenario {
     let arrived = "/arrived/at";
     let corrected = |reason: &str| json!({"shipment": SHIPMENT, "record": "#arrived", "reason": reason, "note": "n"});
-    let mut steps = trade::transported(18);
+    let mut steps = trade::transport_steps(18);
     steps.extend([
         expect_value(arrived, day(18)["time"].clone()),
         Step(
@@ -224,7 +224,7 @@ fn arrivals() -> Scenario {
         expect_value(arrived, day(19)["time"].clone()),
         Step("", "M", "logistics.corrected", corrected("did-not-occur"), ""),
         expect_value("/arrived", Value::Null),
-        trade::movement("", "logistics.arrived", "DEDUI", 20),
+        trade::movement_step("", "logistics.arrived", "DEDUI", 20),
         expect_value(arrived, day(20)["time"].clone()),
     ]);
     filed_scenario("the goods' arrival propagates to the filing", steps)
@@ -235,6 +235,6 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .into_iter()
         .flatten()
         .collect();
-    all.push(arrivals());
+    all.push(arrival_scenario());
     all
 }

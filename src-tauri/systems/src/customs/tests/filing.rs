@@ -1,8 +1,8 @@
 //! Scenarios for filing and amending declarations: valid forms, permitted declarants and authorities.
 
 use super::{
-    FILING, amends, appeals, decides, decision, declaration, declaration_with, expect_value, filed_scenario, files,
-    filing, packed_scenario, supplies, votes, withdraws,
+    FILING, amendment_step, appeal_step, decision_body, decision_step, declaration, declaration_with, expect_value,
+    filed_scenario, filing_body, filing_step, membership_vote_step, packed_scenario, supply_step, withdrawal_step,
 };
 use crate::supply_chain::tests::with_field;
 use crate::testing::trade::SHIPMENT;
@@ -10,18 +10,18 @@ use crate::testing::{Scenario, Step, day, place};
 use serde_json::{Value, json};
 
 fn files_declaration(who: &'static str, declaration: Value, rule: &'static str) -> Step {
-    Step("", who, "customs.filed", filing("X", declaration), rule)
+    Step("", who, "customs.filed", filing_body("X", declaration), rule)
 }
 
 fn invalid_declarations() -> Vec<Scenario> {
     let files_with = |path: &str, value: Value, rule| files_declaration("M", declaration_with(path, value), rule);
-    let without_values = with_field(filing("X", declaration()), "~", json!({}));
+    let without_values = with_field(filing_body("X", declaration()), "~", json!({}));
     vec![
         packed_scenario(
             "declarations must be well-formed",
             vec![
-                files("", "M", "2026/17", "customs.reference"),
-                files("", "M", "F1234567890123456789012", "customs.reference"),
+                filing_step("", "M", "2026/17", "customs.reference"),
+                filing_step("", "M", "F1234567890123456789012", "customs.reference"),
                 files_with("lines.0.tariff", json!("6302"), "customs.tariff"),
                 files_with("lines.0.tariff", json!("63.02.21"), "customs.tariff"),
                 files_with("lines.0.procedures", json!(["F4"]), "customs.procedure"),
@@ -39,7 +39,7 @@ fn invalid_declarations() -> Vec<Scenario> {
             "a declaration must commit to its values",
             vec![
                 Step("", "M", "customs.filed", without_values, "customs.values"),
-                files("filed", "M", "F1", ""),
+                filing_step("filed", "M", "F1", ""),
                 Step(
                     "",
                     "M",
@@ -53,7 +53,7 @@ fn invalid_declarations() -> Vec<Scenario> {
 }
 
 /// Custody passes from one to another.
-fn hands_over(label: &'static str, from: &'static str, to: &'static str) -> Vec<Step> {
+fn handover_steps(label: &'static str, from: &'static str, to: &'static str) -> Vec<Step> {
     let target = json!({"party": format!("@{to}")});
     let offered = json!({"shipment": SHIPMENT, "to": target, "place": place("CNXIA"), "at": day(10), "packages": 1});
     let accepted = json!({"shipment": SHIPMENT, "offer": format!("#{label}"), "at": day(10), "packages": 1});
@@ -63,40 +63,40 @@ fn hands_over(label: &'static str, from: &'static str, to: &'static str) -> Vec<
     ]
 }
 
-fn declarants() -> Vec<Scenario> {
-    let mut carriers = vec![files("", "C", "1", "customs.stranger")];
-    carriers.extend(hands_over("o1", "M", "C"));
-    carriers.extend([files("", "C", "1", ""), files("", "C", "2", "")]);
-    carriers.extend(hands_over("o2", "C", "E"));
+fn declarant_scenarios() -> Vec<Scenario> {
+    let mut carriers = vec![filing_step("", "C", "1", "customs.stranger")];
+    carriers.extend(handover_steps("o1", "M", "C"));
+    carriers.extend([filing_step("", "C", "1", ""), filing_step("", "C", "2", "")]);
+    carriers.extend(handover_steps("o2", "C", "E"));
     carriers.extend([
-        files("", "C", "3", "customs.stranger"),
-        files("", "E", "1", "customs.filings-full"),
-        files("", "M", "1", ""),
-        files("", "B", "1", ""),
+        filing_step("", "C", "3", "customs.stranger"),
+        filing_step("", "E", "1", "customs.filings-full"),
+        filing_step("", "M", "1", ""),
+        filing_step("", "B", "1", ""),
     ]);
     vec![
         packed_scenario(
             "the consignor, consignee or holder declares goods",
             vec![
-                files("", "T", "1", "customs.stranger"),
-                files("", "D", "1", "customs.own-case"),
-                files("", "M", "1", ""),
-                files("", "M", "1", "shared.already-exists"),
-                files("", "B", "1", ""),
+                filing_step("", "T", "1", "customs.stranger"),
+                filing_step("", "D", "1", "customs.own-case"),
+                filing_step("", "M", "1", ""),
+                filing_step("", "M", "1", "shared.already-exists"),
+                filing_step("", "B", "1", ""),
             ],
         ),
         packed_scenario("carriers share their filing slots and cannot use others'", carriers),
         packed_scenario(
             "the seller cannot block the buyer's filing, and a withdrawal frees a slot",
             vec![
-                files("filed", "M", "F1", ""),
-                files("", "M", "F2", ""),
-                files("", "M", "F3", "customs.filings-full"),
-                files("", "B", "1", ""),
-                withdraws("B", "customs.not-declarant"),
-                withdraws("M", ""),
-                files("", "M", "F3", ""),
-                files("", "M", "F4", "customs.filings-full"),
+                filing_step("filed", "M", "F1", ""),
+                filing_step("", "M", "F2", ""),
+                filing_step("", "M", "F3", "customs.filings-full"),
+                filing_step("", "B", "1", ""),
+                withdrawal_step("B", "customs.not-declarant"),
+                withdrawal_step("M", ""),
+                filing_step("", "M", "F3", ""),
+                filing_step("", "M", "F4", "customs.filings-full"),
             ],
         ),
         filed_scenario(
@@ -110,8 +110,8 @@ fn declarants() -> Vec<Scenario> {
                     "customs.not-declarant",
                 ),
                 super::requests_document("asked", 9, ""),
-                supplies("B", "asked", json!([]), "customs.not-declarant"),
-                decides("held", "hold", 12, ""),
+                supply_step("B", "asked", json!([]), "customs.not-declarant"),
+                decision_step("held", "hold", 12, ""),
                 Step(
                     "",
                     "B",
@@ -124,9 +124,9 @@ fn declarants() -> Vec<Scenario> {
     ]
 }
 
-fn authorities() -> Vec<Scenario> {
+fn authority_scenarios() -> Vec<Scenario> {
     let to = |target: Value, rule| files_declaration("M", declaration_with("authority", target), rule);
-    let decides_as = |who, rule| Step("", who, "customs.decided", decision("release", 12), rule);
+    let decides_as = |who, rule| Step("", who, "customs.decided", decision_body("release", 12), rule);
     let without_authority = {
         let mut declaration = declaration();
         declaration.as_object_mut().unwrap().remove("authority");
@@ -137,9 +137,9 @@ fn authorities() -> Vec<Scenario> {
             "an accomplice posing as customs cannot excuse a late seller",
             vec![
                 to(json!("@E"), "shared.no-such-subject"),
-                votes("E", "admitted"),
+                membership_vote_step("E", "admitted"),
                 to(json!("@E"), "customs.no-authority"),
-                votes("E", "authority"),
+                membership_vote_step("E", "authority"),
                 to(json!("@E"), ""),
             ],
         ),
@@ -149,7 +149,7 @@ fn authorities() -> Vec<Scenario> {
                 to(json!("@M"), "customs.own-case"),
                 decides_as("M", "customs.not-the-authority"),
                 decides_as("B", "customs.not-the-authority"),
-                votes("T", "authority"),
+                membership_vote_step("T", "authority"),
                 decides_as("T", "customs.not-the-authority"),
                 decides_as("D", ""),
             ],
@@ -157,36 +157,36 @@ fn authorities() -> Vec<Scenario> {
         filed_scenario(
             "a former authority cannot decide",
             vec![
-                votes("D", "admitted"),
+                membership_vote_step("D", "admitted"),
                 decides_as("D", "customs.no-authority"),
                 super::requests_document("", 9, "customs.no-authority"),
-                votes("D", "authority"),
+                membership_vote_step("D", "authority"),
                 decides_as("D", ""),
             ],
         ),
         filed_scenario(
             "a declaration cannot move to another authority",
             vec![
-                votes("T", "authority"),
-                amends("", declaration_with("authority", json!("@T")), "customs.another"),
-                amends("", without_authority.clone(), "customs.another"),
-                amends("", declaration_with("regime", json!("eu-h1")), "customs.another"),
+                membership_vote_step("T", "authority"),
+                amendment_step("", declaration_with("authority", json!("@T")), "customs.another"),
+                amendment_step("", without_authority.clone(), "customs.another"),
+                amendment_step("", declaration_with("regime", json!("eu-h1")), "customs.another"),
             ],
         ),
         packed_scenario(
             "a filing stays declared until it has an authority",
             vec![
-                Step("filed", "M", "customs.filed", filing("F1", without_authority), ""),
+                Step("filed", "M", "customs.filed", filing_body("F1", without_authority), ""),
                 decides_as("D", "customs.not-the-authority"),
                 decides_as("M", "customs.not-the-authority"),
-                amends("amended", declaration(), ""),
+                amendment_step("amended", declaration(), ""),
                 expect_value("/authority", json!("@D")),
                 decides_as("D", "customs.superseded"),
                 Step(
                     "",
                     "D",
                     "customs.decided",
-                    with_field(decision("release", 12), "declaration", json!("#amended")),
+                    with_field(decision_body("release", 12), "declaration", json!("#amended")),
                     "",
                 ),
             ],
@@ -194,40 +194,40 @@ fn authorities() -> Vec<Scenario> {
     ]
 }
 
-fn versions() -> Vec<Scenario> {
+fn version_scenarios() -> Vec<Scenario> {
     let mut many = Vec::new();
     for n in 0..20 {
         let rule = if n < 19 { "" } else { "customs.versions-full" };
-        many.push(amends("", declaration_with("packages", json!(n + 2)), rule));
+        many.push(amendment_step("", declaration_with("packages", json!(n + 2)), rule));
     }
-    many.push(withdraws("M", ""));
+    many.push(withdrawal_step("M", ""));
     let release = |version: &str, rule| {
-        let body = with_field(decision("release", 13), "declaration", json!(version));
+        let body = with_field(decision_body("release", 13), "declaration", json!(version));
         Step("", "D", "customs.decided", body, rule)
     };
     vec![
         filed_scenario(
             "a release must name the current version",
             vec![
-                amends("amended", declaration_with("lines.0.tariff", json!("630231")), ""),
+                amendment_step("amended", declaration_with("lines.0.tariff", json!("630231")), ""),
                 release("#filed", "customs.superseded"),
                 release("#amended", ""),
-                amends("", declaration(), "customs.stage"),
+                amendment_step("", declaration(), "customs.stage"),
             ],
         ),
         filed_scenario(
             "a declaration is locked once an inspection is ordered",
             vec![
-                decides("", "inspect", 12, ""),
-                amends(
+                decision_step("", "inspect", 12, ""),
+                amendment_step(
                     "",
                     declaration_with("lines.0.quantity.value", json!(40)),
                     "customs.stage",
                 ),
-                withdraws("M", "customs.stage"),
-                decides("held", "hold", 13, ""),
-                amends("amended", declaration_with("lines.0.quantity.value", json!(40)), ""),
-                withdraws("M", "customs.stage"),
+                withdrawal_step("M", "customs.stage"),
+                decision_step("held", "hold", 13, ""),
+                amendment_step("amended", declaration_with("lines.0.quantity.value", json!(40)), ""),
+                withdrawal_step("M", "customs.stage"),
                 release("#amended", ""),
             ],
         ),
@@ -236,14 +236,14 @@ fn versions() -> Vec<Scenario> {
             "a withdrawn filing is final",
             vec![
                 super::requests_document("asked", 9, ""),
-                withdraws("M", ""),
+                withdrawal_step("M", ""),
                 expect_value("/requests", json!([])),
-                supplies("M", "asked", json!([]), "customs.request-gone"),
-                amends("", declaration(), "customs.stage"),
-                withdraws("M", "customs.stage"),
-                decides("", "detain", 12, "customs.stage"),
+                supply_step("M", "asked", json!([]), "customs.request-gone"),
+                amendment_step("", declaration(), "customs.stage"),
+                withdrawal_step("M", "customs.stage"),
+                decision_step("", "detain", 12, "customs.stage"),
                 super::requests_document("", 9, "customs.stage"),
-                appeals("", "filed", "customs.appeal-unknown"),
+                appeal_step("", "filed", "customs.appeal-unknown"),
                 Step(
                     "",
                     "",
@@ -257,7 +257,7 @@ fn versions() -> Vec<Scenario> {
 }
 
 /// Declared certificates stay linked to the filing, up to a limit.
-fn certificates() -> Scenario {
+fn certificate_scenario() -> Scenario {
     let certificate = |n: usize| format!("certificate:@T:{n:02}");
     let some = |range: std::ops::Range<usize>| range.map(certificate).collect::<Vec<_>>();
     let there = (0..30).map(|n| Step("", "", "there-is", json!(certificate(n)), ""));
@@ -272,23 +272,28 @@ fn certificates() -> Scenario {
         })
         .collect();
     steps.extend([
-        amends("", declaration_with("lines", json!(lines)), "customs.certificates-full"),
-        amends("", declaration_with("lines", json!(lines[..2])), ""),
+        amendment_step("", declaration_with("lines", json!(lines)), "customs.certificates-full"),
+        amendment_step("", declaration_with("lines", json!(lines[..2])), ""),
         super::requests_document("a1", 9, ""),
         super::requests_document("a2", 9, ""),
-        supplies("M", "a1", json!(some(14..22)), ""),
-        supplies("M", "a2", json!(some(20..25)), "customs.certificates-full"),
-        supplies("M", "a2", json!(some(20..24)), ""),
+        supply_step("M", "a1", json!(some(14..22)), ""),
+        supply_step("M", "a2", json!(some(20..25)), "customs.certificates-full"),
+        supply_step("M", "a2", json!(some(20..24)), ""),
         expect_value("/links/23", json!(certificate(23))),
     ]);
     filed_scenario("a filing lists its certificates up to the limit", steps)
 }
 
 pub(super) fn scenarios() -> Vec<Scenario> {
-    let mut all: Vec<Scenario> = [invalid_declarations(), declarants(), authorities(), versions()]
-        .into_iter()
-        .flatten()
-        .collect();
-    all.push(certificates());
+    let mut all: Vec<Scenario> = [
+        invalid_declarations(),
+        declarant_scenarios(),
+        authority_scenarios(),
+        version_scenarios(),
+    ]
+    .into_iter()
+    .flatten()
+    .collect();
+    all.push(certificate_scenario());
     all
 }

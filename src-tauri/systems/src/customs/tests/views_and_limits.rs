@@ -1,8 +1,8 @@
 //! Customs tests that scenarios cannot express: views, concurrent records and state size limits.
 
 use super::{
-    FILING, amends, answers, appeals, decides, decision, declaration, declaration_with, filed_scenario, files,
-    requests_document, supplies,
+    FILING, amendment_step, appeal_answer_step, appeal_step, decision_body, decision_step, declaration,
+    declaration_with, filed_scenario, filing_step, requests_document, supply_step,
 };
 use crate::customs::records::{Decision, Regime};
 use crate::customs::state::{Arrival, DecisionEntry, FilingState, OpenRequest};
@@ -21,7 +21,7 @@ fn history_of<'a>(world: &'a World, subject: &Subject) -> Vec<CommittedRecord<'a
         record,
         payload,
         height: *height,
-        time: World::now(),
+        time: World::start_time(),
     });
     history
         .filter(|history| history.record.subjects().contains(subject))
@@ -34,22 +34,22 @@ fn filing_view_lists_versions_requests_and_decisions() {
     let yarn = with_field(line.clone(), "product", json!("product:@M:YARN"));
     let cover = with_field(line.clone(), "tariff", json!("630231"));
     let amended = with_field(declaration_with("packages", json!(2)), "lines", json!([yarn, cover]));
-    let release = with_field(decision("release", 14), "declaration", json!("#amended"));
+    let release = with_field(decision_body("release", 14), "declaration", json!("#amended"));
     let steps = vec![
-        files("", "B", "1", ""),
+        filing_step("", "B", "1", ""),
         requests_document("asked", 9, ""),
-        decides("held", "hold", 12, ""),
-        supplies("M", "asked", json!([]), ""),
-        appeals("appeal", "held", ""),
-        amends("amended", amended, ""),
-        answers("D", "appeal", "held", false, ""),
+        decision_step("held", "hold", 12, ""),
+        supply_step("M", "asked", json!([]), ""),
+        appeal_step("appeal", "held", ""),
+        amendment_step("amended", amended, ""),
+        appeal_answer_step("D", "appeal", "held", false, ""),
         Step("", "D", "customs.decided", release, ""),
     ];
     let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), filed_scenario("a page", steps));
     let subject = world.subject(FILING);
-    let later = World::now().plus_millis(90 * 60_000);
+    let later = World::start_time().plus_millis(90 * 60_000);
     let history = history_of(&world, &subject);
-    let page = view::filing(&subject, &world.entries[&subject], &history, later).unwrap();
+    let page = view::filing_view(&subject, &world.entries[&subject], &history, later).unwrap();
     assert_eq!((page.status, page.number.as_str()), (FilingStatus::Released, "F1"));
     assert_eq!((page.declaration.packages, page.versions.len()), (2, 2));
     let change = |path: &str, before: Option<&str>, after: Option<&str>| FilingChangeView {
@@ -91,7 +91,7 @@ fn filing_reports_status_and_waiting_time() {
         let State::Filing(filing) = world.state(FILING).clone() else {
             panic!("no filing")
         };
-        let later = World::now().plus_millis(90 * 60_000);
+        let later = World::start_time().plus_millis(90 * 60_000);
         (
             filing.status().wire_name(),
             filing.waiting_millis(later) / 60_000,
@@ -104,7 +104,7 @@ fn filing_reports_status_and_waiting_time() {
         ("requested".to_owned(), 90, false)
     );
     assert_eq!(
-        waiting(vec![decides("", "detain", 12, "")]),
+        waiting(vec![decision_step("", "detain", 12, "")]),
         ("detained".to_owned(), 90, true)
     );
 }
@@ -115,7 +115,7 @@ fn filing_reports_status_and_waiting_time() {
 fn customs_clock_starts_only_once() {
     let on = |day: u32| json!({"time": format!("2026-03-{day:02}T12:00:00.000Z"), "zone": "+01:00"});
     let moved = |label, kind, locode, day| {
-        let Step(_, who, kind, body, rule) = trade::movement("", kind, locode, 1);
+        let Step(_, who, kind, body, rule) = trade::movement_step("", kind, locode, 1);
         Step(label, who, kind, with_field(body, "at", on(day)), rule)
     };
     let decided = |what, day| {
@@ -123,14 +123,14 @@ fn customs_clock_starts_only_once() {
             "",
             "D",
             "customs.decided",
-            with_field(decision(what, 1), "at", on(day)),
+            with_field(decision_body(what, 1), "at", on(day)),
             "",
         )
     };
     let later = |days| Step("", "", "days-pass", json!(days), "");
     let corrected = json!({"shipment": trade::SHIPMENT, "record": "#arrived", "reason": "incorrect-entry", "at": on(4), "note": "n"});
     let steps = vec![
-        trade::movement("", "logistics.departed", "CNXIA", 12),
+        trade::movement_step("", "logistics.departed", "CNXIA", 12),
         later(2),
         moved("", "logistics.arrived", "PLMAA", 2),
         moved("", "logistics.departed", "PLMAA", 3),
@@ -194,7 +194,9 @@ fn rejects_amendment_concurrent_with_decision() {
     let payload = world.payload("customs.amended", &body).unwrap();
     let access = payload.access_set(&party("M")).unwrap();
     let offline = world.sign("M", &payload, &access);
-    world.submit("", "D", "customs.decided", decision("hold", 12)).unwrap();
+    world
+        .submit("", "D", "customs.decided", decision_body("hold", 12))
+        .unwrap();
     let refused = world.validate(&offline, &payload, &access).unwrap_err();
     assert_eq!(refused.rule, "shared.stale");
 }
@@ -202,13 +204,13 @@ fn rejects_amendment_concurrent_with_decision() {
 /// An offline carrier cannot know which filings are made or withdrawn in the meantime.
 #[test]
 fn filings_do_not_invalidate_offline_scans() {
-    let mut steps = trade::packed();
-    steps.push(trade::movement("", "logistics.departed", "CNXIA", 10));
+    let mut steps = trade::packed_steps();
+    steps.push(trade::movement_step("", "logistics.departed", "CNXIA", 10));
     let mut world = run_scenario_in(
         World::with_parties(&["M", "C", "B"]),
         Scenario("goods are on their way", steps),
     );
-    let scan = trade::movement("", "logistics.arrived", "DEDUI", 18).3;
+    let scan = trade::movement_step("", "logistics.arrived", "DEDUI", 18).3;
     let payload = world.payload("logistics.arrived", &scan).unwrap();
     let now = |world: &World| world.access_set(&payload, &party("M")).unwrap();
     let verdict_of = |world: &World, access: &AccessSet| {
@@ -217,7 +219,7 @@ fn filings_do_not_invalidate_offline_scans() {
         verdict.map_err(|violation| violation.rule)
     };
     let before = now(&world);
-    let Step(_, who, kind, body, _) = files("", "B", "F1", "");
+    let Step(_, who, kind, body, _) = filing_step("", "B", "F1", "");
     world.submit("", who, kind, body.clone()).unwrap();
     let after = now(&world);
     assert_eq!(after.writes.len(), before.writes.len() + 1);
@@ -251,7 +253,7 @@ fn long_subject(type_name: &str, n: usize) -> Subject {
 
 #[test]
 fn largest_filing_state_fits_size_limit() {
-    let (hash, time) = (Hash::of(b""), World::now());
+    let (hash, time) = (Hash::of(b""), World::start_time());
     let decision = DecisionEntry {
         answered: false,
         appeal: Some(hash),
@@ -290,7 +292,7 @@ fn largest_filing_state_fits_size_limit() {
 
 #[test]
 fn largest_shipment_state_with_filings_fits_size_limit() {
-    let (hash, time) = (Hash::of(b""), World::now());
+    let (hash, time) = (Hash::of(b""), World::start_time());
     let partner = |n| PartyRef::Partner(long_subject("partner", n));
     let spot = StoredPlace {
         gln: Some("4012345000009".to_owned()),

@@ -18,8 +18,8 @@ pub struct Decimal(i128);
 #[error("not a number with at most 14 digits before the point and 6 behind it")]
 pub struct DecimalError;
 
-const DIGITS: usize = 6;
-const ONE: i128 = 1_000_000;
+const FRACTION_DIGITS: usize = 6;
+const SCALE: i128 = 1_000_000;
 
 impl Decimal {
     /// Zero.
@@ -37,46 +37,48 @@ impl Decimal {
         let (whole, part) = number.split_once('.').unwrap_or((number, "0"));
         // Trailing zeros after the sixth decimal are ignored.
         let part = part
-            .get(..DIGITS)
-            .filter(|_| part[DIGITS..].chars().all(|c| c == '0'))
+            .get(..FRACTION_DIGITS)
+            .filter(|_| part[FRACTION_DIGITS..].chars().all(|c| c == '0'))
             .unwrap_or(part);
         let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-        if !digits(whole) || !digits(part) || whole.len() > 14 || part.len() > DIGITS {
+        if !digits(whole) || !digits(part) || whole.len() > 14 || part.len() > FRACTION_DIGITS {
             return Err(DecimalError);
         }
-        let millionths: i128 = format!("{whole}{part:0<DIGITS$}").parse().map_err(|_| DecimalError)?;
+        let millionths: i128 = format!("{whole}{part:0<FRACTION_DIGITS$}")
+            .parse()
+            .map_err(|_| DecimalError)?;
         Ok(Self(if negative { -millionths } else { millionths }))
     }
 
     /// Converts from minor units such as cents or grams, of which 10^`digits` make one.
     #[must_use]
     pub fn from_minor(amount: i64, digits: u32) -> Self {
-        Self(i128::from(amount) * ONE / 10_i128.pow(digits.min(6)))
+        Self(i128::from(amount) * SCALE / 10_i128.pow(digits.min(6)))
     }
 
     /// Converts to minor units, rounded half away from zero; `None` beyond 2^63.
     #[must_use]
     pub fn to_minor(self, digits: u32) -> Option<i64> {
-        let unit = ONE / 10_i128.pow(digits.min(6));
+        let unit = SCALE / 10_i128.pow(digits.min(6));
         i64::try_from(self.0.saturating_abs().saturating_add(unit / 2) / unit * self.0.signum()).ok()
     }
 
     /// Rounds to `digits` decimals, half away from zero.
     #[must_use]
     pub fn rounded(self, digits: u32) -> Self {
-        let unit = ONE / 10_i128.pow(digits.min(6));
+        let unit = SCALE / 10_i128.pow(digits.min(6));
         Self(self.0.saturating_abs().saturating_add(unit / 2) / unit * unit * self.0.signum())
     }
 
     /// Multiplies, truncating after six decimals. Overflow saturates at a value that equals no valid number.
     #[must_use]
     pub fn times(self, other: Self) -> Self {
-        Self(self.0.saturating_mul(other.0) / ONE)
+        Self(self.0.saturating_mul(other.0) / SCALE)
     }
 
     /// Scales by `part / whole`; unchanged if `whole` is zero.
     #[must_use]
-    pub fn share(self, part: Self, whole: Self) -> Self {
+    pub fn pro_rata(self, part: Self, whole: Self) -> Self {
         let share = self.0.saturating_mul(part.0).checked_div(whole.0);
         Self(share.filter(|_| part != whole).unwrap_or(self.0))
     }
@@ -101,7 +103,7 @@ impl Decimal {
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let digits = format!("{:0>7}", self.0.unsigned_abs());
-        let (whole, part) = digits.split_at(digits.len() - DIGITS);
+        let (whole, part) = digits.split_at(digits.len() - FRACTION_DIGITS);
         let part = part.trim_end_matches('0');
         let sign = if self.0 < 0 { "-" } else { "" };
         let point = if part.is_empty() { "" } else { "." };
@@ -125,7 +127,7 @@ impl From<Decimal> for String {
 
 impl From<u32> for Decimal {
     fn from(number: u32) -> Self {
-        Self(i128::from(number) * ONE)
+        Self(i128::from(number) * SCALE)
     }
 }
 
@@ -203,7 +205,7 @@ mod tests {
     fn largest_numbers_saturate() {
         let most = Decimal::parse("99999999999999.999999").unwrap();
         assert!(most.times(most) > most);
-        assert_eq!(most.share(most, most), most);
+        assert_eq!(most.pro_rata(most, most), most);
         assert!(most.times(most).times(most) + most > most);
     }
 }

@@ -38,7 +38,7 @@ impl DeclarationDocument {
             for (line, value) in self.lines.iter_mut().zip(&values.lines) {
                 line.total = Some(money(*value));
             }
-            self.goods = Some(money(values.goods()));
+            self.goods = Some(money(values.goods_total()));
             self.freight = Some(money(values.freight));
             self.currency = Some(values.currency.clone());
         }
@@ -82,7 +82,7 @@ fn read_line((at, body): (usize, &Value)) -> DeclaredLine {
         tariff: read_member(body, "tariff"),
         description: read_member(body, "description"),
         origin: read_member(body, "origin"),
-        quantity: quantity.as_ref().map(amount),
+        quantity: quantity.as_ref().map(decimal_amount),
         unit: quantity.map(|quantity| format!("{:?}", quantity.unit)),
         net: grams_as_kilograms(body, "net_grams"),
         gross: grams_as_kilograms(body, "gross_grams"),
@@ -97,6 +97,6 @@ fn read_line((at, body): (usize, &Value)) -> DeclaredLine {
 }
 
 /// An amount of goods without its unit.
-fn amount(quantity: &Quantity) -> Decimal {
+fn decimal_amount(quantity: &Quantity) -> Decimal {
     Decimal::from_minor(quantity.value, quantity.scale.into())
 }

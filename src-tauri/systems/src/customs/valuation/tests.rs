@@ -10,7 +10,7 @@ fn valuation_for(regime: &str, incoterm: &str, lines: &[&str], freight: &str, co
     Valuation::from_declared(&serde_json::from_value(declared).unwrap()).unwrap()
 }
 
-fn value(valuation: &Valuation) -> Option<String> {
+fn value_text(valuation: &Valuation) -> Option<String> {
     valuation.value.map(String::from)
 }
 
@@ -32,8 +32,8 @@ fn every_incoterm_leads_to_the_same_value() {
         ("DPU", "11742.10"),
         ("DDP", "13182.20"),
     ] {
-        let values =
-            ["cn9710", "eu-h1"].map(|regime| value(&valuation_for(regime, incoterm, &[price], "0", &costs)).unwrap());
+        let values = ["cn9710", "eu-h1"]
+            .map(|regime| value_text(&valuation_for(regime, incoterm, &[price], "0", &costs)).unwrap());
         assert_eq!(values, ["10250.3", "11281"], "{incoterm}");
     }
 }
@@ -65,7 +65,11 @@ fn implied_cost_is_never_assumed_zero() {
     for (incoterm, china, europe) in table {
         for (regime, expected) in [("cn9610", china), ("eu-h1", europe)] {
             let valuation = valuation_for(regime, incoterm, &["100"], "0", &json!({}));
-            assert_eq!(valuation.missing().collect::<Vec<_>>(), expected, "{regime} {incoterm}");
+            assert_eq!(
+                valuation.missing_costs().collect::<Vec<_>>(),
+                expected,
+                "{regime} {incoterm}"
+            );
             assert_eq!(valuation.value.is_some(), expected.is_empty(), "{regime} {incoterm}");
         }
     }
@@ -93,7 +97,7 @@ fn invoiced_freight_counts_once() {
             Some("114"),
         ),
     ] {
-        let found = value(&valuation_for(regime, incoterm, &["100"], "10", &costs));
+        let found = value_text(&valuation_for(regime, incoterm, &["100"], "10", &costs));
         assert_eq!(found.as_deref(), expected, "{regime} {incoterm} {costs}");
     }
 }

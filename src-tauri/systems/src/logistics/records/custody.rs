@@ -39,7 +39,7 @@ impl RecordBody for HandoverOffered {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         access.reads_party(&self.to, author);
         Ok(())
     }
@@ -78,7 +78,7 @@ impl RecordBody for HandoverAccepted {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         access.refers.push(self.offer);
         Ok(())
     }
@@ -109,7 +109,7 @@ impl RecordBody for HandoverEnded {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         access.refers.push(self.offer);
         Ok(())
     }
@@ -145,7 +145,7 @@ impl RecordBody for CustodyStated {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         access.reads_party(&self.from, author);
         access.reads_party(&self.to, author);
         Ok(())

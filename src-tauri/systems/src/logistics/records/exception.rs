@@ -64,7 +64,7 @@ impl RecordBody for ExceptionRaised {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.shipment);
+        access.writes_commuting(&self.shipment);
         Ok(())
     }
 
@@ -98,7 +98,7 @@ impl RecordBody for ExceptionResolved {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.shipment);
+        access.writes_commuting(&self.shipment);
         access.refers.push(self.exception);
         Ok(())
     }
@@ -147,9 +147,9 @@ impl RecordBody for Corrected {
         // Only undoing a movement affects what may follow. Other corrections commute, so a former holder does not block
         // the current one.
         if self.reason == CorrectionReason::DidNotOccur {
-            access.exclusive(&self.shipment);
+            access.writes_exclusive(&self.shipment);
         } else {
-            access.commuting(&self.shipment);
+            access.writes_commuting(&self.shipment);
         }
         access.refers.push(self.record);
         Ok(())
@@ -190,7 +190,7 @@ impl RecordBody for Confirmed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.shipment);
+        access.writes_commuting(&self.shipment);
         if let Some(partner) = &self.partner {
             access.reads(partner);
         }

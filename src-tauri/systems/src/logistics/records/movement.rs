@@ -43,7 +43,7 @@ impl RecordBody for Departed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         Ok(())
     }
 
@@ -77,7 +77,7 @@ impl RecordBody for Arrived {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         Ok(())
     }
 
@@ -112,7 +112,7 @@ impl RecordBody for Delivered {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         Ok(())
     }
 

@@ -174,10 +174,13 @@ impl RecordBody for ShipmentPlanned {
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("shipment", author, &self.number)?);
         self.tracking_code()?;
-        self.codes().iter().for_each(|code| access.commuting(code));
+        self.codes().iter().for_each(|code| access.writes_commuting(code));
         access.reads_party(&self.consignor, author);
         access.reads_party(&self.consignee, author);
-        self.orders.iter().flatten().for_each(|order| access.commuting(order));
+        self.orders
+            .iter()
+            .flatten()
+            .for_each(|order| access.writes_commuting(order));
         Ok(())
     }
 
@@ -302,11 +305,11 @@ impl RecordBody for Packed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.shipment);
+        access.writes_exclusive(&self.shipment);
         for content in self.packages.iter().flat_map(|package| &package.contents) {
-            access.commuting(&content.subject);
+            access.writes_commuting(&content.subject);
             if let Some(shipment) = &content.received_in {
-                access.commuting(shipment);
+                access.writes_commuting(shipment);
             }
         }
         Ok(())

@@ -4,7 +4,7 @@ use crate::shared::check;
 use crate::shared::context::{AccessSet, Result, owned_by, require};
 use crate::shared::goods::LocalText;
 use crate::shared::record_body::{RecordBody, own_subject};
-use crate::shared::state_parts::number;
+use crate::shared::state_parts::subject_number;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -225,7 +225,7 @@ pub struct Listed {
 impl Listed {
     /// `listing:AUTHOR:NUMBER`, the number being that of the product.
     pub(crate) fn subject(&self, author: &Party) -> Result<Subject> {
-        own_subject("listing", author, &number(&self.product))
+        own_subject("listing", author, &subject_number(&self.product))
     }
 }
 
@@ -239,7 +239,7 @@ impl RecordBody for Listed {
         require_owner(&self.product, author, "product")?;
         access.creates(self.subject(author)?);
         // The product records its listing, so that a recall propagates to it.
-        access.commuting(&self.product);
+        access.writes_commuting(&self.product);
         self.page.declare_access(access);
         Ok(())
     }
@@ -264,8 +264,8 @@ impl RecordBody for ListingChanged {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require_owner(&self.listing, author, "listing")?;
-        access.exclusive(&self.listing);
-        access.reads(&own_subject("product", author, &number(&self.listing))?);
+        access.writes_exclusive(&self.listing);
+        access.reads(&own_subject("product", author, &subject_number(&self.listing))?);
         self.page.declare_access(access);
         Ok(())
     }
@@ -287,7 +287,7 @@ impl RecordBody for ListingEnded {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require_owner(&self.listing, author, "listing")?;
-        access.exclusive(&self.listing);
+        access.writes_exclusive(&self.listing);
         Ok(())
     }
 }
@@ -348,7 +348,7 @@ impl RecordBody for Certified {
         require(self.holder != *author, "marketplace.certificate-own", "holder")?;
         access.creates(own_subject("certificate", author, &self.number)?);
         // Written like an inspection, so the goods' history shows the certificate.
-        self.scope.iter().for_each(|goods| access.commuting(goods));
+        self.scope.iter().for_each(|goods| access.writes_commuting(goods));
         Ok(())
     }
 }
@@ -372,7 +372,7 @@ impl RecordBody for CertificateRevoked {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require_owner(&self.certificate, author, "certificate")?;
-        access.exclusive(&self.certificate);
+        access.writes_exclusive(&self.certificate);
         Ok(())
     }
 

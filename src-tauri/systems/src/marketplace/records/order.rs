@@ -62,7 +62,7 @@ impl RecordBody for Enquired {
         access.creates(own_subject("order", author, &self.number)?);
         access.upserts(own_subject("credit", author, "self")?);
         access.reads(&Subject::party(&self.seller));
-        reads_products(&self.lines, access);
+        add_product_reads(&self.lines, access);
         Ok(())
     }
 
@@ -100,8 +100,8 @@ impl RecordBody for Quoted {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.order);
-        reads_products(&self.lines, access);
+        access.writes_exclusive(&self.order);
+        add_product_reads(&self.lines, access);
         Ok(())
     }
 
@@ -152,14 +152,14 @@ impl RecordBody for Ordered {
         let order = own_subject("order", author, &self.number)?;
         match self.quotation {
             Some(quotation) => {
-                access.exclusive(&order);
+                access.writes_exclusive(&order);
                 access.refers.push(quotation);
             }
             None => access.creates(order),
         }
         access.upserts(own_subject("credit", author, "self")?);
         access.reads(&Subject::party(&self.seller));
-        reads_products(&self.lines, access);
+        add_product_reads(&self.lines, access);
         Ok(())
     }
 
@@ -191,7 +191,7 @@ impl RecordBody for Accepted {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.order);
+        access.writes_exclusive(&self.order);
         access.upserts(own_subject("credit", author, "self")?);
         access.refers.push(self.offer);
         Ok(())
@@ -221,7 +221,7 @@ impl RecordBody for Declined {
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting: the stage decides whether the order can be cancelled, so neither side can block that by proposing
         // changes.
-        access.commuting(&self.order);
+        access.writes_commuting(&self.order);
         Ok(())
     }
 
@@ -271,7 +271,7 @@ impl RecordBody for OrderEntered {
         access.upserts(own_subject("credit", author, "self")?);
         access.reads_party(&self.buyer, author);
         access.reads_party(&self.seller, author);
-        reads_products(&self.lines, access);
+        add_product_reads(&self.lines, access);
         Ok(())
     }
 
@@ -311,9 +311,9 @@ impl RecordBody for ChangeOffered {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.order);
+        access.writes_exclusive(&self.order);
         if let Change::Lines(lines) = &self.change {
-            reads_products(lines, access);
+            add_product_reads(lines, access);
         }
         Ok(())
     }
@@ -349,7 +349,7 @@ impl RecordBody for ChangeAnswered {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.order);
+        access.writes_exclusive(&self.order);
         access.refers.push(self.offer);
         Ok(())
     }
@@ -381,7 +381,7 @@ fn check_periods(periods: Option<&Periods>) -> Result<()> {
     }
 }
 
-fn reads_products(lines: &[Line], access: &mut AccessSet) {
+fn add_product_reads(lines: &[Line], access: &mut AccessSet) {
     lines.iter().for_each(|line| access.reads(&line.product));
 }
 

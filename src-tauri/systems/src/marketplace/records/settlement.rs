@@ -96,7 +96,7 @@ impl RecordBody for Received {
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         // Commuting: concurrent receipts for two shipments do not conflict.
-        access.commuting(&self.order);
+        access.writes_commuting(&self.order);
         access.reads(&self.shipment);
         Ok(())
     }
@@ -159,7 +159,7 @@ impl RecordBody for Invoiced {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("invoice", author, &self.number)?);
-        access.commuting(&self.order);
+        access.writes_commuting(&self.order);
         Ok(())
     }
 
@@ -193,7 +193,7 @@ impl RecordBody for InvoiceAnswered {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.invoice);
+        access.writes_commuting(&self.invoice);
         Ok(())
     }
 
@@ -225,7 +225,7 @@ impl RecordBody for Paid {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.invoice);
+        access.writes_commuting(&self.invoice);
         Ok(())
     }
 
@@ -267,7 +267,7 @@ impl RecordBody for PaymentConfirmed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.invoice);
+        access.writes_commuting(&self.invoice);
         access.refers.extend(self.payment);
         Ok(())
     }
@@ -335,7 +335,7 @@ impl RecordBody for ReturnAsked {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.order);
+        access.writes_commuting(&self.order);
         Ok(())
     }
 
@@ -391,8 +391,10 @@ impl RecordBody for ReturnClosed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.order);
-        self.shipment.iter().for_each(|shipment| access.commuting(shipment));
+        access.writes_commuting(&self.order);
+        self.shipment
+            .iter()
+            .for_each(|shipment| access.writes_commuting(shipment));
         access.refers.push(self.request);
         Ok(())
     }
@@ -455,7 +457,7 @@ impl RecordBody for Reviewed {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(self.subject(author)?);
-        access.commuting(&self.listing);
+        access.writes_commuting(&self.listing);
         access.reads(&self.order);
         Ok(())
     }
@@ -479,7 +481,7 @@ impl RecordBody for ReviewAnswered {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.review);
+        access.writes_commuting(&self.review);
         Ok(())
     }
 
@@ -511,7 +513,7 @@ impl RecordBody for Confirmed {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.order);
+        access.writes_commuting(&self.order);
         access.upserts(own_subject("credit", author, "self")?);
         // From now on the order also counts in the credit file of the party that entered it.
         if let Some(other) = self.order.owner() {
@@ -546,7 +548,7 @@ macro_rules! return_answer_bodies {
             }
 
             fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-                access.commuting(&self.order);
+                access.writes_commuting(&self.order);
                 access.refers.push(self.request);
                 Ok(())
             }

@@ -11,7 +11,7 @@ use ledger::Subject;
 pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::Listed(record) => {
-            let recalled = ctx.existing(&record.product, "product")?.product();
+            let recalled = ctx.require_state(&record.product, "product")?.product();
             let recalled = recalled.is_some_and(|facts| facts.recalled);
             require(!recalled, "marketplace.recalled", "product")?;
             check_gross_mass(&record.page, &record.product, ctx)
@@ -25,7 +25,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
             require(!ended, "marketplace.already-ended", "listing")
         }
         Payload::CertificateRevoked(record) => {
-            let facts = ctx.existing(&record.certificate, "certificate")?.certificate();
+            let facts = ctx.require_state(&record.certificate, "certificate")?.certificate();
             let active = facts.is_some_and(|facts| !facts.revoked);
             require(active, "marketplace.already-ended", "certificate")
         }
@@ -36,7 +36,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 }
 
 fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState> {
-    match ctx.existing(subject, "listing")? {
+    match ctx.require_state(subject, "listing")? {
         State::Listing(listing) => Ok(listing),
         _ => Err(Violation::subject_type("listing")),
     }
@@ -44,7 +44,7 @@ fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a Listing
 
 /// The gross mass must not be less than the product's net mass.
 fn check_gross_mass(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result<()> {
-    let facts = ctx.existing(product, "product")?.product();
+    let facts = ctx.require_state(product, "product")?.product();
     let net = facts.and_then(|facts| facts.unit.grams().or(facts.net_grams));
     match (page.gross_grams, net) {
         (Some(gross), Some(net)) if gross < net => {
@@ -59,7 +59,7 @@ fn check_gross_mass(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result
 fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -> Result<()> {
     let product = listing_state(&record.listing, ctx)?.offered_product();
     let seller = record.listing.owner();
-    let order = ctx.existing(&record.order, "order")?.order();
+    let order = ctx.require_state(&record.order, "order")?.order();
     let bought = order.is_some_and(|order| {
         let mut lines = order.lines.iter().zip(order.received_amounts);
         // A shipment that the buyer planned itself proves nothing.
@@ -72,7 +72,7 @@ fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -
 }
 
 fn check_review_answered(meta: &RecordMeta<'_>, record: &ReviewAnswered, ctx: &Context<'_>) -> Result<()> {
-    let State::Review(review) = ctx.existing(&record.review, "review")? else {
+    let State::Review(review) = ctx.require_state(&record.review, "review")? else {
         return Err(Violation::subject_type("review"));
     };
     let owns_listing = review.tells.iter().any(|listing| owned_by(listing, meta.party));

@@ -44,7 +44,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
 
 /// Looks up the state of the order that a record refers to.
 pub(super) fn order_state<'a>(subject: &Subject, field: &str, ctx: &Context<'a>) -> Result<&'a OrderState> {
-    match ctx.existing(subject, field)? {
+    match ctx.require_state(subject, field)? {
         State::Order(order) => Ok(order),
         _ => Err(Violation::subject_type(field)),
     }
@@ -93,7 +93,7 @@ pub(super) fn line_index(order: &OrderState, product: &Subject, amount: &Quantit
 fn check_lines(lines: &[Line], field: &str, ctx: &Context<'_>) -> Result<()> {
     for (i, line) in lines.iter().enumerate() {
         let field = format!("{field}.{i}.quantity");
-        let (unit, facts) = (line.quantity.unit, ctx.existing(&line.product, &field)?.product());
+        let (unit, facts) = (line.quantity.unit, ctx.require_state(&line.product, &field)?.product());
         let same = |of: Unit| of == unit || (of.grams().is_some() && unit.grams().is_some());
         let same = facts.is_some_and(|facts| same(facts.unit));
         require(same, "marketplace.unit-differs", &field)?;
@@ -291,7 +291,7 @@ fn check_received(meta: &RecordMeta<'_>, record: &Received, ctx: &Context<'_>) -
     let order = order_state(&record.order, "order", ctx)?;
     require_buyer(meta, order)?;
     require_stage(order, FULFILMENT_STAGES)?;
-    let facts = ctx.existing(&record.shipment, "shipment")?.shipment();
+    let facts = ctx.require_state(&record.shipment, "shipment")?.shipment();
     let handed = facts.is_some_and(|facts| facts.delivered || is_party(facts.holder, meta.party));
     // The buyer can record a receipt even if the carrier never reports the delivery.
     let mut shipments = order.shipments.iter();

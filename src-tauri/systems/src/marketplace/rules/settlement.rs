@@ -49,7 +49,7 @@ fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -
 
 /// Looks up an invoice and requires that it is not settled.
 fn unsettled_invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState> {
-    let State::Invoice(invoice) = ctx.existing(subject, "invoice")? else {
+    let State::Invoice(invoice) = ctx.require_state(subject, "invoice")? else {
         return Err(Violation::subject_type("invoice"));
     };
     require(!invoice.settled, "marketplace.settled", "invoice").map(|()| invoice.as_ref())
@@ -109,14 +109,14 @@ fn check_return_requested(meta: &RecordMeta<'_>, record: &ReturnAsked, ctx: &Con
     require(fits, "marketplace.returns-full", "order")
 }
 
-fn open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenReturn> {
+fn find_open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenReturn> {
     let open = order.open_returns().find(|open| open.record == *request);
     open.ok_or_else(|| Violation::new("marketplace.return-gone", "request"))
 }
 
 fn check_return_answered(meta: &RecordMeta<'_>, record: &ReturnAnswered, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
-    let open = open_return(order, &record.request)?;
+    let open = find_open_return(order, &record.request)?;
     if !record.agreed && acts_for(meta.party, &order.buyer, order) {
         return Ok(());
     }
@@ -127,9 +127,9 @@ fn check_return_answered(meta: &RecordMeta<'_>, record: &ReturnAnswered, ctx: &C
 fn check_return_closed(meta: &RecordMeta<'_>, record: &ReturnClosed, ctx: &Context<'_>) -> Result<()> {
     let order = order_state(&record.order, "order", ctx)?;
     require_seller(meta, order)?;
-    let open = open_return(order, &record.request)?;
+    let open = find_open_return(order, &record.request)?;
     if let Some(shipment) = &record.shipment {
-        let facts = ctx.existing(shipment, "shipment")?.shipment();
+        let facts = ctx.require_state(shipment, "shipment")?.shipment();
         // A buyer with a key must plan the return shipment itself; otherwise the seller could fake the return.
         let sent = match &order.buyer {
             PartyRef::Party(buyer) => owned_by(shipment, buyer),

@@ -197,10 +197,10 @@ impl OrderState {
         let [received, rejected, returned] = [&self.received, &self.rejected, &self.returned].map(|sums| known(sums));
         (self.received, self.rejected, self.returned) = (received, rejected, returned);
         self.lines = lines.to_vec();
-        self.relink();
+        self.rebuild_links();
     }
 
-    fn relink(&mut self) {
+    fn rebuild_links(&mut self) {
         let products = self.lines.iter().map(|line| line.product.clone());
         let sides = [&self.buyer, &self.seller].map(subject_of);
         let mut links = Vec::new();
@@ -226,7 +226,7 @@ impl OrderState {
                 }
             }
         }
-        self.relink();
+        self.rebuild_links();
         // A single-sourced order affects no credit file; now both sides have signed.
         for side in [self.buyer.clone(), self.seller.clone()] {
             if let PartyRef::Party(party) = side {

@@ -1,8 +1,8 @@
 //! Scenarios for order fulfilment: shipments, arrivals and goods receipts.
 
-use super::{expect_state, override_step, receipt, receipt_lines, scenario, step, steps_to_receipt};
+use super::{expect_state, override_step, receipt_body, receipt_lines, scenario, step, steps_to_receipt};
 use crate::supply_chain::tests::with_field;
-use crate::testing::trade::{self, ORDER, SHIPMENT, movement};
+use crate::testing::trade::{self, ORDER, SHIPMENT, movement_step};
 use crate::testing::{Scenario, Step, amount, day, place};
 use serde_json::{Value, json};
 
@@ -24,7 +24,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 /// Plans a shipment with this number for the order.
-fn planned(who: &'static str, number: &str, rule: &'static str) -> Step {
+fn plan_step(who: &'static str, number: &str, rule: &'static str) -> Step {
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     let body = json!({"number": number, "consignor": {"party": "@M"}, "consignee": {"party": "@B"}, "orders": [ORDER],
         "legs": [leg]});
@@ -45,22 +45,22 @@ fn ship_covers(shipment: &str, count: i64, on: u32) -> Vec<Step> {
 }
 
 fn partial_deliveries() -> Scenario {
-    let mut steps = trade::agreed();
+    let mut steps = trade::agreed_steps();
     for (number, count, on) in [("P1", 12, 18), ("P2", 8, 25)] {
-        steps.push(planned("M", number, ""));
+        steps.push(plan_step("M", number, ""));
         steps.extend(ship_covers(&format!("shipment:@M:{number}"), count, on));
     }
     let more = vec![
-        step("", "B", "received", receipt("shipment:@M:P1", 12, 0), ""),
+        step("", "B", "received", receipt_body("shipment:@M:P1", 12, 0), ""),
         expect_state(ORDER, "/received", json!([12_000_000])),
         step(
             "",
             "B",
             "received",
-            receipt("shipment:@M:P1", 12, 0),
+            receipt_body("shipment:@M:P1", 12, 0),
             "marketplace.counted",
         ),
-        step("", "B", "received", receipt("shipment:@M:P2", 8, 1), ""),
+        step("", "B", "received", receipt_body("shipment:@M:P2", 8, 1), ""),
         expect_state(ORDER, "/received", json!([20_000_000])),
         expect_state(ORDER, "/rejected", json!([1_000_000])),
         expect_state(ORDER, "/shipments/1/arrived", json!("2026-01-25T04:00:00.000Z")),
@@ -69,7 +69,8 @@ fn partial_deliveries() -> Scenario {
 }
 
 fn corrected_count() -> Scenario {
-    let again = |was: Value, is: Value| with_field(with_field(receipt(SHIPMENT, 0, 0), "lines", is), "instead", was);
+    let again =
+        |was: Value, is: Value| with_field(with_field(receipt_body(SHIPMENT, 0, 0), "lines", is), "instead", was);
     let recount = |was, is, rule| step("", "B", "received", again(was, is), rule);
     let other = with_field(receipt_lines(20, 2), "0.product", json!("product:@M:YARN"));
     let return_request = json!({"order": ORDER, "reason": "defect",
@@ -93,45 +94,45 @@ fn corrected_count() -> Scenario {
 fn invalid_receipts() -> Scenario {
     let lines = |product: &str| with_field(receipt_lines(1, 0), "0.product", json!(format!("product:@M:{product}")));
     let count = |who, body, rule| step("", who, "received", body, rule);
-    let mut more = vec![count("B", receipt(SHIPMENT, 20, 0), "marketplace.not-delivered")];
-    more.extend(trade::transported(25));
-    more.extend(trade::delivered(26));
+    let mut more = vec![count("B", receipt_body(SHIPMENT, 20, 0), "marketplace.not-delivered")];
+    more.extend(trade::transport_steps(25));
+    more.extend(trade::delivery_steps(26));
     more.extend([
-        count("M", receipt(SHIPMENT, 20, 0), "marketplace.not-buyer"),
+        count("M", receipt_body(SHIPMENT, 20, 0), "marketplace.not-buyer"),
         count(
             "B",
-            with_field(receipt(SHIPMENT, 1, 0), "lines", lines("YARN")),
+            with_field(receipt_body(SHIPMENT, 1, 0), "lines", lines("YARN")),
             "marketplace.not-ordered",
         ),
         count(
             "B",
-            with_field(receipt(SHIPMENT, 1, 0), "lines.0.received.unit", json!("PR")),
+            with_field(receipt_body(SHIPMENT, 1, 0), "lines.0.received.unit", json!("PR")),
             "marketplace.unit-differs",
         ),
     ]);
     scenario(
         "only the buyer records a receipt, and only for goods that arrived",
-        trade::packed(),
+        trade::packed_steps(),
         more,
     )
 }
 
 fn unreported_delivery() -> Scenario {
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(19));
-    let more = vec![step("", "B", "received", receipt(SHIPMENT, 20, 0), "")];
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(19));
+    let more = vec![step("", "B", "received", receipt_body(SHIPMENT, 20, 0), "")];
     scenario("an unreported delivery can have a goods receipt", steps, more)
 }
 
 fn unannounced_shipment() -> Scenario {
     let more = vec![
-        planned("B", "IN", ""),
-        step("", "B", "received", receipt("shipment:@B:IN", 20, 0), ""),
+        plan_step("B", "IN", ""),
+        step("", "B", "received", receipt_body("shipment:@B:IN", 20, 0), ""),
         expect_state(ORDER, "/received", json!([20_000_000])),
     ];
     scenario(
         "an unannounced shipment can have a goods receipt",
-        trade::agreed(),
+        trade::agreed_steps(),
         more,
     )
 }
@@ -156,16 +157,16 @@ fn arrival_at_other_place() -> Scenario {
         )
     };
     let more = vec![
-        movement("", "logistics.departed", "CNXIA", 10),
+        movement_step("", "logistics.departed", "CNXIA", 10),
         somewhere("arrived"),
         expect_arrival(None),
         somewhere("departed"),
-        movement("", "logistics.arrived", "DEDUI", 25),
+        movement_step("", "logistics.arrived", "DEDUI", 25),
         expect_arrival(Some("2026-01-25T04:00:00.000Z")),
     ];
     scenario(
         "arrival elsewhere is not arrival at the delivery place",
-        trade::packed(),
+        trade::packed_steps(),
         more,
     )
 }
@@ -177,8 +178,8 @@ fn corrected_arrival() -> Scenario {
         body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         Step("", "M", "logistics.corrected", body, "")
     };
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(19));
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(19));
     let more = vec![
         correct("arrived", json!({"at": day(22)})),
         expect_arrival(Some("2026-01-22T04:00:00.000Z")),
@@ -193,10 +194,10 @@ fn corrected_arrival() -> Scenario {
 }
 
 fn collected_by_buyer() -> Scenario {
-    let steps = override_step(trade::packed(), "ordered", "delivery.place", place("CNXIA"));
+    let steps = override_step(trade::packed_steps(), "ordered", "delivery.place", place("CNXIA"));
     let steps = override_step(steps, "ordered", "delivery.incoterm", json!("FCA"));
     let more = vec![
-        movement("", "logistics.departed", "CNXIA", 12),
+        movement_step("", "logistics.departed", "CNXIA", 12),
         expect_arrival(Some("2026-01-12T04:00:00.000Z")),
     ];
     scenario("departure from the delivery place counts as arrival", steps, more)
@@ -204,49 +205,55 @@ fn collected_by_buyer() -> Scenario {
 
 fn rerouted_in_transit() -> Scenario {
     let by = json!("2026-03-20T12:00:00.000Z");
-    let delivery = json!({"delivery": with_field(with_field(trade::delivery(), "place", place("DEHAM")), "by", by)});
+    let delivery =
+        json!({"delivery": with_field(with_field(trade::delivery_terms(), "place", place("DEHAM")), "by", by)});
     let offered = json!({"order": ORDER, "change": delivery});
     let agreed = json!({"order": ORDER, "offer": "#offered", "agreed": delivery});
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(19));
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(19));
     let more = vec![
         step("offered", "B", "change-offered", offered, ""),
         step("", "M", "change-answered", agreed, ""),
         expect_arrival(None),
-        movement("", "logistics.departed", "DEDUI", 20),
-        movement("", "logistics.arrived", "DEHAM", 21),
+        movement_step("", "logistics.departed", "DEDUI", 20),
+        movement_step("", "logistics.arrived", "DEHAM", 21),
         expect_arrival(Some("2026-01-21T04:00:00.000Z")),
     ];
     scenario("the delivery place can change in transit", steps, more)
 }
 
 fn third_party_shipment() -> Scenario {
-    let more = vec![planned("C", "S0", "marketplace.stranger")];
-    scenario("third parties cannot ship the goods of an order", trade::agreed(), more)
+    let more = vec![plan_step("C", "S0", "marketplace.stranger")];
+    scenario(
+        "third parties cannot ship the goods of an order",
+        trade::agreed_steps(),
+        more,
+    )
 }
 
 fn shipment_before_agreement() -> Scenario {
-    let enquired = json!({"number": "A1", "seller": "@M", "lines": trade::covers(20), "delivery": trade::delivery()});
+    let enquired =
+        json!({"number": "A1", "seller": "@M", "lines": trade::cover_lines(20), "delivery": trade::delivery_terms()});
     let more = vec![
         step("", "B", "enquired", enquired, ""),
-        planned("M", "S0", "marketplace.stage"),
+        plan_step("M", "S0", "marketplace.stage"),
     ];
     scenario("shipping requires a binding order", trade::setup(), more)
 }
 
 /// Neither side can use the other's shipment slots.
 fn shipment_limits() -> Scenario {
-    const NUMBERS: [&str; 10] = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10"];
+    const SHIPMENT_NUMBERS: [&str; 10] = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10"];
     let mut more = vec![
-        planned("B", "1", ""),
-        planned("B", "2", ""),
-        planned("B", "3", "marketplace.shipments-full"),
+        plan_step("B", "1", ""),
+        plan_step("B", "2", ""),
+        plan_step("B", "3", "marketplace.shipments-full"),
     ];
-    more.extend(NUMBERS.map(|number| planned("M", number, "")));
-    more.push(planned("M", "11", "marketplace.shipments-full"));
+    more.extend(SHIPMENT_NUMBERS.map(|number| plan_step("M", number, "")));
+    more.push(plan_step("M", "11", "marketplace.shipments-full"));
     scenario(
         "an order tracks ten shipments, and two by its buyer",
-        trade::agreed(),
+        trade::agreed_steps(),
         more,
     )
 }

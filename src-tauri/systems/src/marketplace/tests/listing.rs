@@ -1,8 +1,8 @@
 //! Tests listings, claims, certificates and reviews.
 
 use crate::marketplace::records::Reviewed;
-use crate::marketplace::view::{ClaimStatus, ListingView, RequiredInfo, certificate, listing};
-use crate::supply_chain::tests::{lot, product, with_field};
+use crate::marketplace::view::{ClaimStatus, ListingView, RequiredInfo, certificate_view, listing_view};
+use crate::supply_chain::tests::{lot_body, product_body, with_field};
 use crate::testing::trade::{self, ORDER, SHIPMENT};
 use crate::testing::{Scenario, Step, World, amount, day, party, place, profile, run_scenario, run_scenario_in};
 use crate::{CommittedRecord, State};
@@ -25,21 +25,21 @@ fn operator(country: &str) -> Value {
     json!({"name": "Cover Ltd", "address": "1 Mill Road", "country": country, "contact": "mail@example.org"})
 }
 
-fn listed(page: Value) -> Value {
+fn listing_body(page: Value) -> Value {
     json!({"product": "product:@M:COVER", "page": page})
 }
 
-pub(super) fn certified(number: &str, scope: &[&str], about: &[&str]) -> Value {
+pub(super) fn certificate_body(number: &str, scope: &[&str], about: &[&str]) -> Value {
     json!({"number": number, "standard": "OEKO-TEX Standard 100", "holder": "@M", "scope": scope, "about": about,
         "valid_from": "2026-02-01T00:00:00.000Z", "valid_until": "2026-12-31T23:59:59.000Z"})
 }
 
-fn review(stars: u8) -> Value {
+fn review_body(stars: u8) -> Value {
     json!({"listing": LISTING, "order": ORDER, "stars": stars, "text": {"de": "Wie beschrieben."}})
 }
 
-fn list(page: Value, rule: &'static str) -> Step {
-    Step("listed", "M", "marketplace.listed", listed(page), rule)
+fn listing_step(page: Value, rule: &'static str) -> Step {
+    Step("listed", "M", "marketplace.listed", listing_body(page), rule)
 }
 
 fn expect_state(of: &str, at: &str, is: Value) -> Step {
@@ -52,7 +52,7 @@ fn scenario(title: &'static str, more: Vec<Step>) -> Scenario {
     Scenario(title, steps)
 }
 
-fn pages() -> Scenario {
+fn page_scenario() -> Scenario {
     let more = json!([{"name": {"en": "cotton"}, "percent": 60}, {"name": {"en": "silk"}, "percent": 41}]);
     let wrong = [
         ("materials", more, "marketplace.materials"),
@@ -77,14 +77,14 @@ fn pages() -> Scenario {
     ];
     let mut steps: Vec<Step> = wrong
         .into_iter()
-        .map(|(path, value, rule)| list(with_field(page(), path, value), rule))
+        .map(|(path, value, rule)| listing_step(with_field(page(), path, value), rule))
         .collect();
     let changed = |gross: i64| json!({"listing": LISTING, "page": with_field(page(), "gross_grams", json!(gross))});
     let ended = || json!({ "listing": LISTING });
     steps.extend([
-        Step("", "B", "marketplace.listed", listed(page()), "shared.not-yours"),
-        list(page(), ""),
-        list(page(), "shared.already-exists"),
+        Step("", "B", "marketplace.listed", listing_body(page()), "shared.not-yours"),
+        listing_step(page(), ""),
+        listing_step(page(), "shared.already-exists"),
         Step("", "B", "marketplace.listing-changed", changed(600), "shared.not-yours"),
         Step(
             "",
@@ -109,8 +109,8 @@ fn pages() -> Scenario {
     scenario("only its owner lists a product, in one listing", steps)
 }
 
-fn certificates() -> Scenario {
-    let good = || certified("7", &["lot:@M:COVERS", "product:@M:COVER"], &["safety"]);
+fn certificate_scenario() -> Scenario {
+    let good = || certificate_body("7", &["lot:@M:COVERS", "product:@M:COVER"], &["safety"]);
     let step = |who, body: Value, rule| Step("", who, "marketplace.certified", body, rule);
     let revoked = || json!({"certificate": CERTIFICATE, "reason": "Lead was found."});
     let steps = vec![
@@ -152,9 +152,9 @@ fn certificates() -> Scenario {
 
 /// B has counted its covers.
 fn steps_to_purchase() -> Vec<Step> {
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(15));
-    steps.extend(trade::delivered(15));
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(15));
+    steps.extend(trade::delivery_steps(15));
     let line = json!({"product": "product:@M:COVER", "received": amount(20, "H87")});
     let received = json!({"order": ORDER, "shipment": SHIPMENT, "lines": [line], "at": day(15)});
     steps.push(Step("", "B", "marketplace.received", received, ""));
@@ -163,8 +163,8 @@ fn steps_to_purchase() -> Vec<Step> {
 
 /// C fakes a purchase: it enters an order alone, ships itself goods labelled as M's covers, and counts them.
 fn fake_purchase() -> Vec<Step> {
-    let order = json!({"number": "X", "buyer": {"party": "@C"}, "seller": {"partner": "partner:@C:Z"}, "lines": trade::covers(1),
-        "delivery": trade::delivery()});
+    let order = json!({"number": "X", "buyer": {"party": "@C"}, "seller": {"partner": "partner:@C:Z"}, "lines": trade::cover_lines(1),
+        "delivery": trade::delivery_terms()});
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     let plan = json!({"number": "X", "consignor": {"partner": "partner:@C:Z"}, "consignee": {"party": "@C"}, "orders": ["order:@C:X"],
         "legs": [leg]});
@@ -179,7 +179,7 @@ fn fake_purchase() -> Vec<Step> {
     let packages = json!({"packages": [{"mark": "1", "kind": "CT", "contents": contents}]});
     let steps = [
         ("parties.partner-named", json!({"number": "Z", "profile": profile("Z")})),
-        ("supply-chain.lot-made", lot("X", "COVER", amount(1, "H87"))),
+        ("supply-chain.lot-made", lot_body("X", "COVER", amount(1, "H87"))),
         ("marketplace.order-entered", order),
         ("logistics.shipment-planned", plan),
         ("logistics.packed", moved("CNXIA", packages)),
@@ -189,7 +189,7 @@ fn fake_purchase() -> Vec<Step> {
         ("marketplace.received", received),
     ];
     let steps = steps.into_iter().map(|(kind, body)| Step("", "C", kind, body, ""));
-    let review = with_field(review(1), "order", json!("order:@C:X"));
+    let review = with_field(review_body(1), "order", json!("order:@C:X"));
     let refused = Step("", "C", "marketplace.reviewed", review, "marketplace.review-bought");
     steps
         .chain([expect_state("order:@C:X", "/received/0", json!(1_000_000)), refused])
@@ -198,19 +198,22 @@ fn fake_purchase() -> Vec<Step> {
 
 /// The subject of B's review.
 fn review_subject() -> String {
-    let record: Reviewed = serde_json::from_value(World::default().expand(&review(4))).unwrap();
+    let record: Reviewed = serde_json::from_value(World::default().expand(&review_body(4))).unwrap();
     record.subject(&party("B")).unwrap().to_string()
 }
 
-fn reviews() -> Scenario {
-    let review_step = |who, stars, rule| Step("", who, "marketplace.reviewed", review(stars), rule);
+fn review_scenario() -> Scenario {
+    let review_step = |who, stars, rule| Step("", who, "marketplace.reviewed", review_body(stars), rule);
     let reply = |who, rule| {
         let body = json!({"review": review_subject(), "text": {"en": "We have sent another."}});
         Step("", who, "marketplace.review-answered", body, rule)
     };
     let mut steps = steps_to_purchase();
-    let later = steps.split_off(trade::agreed().len());
-    steps.extend([list(page(), ""), review_step("B", 5, "marketplace.review-bought")]);
+    let later = steps.split_off(trade::agreed_steps().len());
+    steps.extend([
+        listing_step(page(), ""),
+        review_step("B", 5, "marketplace.review-bought"),
+    ]);
     // The buyer counts goods that were never shipped.
     let (mut plan, line) = (
         trade::plan_and_pack().remove(0).3,
@@ -242,16 +245,21 @@ fn reviews() -> Scenario {
 }
 
 pub(crate) fn scenarios() -> Vec<Scenario> {
-    vec![pages(), certificates(), reviews(), recalls()]
+    vec![
+        page_scenario(),
+        certificate_scenario(),
+        review_scenario(),
+        recall_scenario(),
+    ]
 }
 
-fn recalls() -> Scenario {
+fn recall_scenario() -> Scenario {
     let recalled =
         |about: &str| json!({"about": [about], "hazard": "serious", "reason": {"en": "r"}, "instruction": {"en": "i"}});
     let ended = json!({"recall": "#all", "about": ["product:@M:COVER"], "reason": "mended"});
     let other = json!({"product": "product:@M:YARN", "page": with_field(page(), "gross_grams", json!(1_000))});
     let steps = vec![
-        list(page(), ""),
+        listing_step(page(), ""),
         Step("", "M", "supply-chain.recalled", recalled("lot:@M:COVERS"), ""),
         expect_state(LISTING, "/recalls", json!(0)),
         Step("all", "M", "supply-chain.recalled", recalled("product:@M:COVER"), ""),
@@ -278,7 +286,7 @@ fn history_of<'a>(world: &'a World, subject: &Subject) -> Vec<CommittedRecord<'a
         record,
         payload,
         height: *height,
-        time: World::now(),
+        time: World::start_time(),
     })
     .collect()
 }
@@ -287,7 +295,7 @@ fn view_on(world: &World, on: &str) -> ListingView {
     let subject = world.subject(LISTING);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let time: Time = format!("{on}T12:00:00.000Z").parse().unwrap();
-    listing(
+    listing_view(
         &subject,
         &world.entries[&subject],
         &history_of(world, &subject),
@@ -316,7 +324,7 @@ fn claim_status_follows_evidence_over_time() {
         {"about": "quality", "text": {"en": "The best."}},
     ]);
     let issue = |number: &str, scope: &str| {
-        let body = certified(number, &[scope], &["quality", "safety"]);
+        let body = certificate_body(number, &[scope], &["quality", "safety"]);
         Step("", "T", "marketplace.certified", body, "")
     };
     let by_b = json!({"number": "COVERS", "product": "product:@M:COVER", "quantity": amount(5, "H87"), "place": {"name": "Hof"},
@@ -326,7 +334,7 @@ fn claim_status_follows_evidence_over_time() {
         issue("YARN", "product:@M:YARN"),
         issue("LOT", "lot:@M:COVERS"),
         Step("", "B", "supply-chain.lot-made", by_b, ""),
-        list(with_field(page(), "claims", claims), ""),
+        listing_step(with_field(page(), "claims", claims), ""),
     ];
     let mut world = run_scenario_in(World::with_parties(&["M", "C", "B"]), scenario("claims", steps));
     let at = |certified: ClaimStatus, inspected: ClaimStatus| {
@@ -361,11 +369,11 @@ fn claim_status_follows_evidence_over_time() {
         "marketplace.certificate-revoked.1"
     );
     let subject = world.subject(CERTIFICATE);
-    let view = certificate(
+    let view = certificate_view(
         &subject,
         &world.entries[&subject],
         &history_of(&world, &subject),
-        World::now(),
+        World::start_time(),
     )
     .unwrap();
     assert_eq!(view.revoked.as_deref(), Some("Lead was found."));
@@ -374,10 +382,10 @@ fn claim_status_follows_evidence_over_time() {
 #[test]
 fn reports_missing_legal_information() {
     use RequiredInfo::{Fibres, GrossMass, Manufacturer, ManufacturerNumber, Picture, Responsible, Tariff, Warnings};
-    let textile = with_field(product("SHEET", "H87"), "hs", json!("630221"));
+    let textile = with_field(product_body("SHEET", "H87"), "hs", json!("630221"));
     let mut world = run_scenario_in(
         World::with_parties(&["M", "C", "B"]),
-        scenario("before", vec![list(page(), "")]),
+        scenario("before", vec![listing_step(page(), "")]),
     );
     world.submit("", "M", "supply-chain.product-defined", textile).unwrap();
     let facts = world.state("product:@M:SHEET").product().unwrap();
@@ -423,7 +431,7 @@ fn reports_missing_legal_information() {
 
 #[test]
 fn review_view_includes_reply_and_order() {
-    let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), reviews());
+    let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), review_scenario());
     let reviews = view_on(&world, "2026-03-01").reviews;
     let [review] = &reviews[..] else { panic!("{reviews:?}") };
     assert_eq!((review.stars, review.reply.is_some()), (4, true));
@@ -441,7 +449,7 @@ fn largest_listing_state_fits_size_limit() {
     let texts = |n: usize, of: usize| json!({"en": long(n, of), "zh": long(n + 30, of), "de": long(n + 60, of)});
     let claims: Vec<Value> = (0..12)
         .map(|n| {
-            let lot = lot(&("货".repeat(13) + &n.to_string()), "COVER", amount(1, "H87"));
+            let lot = lot_body(&("货".repeat(13) + &n.to_string()), "COVER", amount(1, "H87"));
             world.submit("", "M", "supply-chain.lot-made", lot).unwrap();
             let encoded = "%E8%B4%A7".repeat(13) + &n.to_string();
             json!({"about": "environment", "text": {"en": "x"}, "evidence": format!("lot:@M:{encoded}")})
@@ -454,7 +462,7 @@ fn largest_listing_state_fits_size_limit() {
         json!(materials),
     );
     let full = with_field(full, "brand", json!(long(99, 60)));
-    world.submit("", "M", "marketplace.listed", listed(full)).unwrap();
+    world.submit("", "M", "marketplace.listed", listing_body(full)).unwrap();
     assert!(world.state(LISTING).to_canonical().len() > 12_000);
     let State::Listing(state) = world.state(LISTING) else {
         panic!("not a listing")

@@ -5,7 +5,7 @@ use super::receipt_lines;
 use super::settlement::INVOICE;
 use crate::State;
 use crate::supply_chain::tests::with_field;
-use crate::testing::trade::{self, ORDER, SHIPMENT, covers};
+use crate::testing::trade::{self, ORDER, SHIPMENT, cover_lines};
 use crate::testing::{Scenario, World, amount, day, run_scenario_in};
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ fn record_for((kind, _, count, back, flag): RandomAction, world: &World) -> (&'s
         .map(|(record, ..)| record.id().to_string());
     let line = json!([{"product": "product:@M:COVER", "quantity": amount(count, "H87")}]);
     let change = if flag {
-        json!({"lines": covers(count)})
+        json!({"lines": cover_lines(count)})
     } else {
         json!({"cancel": {}})
     };
@@ -136,8 +136,8 @@ proptest! {
 
     #[test]
     fn accepted_records_preserve_invariants(actions in prop::collection::vec(random_action(), 1..80)) {
-        let mut steps = trade::packed();
-        steps.extend(trade::transported(25));
+        let mut steps = trade::packed_steps();
+        steps.extend(trade::transport_steps(25));
         let mut world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a trade continues with random steps", steps));
         for words in actions {
             let before = world.entries.get(&world.subject(INVOICE)).map(|entry| entry.state.clone());

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         partial_return(),
-        withdrawn(),
-        withdrawn_late(),
+        timely_withdrawal(),
+        late_withdrawal(),
         no_withdrawal_right(),
         return_exceeds_receipt(),
         buyer_cancels_return(),
@@ -21,10 +21,10 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         no_change_during_return(),
         one_return_per_shipment(),
         fake_return_shipment(),
-        counted_late(),
+        late_goods_receipt(),
         zero_receipt(),
         delivery_reported_by_seller(),
-        never_refunded(),
+        unpaid_refund(),
     ]
 }
 
@@ -34,12 +34,12 @@ fn request_return(label: &'static str, count: i64, reason: &str, rule: &'static 
     step(label, "B", "return-asked", body, rule)
 }
 
-fn answer(who: &'static str, request: &str, agreed: bool, rule: &'static str) -> Step {
+fn answer_step(who: &'static str, request: &str, agreed: bool, rule: &'static str) -> Step {
     let body = json!({"order": ORDER, "request": format!("#{request}"), "agreed": agreed});
     step("", who, "return-answered", body, rule)
 }
 
-fn refund(request: &str, share: u32, shipment: Option<&str>, rule: &'static str) -> Step {
+fn refund_step(request: &str, share: u32, shipment: Option<&str>, rule: &'static str) -> Step {
     let mut body = json!({"order": ORDER, "request": format!("#{request}"), "refund": share});
     if let Some(shipment) = shipment {
         body["shipment"] = json!(shipment);
@@ -54,12 +54,12 @@ fn answer_refund(who: &'static str, received: bool, rule: &'static str) -> Step 
 }
 
 /// M reports a refund that it has not paid.
-fn never_refunded() -> Scenario {
+fn unpaid_refund() -> Scenario {
     let more = vec![
         request_return("asked", 2, "defect", ""),
         answer_refund("B", false, "marketplace.not-refunded"),
-        refund("asked", 10_000, None, ""),
-        answer("B", "asked", false, "marketplace.return-gone"),
+        refund_step("asked", 10_000, None, ""),
+        answer_step("B", "asked", false, "marketplace.return-gone"),
         answer_refund("M", true, "marketplace.not-buyer"),
         answer_refund("B", false, ""),
         expect_state(ORDER, "/returns/0/stage", json!("unpaid")),
@@ -80,9 +80,9 @@ fn one_return_per_shipment() -> Scenario {
     ];
     more.extend(return_delivery_steps(2));
     more.extend([
-        refund("first", 5_000, Some(RETURN_SHIPMENT), ""),
-        refund("second", 0, Some(RETURN_SHIPMENT), "marketplace.not-back"),
-        refund("second", 10_000, None, ""),
+        refund_step("first", 5_000, Some(RETURN_SHIPMENT), ""),
+        refund_step("second", 0, Some(RETURN_SHIPMENT), "marketplace.not-back"),
+        refund_step("second", 10_000, None, ""),
     ]);
     scenario("a return shipment closes only one return", steps_to_receipt(), more)
 }
@@ -105,7 +105,7 @@ fn fake_return_shipment() -> Scenario {
         Step("", "M", "logistics.departed", at("mode", json!("rail")), ""),
         Step("", "M", "logistics.arrived", at("mode", json!("rail")), ""),
         Step("", "M", "logistics.delivered", at("packages", json!(1)), ""),
-        refund("asked", 0, Some("shipment:@M:FAKE"), "marketplace.not-back"),
+        refund_step("asked", 0, Some("shipment:@M:FAKE"), "marketplace.not-back"),
     ];
     scenario(
         "the holder of the goods returns them",
@@ -122,7 +122,7 @@ fn counted_after_ten_days(mut steps: Vec<Step>) -> Vec<Step> {
     steps
 }
 
-fn counted_late() -> Scenario {
+fn late_goods_receipt() -> Scenario {
     let more = vec![
         advance_days(5),
         request_return("in-time", 1, "withdrawal", ""),
@@ -215,17 +215,17 @@ fn return_delivery_steps(count: i64) -> Vec<Step> {
 fn partial_return() -> Scenario {
     let mut more = vec![
         request_return("asked", 2, "defect", ""),
-        answer("B", "asked", true, "marketplace.not-seller"),
-        answer("M", "asked", true, ""),
-        answer("M", "asked", false, "marketplace.return-agreed"),
-        refund("asked", 10_001, None, "shared.share"),
-        refund("asked", 5_000, None, "marketplace.refund"),
-        refund("asked", 5_000, Some(SHIPMENT), "marketplace.not-back"),
+        answer_step("B", "asked", true, "marketplace.not-seller"),
+        answer_step("M", "asked", true, ""),
+        answer_step("M", "asked", false, "marketplace.return-agreed"),
+        refund_step("asked", 10_001, None, "shared.share"),
+        refund_step("asked", 5_000, None, "marketplace.refund"),
+        refund_step("asked", 5_000, Some(SHIPMENT), "marketplace.not-back"),
     ];
     more.extend(return_delivery_steps(2));
     more.extend([
-        refund("asked", 5_000, Some(RETURN_SHIPMENT), ""),
-        refund("asked", 10_000, None, "marketplace.return-gone"),
+        refund_step("asked", 5_000, Some(RETURN_SHIPMENT), ""),
+        refund_step("asked", 10_000, None, "marketplace.return-gone"),
         expect_state(ORDER, "/returned", json!([2_000_000])),
         expect_state(ORDER, "/shipments/1", json!(null)),
     ]);
@@ -242,13 +242,13 @@ fn steps_with_withdrawal_period() -> Vec<Step> {
     )
 }
 
-fn withdrawn() -> Scenario {
+fn timely_withdrawal() -> Scenario {
     let more = vec![
         advance_days(15),
         request_return("withdrawn", 20, "withdrawal", ""),
-        answer("M", "withdrawn", false, "marketplace.return-agreed"),
-        refund("withdrawn", 0, None, "marketplace.refund"),
-        refund("withdrawn", 10_000, None, ""),
+        answer_step("M", "withdrawn", false, "marketplace.return-agreed"),
+        refund_step("withdrawn", 0, None, "marketplace.refund"),
+        refund_step("withdrawn", 10_000, None, ""),
     ];
     scenario(
         "a timely withdrawal needs no approval",
@@ -257,11 +257,11 @@ fn withdrawn() -> Scenario {
     )
 }
 
-fn withdrawn_late() -> Scenario {
+fn late_withdrawal() -> Scenario {
     let more = vec![
         advance_days(16),
         request_return("late", 20, "withdrawal", ""),
-        answer("M", "late", false, ""),
+        answer_step("M", "late", false, ""),
         expect_state(ORDER, "/returned", json!([0])),
     ];
     scenario(
@@ -274,8 +274,8 @@ fn withdrawn_late() -> Scenario {
 fn no_withdrawal_right() -> Scenario {
     let more = vec![
         request_return("asked", 20, "withdrawal", ""),
-        answer("M", "asked", false, ""),
-        answer("M", "asked", false, "marketplace.return-gone"),
+        answer_step("M", "asked", false, ""),
+        answer_step("M", "asked", false, "marketplace.return-gone"),
     ];
     scenario("a business buyer has no right of withdrawal", steps_to_receipt(), more)
 }
@@ -288,9 +288,9 @@ fn return_exceeds_receipt() -> Scenario {
         request_return("", 21, "defect", "marketplace.return-left"),
         request_return("some", 15, "defect", ""),
         request_return("", 6, "defect", "marketplace.return-left"),
-        answer("M", "some", false, ""),
+        answer_step("M", "some", false, ""),
         request_return("all", 20, "defect", ""),
-        refund("all", 10_000, None, ""),
+        refund_step("all", 10_000, None, ""),
         request_return("", 1, "defect", "marketplace.return-left"),
     ];
     scenario("returns cannot exceed the received quantity", steps_to_receipt(), more)
@@ -299,8 +299,8 @@ fn return_exceeds_receipt() -> Scenario {
 fn buyer_cancels_return() -> Scenario {
     let more = vec![
         request_return("withdrawn", 20, "withdrawal", ""),
-        answer("C", "withdrawn", false, "marketplace.not-seller"),
-        answer("B", "withdrawn", false, ""),
+        answer_step("C", "withdrawn", false, "marketplace.not-seller"),
+        answer_step("B", "withdrawn", false, ""),
         expect_state(ORDER, "/returns", json!([])),
     ];
     scenario(
@@ -313,7 +313,7 @@ fn buyer_cancels_return() -> Scenario {
 fn price_reduction() -> Scenario {
     let more = vec![
         request_return("asked", 20, "description", ""),
-        refund("asked", 3_000, None, ""),
+        refund_step("asked", 3_000, None, ""),
         // They are still there, and can still go back.
         expect_state(ORDER, "/returned", json!([0])),
     ];
@@ -327,9 +327,9 @@ fn price_reduction() -> Scenario {
 fn open_return_limit() -> Scenario {
     let mut more: Vec<Step> = (0..8).map(|_| request_return("asked", 1, "defect", "")).collect();
     more.push(request_return("", 1, "defect", "marketplace.returns-full"));
-    more.push(answer("B", "asked", false, ""));
+    more.push(answer_step("B", "asked", false, ""));
     more.push(request_return("last", 2, "defect", ""));
-    more.push(refund("last", 10_000, None, ""));
+    more.push(refund_step("last", 10_000, None, ""));
     more.push(request_return("", 1, "defect", "marketplace.returns-full"));
     let received = json!({"order": ORDER, "request": "#last", "came": true});
     more.push(step("", "B", "refund-answered", received, ""));
@@ -346,7 +346,7 @@ fn open_return_limit() -> Scenario {
 fn ninth_return_evicts_refund_under_set_1() {
     let mut more: Vec<Step> = (0..8).map(|_| request_return("asked", 1, "defect", "")).collect();
     more.extend([
-        refund("asked", 10_000, None, ""),
+        refund_step("asked", 10_000, None, ""),
         request_return("", 1, "defect", ""),
         answer_refund("B", false, "marketplace.not-refunded"),
     ]);
@@ -363,7 +363,7 @@ fn only_buyer_returns() -> Scenario {
 }
 
 fn no_change_during_return() -> Scenario {
-    let fewer = json!({"order": ORDER, "change": {"lines": crate::testing::trade::covers(18)},
+    let fewer = json!({"order": ORDER, "change": {"lines": crate::testing::trade::cover_lines(18)},
         "~": {"prices": {"currency": "EUR", "freight": 0, "lines": [1]}}});
     let more = vec![
         request_return("asked", 2, "defect", ""),

@@ -5,7 +5,7 @@ use crate::marketplace::state::OrderState;
 use crate::shared::goods::PartyRef;
 use crate::shared::state_parts::PendingConfirmation;
 use crate::shared::state_parts::insert_link;
-use crate::supply_chain::tests::product;
+use crate::supply_chain::tests::product_body;
 use crate::testing::trade::{self, ORDER};
 use crate::testing::{World, amount, day};
 use ledger::{Hash, Subject};
@@ -28,13 +28,13 @@ fn product_number(line: usize) -> String {
     format!("{line:055}")
 }
 
-fn lines(which: std::ops::Range<usize>, line: impl Fn(Value) -> Value) -> Value {
+fn build_lines(which: std::ops::Range<usize>, line: impl Fn(Value) -> Value) -> Value {
     which
         .map(|n| line(json!({"product": format!("product:@M:{}", product_number(n))})))
         .collect()
 }
 
-fn merged(mut body: Value, more: Value) -> Value {
+fn merge_objects(mut body: Value, more: Value) -> Value {
     body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
     body
 }
@@ -51,12 +51,14 @@ fn world_with_large_order() -> World {
                 "",
                 "M",
                 "supply-chain.product-defined",
-                product(&product_number(n), "H87"),
+                product_body(&product_number(n), "H87"),
             )
             .unwrap();
     });
     let quantity = json!({"value": MAX_QUANTITY * 1_000_000, "scale": 6, "unit": "H87"});
-    let lines = lines(0..20, |line| merged(line, json!({"quantity": quantity, "share": 500})));
+    let lines = build_lines(0..20, |line| {
+        merge_objects(line, json!({"quantity": quantity, "share": 500}))
+    });
     let delivery = json!({"incoterm": "FCA", "place": longest_place(), "by": trade::DEADLINE});
     let prices = json!({"prices": {"currency": "EUR", "freight": 0, "lines": [1]}});
     let order = json!({"number": "A1", "seller": "@M", "lines": lines, "delivery": delivery, "~": prices,
@@ -86,14 +88,19 @@ fn ship_and_receive(world: &mut World) {
                 "",
                 "M",
                 "logistics.packed",
-                merged(event.clone(), json!({"packages": packages})),
+                merge_objects(event.clone(), json!({"packages": packages})),
             )
             .unwrap();
         world
-            .submit("", who, "logistics.departed", merged(event, json!({"mode": "rail"})))
+            .submit(
+                "",
+                who,
+                "logistics.departed",
+                merge_objects(event, json!({"mode": "rail"})),
+            )
             .unwrap();
-        let counted = lines(0..20, |line| {
-            merged(
+        let counted = build_lines(0..20, |line| {
+            merge_objects(
                 line,
                 json!({"received": amount(MAX_QUANTITY, "H87"), "rejected": amount(MAX_QUANTITY, "H87")}),
             )
@@ -109,8 +116,8 @@ fn largest_order_state_fits_size_limit() {
     ship_and_receive(&mut world);
     for n in 0..9 {
         let which = n % 4 * 5..n % 4 * 5 + 5;
-        let lines = lines(which, |line| {
-            merged(line, json!({"quantity": amount(1_000_000_000, "H87")}))
+        let lines = build_lines(which, |line| {
+            merge_objects(line, json!({"quantity": amount(1_000_000_000, "H87")}))
         });
         let request = json!({"order": ORDER, "lines": lines, "reason": "recall"});
         let outcome = world.submit("", "B", "marketplace.return-asked", request);

@@ -1,8 +1,8 @@
 //! Tests the views and list rows of orders, invoices and certificates.
 
-use super::listing::{CERTIFICATE, certified};
+use super::listing::{CERTIFICATE, certificate_body};
 use super::settlement::{INVOICE, steps_to_loan};
-use super::{override_step, receipt, step};
+use super::{override_step, receipt_body, step};
 use crate::CommittedRecord;
 use crate::marketplace::view::{self, InvoiceStatus, OrderView, ReturnStatus};
 use crate::supply_chain::tests::with_field;
@@ -30,14 +30,14 @@ fn history_of<'a>(world: &'a World, subject: &Subject) -> Vec<CommittedRecord<'a
         record,
         payload,
         height: *height,
-        time: World::now(),
+        time: World::start_time(),
     });
     committed.collect()
 }
 
-fn order(world: &World, now: Time) -> OrderView {
+fn order_view_at(world: &World, now: Time) -> OrderView {
     let subject = world.subject(ORDER);
-    view::order(&subject, &world.entries[&subject], &history_of(world, &subject), now).unwrap()
+    view::order_view(&subject, &world.entries[&subject], &history_of(world, &subject), now).unwrap()
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn order_view_includes_shipments_returns_and_invoices() {
         step("paid", "B", "paid", json!({"invoice": INVOICE, "at": day(30)}), ""),
     ]);
     let world = world_after(steps);
-    let view = order(&world, World::now());
+    let view = order_view_at(&world, World::start_time());
     assert!(view.complete && view.late && !view.single_sourced);
     let delivery = view.delivery.unwrap();
     assert_eq!(
@@ -68,8 +68,8 @@ fn order_view_includes_shipments_returns_and_invoices() {
     assert_eq!(invoice.lender.as_deref(), Some(party("E").to_string().as_str()));
     assert_eq!(invoice.payments.len(), 1);
     let subject = world.subject(INVOICE);
-    let later = World::now().plus_millis(60 * 24 * 60 * 60 * 1000);
-    let alone = view::invoice(&subject, &history_of(&world, &subject), later).unwrap();
+    let later = World::start_time().plus_millis(60 * 24 * 60 * 60 * 1000);
+    let alone = view::invoice_view(&subject, &history_of(&world, &subject), later).unwrap();
     assert!(alone.overdue);
     assert_eq!(
         (alone.payments, alone.lender),
@@ -90,25 +90,25 @@ fn refund_status_follows_buyer_answer() {
             step("", "M", "return-closed", about("refund", json!(10_000)), ""),
             step("", "B", "refund-answered", about("came", json!(came)), ""),
         ]);
-        let view = order(&world_after(steps), World::now());
+        let view = order_view_at(&world_after(steps), World::start_time());
         assert_eq!(view.returns[0].standing, status);
     }
 }
 
 #[test]
 fn view_flags_long_undelivered_order() {
-    let world = world_after(trade::agreed());
-    let later = |days: i64| World::now().plus_millis(days * 24 * 60 * 60 * 1000);
-    assert!(!order(&world, later(-40)).in_vain && order(&world, later(0)).in_vain);
+    let world = world_after(trade::agreed_steps());
+    let later = |days: i64| World::start_time().plus_millis(days * 24 * 60 * 60 * 1000);
+    assert!(!order_view_at(&world, later(-40)).in_vain && order_view_at(&world, later(0)).in_vain);
     assert!(
-        !order(&world_after(steps_to_loan()), later(0)).in_vain,
+        !order_view_at(&world_after(steps_to_loan()), later(0)).in_vain,
         "goods have come"
     );
 }
 
 #[test]
 fn delivered_goods_need_count_despite_place_name() {
-    let view = order(&world_after(super::order::delivered_at_gate()), World::now());
+    let view = order_view_at(&world_after(super::order::delivered_at_gate()), World::start_time());
     let shipment = &view.shipments[0];
     assert_eq!((shipment.to_count, &shipment.arrived), (true, &None));
 }
@@ -116,7 +116,7 @@ fn delivered_goods_need_count_despite_place_name() {
 #[test]
 fn rows_show_status_and_counterparty() {
     let mut steps = steps_to_loan();
-    let certificate = certified("7", &["product:@M:COVER"], &["safety"]);
+    let certificate = certificate_body("7", &["product:@M:COVER"], &["safety"]);
     steps.push(step("", "T", "certified", certificate, ""));
     let world = world_after(steps);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
@@ -165,8 +165,8 @@ fn rows_show_status_and_counterparty() {
 #[test]
 fn row_counts_additional_products() {
     let yarn = json!({"product": "product:@M:YARN", "quantity": amount(1, "KGM")});
-    let lines = json!([trade::covers(20)[0], yarn]);
-    let world = world_after(override_step(trade::agreed(), "ordered", "lines", lines));
+    let lines = json!([trade::cover_lines(20)[0], yarn]);
+    let world = world_after(override_step(trade::agreed_steps(), "ordered", "lines", lines));
     let subject = world.subject(ORDER);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let last = history_of(&world, &subject)[0].record;
@@ -179,17 +179,17 @@ fn buyer_planned_shipment_does_not_qualify_for_review() {
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     let plan = json!({"number": "IN", "consignor": {"party": "@M"}, "consignee": {"party": "@B"}, "orders": [ORDER],
         "legs": [leg]});
-    let mut steps = trade::packed();
+    let mut steps = trade::packed_steps();
     steps.push(Step("", "B", "logistics.shipment-planned", plan, ""));
-    steps.push(step("", "B", "received", receipt("shipment:@B:IN", 1, 0), ""));
+    steps.push(step("", "B", "received", receipt_body("shipment:@B:IN", 1, 0), ""));
     let mut world = world_after(steps);
     let received = |world: &World| world.state(ORDER).order().unwrap().received;
     assert!(!received(&world));
-    for Step(label, who, kind, body, _) in trade::transported(25) {
+    for Step(label, who, kind, body, _) in trade::transport_steps(25) {
         world.submit(label, who, kind, body).unwrap();
     }
     world
-        .submit("", "B", "marketplace.received", receipt(SHIPMENT, 19, 0))
+        .submit("", "B", "marketplace.received", receipt_body(SHIPMENT, 19, 0))
         .unwrap();
     assert!(received(&world));
 }
@@ -197,11 +197,11 @@ fn buyer_planned_shipment_does_not_qualify_for_review() {
 #[test]
 fn order_is_late_only_while_incomplete() {
     let late = |count: i64, more: Option<Step>| {
-        let mut steps = trade::packed();
-        steps.extend(trade::transported(19));
-        steps.push(step("", "B", "received", receipt(SHIPMENT, count, 0), ""));
+        let mut steps = trade::packed_steps();
+        steps.extend(trade::transport_steps(19));
+        steps.push(step("", "B", "received", receipt_body(SHIPMENT, count, 0), ""));
         steps.extend(more);
-        order(&world_after(steps), World::now()).late
+        order_view_at(&world_after(steps), World::start_time()).late
     };
     let another = || {
         let mut plan = trade::plan_and_pack().remove(0);

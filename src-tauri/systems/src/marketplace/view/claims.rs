@@ -7,7 +7,7 @@ use crate::marketplace::state::{CertificateState, ClaimRef, ListingState, Validi
 use crate::shared::context::Lookup;
 use crate::shared::facts::GoodsFacts;
 use crate::shared::goods::Outcome;
-use crate::shared::state_parts::{Inspection, owner};
+use crate::shared::state_parts::{Inspection, subject_owner};
 use ledger::{Subject, Time};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -74,7 +74,7 @@ impl ClaimView {
 
 /// Evaluates a listing's claims at `time`, in page order.
 #[must_use]
-pub fn claims(subject: &Subject, listing: &ListingState, time: Time, lookup: &Lookup<'_>) -> Vec<ClaimView> {
+pub fn evaluate_claims(subject: &Subject, listing: &ListingState, time: Time, lookup: &Lookup<'_>) -> Vec<ClaimView> {
     let view = |claim: &ClaimRef| evaluate_claim(subject, listing, claim, time, lookup);
     listing.claims.iter().map(view).collect()
 }
@@ -92,13 +92,13 @@ fn evaluate_claim(
     match lookup(evidence).as_deref() {
         Some(State::Certificate(certificate)) => {
             let (validity, lots) = (certificate.validity(time), covered_lots(listing, certificate, lookup));
-            evaluate_certificate(claim, certificate, validity, lots, owner(evidence))
+            evaluate_certificate(claim, certificate, validity, lots, subject_owner(evidence))
         }
         Some(state) => evaluate_lot(
             listing,
             claim,
             state.goods(),
-            [owner(subject), owner(evidence)],
+            [subject_owner(subject), subject_owner(evidence)],
             evidence,
         ),
         None => ClaimView::with_status(ClaimStatus::NotCovered),
@@ -118,7 +118,7 @@ pub struct ClaimBacking {
 
 /// Precomputes when each claim is supported, so that a search need not evaluate every listing.
 #[must_use]
-pub fn backings(subject: &Subject, listing: &ListingState, lookup: &Lookup<'_>) -> Vec<ClaimBacking> {
+pub fn claim_backings(subject: &Subject, listing: &ListingState, lookup: &Lookup<'_>) -> Vec<ClaimBacking> {
     let backing = |claim: &ClaimRef| {
         let evidence = claim.evidence.clone()?;
         let times = match lookup(&evidence).as_deref() {

@@ -49,7 +49,7 @@ impl RequiredInfo {
     ];
 
     /// The legal citation.
-    const fn law(self) -> &'static str {
+    const fn legal_citation(self) -> &'static str {
         match self {
             Self::Manufacturer => "Regulation (EU) 2023/988, Article 19 (a)",
             Self::Responsible => "Regulation (EU) 2023/988, Article 19 (b)",
@@ -101,5 +101,9 @@ pub fn missing_info(page: &Page, product: Option<&ProductFacts<'_>>) -> Vec<Miss
     let gaps = RequiredInfo::ALL
         .into_iter()
         .filter(|gap| gap.is_missing_from(page, product));
-    gaps.map(|what| MissingInfo { what, law: what.law() }).collect()
+    gaps.map(|what| MissingInfo {
+        what,
+        law: what.legal_citation(),
+    })
+    .collect()
 }

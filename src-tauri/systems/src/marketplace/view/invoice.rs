@@ -5,7 +5,7 @@ use crate::shared::context::{CommittedRecord, Lookup, RecordMeta};
 use crate::shared::goods::{EventTime, PartyRef};
 use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
-use crate::shared::state_parts::{number, owner, subject_of};
+use crate::shared::state_parts::{subject_number, subject_of, subject_owner};
 use crate::{Payload, RuleSet};
 use ledger::{Subject, Time};
 use serde::Serialize;
@@ -73,13 +73,16 @@ pub struct PaymentView {
 
 /// The view of an invoice at a time, from its records, oldest first.
 #[must_use]
-pub fn invoice(subject: &Subject, committed: &[CommittedRecord<'_>], now: Time) -> Option<InvoiceView> {
-    invoices(committed, now).find(|view| view.subject == subject.as_str())
+pub fn invoice_view(subject: &Subject, committed: &[CommittedRecord<'_>], now: Time) -> Option<InvoiceView> {
+    invoice_views(committed, now).find(|view| view.subject == subject.as_str())
 }
 
 /// Builds all invoices from these records, which may be an order's history, since invoice records propagate to the
 /// order.
-pub(super) fn invoices<'a>(committed: &'a [CommittedRecord<'a>], now: Time) -> impl Iterator<Item = InvoiceView> + 'a {
+pub(super) fn invoice_views<'a>(
+    committed: &'a [CommittedRecord<'a>],
+    now: Time,
+) -> impl Iterator<Item = InvoiceView> + 'a {
     committed.iter().enumerate().filter_map(move |(i, first)| {
         let Payload::Invoiced(record) = first.payload else {
             return None;
@@ -97,8 +100,8 @@ pub(super) fn invoices<'a>(committed: &'a [CommittedRecord<'a>], now: Time) -> i
             )
         });
         Some(InvoiceView {
-            number: number(&subject),
-            seller: owner(&subject),
+            number: subject_number(&subject),
+            seller: subject_owner(&subject),
             buyer: state.payer.clone(),
             order: record.order.to_string(),
             record: first.record.id().to_string(),
@@ -109,13 +112,13 @@ pub(super) fn invoices<'a>(committed: &'a [CommittedRecord<'a>], now: Time) -> i
             overdue: !state.settled && now > state.due,
             pledged: state.pledged.as_ref().map(|pledge| pledge.finance.to_string()),
             lender: state.pledged.as_ref().map(|pledge| pledge.lender.to_string()),
-            payments: payments(later),
+            payments: payment_views(later),
             subject: subject.to_string(),
         })
     })
 }
 
-fn payments<'a>(committed: impl Iterator<Item = &'a CommittedRecord<'a>>) -> Vec<PaymentView> {
+fn payment_views<'a>(committed: impl Iterator<Item = &'a CommittedRecord<'a>>) -> Vec<PaymentView> {
     let mut found: Vec<PaymentView> = Vec::new();
     for committed in committed {
         match committed.payload {
@@ -156,7 +159,7 @@ impl InvoiceState {
     }
 
     /// Fills in the invoice's row. Only the due date is stored; the reader's clock decides whether it is overdue.
-    pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
+    pub(crate) fn fill_row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         row.set_counterparty([subject_of(&self.payer)], lookup);
         let status = serde_json::to_value(self.status()).unwrap_or_default();
         row.status = status.as_str().unwrap_or_default().to_owned();

@@ -1,13 +1,13 @@
 //! Builds the views of listings, certificates and reviews.
 
-use super::claims::{ClaimView, claims};
+use super::claims::{ClaimView, evaluate_claims};
 use super::compliance::{MissingInfo, missing_info};
 use crate::marketplace::records::{ClaimAbout, Identifiers, Page};
 use crate::marketplace::state::{CertificateState, ListingState, ReviewState, Validity};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::row::{Row, name_of};
-use crate::shared::state_parts::{number, owner};
+use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 use serde::Serialize;
@@ -116,7 +116,7 @@ pub struct CertificateView {
 /// Builds the view of a listing at `time` from its state and its records, oldest first. As there may be a hundred
 /// thousand reviews, the page record ([`ListingState::page`]) and the newest records suffice.
 #[must_use]
-pub fn listing(
+pub fn listing_view(
     subject: &Subject,
     entry: &Entry,
     committed: &[CommittedRecord<'_>],
@@ -138,24 +138,24 @@ pub fn listing(
     let own = &page.identifiers;
     Some(ListingView {
         subject: subject.to_string(),
-        number: number(subject),
+        number: subject_number(subject),
         product: product.to_string(),
         name: facts.map(|facts| facts.name.clone()).unwrap_or_default(),
         hs: facts.and_then(|facts| facts.hs).map(str::to_owned),
         unit: facts.map(|facts| facts.unit),
         net_grams: facts.and_then(|facts| facts.net_grams),
-        seller: owner(subject),
+        seller: subject_owner(subject),
         on_offer: state.is_on_offer(),
         recalled: state.recalls > 0,
-        claims: claims(subject, state, time, lookup),
+        claims: evaluate_claims(subject, state, time, lookup),
         identifiers: Identifiers {
-            merchant: own.merchant.clone().or_else(|| Some(number(subject))),
+            merchant: own.merchant.clone().or_else(|| Some(subject_number(subject))),
             manufacturer: own.manufacturer.clone(),
             standard: own.standard.clone().or_else(|| gtin.clone()),
         },
         missing: missing_info(page, facts.as_ref()),
         stars: state.stars,
-        reviews: reviews(committed),
+        reviews: review_views(committed),
         page: page.clone(),
         gtin,
     })
@@ -163,7 +163,7 @@ pub fn listing(
 
 /// The reviews among records of a listing, or of one review, with their replies; newest first.
 #[must_use]
-pub fn reviews(committed: &[CommittedRecord<'_>]) -> Vec<ReviewView> {
+pub fn review_views(committed: &[CommittedRecord<'_>]) -> Vec<ReviewView> {
     let replies = committed.iter().filter_map(|committed| match committed.payload {
         Payload::ReviewAnswered(record) => {
             let (text, at) = (record.text.clone(), committed.time.to_string());
@@ -193,7 +193,7 @@ pub fn reviews(committed: &[CommittedRecord<'_>]) -> Vec<ReviewView> {
 
 /// The view of a certificate at a time, from its state and its records, oldest first.
 #[must_use]
-pub fn certificate(
+pub fn certificate_view(
     subject: &Subject,
     entry: &Entry,
     committed: &[CommittedRecord<'_>],
@@ -209,9 +209,9 @@ pub fn certificate(
     });
     Some(CertificateView {
         subject: subject.to_string(),
-        number: number(subject),
+        number: subject_number(subject),
         standard: state.standard.clone(),
-        issuer: owner(subject),
+        issuer: subject_owner(subject),
         holder: record.holder.to_string(),
         scope: state.links.iter().map(ToString::to_string).collect(),
         about: state.about.clone(),
@@ -235,7 +235,7 @@ fn fill_product_columns(row: &mut Row, listing: &ListingState, lookup: &Lookup<'
 
 impl ListingState {
     /// Fills in the listing's row, with the country of origin and the status `on-offer`, `recalled` or `ended`.
-    pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
+    pub(crate) fn fill_row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         fill_product_columns(row, self, lookup);
         row.country = Some(self.origin.clone());
         row.recalled = self.recalls > 0;
@@ -251,7 +251,7 @@ impl ListingState {
 impl CertificateState {
     /// Fills in the certificate's row, with its holder and expiry. The status is `revoked` or `ok`, since a stored row
     /// cannot depend on the time.
-    pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
+    pub(crate) fn fill_row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         // All covered goods have the same owner.
         let holder = self.links.first().and_then(Subject::owner);
         row.other = holder.map(|holder| name_of(&Subject::party(&holder), lookup));
@@ -263,7 +263,7 @@ impl CertificateState {
 
 impl ReviewState {
     /// Fills in the review's row, with the product and the number of stars as status.
-    pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
+    pub(crate) fn fill_row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         let listing = self.tells.first().and_then(lookup);
         if let Some(State::Listing(listing)) = listing.as_deref() {
             fill_product_columns(row, listing, lookup);

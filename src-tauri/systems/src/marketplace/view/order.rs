@@ -1,6 +1,6 @@
 //! Builds the view of an order with its shipments, returns and invoices.
 
-use super::invoice::{InvoiceView, invoices};
+use super::invoice::{InvoiceView, invoice_views};
 use crate::marketplace::records::{Change, Delivery, Periods, ReturnAsked, ReturnLine, ReturnReason};
 use crate::marketplace::state::{OrderStage, OrderState, ReturnStage, stored_terms};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
@@ -8,7 +8,7 @@ use crate::shared::goods::{LocalText, PartyRef, Quantity};
 use crate::shared::money::Bps;
 use crate::shared::places;
 use crate::shared::row::{Row, name_of};
-use crate::shared::state_parts::{number, owner, subject_of};
+use crate::shared::state_parts::{subject_number, subject_of, subject_owner};
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};
 use serde::Serialize;
@@ -151,7 +151,7 @@ pub struct ReturnView {
 
 /// The view of an order at a time, from its state and its records, oldest first.
 #[must_use]
-pub fn order(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>], now: Time) -> Option<OrderView> {
+pub fn order_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>], now: Time) -> Option<OrderView> {
     let State::Order(order) = entry.state.as_ref() else {
         return None;
     };
@@ -178,16 +178,16 @@ pub fn order(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]
     };
     Some(OrderView {
         subject: subject.to_string(),
-        number: number(subject),
-        owner: owner(subject),
+        number: subject_number(subject),
+        owner: subject_owner(subject),
         buyer: order.buyer.clone(),
         seller: order.seller.clone(),
         single_sourced: !order.awaiting.is_empty(),
         stage: order.stage,
-        lines: lines(order),
+        lines: line_views(order),
         complete,
         by: by.to_string(),
-        delivery: delivery(order, committed),
+        delivery: find_delivery_terms(order, committed),
         in_vain: order.stage == OrderStage::Agreed && order.is_long_undelivered(now),
         late: order.stage == OrderStage::Agreed && order.completed_at().unwrap_or(now) > by,
         periods: order.periods,
@@ -198,16 +198,16 @@ pub fn order(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]
         offer: order.offer.map(|offer| offer.to_string()),
         until: order.until.map(|until| until.to_string()),
         over: order.until.is_some_and(|until| now > until),
-        change: change(order, committed),
+        change: open_change_view(order, committed),
         contract: order.contract.as_ref().map(ToString::to_string),
         shipments: shipments.collect(),
         withdrawal_until: order.withdrawal_until().map(|until| until.to_string()),
-        returns: returns(order, committed),
-        invoices: invoices(committed, now).collect(),
+        returns: return_views(order, committed),
+        invoices: invoice_views(committed, now).collect(),
     })
 }
 
-fn lines(order: &OrderState) -> Vec<OrderLineView> {
+fn line_views(order: &OrderState) -> Vec<OrderLineView> {
     let lines = order.lines.iter().enumerate().map(|(i, line)| {
         let amount = |amounts: &[i64]| {
             let amount = amounts.get(i).copied().unwrap_or_default();
@@ -226,7 +226,7 @@ fn lines(order: &OrderState) -> Vec<OrderLineView> {
 }
 
 /// Finds the full delivery terms in the history; the state keeps only a compact form.
-fn delivery(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<Delivery> {
+fn find_delivery_terms(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<Delivery> {
     let stated = |committed: &CommittedRecord<'_>| match committed.payload {
         Payload::Enquired(record) => Some(record.delivery.clone()),
         Payload::Quoted(record) => Some(record.delivery.clone()),
@@ -242,7 +242,7 @@ fn delivery(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<Del
     stated.find(|delivery| stored_terms(delivery) == order.delivery)
 }
 
-fn change(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<OpenChangeView> {
+fn open_change_view(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<OpenChangeView> {
     let open = order.change.as_ref()?;
     let committed = committed
         .iter()
@@ -257,7 +257,7 @@ fn change(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<OpenC
     })
 }
 
-fn returns(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Vec<ReturnView> {
+fn return_views(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Vec<ReturnView> {
     let mut found: Vec<ReturnView> = Vec::new();
     for committed in committed {
         match committed.payload {
@@ -315,7 +315,7 @@ fn with_extra_count(first: LocalText, more: usize) -> LocalText {
 impl OrderState {
     /// Fills in the order's row: the goods, the quantity if there is one line, and the deadline while goods are
     /// outstanding. The status is the stage, or `received` once complete.
-    pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
+    pub(crate) fn fill_row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         row.set_counterparty([&self.buyer, &self.seller].map(subject_of), lookup);
         if let Some(first) = self.lines.first() {
             row.name = with_extra_count(name_of(&first.product, lookup), self.lines.len() - 1);

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeError, CodeRule, checked_text, compact};
+use super::{CodeError, CodeRule, checked_text, normalise_code};
 
 /// The number painted on a freight container, 11 characters.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -17,7 +17,7 @@ impl ContainerNumber {
     /// # Errors
     /// When a character is not allowed at its position, the length is not 11, or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let code = compact(text);
+        let code = normalise_code(text);
         if code.is_empty() {
             return Err(CodeRule::Empty.at(0));
         }

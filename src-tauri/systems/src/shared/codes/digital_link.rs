@@ -10,7 +10,7 @@ use super::linters::{cset39, cset82, csetnumeric, pieceoftotal, zero};
 use super::{CodeError, CodeRule, epc_urn};
 
 /// The resolver every canonical form names.
-const CANONICAL: &str = "https://id.gs1.org";
+const CANONICAL_RESOLVER: &str = "https://id.gs1.org";
 
 /// A GS1 key with its qualifiers, as pairs of application identifier and value, without escapes.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -20,7 +20,7 @@ pub struct DigitalLink {
 
 /// The format of an application identifier's value.
 #[derive(Clone, Copy)]
-enum Shape {
+enum ValueShape {
     /// Exactly this many digits.
     Digits(usize),
     /// A fixed number of digits, then up to a maximum of set 82 characters.
@@ -38,34 +38,34 @@ enum Shape {
 }
 
 /// A primary key or key qualifier: application identifier, its short name in older links, and its shape.
-struct Ai(&'static str, &'static str, Shape);
+struct AiDefinition(&'static str, &'static str, ValueShape);
 
-const KEYS: [Ai; 14] = [
-    Ai("00", "sscc", Shape::Digits(18)),
-    Ai("01", "gtin", Shape::Digits(14)),
-    Ai("253", "gdti", Shape::DigitsThenText(13, 17)),
-    Ai("255", "gcn", Shape::DigitsThenDigits(13, 12)),
-    Ai("401", "ginc", Shape::PrefixedText(30)),
-    Ai("402", "gsin", Shape::Digits(17)),
-    Ai("414", "gln", Shape::Digits(13)),
-    Ai("417", "party", Shape::Digits(13)),
-    Ai("8003", "grai", Shape::DigitsThenText(14, 16)),
-    Ai("8004", "giai", Shape::PrefixedText(30)),
-    Ai("8006", "itip", Shape::Digits(18)),
-    Ai("8010", "cpid", Shape::PrefixedPart(30)),
-    Ai("8017", "gsrnp", Shape::Digits(18)),
-    Ai("8018", "gsrn", Shape::Digits(18)),
+const PRIMARY_KEYS: [AiDefinition; 14] = [
+    AiDefinition("00", "sscc", ValueShape::Digits(18)),
+    AiDefinition("01", "gtin", ValueShape::Digits(14)),
+    AiDefinition("253", "gdti", ValueShape::DigitsThenText(13, 17)),
+    AiDefinition("255", "gcn", ValueShape::DigitsThenDigits(13, 12)),
+    AiDefinition("401", "ginc", ValueShape::PrefixedText(30)),
+    AiDefinition("402", "gsin", ValueShape::Digits(17)),
+    AiDefinition("414", "gln", ValueShape::Digits(13)),
+    AiDefinition("417", "party", ValueShape::Digits(13)),
+    AiDefinition("8003", "grai", ValueShape::DigitsThenText(14, 16)),
+    AiDefinition("8004", "giai", ValueShape::PrefixedText(30)),
+    AiDefinition("8006", "itip", ValueShape::Digits(18)),
+    AiDefinition("8010", "cpid", ValueShape::PrefixedPart(30)),
+    AiDefinition("8017", "gsrnp", ValueShape::Digits(18)),
+    AiDefinition("8018", "gsrn", ValueShape::Digits(18)),
 ];
 
-const QUALIFIERS: [Ai; 8] = [
-    Ai("22", "cpv", Shape::Text(20)),
-    Ai("10", "lot", Shape::Text(20)),
-    Ai("21", "ser", Shape::Text(20)),
-    Ai("235", "", Shape::Text(28)),
-    Ai("254", "", Shape::Text(20)),
-    Ai("7040", "", Shape::Text(4)),
-    Ai("8011", "", Shape::UpToDigits(12)),
-    Ai("8019", "", Shape::UpToDigits(10)),
+const QUALIFIERS: [AiDefinition; 8] = [
+    AiDefinition("22", "cpv", ValueShape::Text(20)),
+    AiDefinition("10", "lot", ValueShape::Text(20)),
+    AiDefinition("21", "ser", ValueShape::Text(20)),
+    AiDefinition("235", "", ValueShape::Text(28)),
+    AiDefinition("254", "", ValueShape::Text(20)),
+    AiDefinition("7040", "", ValueShape::Text(4)),
+    AiDefinition("8011", "", ValueShape::UpToDigits(12)),
+    AiDefinition("8019", "", ValueShape::UpToDigits(10)),
 ];
 
 /// A key's qualifiers, most specific first; the constrained form retains only the first one present.
@@ -91,7 +91,7 @@ impl DigitalLink {
         if uri.starts_with("urn:epc:") {
             epc_urn::read(uri)
         } else {
-            from_link(uri)
+            parse_uri(uri)
         }
     }
 
@@ -126,9 +126,9 @@ impl DigitalLink {
     }
 
     /// The constrained canonical Digital Link: GS1's domain, only the finest level of identification, no query.
-    pub fn canonical(&self) -> String {
+    pub fn canonical_or_error(&self) -> String {
         let (key, value) = &self.elements[0];
-        let mut uri = format!("{CANONICAL}/{key}/{}", escape(value));
+        let mut uri = format!("{CANONICAL_RESOLVER}/{key}/{}", escape(value));
         if let Some(ai) = qualifiers_by_precedence(key).iter().find(|ai| self.value(ai).is_some()) {
             uri.push_str(&format!("/{ai}/{}", escape(self.value(ai).unwrap_or_default())));
         }
@@ -162,7 +162,7 @@ impl DigitalLink {
     /// Builds a link from parsed elements and checks their formats.
     pub(super) fn from_elements(elements: Vec<(&'static str, String)>) -> Result<Self, CodeError> {
         for (place, (ai, value)) in elements.iter().enumerate() {
-            let list: &[Ai] = if place == 0 { &KEYS } else { &QUALIFIERS };
+            let list: &[AiDefinition] = if place == 0 { &PRIMARY_KEYS } else { &QUALIFIERS };
             let ai = list.iter().find(|known| known.0 == *ai).ok_or(CodeRule::Form.at(0))?;
             check_shape(ai.2, value)?;
         }
@@ -176,10 +176,10 @@ impl DigitalLink {
 
 /// The constrained canonical Digital Link of a URI that carries a GS1 key; `None` for every other text.
 pub fn normalise(uri: &str) -> Option<String> {
-    DigitalLink::parse(uri).ok().map(|link| link.canonical())
+    DigitalLink::parse(uri).ok().map(|link| link.canonical_or_error())
 }
 
-fn from_link(uri: &str) -> Result<DigitalLink, CodeError> {
+fn parse_uri(uri: &str) -> Result<DigitalLink, CodeError> {
     let form = CodeRule::Form.at(0);
     let rest = uri
         .strip_prefix("https://")
@@ -190,10 +190,10 @@ fn from_link(uri: &str) -> Result<DigitalLink, CodeError> {
     let mut last_error = form;
     for start in 0..segments.len().saturating_sub(1) {
         let pairs = &segments[start..];
-        if pairs.len() % 2 == 1 || !KEYS.iter().any(|key| matches_segment(key, pairs[0])) {
+        if pairs.len() % 2 == 1 || !PRIMARY_KEYS.iter().any(|key| matches_segment(key, pairs[0])) {
             continue;
         }
-        match from_pairs(pairs) {
+        match parse_pairs(pairs) {
             Ok(link) => return Ok(link),
             Err(error) => {
                 let offset = pairs[0].as_ptr() as usize - uri.as_ptr() as usize;
@@ -204,14 +204,14 @@ fn from_link(uri: &str) -> Result<DigitalLink, CodeError> {
     Err(last_error)
 }
 
-fn matches_segment(ai: &Ai, segment: &str) -> bool {
+fn matches_segment(ai: &AiDefinition, segment: &str) -> bool {
     ai.0 == segment || !ai.1.is_empty() && ai.1 == segment
 }
 
-fn from_pairs(pairs: &[&str]) -> Result<DigitalLink, CodeError> {
+fn parse_pairs(pairs: &[&str]) -> Result<DigitalLink, CodeError> {
     let mut elements = Vec::with_capacity(pairs.len() / 2);
     for (place, pair) in pairs.chunks_exact(2).enumerate() {
-        let list: &[Ai] = if place == 0 { &KEYS } else { &QUALIFIERS };
+        let list: &[AiDefinition] = if place == 0 { &PRIMARY_KEYS } else { &QUALIFIERS };
         let ai = list
             .iter()
             .find(|ai| matches_segment(ai, pair[0]))
@@ -225,7 +225,7 @@ fn from_pairs(pairs: &[&str]) -> Result<DigitalLink, CodeError> {
     DigitalLink::from_elements(elements)
 }
 
-fn check_shape(shape: Shape, value: &str) -> Result<(), CodeError> {
+fn check_shape(shape: ValueShape, value: &str) -> Result<(), CodeError> {
     let length = |min: usize, max: usize| {
         let ok = (min..=max).contains(&value.len());
         if ok {
@@ -245,13 +245,13 @@ fn check_shape(shape: Shape, value: &str) -> Result<(), CodeError> {
         ));
     }
     match shape {
-        Shape::Digits(n) => length(n, n).and_then(|()| csetnumeric(value)),
-        Shape::DigitsThenText(n, more) => length(n, n + more).and_then(|()| tail(n, cset82)),
-        Shape::DigitsThenDigits(n, more) => length(n, n + more).and_then(|()| csetnumeric(value)),
-        Shape::PrefixedText(max) => length(4, max).and_then(|()| tail(4, cset82)),
-        Shape::PrefixedPart(max) => length(4, max).and_then(|()| tail(4, cset39)),
-        Shape::Text(max) => length(1, max).and_then(|()| cset82(value)),
-        Shape::UpToDigits(max) => length(1, max).and_then(|()| csetnumeric(value)),
+        ValueShape::Digits(n) => length(n, n).and_then(|()| csetnumeric(value)),
+        ValueShape::DigitsThenText(n, more) => length(n, n + more).and_then(|()| tail(n, cset82)),
+        ValueShape::DigitsThenDigits(n, more) => length(n, n + more).and_then(|()| csetnumeric(value)),
+        ValueShape::PrefixedText(max) => length(4, max).and_then(|()| tail(4, cset82)),
+        ValueShape::PrefixedPart(max) => length(4, max).and_then(|()| tail(4, cset39)),
+        ValueShape::Text(max) => length(1, max).and_then(|()| cset82(value)),
+        ValueShape::UpToDigits(max) => length(1, max).and_then(|()| csetnumeric(value)),
     }
 }
 
@@ -297,7 +297,7 @@ pub(super) fn unescape(text: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn canonical(uri: &str) -> String {
+    fn canonical_or_error(uri: &str) -> String {
         normalise(uri).unwrap_or_else(|| format!("{uri}: {:?}", DigitalLink::parse(uri)))
     }
 
@@ -326,7 +326,7 @@ mod tests {
                 "/8010/4012345AB%23/8011/12",
             ),
         ] {
-            assert_eq!(canonical(given), format!("https://id.gs1.org{expected}"));
+            assert_eq!(canonical_or_error(given), format!("https://id.gs1.org{expected}"));
         }
     }
 

@@ -22,7 +22,7 @@ enum KeyLayout {
 
 /// How the part after the reference maps to the key or a qualifier.
 #[derive(Clone, Copy)]
-enum Tail {
+enum TailMapping {
     /// There is none.
     None,
     /// A qualifier of its own.
@@ -39,30 +39,35 @@ struct Scheme {
     urn: &'static str,
     key: &'static str,
     build: KeyLayout,
-    tail: Tail,
+    tail: TailMapping,
 }
 
-const fn scheme(urn: &'static str, key: &'static str, build: KeyLayout, tail: Tail) -> Scheme {
+const fn scheme(urn: &'static str, key: &'static str, build: KeyLayout, tail: TailMapping) -> Scheme {
     Scheme { urn, key, build, tail }
 }
 
 const SCHEMES: [Scheme; 16] = [
-    scheme("id:sgtin", "01", KeyLayout::Indicator(13), Tail::Qualifier("21")),
-    scheme("id:upui", "01", KeyLayout::Indicator(13), Tail::Qualifier("235")),
-    scheme("class:lgtin", "01", KeyLayout::Indicator(13), Tail::Qualifier("10")),
-    scheme("id:sscc", "00", KeyLayout::Indicator(17), Tail::None),
-    scheme("id:sgln", "414", KeyLayout::Plain(12), Tail::Extension("254")),
-    scheme("id:pgln", "417", KeyLayout::Plain(12), Tail::None),
-    scheme("id:grai", "8003", KeyLayout::Asset, Tail::Joined),
-    scheme("id:giai", "8004", KeyLayout::Free, Tail::None),
-    scheme("id:gsrn", "8018", KeyLayout::Plain(17), Tail::None),
-    scheme("id:gsrnp", "8017", KeyLayout::Plain(17), Tail::None),
-    scheme("id:gdti", "253", KeyLayout::Plain(12), Tail::Joined),
-    scheme("id:cpi", "8010", KeyLayout::Free, Tail::Qualifier("8011")),
-    scheme("id:sgcn", "255", KeyLayout::Plain(12), Tail::Joined),
-    scheme("id:ginc", "401", KeyLayout::Free, Tail::None),
-    scheme("id:gsin", "402", KeyLayout::Plain(16), Tail::None),
-    scheme("id:itip", "8006", KeyLayout::Indicator(13), Tail::Pieces("21")),
+    scheme("id:sgtin", "01", KeyLayout::Indicator(13), TailMapping::Qualifier("21")),
+    scheme("id:upui", "01", KeyLayout::Indicator(13), TailMapping::Qualifier("235")),
+    scheme(
+        "class:lgtin",
+        "01",
+        KeyLayout::Indicator(13),
+        TailMapping::Qualifier("10"),
+    ),
+    scheme("id:sscc", "00", KeyLayout::Indicator(17), TailMapping::None),
+    scheme("id:sgln", "414", KeyLayout::Plain(12), TailMapping::Extension("254")),
+    scheme("id:pgln", "417", KeyLayout::Plain(12), TailMapping::None),
+    scheme("id:grai", "8003", KeyLayout::Asset, TailMapping::Joined),
+    scheme("id:giai", "8004", KeyLayout::Free, TailMapping::None),
+    scheme("id:gsrn", "8018", KeyLayout::Plain(17), TailMapping::None),
+    scheme("id:gsrnp", "8017", KeyLayout::Plain(17), TailMapping::None),
+    scheme("id:gdti", "253", KeyLayout::Plain(12), TailMapping::Joined),
+    scheme("id:cpi", "8010", KeyLayout::Free, TailMapping::Qualifier("8011")),
+    scheme("id:sgcn", "255", KeyLayout::Plain(12), TailMapping::Joined),
+    scheme("id:ginc", "401", KeyLayout::Free, TailMapping::None),
+    scheme("id:gsin", "402", KeyLayout::Plain(16), TailMapping::None),
+    scheme("id:itip", "8006", KeyLayout::Indicator(13), TailMapping::Pieces("21")),
 ];
 
 /// Parses an EPC, EPC class or EPC pattern URN. A pattern denotes the class, so its `*` adds nothing.
@@ -75,19 +80,19 @@ pub(super) fn read(urn: &str) -> Result<DigitalLink, CodeError> {
     let wanted = format!("{}:{name}", if pattern { "id" } else { kind });
     let scheme = SCHEMES.iter().find(|scheme| scheme.urn == wanted).ok_or(unknown)?;
     let offset = urn.len() - value.len();
-    elements(scheme, value, pattern)
+    parse_elements(scheme, value, pattern)
         .and_then(DigitalLink::from_elements)
         .map_err(|error| error.shifted(offset))
 }
 
-fn elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static str, String)>, CodeError> {
+fn parse_elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static str, String)>, CodeError> {
     let form = CodeRule::Form.at(0);
     let (prefix, rest) = value.split_once('.').ok_or(form)?;
     if !(6..=12).contains(&prefix.len()) || !prefix.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(form);
     }
     let (reference, tail) = match scheme.tail {
-        Tail::None => (rest, None),
+        TailMapping::None => (rest, None),
         _ => rest
             .split_once('.')
             .map(|(reference, tail)| (reference, Some(tail)))
@@ -97,13 +102,13 @@ fn elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static
     let plain = |text: &str| unescape(text).ok_or(CodeRule::Character.at(value.len() - text.len()));
     let mut qualifier = None;
     match (scheme.tail, tail) {
-        (_, Some("*")) if pattern && !matches!(scheme.tail, Tail::Pieces(_)) => {}
-        (Tail::Qualifier(ai), Some(text)) if !pattern => qualifier = Some((ai, plain(text)?)),
-        (Tail::Extension(ai), Some(text)) if !pattern => {
+        (_, Some("*")) if pattern && !matches!(scheme.tail, TailMapping::Pieces(_)) => {}
+        (TailMapping::Qualifier(ai), Some(text)) if !pattern => qualifier = Some((ai, plain(text)?)),
+        (TailMapping::Extension(ai), Some(text)) if !pattern => {
             qualifier = (text != "0").then(|| plain(text)).transpose()?.map(|text| (ai, text));
         }
-        (Tail::Joined, Some(text)) if !pattern && !text.is_empty() => key.push_str(&plain(text)?),
-        (Tail::Pieces(ai), Some(text)) => {
+        (TailMapping::Joined, Some(text)) if !pattern && !text.is_empty() => key.push_str(&plain(text)?),
+        (TailMapping::Pieces(ai), Some(text)) => {
             let (piece, rest) = text.split_once('.').ok_or(form)?;
             let (total, serial) = rest.split_once('.').ok_or(form)?;
             if piece.len() != 2 || total.len() != 2 || pattern != (serial == "*") {
@@ -113,7 +118,7 @@ fn elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static
             key.push_str(total);
             qualifier = if pattern { None } else { Some((ai, plain(serial)?)) };
         }
-        (Tail::None, _) if !pattern => {}
+        (TailMapping::None, _) if !pattern => {}
         _ => return Err(form),
     }
     Ok(std::iter::once((scheme.key, key)).chain(qualifier).collect())
@@ -147,7 +152,7 @@ pub(super) fn write(link: &DigitalLink, prefix_digits: usize) -> Option<String> 
     }
     let key = link.value(link.key())?;
     let tail_of = |scheme: &&Scheme| match scheme.tail {
-        Tail::Qualifier(ai) => link.value(ai).is_some(),
+        TailMapping::Qualifier(ai) => link.value(ai).is_some(),
         _ => true,
     };
     let same_key = || SCHEMES.iter().filter(|scheme| scheme.key == link.key());
@@ -155,12 +160,12 @@ pub(super) fn write(link: &DigitalLink, prefix_digits: usize) -> Option<String> 
     let (reference, joined) = split_key(scheme.build, key, prefix_digits)?;
     let escaped = |text: &str| escape_except(text, "!')(*+,.-:;=_");
     let (tail, pattern) = match scheme.tail {
-        Tail::None => (String::new(), false),
-        Tail::Extension(ai) => (format!(".{}", escaped(link.value(ai).unwrap_or("0"))), false),
-        Tail::Qualifier(ai) => serial(link.value(ai).map(escaped)),
-        Tail::Joined => serial((!joined.is_empty()).then(|| escaped(joined))),
-        Tail::Pieces(ai) => {
-            let (serial, pattern) = serial(link.value(ai).map(escaped));
+        TailMapping::None => (String::new(), false),
+        TailMapping::Extension(ai) => (format!(".{}", escaped(link.value(ai).unwrap_or("0"))), false),
+        TailMapping::Qualifier(ai) => serial_or_wildcard(link.value(ai).map(escaped)),
+        TailMapping::Joined => serial_or_wildcard((!joined.is_empty()).then(|| escaped(joined))),
+        TailMapping::Pieces(ai) => {
+            let (serial, pattern) = serial_or_wildcard(link.value(ai).map(escaped));
             (format!(".{}.{}{serial}", joined.get(..2)?, joined.get(2..)?), pattern)
         }
     };
@@ -172,11 +177,11 @@ pub(super) fn write(link: &DigitalLink, prefix_digits: usize) -> Option<String> 
     let urn = format!("urn:epc:{urn}:{reference}{tail}");
     // Some keys have no URN for a given prefix length (letters in the prefix, or a star that reads as a pattern), so
     // require a round trip.
-    (super::normalise(&urn).as_ref() == Some(&link.canonical())).then_some(urn)
+    (super::normalise(&urn).as_ref() == Some(&link.canonical_or_error())).then_some(urn)
 }
 
 /// A serial as the last part of a URN, or the star of a pattern when there is none.
-fn serial(text: Option<String>) -> (String, bool) {
+fn serial_or_wildcard(text: Option<String>) -> (String, bool) {
     match text {
         Some(text) => (format!(".{text}"), false),
         None => (".*".to_owned(), true),
@@ -213,7 +218,7 @@ fn split_key(build: KeyLayout, key: &str, prefix_digits: usize) -> Option<(Strin
 mod tests {
     use super::*;
 
-    const PAIRS: [(&str, &str); 24] = [
+    const URN_LINK_PAIRS: [(&str, &str); 24] = [
         ("urn:epc:id:sgtin:4012345.011111.9876", "/01/04012345111118/21/9876"),
         ("urn:epc:id:sgtin:415056789012.0.987654", "/01/04150567890128/21/987654"),
         ("urn:epc:id:sscc:4012345.3111111111", "/00/340123451111111111"),
@@ -254,12 +259,12 @@ mod tests {
 
     #[test]
     fn urn_and_link_round_trip() {
-        for (urn, path) in PAIRS {
+        for (urn, path) in URN_LINK_PAIRS {
             let link = read(urn).unwrap_or_else(|error| panic!("{urn}: {error}"));
-            assert_eq!(link.canonical(), format!("https://id.gs1.org{path}"));
+            assert_eq!(link.canonical_or_error(), format!("https://id.gs1.org{path}"));
             assert!(link.check().is_ok(), "{urn}");
             let digits = urn.rsplit(':').next().unwrap().split('.').next().unwrap().len();
-            let back = DigitalLink::parse(&link.canonical()).unwrap();
+            let back = DigitalLink::parse(&link.canonical_or_error()).unwrap();
             assert_eq!(back.epc_urn(digits).as_deref(), Some(urn));
         }
     }

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeError, CodeRule, check_chars, checked_text, compact};
+use super::{CodeError, CodeRule, check_chars, checked_text, normalise_code};
 
 /// The GS1 check digit of `digits`, which do not yet contain it: weights 3, 1, 3 … from the right, modulo 10.
 /// `None` when a character is not a digit.
@@ -31,8 +31,8 @@ pub(super) fn check_mod10(text: &str) -> Result<(), CodeError> {
 }
 
 /// Digits with separators removed, of one of the allowed lengths and with a right check digit.
-fn numeric_key(text: &str, lengths: &[usize]) -> Result<String, CodeError> {
-    let digits = compact(text);
+fn parse_numeric_key(text: &str, lengths: &[usize]) -> Result<String, CodeError> {
+    let digits = normalise_code(text);
     if digits.is_empty() {
         return Err(CodeRule::Empty.at(0));
     }
@@ -55,12 +55,12 @@ impl Gtin {
     /// # Errors
     /// When a character is not a digit, or the length or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let digits = numeric_key(text, &[8, 12, 13, 14])?;
+        let digits = parse_numeric_key(text, &[8, 12, 13, 14])?;
         Ok(Self(format!("{digits:0>14}")))
     }
 
     /// The shortest written form: 8, 12, 13 or 14 digits.
-    pub fn short(&self) -> &str {
+    pub fn shortest_form(&self) -> &str {
         for (zeros, length) in [(6, 8), (2, 12), (1, 13)] {
             if self.0[..14 - length] == "0"[..].repeat(zeros) {
                 return &self.0[14 - length..];
@@ -82,7 +82,7 @@ impl Gln {
     /// # Errors
     /// When a character is not a digit, or the length or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        numeric_key(text, &[13]).map(Self)
+        parse_numeric_key(text, &[13]).map(Self)
     }
 }
 checked_text!(Gln);
@@ -98,13 +98,13 @@ impl Sscc {
     /// # Errors
     /// When a character is not a digit, or the length or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let plain = compact(text).replace("(00)", "00");
+        let plain = normalise_code(text).replace("(00)", "00");
         let digits = if plain.len() == 20 {
             plain.strip_prefix("00").unwrap_or(&plain)
         } else {
             &plain
         };
-        numeric_key(digits, &[18]).map(Self)
+        parse_numeric_key(digits, &[18]).map(Self)
     }
 }
 checked_text!(Sscc);
@@ -123,7 +123,7 @@ mod tests {
         ] {
             let gtin = Gtin::parse(text).unwrap();
             assert_eq!(gtin.as_str(), long);
-            assert_eq!(gtin.short(), text);
+            assert_eq!(gtin.shortest_form(), text);
         }
     }
 

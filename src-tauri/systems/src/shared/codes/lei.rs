@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeError, CodeRule, check_chars, checked_text, compact};
+use super::{CodeError, CodeRule, check_chars, checked_text, normalise_code};
 
 /// A Legal Entity Identifier, 20 characters.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -17,7 +17,7 @@ impl Lei {
     /// # Errors
     /// When a character is neither letter nor digit, the length is not 20, or the check digits are wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let code = compact(text);
+        let code = normalise_code(text);
         if code.is_empty() {
             return Err(CodeRule::Empty.at(0));
         }

@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::country::check_alpha2;
-use super::{CodeError, CodeRule, checked_text, compact};
+use super::{CodeError, CodeRule, checked_text, normalise_code};
 
 /// A code of the right form, 5 characters.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -21,11 +21,11 @@ impl UnLocode {
     /// # Errors
     /// When the length is not 5, the country is not in the list, or a character is not allowed at its position.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let code = compact(text);
+        let code = normalise_code(text);
         if code.is_empty() {
             return Err(CodeRule::Empty.at(0));
         }
-        if let Some(at) = code.chars().enumerate().position(|(at, c)| !allowed(at, c)) {
+        if let Some(at) = code.chars().enumerate().position(|(at, c)| !is_allowed_char(at, c)) {
             return Err(CodeRule::Character.at(at));
         }
         if code.len() != 5 {
@@ -45,7 +45,7 @@ impl UnLocode {
 }
 checked_text!(UnLocode);
 
-fn allowed(at: usize, c: char) -> bool {
+fn is_allowed_char(at: usize, c: char) -> bool {
     c.is_ascii_uppercase() || at >= 2 && matches!(c, '2'..='9')
 }
 

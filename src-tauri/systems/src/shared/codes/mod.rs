@@ -97,7 +97,7 @@ impl CodeError {
 }
 
 /// Removes separating spaces and hyphens and converts to upper case.
-pub(crate) fn compact(text: &str) -> String {
+pub(crate) fn normalise_code(text: &str) -> String {
     text.chars()
         .filter(|c| !matches!(c, ' ' | '-' | '\u{a0}'))
         .map(|c| c.to_ascii_uppercase())
@@ -183,9 +183,9 @@ mod tests {
             for uri in [format!("urn:epc:{kind}:{scheme}:{rest}"), format!("https://x.example{path}")] {
                 if let Ok(link) = DigitalLink::parse(&uri) {
                     let _ = (link.check(), link.is_instance());
-                    prop_assert_eq!(normalise(&link.canonical()), Some(link.canonical()));
+                    prop_assert_eq!(normalise(&link.canonical_or_error()), Some(link.canonical_or_error()));
                     if let Some(urn) = link.epc_urn(digits) {
-                        prop_assert_eq!(normalise(&urn), Some(link.canonical()), "{}", urn);
+                        prop_assert_eq!(normalise(&urn), Some(link.canonical_or_error()), "{}", urn);
                     }
                 }
             }

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeError, CodeRule, CountryCode, checked_text, compact};
+use super::{CodeError, CodeRule, CountryCode, checked_text, normalise_code};
 
 const WEIGHTS: [u32; 8] = [8, 6, 4, 2, 3, 5, 9, 7];
 
@@ -49,7 +49,7 @@ impl S10 {
     /// When a character is not allowed at its position, the length is not 13, the country is not in the list, or the
     /// check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let code = compact(text);
+        let code = normalise_code(text);
         if code.is_empty() {
             return Err(CodeRule::Empty.at(0));
         }

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeError, CodeRule, checked_text, compact};
+use super::{CodeError, CodeRule, checked_text, normalise_code};
 
 /// The 31 characters of the code; I, O, S, V and Z are left out.
 const ALPHABET: &str = "0123456789ABCDEFGHJKLMNPQRTUWXY";
@@ -25,7 +25,7 @@ impl Uscc {
     /// When a character is outside the alphabet, the place is not six digits, the length is not 18, or the check
     /// character is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let code = compact(text);
+        let code = normalise_code(text);
         if code.is_empty() {
             return Err(CodeRule::Empty.at(0));
         }

@@ -1,9 +1,9 @@
 //! VAT identification numbers of the European Union.
 //!
-//! Source: Council Directive 2006/112/EC, articles 214 and 215 (prefix of the member state); the structures published with
-//! VIES, the Commission's VAT number service; `EU` numbers of the one-stop shop by Implementing Regulation (EU) 2020/194;
-//! `XI` for Northern Ireland by Directive (EU) 2020/1756. The check digits are those the tax offices use; a number that
-//! passes need not be registered: only VIES knows that.
+//! Source: Council Directive 2006/112/EC, articles 214 and 215 (prefix of the member state); the structures published
+//! with VIES, the Commission's VAT number service; `EU_IMPORT_JSON` numbers of the one-stop shop by Implementing
+//! Regulation (EU) 2020/194; `XI` for Northern Ireland by Directive (EU) 2020/1756. The check digits are those the tax
+//! offices use; a number that passes need not be registered: only VIES knows that.
 
 use serde::{Deserialize, Serialize};
 

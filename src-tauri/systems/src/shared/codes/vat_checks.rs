@@ -5,7 +5,7 @@
 //! check algorithms" (TAXUD); verified against the published examples of se-panfilov/jsvat.
 
 /// The value of the digit at `at`; 0 for other characters, which the form has excluded.
-fn digit(text: &str, at: usize) -> u32 {
+fn digit_at(text: &str, at: usize) -> u32 {
     text.as_bytes()
         .get(at)
         .filter(|byte| byte.is_ascii_digit())
@@ -13,19 +13,19 @@ fn digit(text: &str, at: usize) -> u32 {
 }
 
 /// Parses `text` as a number; 0 if it is not one.
-fn number(text: &str) -> u64 {
+fn parse_number(text: &str) -> u64 {
     text.parse().unwrap_or(0)
 }
 
 fn last_digit(text: &str) -> u32 {
-    digit(text, text.len() - 1)
+    digit_at(text, text.len() - 1)
 }
 
 fn weighted_sum(text: &str, weights: &[u32]) -> u32 {
     weights
         .iter()
         .enumerate()
-        .map(|(at, weight)| digit(text, at) * weight)
+        .map(|(at, weight)| digit_at(text, at) * weight)
         .sum()
 }
 
@@ -35,14 +35,14 @@ fn weighted_digit_sum(text: &str, weights: &[u32]) -> u32 {
     weights
         .iter()
         .enumerate()
-        .map(|(at, weight)| cross(digit(text, at) * weight))
+        .map(|(at, weight)| cross(digit_at(text, at) * weight))
         .sum()
 }
 
 /// ISO/IEC 7064 MOD 11,10 over all digits, the last being the check digit.
 pub(super) fn mod11_10(text: &str) -> bool {
     let product = (0..text.len() - 1).fold(10, |product, at| {
-        let sum = match (digit(text, at) + product) % 10 {
+        let sum = match (digit_at(text, at) + product) % 10 {
             0 => 10,
             sum => sum,
         };
@@ -58,7 +58,7 @@ pub(super) fn austria(text: &str) -> bool {
 
 pub(super) fn belgium(text: &str) -> bool {
     let full = format!("{text:0>10}");
-    !full.starts_with("00") && 97 - number(&full[..8]) % 97 == number(&full[8..])
+    !full.starts_with("00") && 97 - parse_number(&full[..8]) % 97 == parse_number(&full[8..])
 }
 
 pub(super) fn bulgaria(text: &str) -> bool {
@@ -71,8 +71,8 @@ pub(super) fn bulgaria(text: &str) -> bool {
         };
         return check == last_digit(text);
     }
-    let month = number(&text[2..4]);
-    let born = matches!(month, 1..=12 | 21..=32 | 41..=52) && (1..=31).contains(&number(&text[4..6]));
+    let month = parse_number(&text[2..4]);
+    let born = matches!(month, 1..=12 | 21..=32 | 41..=52) && (1..=31).contains(&parse_number(&text[4..6]));
     let person = weighted_sum(text, &[2, 4, 8, 5, 10, 9, 7, 3, 6]) % 11 % 10;
     let foreigner = weighted_sum(text, &[21, 19, 17, 13, 11, 9, 7, 3, 1]) % 10;
     let other = 11 - weighted_sum(text, &[4, 3, 2, 7, 6, 5, 4, 3, 2]) % 11;
@@ -80,9 +80,9 @@ pub(super) fn bulgaria(text: &str) -> bool {
 }
 
 pub(super) fn cyprus(text: &str) -> bool {
-    const ODD: [u32; 10] = [1, 0, 5, 7, 9, 13, 15, 17, 19, 21];
-    let values = (0..8).map(|at| match digit(text, at) {
-        value if at % 2 == 0 => ODD[value as usize % 10],
+    const ODD_POSITION_VALUES: [u32; 10] = [1, 0, 5, 7, 9, 13, 15, 17, 19, 21];
+    let values = (0..8).map(|at| match digit_at(text, at) {
+        value if at % 2 == 0 => ODD_POSITION_VALUES[value as usize % 10],
         value => value,
     });
     let letter = char::from_u32(u32::from('A') + values.sum::<u32>() % 26);
@@ -100,14 +100,14 @@ pub(super) fn czechia(text: &str) -> bool {
             let check = [8, 9, 0, 1, 2, 3, 4, 5, 6, 7, 8][rest as usize];
             check == last_digit(text)
         }
-        (9, _) => number(&text[..2]) <= 53 && has_birth_date(text, &[0, 50]),
-        _ => number(text).is_multiple_of(11) && has_birth_date(text, &[0, 20, 50, 70]),
+        (9, _) => parse_number(&text[..2]) <= 53 && has_birth_date(text, &[0, 50]),
+        _ => parse_number(text).is_multiple_of(11) && has_birth_date(text, &[0, 20, 50, 70]),
     }
 }
 
 /// Whether digits 3 to 6 are a month, raised by one of `added`, and a day.
 fn has_birth_date(text: &str, added: &[u64]) -> bool {
-    let (month, day) = (number(&text[2..4]), number(&text[4..6]));
+    let (month, day) = (parse_number(&text[2..4]), parse_number(&text[4..6]));
     added.iter().any(|more| (more + 1..=more + 12).contains(&month)) && (1..=31).contains(&day)
 }
 
@@ -129,7 +129,7 @@ pub(super) fn greece(text: &str) -> bool {
 
 /// The letter of a Spanish personal number.
 fn spanish_letter(digits: &str) -> u8 {
-    b"TRWAGMYFPDXBNJZSQVHLCKE"[(number(digits) % 23) as usize]
+    b"TRWAGMYFPDXBNJZSQVHLCKE"[(parse_number(digits) % 23) as usize]
 }
 
 pub(super) fn spain(text: &str) -> bool {
@@ -141,7 +141,7 @@ pub(super) fn spain(text: &str) -> bool {
         (b'X' | b'K' | b'L' | b'M', b'A'..=b'Z') => check == spanish_letter(&text[1..8]),
         (b'Y', b'A'..=b'Z') => check == spanish_letter(&format!("1{}", &text[1..8])),
         (b'Z', b'A'..=b'Z') => check == spanish_letter(&format!("2{}", &text[1..8])),
-        (b'A'..=b'H' | b'J' | b'U' | b'V', b'0'..=b'9') => sum == digit(text, 8),
+        (b'A'..=b'H' | b'J' | b'U' | b'V', b'0'..=b'9') => sum == digit_at(text, 8),
         (b'A'..=b'H' | b'N'..=b'S' | b'W', b'A'..=b'J') => check == b"JABCDEFGHI"[sum as usize % 10],
         _ => false,
     }
@@ -149,9 +149,11 @@ pub(super) fn spain(text: &str) -> bool {
 
 /// The first three digits are the ISO 3166-1 number of the member state of identification (826: before 2021).
 pub(super) fn one_stop_shop(text: &str) -> bool {
-    const STATES: &str = "040 056 100 191 196 203 208 233 246 250 276 300 348 372 380 428 440 442 470 528 616 620 642 703 \
+    const MEMBER_STATE_CODES: &str = "040 056 100 191 196 203 208 233 246 250 276 300 348 372 380 428 440 442 470 528 616 620 642 703 \
         705 724 752 826";
-    STATES.split_ascii_whitespace().any(|state| text.starts_with(state))
+    MEMBER_STATE_CODES
+        .split_ascii_whitespace()
+        .any(|state| text.starts_with(state))
 }
 
 pub(super) fn finland(text: &str) -> bool {
@@ -165,7 +167,7 @@ pub(super) fn france(text: &str) -> bool {
     if key.bytes().any(|byte| byte.is_ascii_uppercase()) {
         return !key.contains(['I', 'O']);
     }
-    (number(siren) * 100 + 12) % 97 == number(key)
+    (parse_number(siren) * 100 + 12) % 97 == parse_number(key)
 }
 
 pub(super) fn hungary(text: &str) -> bool {
@@ -193,7 +195,7 @@ pub(super) fn ireland(text: &str) -> bool {
 }
 
 pub(super) fn italy(text: &str) -> bool {
-    let office = number(&text[7..10]);
+    let office = parse_number(&text[7..10]);
     let sum = weighted_digit_sum(text, &[1, 2, 1, 2, 1, 2, 1, 2, 1, 2]);
     !text.starts_with("0000000") && matches!(office, 1..=201 | 888 | 999) && (10 - sum % 10) % 10 == last_digit(text)
 }
@@ -207,16 +209,17 @@ pub(super) fn lithuania(text: &str) -> bool {
     } else {
         weighted_sum(text, &cycle(2)) % 11 % 10
     };
-    digit(text, places - 1) == 1 && check == last_digit(text)
+    digit_at(text, places - 1) == 1 && check == last_digit(text)
 }
 
 pub(super) fn luxembourg(text: &str) -> bool {
-    number(&text[..6]) % 89 == number(&text[6..])
+    parse_number(&text[..6]) % 89 == parse_number(&text[6..])
 }
 
 pub(super) fn latvia(text: &str) -> bool {
     if matches!(text.as_bytes()[0], b'0'..=b'3') {
-        return text.starts_with("32") || number(&text[..2]) <= 31 && (1..=12).contains(&number(&text[2..4]));
+        return text.starts_with("32")
+            || parse_number(&text[..2]) <= 31 && (1..=12).contains(&parse_number(&text[2..4]));
     }
     let sum = weighted_sum(text, &[9, 1, 4, 8, 3, 10, 2, 5, 7, 6]);
     let rest = if sum % 11 == 4 && text.starts_with('9') {
@@ -234,7 +237,7 @@ pub(super) fn latvia(text: &str) -> bool {
 
 pub(super) fn malta(text: &str) -> bool {
     let check = 37 - weighted_sum(text, &[3, 4, 6, 7, 8, 9]) % 37;
-    !text.starts_with('0') && u64::from(check) == number(&text[6..])
+    !text.starts_with('0') && u64::from(check) == parse_number(&text[6..])
 }
 
 /// Companies by modulo 11; sole traders since 2020 by ISO/IEC 7064 MOD 97-10 over the whole number.
@@ -245,7 +248,7 @@ pub(super) fn netherlands(text: &str) -> bool {
         .bytes()
         .fold(0, |rest, byte| (rest * 10 + u32::from(byte - b'0')) % 97)
         == 1;
-    !text.ends_with("00") && (company < 10 && company == digit(text, 8) || trader)
+    !text.ends_with("00") && (company < 10 && company == digit_at(text, 8) || trader)
 }
 
 pub(super) fn poland(text: &str) -> bool {
@@ -264,7 +267,7 @@ pub(super) fn romania(text: &str) -> bool {
 
 pub(super) fn sweden(text: &str) -> bool {
     let sum = weighted_digit_sum(text, &[2, 1, 2, 1, 2, 1, 2, 1, 2]);
-    (10 - sum % 10) % 10 == digit(text, 9) && (1..=94).contains(&number(&text[10..]))
+    (10 - sum % 10) % 10 == digit_at(text, 9) && (1..=94).contains(&parse_number(&text[10..]))
 }
 
 pub(super) fn slovenia(text: &str) -> bool {
@@ -274,19 +277,19 @@ pub(super) fn slovenia(text: &str) -> bool {
 
 pub(super) fn slovakia(text: &str) -> bool {
     let bytes = text.as_bytes();
-    bytes[0] != b'0' && matches!(bytes[2], b'2'..=b'4' | b'6'..=b'9') && number(text).is_multiple_of(11)
+    bytes[0] != b'0' && matches!(bytes[2], b'2'..=b'4' | b'6'..=b'9') && parse_number(text).is_multiple_of(11)
 }
 
 /// As in Great Britain: the last two of nine digits, modulo 97, in the old way or the one of 2009.
 pub(super) fn northern_ireland(text: &str) -> bool {
     if let Some(office) = text.strip_prefix("GD") {
-        return number(office) < 500;
+        return parse_number(office) < 500;
     }
     if let Some(office) = text.strip_prefix("HA") {
-        return number(office) >= 500;
+        return parse_number(office) >= 500;
     }
-    let body = number(&text[..7]);
-    let sum = u64::from(weighted_sum(text, &[8, 7, 6, 5, 4, 3, 2])) + number(&text[7..9]);
+    let body = parse_number(&text[..7]);
+    let sum = u64::from(weighted_sum(text, &[8, 7, 6, 5, 4, 3, 2])) + parse_number(&text[7..9]);
     let old_block = body < 9_990_001 && !matches!(body, 100_000..=999_999 | 9_490_001..=9_700_000);
     let old = sum.is_multiple_of(97) && old_block;
     let new = (sum + 55).is_multiple_of(97) && body > 1_000_000;

@@ -81,7 +81,7 @@ impl RecordBody for ProductDefined {
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(own_subject("product", author, &self.number)?);
         if let Some(code) = &self.gtin {
-            access.commuting(&product_code(code)?);
+            access.writes_commuting(&product_code(code)?);
         }
         Ok(())
     }
@@ -92,7 +92,7 @@ impl RecordBody for ProductDefined {
 }
 
 impl Amendable for ProductDefined {
-    const TYPE: &'static str = "product";
+    const SUBJECT_TYPE: &'static str = "product";
     const INACTIVE: Lifecycle = Lifecycle::Archived;
 
     fn number(&self) -> &str {
@@ -258,9 +258,9 @@ impl RecordBody for SerialMade {
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         access.creates(self.subject(author)?);
         if let Some(code) = self.code()? {
-            access.commuting(&code);
+            access.writes_commuting(&code);
         }
-        access.commuting(&self.lot);
+        access.writes_commuting(&self.lot);
         access.reads(&self.product);
         Ok(())
     }
@@ -305,7 +305,7 @@ pub struct EventCaptured {
 
 impl RecordBody for EventCaptured {
     fn validate(&self) -> Result<()> {
-        captured::digest(&self.event_hash)?;
+        captured::parse_digest(&self.event_hash)?;
         check::text(&self.event_type, 1, 40, "event_type")?;
         check::event_time(&self.at, "at")?;
         check::list(&self.epcs, 0, captured::MAX_EPCS, "epcs")?;
@@ -320,9 +320,9 @@ impl RecordBody for EventCaptured {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        let event = own_subject("event", author, captured::digest(&self.event_hash)?)?;
+        let event = own_subject("event", author, captured::parse_digest(&self.event_hash)?)?;
         match self.retracts {
-            Some(_) => access.commuting(&event),
+            Some(_) => access.writes_commuting(&event),
             None => access.creates(event),
         }
         Ok(())
@@ -436,9 +436,9 @@ impl RecordBody for Processed {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         for input in &self.inputs {
-            access.commuting(&input.lot);
+            access.writes_commuting(&input.lot);
             if let Some(shipment) = &input.received_in {
-                access.commuting(shipment);
+                access.writes_commuting(shipment);
             }
         }
         for output in &self.outputs {

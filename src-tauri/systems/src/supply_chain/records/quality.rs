@@ -98,11 +98,13 @@ impl RecordBody for Inspected {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.about);
+        access.writes_commuting(&self.about);
         if let Some(inspector) = &self.inspector {
             access.reads_party(inspector, author);
         }
-        self.contract.iter().for_each(|contract| access.commuting(contract));
+        self.contract
+            .iter()
+            .for_each(|contract| access.writes_commuting(contract));
         Ok(())
     }
 
@@ -169,7 +171,7 @@ impl RecordBody for Corrected {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.exclusive(&self.about);
+        access.writes_exclusive(&self.about);
         access.refers.push(self.record);
         Ok(())
     }
@@ -215,7 +217,7 @@ impl RecordBody for Recalled {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        self.about.iter().for_each(|goods| access.commuting(goods));
+        self.about.iter().for_each(|goods| access.writes_commuting(goods));
         Ok(())
     }
 
@@ -245,7 +247,7 @@ impl RecordBody for RecallEnded {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        self.about.iter().for_each(|goods| access.commuting(goods));
+        self.about.iter().for_each(|goods| access.writes_commuting(goods));
         access.refers.push(self.recall);
         Ok(())
     }
@@ -281,7 +283,7 @@ impl RecordBody for Confirmed {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.commuting(&self.about);
+        access.writes_commuting(&self.about);
         if let Some(partner) = &self.partner {
             access.reads(partner);
         }

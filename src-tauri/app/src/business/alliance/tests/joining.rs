@@ -3,7 +3,9 @@
 use crate::business::alliance::{connect, page, setup};
 use crate::features::sign;
 use crate::records::submit;
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, invitation, product, profile};
+use crate::testing::{
+    TestFolder, app_with_firm, call_error_code, call_ok, offline_invitation, product_payload, test_profile,
+};
 use crate::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -13,7 +15,7 @@ use serde_json::{Value, json};
 #[test]
 fn unusable_invitation_gives_specific_error() {
     let folder = TestFolder::new();
-    let good = STANDARD.decode(invitation(&TestFolder::new())).unwrap();
+    let good = STANDARD.decode(offline_invitation(&TestFolder::new())).unwrap();
     let changed = |change: fn(&mut Value)| {
         let mut document: Value = serde_json::from_slice(&good).unwrap();
         change(&mut document);
@@ -33,7 +35,7 @@ fn unusable_invitation_gives_specific_error() {
     ];
     let app = folder.open();
     for (document, code) in cases {
-        let call = json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse", "invitation": STANDARD.encode(document) });
+        let call = json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse", "invitation": STANDARD.encode(document) });
         assert_eq!(call_error_code(&app, call), code);
     }
 }
@@ -41,9 +43,9 @@ fn unusable_invitation_gives_specific_error() {
 #[test]
 fn desktop_joins_on_first_run_and_awaits_admission() {
     let (validator, folder) = (TestFolder::new(), TestFolder::new());
-    let invitation = invitation(&validator);
+    let invitation = offline_invitation(&validator);
     let app = folder.open();
-    let set_up = |invitation: &str| json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse", "invitation": invitation });
+    let set_up = |invitation: &str| json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse", "invitation": invitation });
     let session = call_ok(&app, set_up(&invitation));
     assert_eq!(
         (&session["stage"], &session["party_view"]),
@@ -60,7 +62,7 @@ fn desktop_joins_on_first_run_and_awaits_admission() {
     );
     assert_eq!(page["validators"][0]["name"]["en"], "Elsewhere");
     assert_eq!(page["party"], session["party"]);
-    let checked = call_ok(&app, json!({ "call": "check", "payload": product("P-1") }));
+    let checked = call_ok(&app, json!({ "call": "check", "payload": product_payload("P-1") }));
     assert_eq!(checked["problems"][0]["code"], "alliance.not-a-member");
     let invited = call_ok(&app, json!({ "call": "invite" }));
     assert_eq!(invited["file"]["content"], json!(invitation));
@@ -84,7 +86,7 @@ fn desktop_joins_on_first_run_and_awaits_admission() {
 
 #[test]
 fn expired_qr_code_is_not_shown() {
-    let file = STANDARD.decode(invitation(&TestFolder::new())).unwrap();
+    let file = STANDARD.decode(offline_invitation(&TestFolder::new())).unwrap();
     let document = node::Invitation::parse(&file).unwrap();
     let now = SystemClock.now();
     let (code, until) = page::qr_code(&document, now).unwrap();
@@ -95,7 +97,7 @@ fn expired_qr_code_is_not_shown() {
 #[test]
 fn copied_key_file_identifies_its_firm() {
     let (first, second) = (TestFolder::new(), TestFolder::new());
-    let invitation = invitation(&TestFolder::new());
+    let invitation = offline_invitation(&TestFolder::new());
     let document: Value = serde_json::from_slice(&STANDARD.decode(&invitation).unwrap()).unwrap();
     let party = &document["seats"][0]["party"];
     let app = first.open();
@@ -105,7 +107,7 @@ fn copied_key_file_identifies_its_firm() {
     std::fs::create_dir_all(&second.0).unwrap();
     std::fs::copy(first.0.join("keys.sealed"), second.0.join("keys.sealed")).unwrap();
     let again =
-        json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse", "invitation": invitation });
+        json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse", "invitation": invitation });
     assert_eq!(call_ok(&second.open(), again)["party"], *party);
 }
 
@@ -135,7 +137,7 @@ fn solo_ledger_has_network_page_but_cannot_invite() {
 #[test]
 fn record_without_quorum_is_signed_and_stays_in_outbox() {
     let (validator, folder) = (TestFolder::new(), TestFolder::new());
-    let file = STANDARD.decode(invitation(&validator)).unwrap();
+    let file = STANDARD.decode(offline_invitation(&validator)).unwrap();
     let invitation = node::Invitation::parse(&file).unwrap();
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     // An operator may submit before the network runs. Its record stays pending, because the other validator is offline.
@@ -145,7 +147,7 @@ fn record_without_quorum_is_signed_and_stays_in_outbox() {
     let invitation = setup::create_network("Pair", vec![invitation.seats[0].clone(), second]).unwrap();
     let own = DataFolder::open(&validator.0).unwrap();
     let local_store = node::LocalStore::open(&own).unwrap();
-    let profile = serde_json::from_value(profile()).unwrap();
+    let profile = serde_json::from_value(test_profile()).unwrap();
     setup::join(&own, &local_store, &lock, &invitation, setup::JoinAs::New(&profile)).unwrap();
     drop((own, local_store));
     let node_options = connect::NodeOptions {
@@ -163,7 +165,7 @@ fn record_without_quorum_is_signed_and_stays_in_outbox() {
     let firm = app.workspace().unwrap();
     let registered = systems::parties::records::Registered { profile };
     let records = sign::sign_payloads(&firm, &[systems::Payload::Registered(registered)]).unwrap();
-    let receipts = submit::with_timeout(&firm, records.clone()).unwrap();
+    let receipts = submit::submit_with_timeout(&firm, records.clone()).unwrap();
     assert_eq!(receipts[0].outcome, node::Outcome::Signed);
     // The receipt came before any decision, and the record is still stored.
     assert!(firm.node.outbox().unwrap().contains(&records[0]));

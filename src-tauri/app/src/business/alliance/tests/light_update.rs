@@ -1,6 +1,6 @@
 //! Tests a light node whose network has moved to a rule set that this program does not know.
 
-use crate::testing::{TestFolder, profile};
+use crate::testing::{TestFolder, test_profile};
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
 use ledger::light::page::HeadersTold;
@@ -16,14 +16,14 @@ use std::sync::Arc;
 use systems::{Payload, RuleSet};
 
 /// The key of the one validator, and of the firm that runs it.
-fn key() -> SecretKey {
+fn validator_key() -> SecretKey {
     SecretKey::from_seed(&[1; 32])
 }
 
 fn genesis() -> Genesis {
     let validator = Validator {
-        key: key().public(),
-        party: Party::of(key().public()),
+        key: validator_key().public(),
+        party: Party::of(validator_key().public()),
         weight: 1,
     };
     let (set, created) = (
@@ -65,13 +65,13 @@ fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
             .plus_millis(1_000),
         validators: genesis.validators().hash(),
     };
-    let signature = key().sign(&precommit_bytes(&network, height, 0, &header.id()));
+    let signature = validator_key().sign(&precommit_bytes(&network, height, 0, &header.id()));
     let commit = CommitCertificate {
         block: header.id(),
         height,
         round: 0,
         signatures: vec![CommitSignature {
-            key: key().public(),
+            key: validator_key().public(),
             signature,
         }],
     };
@@ -80,8 +80,11 @@ fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
         head: Some(Certified { commit, header }),
         rival: None,
     };
-    let mut sync_round = SyncRound::new(None, BTreeMap::from([(key().public(), key().public())]));
-    sync_round.begin(driver, key().public(), true).unwrap();
+    let mut sync_round = SyncRound::new(
+        None,
+        BTreeMap::from([(validator_key().public(), validator_key().public())]),
+    );
+    sync_round.begin(driver, validator_key().public(), true).unwrap();
     let answered = sync_round
         .on_response(driver, 0, &serde_json::to_vec(&response).unwrap())
         .unwrap();
@@ -89,10 +92,10 @@ fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
 }
 
 /// The firm's registration, and a product with a member that came with rule set 2.
-fn records(genesis: &Genesis) -> Vec<Record> {
-    let (party, now) = (Party::of(key().public()), SystemClock.now());
+fn newer_rule_records(genesis: &Genesis) -> Vec<Record> {
+    let (party, now) = (Party::of(validator_key().public()), SystemClock.now());
     let payloads = [
-        json!({ "kind": "parties.registered.1", "body": { "profile": profile() } }),
+        json!({ "kind": "parties.registered.1", "body": { "profile": test_profile() } }),
         json!({ "kind": "supply-chain.product-defined.1",
             "body": { "number": "P", "name": { "en": "Lamp" }, "unit": "H87", "hs": "940521", "tariff": "9405210090" } }),
     ];
@@ -113,7 +116,7 @@ fn records(genesis: &Genesis) -> Vec<Record> {
             body: payload.body(),
             commits: Vec::new(),
         };
-        draft.sign(&key()).unwrap()
+        draft.sign(&validator_key()).unwrap()
     };
     payloads.map(sign).to_vec()
 }
@@ -125,9 +128,9 @@ fn light_node_requires_update_and_retains_its_outbox() {
     Driver::create_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis.clone()))).unwrap();
     let mut driver = open(&folder);
     sync_next_header(&mut driver, &genesis, RuleSet::NEWEST.hash());
-    let records = records(&genesis);
-    let candidates: Vec<_> = records.iter().cloned().map(Candidate::read).map(Arc::new).collect();
-    driver.persist(&candidates).unwrap();
+    let records = newer_rule_records(&genesis);
+    let candidates: Vec<_> = records.iter().cloned().map(Candidate::parse).map(Arc::new).collect();
+    driver.persist_candidates(&candidates).unwrap();
     let intact = |driver: &mut Driver| {
         driver.reject_lapsed().unwrap();
         let outbox: Vec<Hash> = driver.outbox().unwrap().iter().map(Record::id).collect();

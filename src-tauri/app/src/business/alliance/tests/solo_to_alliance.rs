@@ -2,8 +2,8 @@
 
 use crate::App;
 use crate::testing::{
-    POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, invitation, ports, product, profile,
-    recovery_phrase,
+    POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, offline_invitation, ports, product_payload,
+    recovery_phrase, test_profile,
 };
 use ledger::Subject;
 use serde_json::{Value, json};
@@ -31,7 +31,7 @@ fn sign_and_wait(app: &App, review: &Value) -> Value {
 fn define_product(app: &App, number: &str) -> Value {
     sign_and_wait(
         app,
-        &call_ok(app, json!({ "call": "review", "payloads": [product(number)] })),
+        &call_ok(app, json!({ "call": "review", "payloads": [product_payload(number)] })),
     )
 }
 
@@ -64,7 +64,7 @@ fn opened_ledger_keeps_its_identity_and_evidence() {
     );
     define_product(&app, "P-2");
 
-    let address = ports::address();
+    let address = ports::reserve_address();
     let open = call_ok(&app, open_to_others_call(address));
     assert_eq!(
         (&open["profile"], &open["listen"]),
@@ -93,7 +93,7 @@ fn opened_ledger_keeps_its_identity_and_evidence() {
 fn interrupted_opening_leaves_a_solo_ledger() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let address = ports::address();
+    let address = ports::reserve_address();
     // Make the last write fail.
     let obstacle = folder.0.join("network.new");
     std::fs::create_dir(&obstacle).unwrap();
@@ -113,7 +113,7 @@ fn interrupted_opening_leaves_a_solo_ledger() {
 fn occupied_port_does_not_block_the_ledger() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let address = ports::address();
+    let address = ports::reserve_address();
     call_ok(&app, open_to_others_call(address));
     drop(app);
     let taken = TcpListener::bind(address).unwrap();
@@ -132,7 +132,7 @@ fn backup_from_before_opening_restores_a_solo_ledger() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let backup = call_ok(&app, json!({ "call": "backup" }))["path"].clone();
-    let address = ports::address();
+    let address = ports::reserve_address();
     call_ok(&app, open_to_others_call(address));
     drop(app);
     for lost in ["ledger.db", "votes.db"] {
@@ -153,9 +153,9 @@ fn backup_from_before_opening_restores_a_solo_ledger() {
 fn halted_light_node_cannot_become_a_validator() {
     let folder = TestFolder::new();
     let app = folder.open();
-    let invitation = invitation(&TestFolder::new());
+    let invitation = offline_invitation(&TestFolder::new());
     let set_up =
-        json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse", "invitation": invitation });
+        json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse", "invitation": invitation });
     call_ok(&app, set_up);
     // The stored high-water mark is above the chain's height.
     let seen = json!({ "block": "00".repeat(32), "height": 5 });
@@ -170,7 +170,7 @@ fn halted_light_node_cannot_become_a_validator() {
 fn recovery_kit_restores_sole_validator_of_opened_ledger() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let address = ports::address();
+    let address = ports::reserve_address();
     call_ok(&app, open_to_others_call(address));
     let node = network_page(&app)["node"].clone();
     let kit = call_ok(
@@ -182,7 +182,7 @@ fn recovery_kit_restores_sole_validator_of_opened_ledger() {
     let named = json!({ "kind": "parties.recovery-named.1", "body": { "key": kit["key"] } });
     sign_and_wait(&app, &call_ok(&app, json!({ "call": "review", "payloads": [named] })));
     // The validator changes its address; the recovery kit already covers all its keys.
-    let address = ports::address();
+    let address = ports::reserve_address();
     let make_validator = json!({ "call": "seat-make", "name": "Test firm", "address": address.to_string() });
     call_ok(&app, make_validator);
     assert_eq!(network_page(&app)["listen"], json!(address));

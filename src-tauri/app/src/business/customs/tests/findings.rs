@@ -2,7 +2,7 @@
 
 use super::BorderFixture;
 use crate::core::convert::decode_base64;
-use crate::testing::trade::{Trade, create_goods, pieces, place};
+use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
 use crate::testing::{call_ok, party_with_role};
 use serde_json::{Value, json};
 use systems::customs::{checks, formats};
@@ -13,25 +13,25 @@ fn finding_names(case: &Value) -> Vec<String> {
     case["findings"].as_array().unwrap().iter().map(name).collect()
 }
 
-fn customs_case(trade: &Trade, filing: &str) -> Value {
+fn customs_case(trade: &TradeFixture, filing: &str) -> Value {
     call_ok(&trade.app, json!({ "call": "customs-check", "filing": filing }))[0].clone()
 }
 
-fn ceb_export(trade: &Trade, filing: &str, particulars: &Value) -> Value {
+fn ceb_export(trade: &TradeFixture, filing: &str, particulars: &Value) -> Value {
     let call = json!({ "call": "ceb-export", "filing": filing, "particulars": particulars });
     call_ok(&trade.app, call)
 }
 
 /// Packs 20 pieces, sold for EUR 400 under an Incoterm or without an order, and returns their draft declaration.
 fn ship_and_draft(
-    trade: &Trade,
+    trade: &TradeFixture,
     number: &str,
     (product, lot): &(String, String),
     incoterm: Option<&str>,
     regime: &str,
 ) -> Value {
     let sign_as_seller = |kind: &str, body: Value, private: Value| trade.submit(&trade.seller, kind, body, private);
-    let own = |kind: &str| Trade::subject(kind, &trade.seller, number);
+    let own = |kind: &str| TradeFixture::subject(kind, &trade.seller, number);
     let profile = json!({ "name": { "en": "Anna Berg" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
     sign_as_seller(
         "parties.partner-named",
@@ -63,25 +63,25 @@ fn ship_and_draft(
     draft
 }
 
-fn submit_filing(trade: &Trade, draft: &Value) -> String {
+fn submit_filing(trade: &TradeFixture, draft: &Value) -> String {
     trade.submit(
         &trade.seller,
         "customs.filed",
         draft["body"].clone(),
         draft["private"].clone(),
     );
-    Trade::subject("filing", &trade.seller, draft["body"]["number"].as_str().unwrap())
+    TradeFixture::subject("filing", &trade.seller, draft["body"]["number"].as_str().unwrap())
 }
 
 #[test]
 fn value_without_order_and_revoked_certificate_are_findings() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let goods = create_goods(&trade);
     let certifier = json!(party_with_role(&trade.app, "inspector"));
     let certified = json!({ "number": "C-1", "standard": "GB 18401", "holder": trade.seller, "about": ["safety"],
         "scope": [goods.0], "valid_from": trade.days_from_now(-1), "valid_until": trade.days_from_now(300) });
     trade.submit(&certifier, "marketplace.certified", certified, json!({}));
-    let revoked = json!({ "certificate": Trade::subject("certificate", &certifier, "C-1"), "reason": "Dyes" });
+    let revoked = json!({ "certificate": TradeFixture::subject("certificate", &certifier, "C-1"), "reason": "Dyes" });
     trade.submit(&certifier, "marketplace.certificate-revoked", revoked, json!({}));
     let mut draft = ship_and_draft(&trade, "CHEAP", &goods, None, "eu-h1");
     draft["private"]["values"] = json!({ "currency": "EUR", "freight": 0, "lines": [1_000] });
@@ -99,11 +99,11 @@ fn value_without_order_and_revoked_certificate_are_findings() {
 
 #[test]
 fn hold_overturned_on_appeal_does_not_count_against_declarant() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let authority = json!(party_with_role(&trade.app, "authority"));
-    let held = Trade::subject("filing", &trade.buyer, "RB-0117");
+    let held = TradeFixture::subject("filing", &trade.buyer, "RB-0117");
     let decision = trade.open(&trade.buyer, &held)["view"]["decisions"][0].clone();
-    let shipment = Trade::subject("shipment", &trade.seller, "JL-0117");
+    let shipment = TradeFixture::subject("shipment", &trade.seller, "JL-0117");
     let draft = call_ok(
         &trade.app,
         json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" }),
@@ -114,7 +114,7 @@ fn hold_overturned_on_appeal_does_not_count_against_declarant() {
         draft["body"].clone(),
         draft["private"].clone(),
     );
-    let next = Trade::subject("filing", &trade.buyer, draft["body"]["number"].as_str().unwrap());
+    let next = TradeFixture::subject("filing", &trade.buyer, draft["body"]["number"].as_str().unwrap());
     assert_eq!(customs_case(&trade, &next)["holds"][0]["record"], decision["record"]);
     let answer = json!({ "filing": held, "appeal": decision["appeal"]["record"], "decision": decision["record"],
         "upheld": true, "reason": { "en": "The certificate was named." } });
@@ -124,7 +124,7 @@ fn hold_overturned_on_appeal_does_not_count_against_declarant() {
 
 #[test]
 fn the_check_names_every_field_that_stops_the_export() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let mut draft = ship_and_draft(&trade, "P-1", &create_goods(&trade), Some("CIF"), "cn9610");
     draft["body"]["declaration"]["transport_document"] = json!("X".repeat(33));
     draft["body"]["declaration"]["lines"][0]["tariff"] = json!("630231");
@@ -155,7 +155,7 @@ fn the_check_names_every_field_that_stops_the_export() {
 
 #[test]
 fn messages_have_statutory_units_and_fob_values() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let goods = create_goods(&trade);
     let mut draft = ship_and_draft(&trade, "P-1", &goods, Some("CIF"), "cn9610");
     draft["private"]["valuation"]["costs"] = json!({ "freight": "31.50", "insurance": "1.17" });

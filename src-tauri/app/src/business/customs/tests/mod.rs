@@ -5,7 +5,7 @@ mod findings;
 use crate::App;
 use crate::core::convert::decode_base64;
 use crate::records::private;
-use crate::testing::trade::{Trade, pieces, place};
+use crate::testing::trade::{TradeFixture, pieces, place};
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
 use serde_json::{Value, json};
 use systems::customs::records::Regime;
@@ -80,7 +80,7 @@ impl BorderFixture {
         codes
     }
 
-    fn case(&self, filing: &str) -> Value {
+    fn customs_case(&self, filing: &str) -> Value {
         call_ok(&self.app, json!({ "call": "customs-check", "filing": filing }))[0].clone()
     }
 }
@@ -140,18 +140,18 @@ fn contradiction_warns_but_does_not_block_signing() {
     let border = BorderFixture::open();
     let draft = border.export_draft();
     assert_eq!(
-        contradicting_fields(&border.case(&border.export_filing())),
+        contradicting_fields(&border.customs_case(&border.export_filing())),
         Vec::<&str>::new(),
         "an honest filing"
     );
     let effects = border.amend(&draft, |declaration| declaration["gross_grams"] = json!(414_000));
     assert!(effects.contains(&"consequence.contradicted".to_owned()), "{effects:?}");
-    let case = border.case(&border.export_filing());
+    let case = border.customs_case(&border.export_filing());
     assert!(contradicting_fields(&case).contains(&"declaration.gross"), "{case:#}");
     let effects = border.amend(&draft, |_| {});
     assert!(!effects.contains(&"consequence.contradicted".to_owned()), "{effects:?}");
     assert_eq!(
-        contradicting_fields(&border.case(&border.export_filing())),
+        contradicting_fields(&border.customs_case(&border.export_filing())),
         Vec::<&str>::new()
     );
 }
@@ -175,7 +175,7 @@ fn officer_sees_why_case_waits_and_its_sources() {
     assert!(now.any(|entry| {
         entry["subject"] == json!(border.import_filing()) && entry["values"]["kind"] == "customs.appeal-answered"
     }));
-    let case = border.case(&border.import_filing());
+    let case = border.customs_case(&border.import_filing());
     assert_eq!(contradicting_fields(&case), Vec::<&str>::new(), "an honest filing");
     let parts = ["findings", "holds"].map(|name| case[name].as_array().unwrap().iter());
     let points = parts.into_iter().flatten().map(|part| part["points"].as_u64().unwrap());
@@ -199,7 +199,7 @@ fn officer_sees_why_case_waits_and_its_sources() {
     let origins = file["origins"].as_array().unwrap();
     assert!(origins.iter().any(|origin| origin["lot"] == yarn), "{origins:#?}");
     // The exporter's declaration is not addressed to this authority, so its private fields stay closed.
-    let other = border.case(&border.export_filing());
+    let other = border.customs_case(&border.export_filing());
     assert!(other["file"]["papers"]["declaration"]["goods"].is_null());
     assert!(other["file"]["papers"]["orders"][0]["goods"].is_null());
 }
@@ -225,7 +225,7 @@ fn officer_finds_undervalued_goods() {
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
     border.act_as(&border.authority);
-    let case = border.case(&format!("filing:{}:CHEAP", border.importer));
+    let case = border.customs_case(&format!("filing:{}:CHEAP", border.importer));
     assert!(
         contradicting_fields(&case).contains(&"declaration.lines.0.total"),
         "{case:#}"
@@ -238,11 +238,11 @@ fn officer_finds_undervalued_goods() {
         .unwrap()
         .parse()
         .unwrap();
-    let honest = json!(private::openings(&firm, &filed).unwrap()).to_string();
+    let honest = json!(private::readable_openings(&firm, &filed).unwrap()).to_string();
     let enclosed = |openings: &str| {
         let openings: Vec<ledger::Opening> = serde_json::from_str(openings).unwrap();
         let fields = private::values_of(&openings, |id| Some(firm.node.record(id).unwrap()?.record));
-        fields[private::ENCLOSED].as_object().unwrap().len()
+        fields[private::ENCLOSED_FIELD].as_object().unwrap().len()
     };
     assert_eq!(
         [enclosed(&honest), enclosed(&honest.replace("[406120,", "[40612,"))],
@@ -304,7 +304,7 @@ fn eu_declaration_exports_as_data_elements() {
 
 #[test]
 fn a_small_order_is_proposed_as_h7_only_for_a_consumer() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     // A seller based in Europe declares there.
     let seller = &trade.buyer;
     let sign_as_seller = |kind: &str, body: Value| trade.submit(seller, kind, body, json!({}));
@@ -323,20 +323,19 @@ fn a_small_order_is_proposed_as_h7_only_for_a_consumer() {
         sign_as_seller("parties.partner-named", json!({ "number": number, "profile": profile }));
         let (us, buyer) = (
             json!({ "party": seller }),
-            json!({ "partner": Trade::subject("partner", seller, number) }),
+            json!({ "partner": TradeFixture::subject("partner", seller, number) }),
         );
         let (from, to) = (place("Changchun", "CNCGC"), place("Duisburg", "DEDUI"));
         let order = json!({ "number": number, "buyer": buyer, "seller": us,
-            "lines": [{ "product": Trade::subject("product", seller, "P"), "quantity": pieces(1) }],
+            "lines": [{ "product": TradeFixture::subject("product", seller, "P"), "quantity": pieces(1) }],
             "delivery": { "incoterm": "DAP", "place": to, "by": trade.days_from_now(30) },
             "periods": { "payment": 14, "withdrawal": withdrawal } });
         let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [4_000] } });
         trade.submit(seller, "marketplace.order-entered", order, prices);
         let plan = json!({ "number": number, "consignor": us, "consignee": buyer,
-            "legs": [{ "from": from, "to": to, "mode": "rail" }], "orders": [Trade::subject("order", seller, number)] });
+            "legs": [{ "from": from, "to": to, "mode": "rail" }], "orders": [TradeFixture::subject("order", seller, number)] });
         sign_as_seller("logistics.shipment-planned", plan);
-        let draft =
-            json!({ "call": "filing-draft", "shipment": Trade::subject("shipment", seller, number), "regime": null });
+        let draft = json!({ "call": "filing-draft", "shipment": TradeFixture::subject("shipment", seller, number), "regime": null });
         assert_eq!(call_ok(&trade.app, draft)["regime"], json!(regime), "{number}");
     }
 }

@@ -1,6 +1,6 @@
 //! Builds the goods lines of trade PDFs: name, tariff code, mass and origin.
 
-use super::super::cargo::contents;
+use super::super::cargo::resolve_contents;
 use crate::api::View;
 use crate::business::pdf_data::subject_number;
 use crate::core::convert::parse_subject;
@@ -37,8 +37,8 @@ fn net_grams(product: &ProductView, quantity: &Quantity) -> Option<i64> {
 fn packed_origins(workspace: &Workspace, order: &OrderView) -> Result<BTreeMap<String, BTreeSet<String>>> {
     let mut origins: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for order_shipment in &order.shipments {
-        if let Some(View::Shipment(shipment)) = views::view(workspace, &parse_subject(&order_shipment.subject)?)? {
-            for (_, kind) in contents(workspace, &shipment.packages)? {
+        if let Some(View::Shipment(shipment)) = views::load_view(workspace, &parse_subject(&order_shipment.subject)?)? {
+            for (_, kind) in resolve_contents(workspace, &shipment.packages)? {
                 if let (Some(product), Some(origin)) = (kind.product, kind.origin) {
                     origins.entry(product.to_string()).or_default().insert(origin);
                 }
@@ -53,7 +53,7 @@ fn listed_origin(workspace: &Workspace, product: &ProductView) -> Result<Option<
     let Some(listing) = &product.listing else {
         return Ok(None);
     };
-    Ok(match views::view(workspace, &parse_subject(listing)?)? {
+    Ok(match views::load_view(workspace, &parse_subject(listing)?)? {
         Some(View::Listing(listing)) => Some(listing.page.origin),
         _ => None,
     })
@@ -105,7 +105,7 @@ pub(super) fn package_lines(workspace: &Workspace, packages: &[records::Package]
     for package in packages {
         let mut goods: Vec<PackedGoods> = Vec::with_capacity(package.contents.len());
         let mut pieces_of = String::new();
-        for (content, kind) in contents(workspace, std::slice::from_ref(package))? {
+        for (content, kind) in resolve_contents(workspace, std::slice::from_ref(package))? {
             let product_subject = kind.product.map(|product| product.to_string()).unwrap_or_default();
             if !product_subject.is_empty() && !known.contains_key(&product_subject) {
                 known.insert(product_subject.clone(), product_at(workspace, &product_subject, None)?);

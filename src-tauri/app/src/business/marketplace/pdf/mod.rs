@@ -11,7 +11,7 @@ use crate::error::{ErrorCode, Result};
 use crate::pdf::{Deal, Invoice, Letterhead, OrderConfirmation, PackingList, PdfContent, Quotation, Transport};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::views;
-use crate::records::private::{PRINTED_NOTES, printed_note, read_private_field};
+use crate::records::private::{PRINTED_NOTE_FIELDS, printed_note, read_private_field};
 use ledger::{Hash, Time};
 use std::sync::Arc;
 use systems::contracts::records::{Condition, Side};
@@ -25,12 +25,12 @@ use systems::view::{self, InvoiceView, OrderView};
 use systems::{Entry, Payload, State};
 
 /// The given private field names plus those of the printed note.
-fn with_notes(fields: &[&'static str]) -> Vec<&'static str> {
-    [fields, &PRINTED_NOTES].concat()
+fn with_note_fields(fields: &[&'static str]) -> Vec<&'static str> {
+    [fields, &PRINTED_NOTE_FIELDS].concat()
 }
 
 /// Builds the PDF content of the seller's latest quotation.
-pub(crate) fn quotation(workspace: &Workspace, order: &OrderView) -> Result<PdfData> {
+pub(crate) fn quotation_pdf(workspace: &Workspace, order: &OrderView) -> Result<PdfData> {
     let history = order_history(workspace, order)?;
     let quoted = history.iter().rev().find_map(|history| match &history.payload {
         Payload::Quoted(quoted) => Some((&history.stored, quoted)),
@@ -56,7 +56,7 @@ pub(crate) fn quotation(workspace: &Workspace, order: &OrderView) -> Result<PdfD
             until: quoted.until,
         }),
         record: Some(record),
-        source_records: vec![(record, with_notes(&["prices"]))],
+        source_records: vec![(record, with_note_fields(&["prices"]))],
     })
 }
 
@@ -104,7 +104,7 @@ impl Agreement {
     /// The private fields of each record that the PDF shows.
     fn shown_fields(&self, with_note: bool) -> ShownFields {
         let shown = |record: &Hash| {
-            let note = (with_note && self.ordered.0 == *record).then_some(PRINTED_NOTES);
+            let note = (with_note && self.ordered.0 == *record).then_some(PRINTED_NOTE_FIELDS);
             let prices = (self.prices == Some(*record)).then_some("prices");
             let fields: Vec<&'static str> = note.into_iter().flatten().chain(prices).collect();
             (*record, fields)
@@ -132,7 +132,7 @@ fn order_as_of(workspace: &Workspace, order: OrderView, last: &Hash) -> Result<(
         ..workspace.node.entry(&subject)?.ok_or(ErrorCode::PaperTooEarly)?
     };
     let committed: Vec<_> = history.iter().map(DecodedRecord::as_committed).collect();
-    let then = view::order(&subject, &then, &committed, workspace.clock.now()).ok_or(ErrorCode::PaperTooEarly)?;
+    let then = view::order_view(&subject, &then, &committed, workspace.clock.now()).ok_or(ErrorCode::PaperTooEarly)?;
     let order = OrderView {
         lines: then.lines,
         delivery: then.delivery,
@@ -191,7 +191,7 @@ fn build_deal(
 }
 
 /// Builds the PDF content of an order confirmation.
-pub(crate) fn confirmation(workspace: &Workspace, order: &OrderView) -> Result<PdfData> {
+pub(crate) fn confirmation_pdf(workspace: &Workspace, order: &OrderView) -> Result<PdfData> {
     if order.stage != OrderStage::Agreed {
         return Err(ErrorCode::PaperTooEarly.into());
     }
@@ -210,8 +210,8 @@ pub(crate) fn confirmation(workspace: &Workspace, order: &OrderView) -> Result<P
 }
 
 /// Builds the PDF content of a commercial invoice, with the details that both customs authorities require.
-pub(crate) fn invoice(workspace: &Workspace, invoice: &InvoiceView) -> Result<PdfData> {
-    let Some(View::Order(order)) = views::view(workspace, &parse_subject(&invoice.order)?)? else {
+pub(crate) fn invoice_pdf(workspace: &Workspace, invoice: &InvoiceView) -> Result<PdfData> {
+    let Some(View::Order(order)) = views::load_view(workspace, &parse_subject(&invoice.order)?)? else {
         return Err(ErrorCode::PaperTooEarly.into());
     };
     let (Ok(record), Ok(at), Ok(due)) = (
@@ -231,7 +231,9 @@ pub(crate) fn invoice(workspace: &Workspace, invoice: &InvoiceView) -> Result<Pd
     deal.note = printed_note(workspace, &record)?;
     let amount = invoice_amount(workspace, invoice, &record, &mut source_records)?;
     let deducted = match (&deal.prices, &amount) {
-        (Some(prices), Some(invoiced)) => deductions(workspace, &order, prices, (invoiced, at), &mut source_records)?,
+        (Some(prices), Some(invoiced)) => {
+            contract_deductions(workspace, &order, prices, (invoiced, at), &mut source_records)?
+        }
         _ => Vec::new(),
     };
     let payee = pledge_payee(workspace, invoice, &mut source_records)?;
@@ -271,7 +273,7 @@ fn invoice_amount(
     record: &Hash,
     source_records: &mut ShownFields,
 ) -> Result<Option<Money>> {
-    source_records.push((*record, with_notes(&["amount"])));
+    source_records.push((*record, with_note_fields(&["amount"])));
     let amount = read_private_field(workspace, record, "amount")?;
     let Some(finance) = invoice.pledged.as_ref().filter(|_| amount.is_none()) else {
         return Ok(amount);
@@ -288,7 +290,7 @@ fn invoice_amount(
 
 /// The amounts paid or owed under contract clauses, if they explain the difference between the order total and the
 /// invoice amount.
-fn deductions(
+fn contract_deductions(
     workspace: &Workspace,
     order: &OrderView,
     prices: &Prices,
@@ -299,7 +301,7 @@ fn deductions(
     let Some(contract) = contract else {
         return Ok(Vec::new());
     };
-    let Some(View::Contract(view)) = views::view(workspace, &contract)? else {
+    let Some(View::Contract(view)) = views::load_view(workspace, &contract)? else {
         return Ok(Vec::new());
     };
     let history = timeline::history(workspace, &contract)?;
@@ -353,7 +355,7 @@ fn only_shipment(workspace: &Workspace, order: &OrderView) -> Result<Option<Ship
     let [only] = order.shipments.as_slice() else {
         return Ok(None);
     };
-    Ok(match views::view(workspace, &parse_subject(&only.subject)?)? {
+    Ok(match views::load_view(workspace, &parse_subject(&only.subject)?)? {
         Some(View::Shipment(shipment)) => Some(shipment),
         _ => None,
     })
@@ -387,7 +389,7 @@ fn transport_details(workspace: &Workspace, shipment: &ShipmentView) -> Result<T
 }
 
 /// Builds the PDF content of a packing list.
-pub(crate) fn packing_list(workspace: &Workspace, shipment: &ShipmentView) -> Result<PdfData> {
+pub(crate) fn packing_list_pdf(workspace: &Workspace, shipment: &ShipmentView) -> Result<PdfData> {
     let mut packed = shipment.movements.iter().filter(|one| one.event == "packed");
     let packed = packed.next_back().ok_or(ErrorCode::PaperTooEarly)?.at.time;
     let (mut source_records, mut orders, mut invoices) = (Vec::new(), Vec::new(), Vec::new());
@@ -395,7 +397,7 @@ pub(crate) fn packing_list(workspace: &Workspace, shipment: &ShipmentView) -> Re
         match &decoded.payload {
             Payload::ShipmentPlanned(plan) => {
                 for order in plan.orders.iter().flatten() {
-                    if let Some(View::Order(order)) = views::view(workspace, order)? {
+                    if let Some(View::Order(order)) = views::load_view(workspace, order)? {
                         let alone = order.shipments.len() == 1;
                         let numbers = order.invoices.into_iter().map(|invoice| invoice.number);
                         invoices.extend(numbers.filter(|_| alone));

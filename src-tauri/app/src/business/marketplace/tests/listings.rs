@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::view::OfferFilter;
 
-const YEAR: i64 = 365 * 24 * 60 * 60 * 1000;
+const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1000;
 
 /// Fixture: a manufacturer with a listed mug, and its certifier.
 struct MarketFixture {
@@ -45,10 +45,10 @@ impl MarketFixture {
         let mug = json!({ "number": "MUG", "name": name, "unit": "H87", "hs": "732394", "gtin": "04006381333931" });
         market.sign_as(&market.maker, "supply-chain.product-defined", mug);
         let certified = json!({ "number": "C-1", "standard": "EN 1388", "holder": market.maker, "scope": [market.mug_subject("product")],
-            "about": ["safety"], "valid_from": time_from_now(&market.app, -YEAR), "valid_until": time_from_now(&market.app, valid) });
+            "about": ["safety"], "valid_from": time_from_now(&market.app, -YEAR_MS), "valid_until": time_from_now(&market.app, valid) });
         market.sign_as(&market.certifier, "marketplace.certified", certified);
         let claims = json!([
-            { "about": "safety", "text": { "en": "No lead" }, "evidence": market.certificate() },
+            { "about": "safety", "text": { "en": "No lead" }, "evidence": market.certificate_subject() },
             { "about": "quality", "text": { "en": "The best" } },
         ]);
         let page = json!({ "brand": "Steppe", "origin": "VN", "materials": [{ "name": { "de": "Stahlblech" }, "percent": 90 }],
@@ -62,7 +62,7 @@ impl MarketFixture {
         format!("{what}:{}:MUG", self.maker)
     }
 
-    fn certificate(&self) -> String {
+    fn certificate_subject(&self) -> String {
         format!("certificate:{}:C-1", self.certifier)
     }
 
@@ -76,12 +76,12 @@ impl MarketFixture {
     }
 
     fn revoke(&self) {
-        let revoked = json!({ "certificate": self.certificate(), "reason": "Lead was found." });
+        let revoked = json!({ "certificate": self.certificate_subject(), "reason": "Lead was found." });
         self.sign_as(&self.certifier, "marketplace.certificate-revoked", revoked);
     }
 
     /// Whether the mug appears in the listings table for this query.
-    fn lists(&self, text: &str, more: &Value) -> bool {
+    fn is_listed(&self, text: &str, more: &Value) -> bool {
         let mut list = json!({ "call": "list", "table": "listings", "text": text, "chip": "on-offer", "sort": "at",
             "descending": true, "offset": 0, "limit": 100 });
         list.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
@@ -99,7 +99,7 @@ impl MarketFixture {
     }
 
     /// Whether the manufacturer's Home has this watch entry.
-    fn watched(&self, code: &str, subject: &str) -> bool {
+    fn has_watch_entry(&self, code: &str, subject: &str) -> bool {
         call_ok(&self.app, json!({ "call": "step-into", "party": self.maker }));
         let home = call_ok(&self.app, json!({ "call": "home" }));
         let mut watch = home["watch"].as_array().unwrap().iter();
@@ -109,7 +109,7 @@ impl MarketFixture {
 
 #[test]
 fn listings_are_found_by_text_codes_and_filters() {
-    let market = MarketFixture::open(YEAR);
+    let market = MarketFixture::open(YEAR_MS);
     let none = json!({});
     for text in [
         "enamel",
@@ -123,9 +123,9 @@ fn listings_are_found_by_text_codes_and_filters() {
         "steppe",
         "stahlblech mug",
     ] {
-        assert!(market.lists(text, &none), "{text}");
+        assert!(market.is_listed(text, &none), "{text}");
     }
-    assert!(!market.lists("7323.93", &none) && !market.lists("lead", &none));
+    assert!(!market.is_listed("7323.93", &none) && !market.is_listed("lead", &none));
     let country = call_ok(
         &market.app,
         json!({ "call": "open", "subject": format!("party:{}:self", market.maker) }),
@@ -141,15 +141,19 @@ fn listings_are_found_by_text_codes_and_filters() {
         (json!({ "backed": "quality" }), false),
         (json!({ "stars": 1 }), false),
     ] {
-        assert_eq!(market.lists("mug", &json!({ "offers": offers })), expected, "{offers}");
+        assert_eq!(
+            market.is_listed("mug", &json!({ "offers": offers })),
+            expected,
+            "{offers}"
+        );
     }
-    assert!(market.lists("", &json!({ "by": market.maker })));
-    assert!(!market.lists("", &json!({ "by": market.certifier })));
+    assert!(market.is_listed("", &json!({ "by": market.maker })));
+    assert!(!market.is_listed("", &json!({ "by": market.certifier })));
 }
 
 #[test]
 fn expired_or_revoked_certificate_backs_no_claim_in_search() {
-    let market = MarketFixture::open(YEAR);
+    let market = MarketFixture::open(YEAR_MS);
     let safe = |later: i64| {
         let query = RowQuery {
             type_filter: vec!["listing".to_owned()],
@@ -165,14 +169,14 @@ fn expired_or_revoked_certificate_backs_no_claim_in_search() {
         market.app.workspace().unwrap().node.rows(&query).unwrap().total
     };
     // Only the query time differs; no record is added.
-    assert_eq!((safe(0), safe(2 * YEAR)), (1, 0));
+    assert_eq!((safe(0), safe(2 * YEAR_MS)), (1, 0));
     market.revoke();
     assert_eq!(safe(0), 0);
 }
 
 #[test]
 fn listing_actions_depend_on_role() {
-    let market = MarketFixture::open(YEAR);
+    let market = MarketFixture::open(YEAR_MS);
     let (product, listing) = (market.mug_subject("product"), market.mug_subject("listing"));
     assert_eq!(market.actions(&market.maker, &product), [""; 0]);
     assert_eq!(market.actions(&market.certifier, &product), ["certified"]);
@@ -185,7 +189,7 @@ fn listing_actions_depend_on_role() {
         ["ordered", "enquired", "certified"]
     );
     assert_eq!(
-        market.actions(&market.certifier, &market.certificate()),
+        market.actions(&market.certifier, &market.certificate_subject()),
         ["certificate-revoked"]
     );
     market.sign_as(
@@ -198,12 +202,12 @@ fn listing_actions_depend_on_role() {
 
 #[test]
 fn home_warns_of_expiring_certificate_and_unsupported_claims() {
-    let market = MarketFixture::open(YEAR / 12);
-    let (certificate, listing) = (market.certificate(), market.mug_subject("listing"));
+    let market = MarketFixture::open(YEAR_MS / 12);
+    let (certificate, listing) = (market.certificate_subject(), market.mug_subject("listing"));
     let watched = || {
         (
-            market.watched("cover-ending", &certificate),
-            market.watched("claims-lost", &listing),
+            market.has_watch_entry("cover-ending", &certificate),
+            market.has_watch_entry("claims-lost", &listing),
         )
     };
     assert_eq!(watched(), (true, false));
@@ -213,7 +217,7 @@ fn home_warns_of_expiring_certificate_and_unsupported_claims() {
 
 #[test]
 fn only_pictures_are_stored_by_hash() {
-    let market = MarketFixture::open(YEAR);
+    let market = MarketFixture::open(YEAR_MS);
     let [picture, text] = [&b"\xFF\xD8\xFF\xE0 a mug"[..], b"<svg/>"].map(encode_base64);
     let store = |file: &str| json!({ "call": "picture-keep", "file": file });
     let stored = call_ok(&market.app, store(&picture));

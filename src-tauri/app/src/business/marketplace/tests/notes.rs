@@ -4,7 +4,7 @@ use crate::api::View;
 use crate::pdf::PdfContent;
 use crate::query::views;
 use crate::testing::call_ok;
-use crate::testing::trade::{Trade, create_goods, entered_order_body};
+use crate::testing::trade::{TradeFixture, create_goods, entered_order_body};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -13,18 +13,18 @@ const INTERNAL_NOTE: &str = "Pays late, no discount.";
 const PARTNER_NOTE: &str = "Thank you for your order.";
 
 /// Returns the private-fields section of the signing review.
-fn review_private_fields(trade: &Trade, kind: &str, body: &Value, private: &Value) -> Value {
+fn review_private_fields(trade: &TradeFixture, kind: &str, body: &Value, private: &Value) -> Value {
     let payload = json!({ "kind": format!("{kind}.1"), "body": body });
     let call = json!({ "call": "review", "payloads": [payload], "private": [private] });
     call_ok(&trade.app, call)["records"][0]["private"].clone()
 }
 
 /// Returns the note printed on an order confirmation or an invoice.
-fn printed_note(trade: &Trade, subject: &str) -> Option<String> {
+fn printed_note(trade: &TradeFixture, subject: &str) -> Option<String> {
     let firm = trade.app.workspace().unwrap();
-    let filled = match views::view(&firm, &subject.parse().unwrap()).unwrap() {
-        Some(View::Order(order)) => crate::business::marketplace::pdf::confirmation(&firm, &order),
-        Some(View::Invoice(invoice)) => crate::business::marketplace::pdf::invoice(&firm, &invoice),
+    let filled = match views::load_view(&firm, &subject.parse().unwrap()).unwrap() {
+        Some(View::Order(order)) => crate::business::marketplace::pdf::confirmation_pdf(&firm, &order),
+        Some(View::Invoice(invoice)) => crate::business::marketplace::pdf::invoice_pdf(&firm, &invoice),
         _ => panic!("{subject}"),
     };
     match filled.unwrap().content {
@@ -36,7 +36,7 @@ fn printed_note(trade: &Trade, subject: &str) -> Option<String> {
 
 /// Returns whether the record's evidence, which reveals every disclosable field, contains the internal note and the
 /// partner note.
-fn notes_in_evidence(trade: &Trade, record: &Value) -> [bool; 2] {
+fn notes_in_evidence(trade: &TradeFixture, record: &Value) -> [bool; 2] {
     let call = json!({ "call": "export", "subject": null, "record": record, "as": "evidence" });
     let file = STANDARD.decode(call_ok(&trade.app, call)["content"].as_str().unwrap());
     let file = String::from_utf8(file.unwrap()).unwrap();
@@ -45,7 +45,7 @@ fn notes_in_evidence(trade: &Trade, record: &Value) -> [bool; 2] {
 
 #[test]
 fn keyless_customer_gets_only_the_partner_note() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let (seller, mut body) = (&trade.seller, entered_order_body(&trade, &create_goods(&trade).0));
     // Earlier versions stored and reviewed a `note` without another reader as internal.
     for (number, internal_field) in [("E-1", "internal_note"), ("E-2", "note")] {
@@ -54,13 +54,13 @@ fn keyless_customer_gets_only_the_partner_note() {
         let review = review_private_fields(&trade, "marketplace.order-entered", &body, &private);
         assert_eq!(review["internal"], json!([internal_field]));
         let record = trade.submit(seller, "marketplace.order-entered", body.clone(), private.clone());
-        let order = Trade::subject("order", seller, number);
+        let order = TradeFixture::subject("order", seller, number);
         let invoiced =
             json!({ "number": number, "order": order, "buyer": body["buyer"], "due": trade.days_from_now(15) });
         let mut private = private;
         private["amount"] = json!({ "amount": 100, "currency": "EUR" });
         trade.submit(seller, "marketplace.invoiced", invoiced, private);
-        for subject in [order, Trade::subject("invoice", seller, number)] {
+        for subject in [order, TradeFixture::subject("invoice", seller, number)] {
             assert_eq!(printed_note(&trade, &subject).as_deref(), Some(PARTNER_NOTE));
         }
         assert_eq!(notes_in_evidence(&trade, &record), [false, true]);
@@ -69,7 +69,7 @@ fn keyless_customer_gets_only_the_partner_note() {
 
 #[test]
 fn partner_with_key_cannot_read_the_internal_note() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let (seller, buyer) = (&trade.seller, &trade.buyer);
     let entered = entered_order_body(&trade, &create_goods(&trade).0);
     let body = json!({ "number": "O-1", "seller": seller, "lines": entered["lines"], "delivery": entered["delivery"] });
@@ -79,7 +79,7 @@ fn partner_with_key_cannot_read_the_internal_note() {
     assert_eq!(review["internal"], json!(["internal_note"]));
     assert_eq!(review["readers"].as_array().unwrap().len(), 1);
     let offer = trade.submit(buyer, "marketplace.ordered", body, private.clone());
-    let order = Trade::subject("order", buyer, "O-1");
+    let order = TradeFixture::subject("order", buyer, "O-1");
     let accepted = json!({ "order": order, "offer": offer });
     trade.submit(seller, "marketplace.accepted", accepted, json!({}));
     for (reader, reads) in [(seller, json!({ "note": PARTNER_NOTE })), (buyer, private)] {

@@ -1,6 +1,6 @@
 //! Runs a whole trade through the call API, from enquiry to refund, acting as each party in turn.
 
-use crate::testing::trade::{Trade, create_goods, pdf_call, pieces, place};
+use crate::testing::trade::{TradeFixture, create_goods, pdf_call, pieces, place};
 use crate::testing::{call_error_code, call_ok};
 use serde_json::{Value, json};
 
@@ -14,9 +14,9 @@ fn available_and_awaited(page: &Value, kind: &str) -> (bool, bool) {
 }
 
 /// Goes from the enquiry to an accepted order and returns the order.
-fn agree_order(trade: &Trade, product: &str) -> String {
+fn agree_order(trade: &TradeFixture, product: &str) -> String {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
-    let order = Trade::subject("order", buyer, "T-PO");
+    let order = TradeFixture::subject("order", buyer, "T-PO");
     let lines = json!([{ "product": product, "quantity": pieces(20) }]);
     let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
     let enquired = json!({ "number": "T-PO", "seller": seller, "lines": lines, "delivery": delivery });
@@ -51,16 +51,16 @@ fn agree_order(trade: &Trade, product: &str) -> String {
     trade.submit(buyer, "marketplace.ordered", ordered, json!({}));
     let page = trade.open(seller, &order);
     assert_eq!(available_and_awaited(&page, "marketplace.accepted"), (true, true));
-    let prices = Trade::commitment(&page, &page["view"]["prices"], "prices");
+    let prices = TradeFixture::readable_commitment(&page, &page["view"]["prices"], "prices");
     let accepted = json!({ "order": order, "offer": page["view"]["offer"], "prices": prices });
     trade.submit(seller, "marketplace.accepted", accepted, json!({}));
     order
 }
 
 /// Ships the goods to the buyer, who records the goods receipt.
-fn ship_and_receive(trade: &Trade, order: &str, product: &str, lot: &str) -> String {
+fn ship_and_receive(trade: &TradeFixture, order: &str, product: &str, lot: &str) -> String {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
-    let shipment = Trade::subject("shipment", seller, "T-S");
+    let shipment = TradeFixture::subject("shipment", seller, "T-S");
     assert_eq!(
         available_and_awaited(&trade.open(seller, order), "logistics.shipment-planned"),
         (true, true)
@@ -93,7 +93,7 @@ fn ship_and_receive(trade: &Trade, order: &str, product: &str, lot: &str) -> Str
 }
 
 /// Asserts that each party sees the counterparty's name on the invoice page and in the list sorted by that name.
-fn assert_shows_counterparty(trade: &Trade, invoice: &str) {
+fn assert_shows_counterparty(trade: &TradeFixture, invoice: &str) {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
     for (who, other) in [(seller, buyer), (buyer, seller)] {
         let party_page = trade.open(who, &format!("party:{}:self", other.as_str().unwrap()));
@@ -112,7 +112,7 @@ fn assert_shows_counterparty(trade: &Trade, invoice: &str) {
 
 #[test]
 fn trade_runs_from_enquiry_to_refund() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let (seller, buyer) = (&trade.seller, &trade.buyer);
     let (product, lot) = create_goods(&trade);
     let order = agree_order(&trade, &product);
@@ -122,7 +122,7 @@ fn trade_runs_from_enquiry_to_refund() {
         available_and_awaited(&trade.open(seller, &order), "marketplace.invoiced"),
         (true, true)
     );
-    let invoice = Trade::subject("invoice", seller, "T-INV");
+    let invoice = TradeFixture::subject("invoice", seller, "T-INV");
     let invoiced = json!({ "number": "T-INV", "order": order, "due": trade.days_from_now(15) });
     let amount = json!({ "amount": { "amount": 41_000, "currency": "EUR" } });
     trade.submit(seller, "marketplace.invoiced", invoiced, amount.clone());
@@ -139,7 +139,7 @@ fn trade_runs_from_enquiry_to_refund() {
         available_and_awaited(&page, "marketplace.invoice-answered"),
         (true, true)
     );
-    let commitment = Trade::commitment(&page, &page["view"]["record"], "amount");
+    let commitment = TradeFixture::readable_commitment(&page, &page["view"]["record"], "amount");
     let owed = json!({ "invoice": invoice, "owed": true, "amount": commitment });
     trade.submit(buyer, "marketplace.invoice-answered", owed, json!({}));
     assert_eq!(
@@ -153,7 +153,7 @@ fn trade_runs_from_enquiry_to_refund() {
         available_and_awaited(&page, "marketplace.payment-confirmed"),
         (true, true)
     );
-    Trade::commitment(&page, &payment, "amount");
+    TradeFixture::readable_commitment(&page, &payment, "amount");
     let confirmation = json!({ "invoice": invoice, "payment": payment, "whole": true, "at": trade.now() });
     trade.submit(seller, "marketplace.payment-confirmed", confirmation, json!({}));
     let page = trade.open(buyer, &invoice);
@@ -181,24 +181,24 @@ fn trade_runs_from_enquiry_to_refund() {
     let refunded = trade.submit(seller, "marketplace.return-closed", closed, refund);
     let page = trade.open(buyer, &order);
     assert_eq!(page["view"]["returns"][0]["standing"], "reported");
-    Trade::commitment(&page, &refunded, "amount");
+    TradeFixture::readable_commitment(&page, &refunded, "amount");
 }
 
 #[test]
 fn linked_partner_confirms_order_entered_for_it() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let (seller, buyer) = (&trade.seller, &trade.buyer);
     let (product, _) = create_goods(&trade);
     let profile = json!({ "name": { "en": "Rhine" }, "country": "DE", "identifiers": [], "roles": ["buyer"],
         "address": "Ruhrorter Straße 187, 47119 Duisburg" });
-    let partner = Trade::subject("partner", seller, "T-R");
+    let partner = TradeFixture::subject("partner", seller, "T-R");
     let named = json!({ "number": "T-R", "profile": profile });
     trade.submit(seller, "parties.partner-named", named, json!({}));
     let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
     let entered = json!({ "number": "T-E", "buyer": { "partner": partner }, "seller": { "party": seller },
         "lines": [{ "product": product, "quantity": pieces(5) }], "delivery": delivery });
     let record = trade.submit(seller, "marketplace.order-entered", entered, json!({}));
-    let order = Trade::subject("order", seller, "T-E");
+    let order = TradeFixture::subject("order", seller, "T-E");
     let confirm = |page: &Value| available_and_awaited(page, "marketplace.confirmed").0;
     assert!(!confirm(&trade.open(buyer, &order)));
     let linked = json!({ "partner": partner, "party": buyer });

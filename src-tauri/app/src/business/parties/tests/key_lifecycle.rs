@@ -3,7 +3,9 @@
 use crate::App;
 use crate::business::parties::phrase;
 use crate::features::sign;
-use crate::testing::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product, recovery_phrase};
+use crate::testing::{
+    POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product_payload, recovery_phrase,
+};
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -56,7 +58,7 @@ fn set_up_kit(app: &App, folder: &TestFolder) -> String {
     kit_phrase
 }
 
-fn backup(app: &App) -> String {
+fn write_backup(app: &App) -> String {
     call_ok(app, json!({ "call": "backup" }))["path"]
         .as_str()
         .unwrap()
@@ -150,7 +152,7 @@ fn firm_recovers_from_lost_disk_with_backup_and_kit() {
     let app = app_with_firm(&lost);
     let before = keys_page(&app);
     let kit_phrase = set_up_kit(&app, &lost);
-    let backup = backup(&app);
+    let backup = write_backup(&app);
     drop(app);
     std::fs::remove_file(Path::new(&backup).join("keys.sealed")).unwrap();
     let app = found.open();
@@ -190,12 +192,12 @@ fn firm_recovers_from_lost_disk_with_backup_and_kit() {
         (&after["ours"]["standing"], &after["root"]["here"]),
         (&json!("root"), &json!(true))
     );
-    assert_eq!(sign(&app, &product("P-1")), "confirmed");
+    assert_eq!(sign(&app, &product_payload("P-1")), "confirmed");
     // The new keys still work after a restart.
     drop(app);
     let app = found.open();
     call_ok(&app, json!({ "call": "unlock", "passphrase": "another horse" }));
-    assert_eq!(sign(&app, &product("P-2")), "confirmed");
+    assert_eq!(sign(&app, &product_payload("P-2")), "confirmed");
     assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
 }
 
@@ -215,7 +217,7 @@ fn forgotten_passphrase_recovers_and_old_key_file_remains() {
     let review = call_ok(&app, recover_call(&kit_phrase, None));
     assert_eq!(sign_review(&app, &review), "confirmed");
     assert!(folder.0.join("keys.sealed.lost-1").exists());
-    assert_eq!(sign(&app, &product("P-1")), "confirmed");
+    assert_eq!(sign(&app, &product_payload("P-1")), "confirmed");
     drop(app);
     let app = folder.open();
     assert_eq!(
@@ -273,8 +275,8 @@ fn stolen_root_key_is_refused_and_its_records_flagged() {
     let app = app_with_firm(&stolen);
     let kit_phrase = set_up_kit(&app, &stolen);
     let theft = call_ok(&app, json!({ "call": "session" }))["time"].clone();
-    assert_eq!(sign(&app, &product("P-1")), "confirmed");
-    let backup = backup(&app);
+    assert_eq!(sign(&app, &product_payload("P-1")), "confirmed");
+    let backup = write_backup(&app);
     drop(app);
     // The owner continues on another machine; the stolen key file is unchanged.
     node::restore(Path::new(&backup), &found.0, None).unwrap();
@@ -307,14 +309,14 @@ fn stolen_root_key_is_refused_and_its_records_flagged() {
     let thief = node::DataFolder::open(&stolen.0).unwrap();
     let thief = node::Keystore::open(&thief, &node::KeyLock::Passphrase(PASSPHRASE.to_owned())).unwrap();
     let identity = firm.identity();
-    let payload = serde_json::from_value(product("P-9")).unwrap();
+    let payload = serde_json::from_value(product_payload("P-9")).unwrap();
     let draft = crate::records::compose::Composer::new(&firm)
         .draft(&identity.party, &payload)
         .unwrap();
     let record = draft.sign(thief.get("root").unwrap()).unwrap();
-    let refused = sign::problems(&firm, &[record]).unwrap();
+    let refused = sign::find_problems(&firm, &[record]).unwrap();
     assert_eq!(refused[0].code, "shared.mandate");
-    assert_eq!(sign(&app, &product("P-2")), "confirmed");
+    assert_eq!(sign(&app, &product_payload("P-2")), "confirmed");
 }
 
 #[test]
@@ -333,12 +335,12 @@ fn root_key_can_be_rotated() {
     let page = keys_page(&app);
     assert_eq!((&page["root"]["key"], &page["keys"][0]["key"]), (&next, &old));
     assert_eq!(call_ok(&app, json!({ "call": "session" }))["key"], next);
-    assert_eq!(sign(&app, &product("P-1")), "confirmed");
+    assert_eq!(sign(&app, &product_payload("P-1")), "confirmed");
     assert_eq!(first_problem(&app, &replaced), "parties.key-used");
     drop(app);
     let app = folder.open();
     call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
-    assert_eq!(sign(&app, &product("P-2")), "confirmed");
+    assert_eq!(sign(&app, &product_payload("P-2")), "confirmed");
     assert_ne!(call_ok(&app, json!({ "call": "next-root" }))["key"], next);
 }
 
@@ -428,7 +430,7 @@ fn clerk_mandate_warns_expires_and_is_revoked_without_lockout() {
     assert_eq!(keys_page(&app)["keys"][0]["standing"], "expired");
     let home = call_ok(&app, json!({ "call": "home" }));
     assert_eq!(home["watch"][0]["code"], "key-expired");
-    assert_eq!(sign(&app, &product("P-1")), "confirmed");
+    assert_eq!(sign(&app, &product_payload("P-1")), "confirmed");
     assert_eq!(sign(&app, &grant(now.plus_millis(365 * 24 * 3600 * 1000))), "confirmed");
     assert_eq!(keys_page(&app)["keys"][0]["standing"], "in-force");
     assert!(

@@ -1,6 +1,6 @@
 //! Tests the calls allowed on a locked ledger, and the contents of the keystore.
 
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product, table};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table, product_payload};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 fn locked_ledger_can_be_read_but_not_signed() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let review = call_ok(&app, json!({ "call": "review", "payloads": [product("P-1")] }));
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("P-1")] }));
     call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
@@ -22,7 +22,7 @@ fn locked_ledger_can_be_read_but_not_signed() {
         assert_eq!(session[same], open[same], "{same}");
     }
     assert_eq!((&session["key"], &session["halted"]), (&Value::Null, &Value::Null));
-    let subject = table(&app, "products", "all")["rows"][0]["subject"].clone();
+    let subject = list_table(&app, "products", "all")["rows"][0]["subject"].clone();
     let found = call_ok(&app, json!({ "call": "search", "text": "P-1", "limit": 5 }));
     assert_eq!(found["rows"][0]["subject"], subject);
     call_ok(&app, json!({ "call": "open", "subject": subject }));
@@ -31,9 +31,9 @@ fn locked_ledger_can_be_read_but_not_signed() {
     assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
     call_ok(&app, json!({ "call": "home" }));
     for call in ["review", "check"] {
-        let mut request = json!({ "call": call, "payloads": [product("P-2")] });
+        let mut request = json!({ "call": call, "payloads": [product_payload("P-2")] });
         if call == "check" {
-            request = json!({ "call": call, "payload": product("P-2") });
+            request = json!({ "call": call, "payload": product_payload("P-2") });
         }
         assert_eq!(call_error_code(&app, request), "locked", "{call}");
     }
@@ -41,17 +41,17 @@ fn locked_ledger_can_be_read_but_not_signed() {
     assert_eq!(call_error_code(&app, import), "locked");
     // A wrong passphrase changes nothing; the right one lets it sign.
     call_error_code(&app, json!({ "call": "unlock", "passphrase": "wrong horse!" }));
-    assert_eq!(table(&app, "products", "all")["total"], 1);
+    assert_eq!(list_table(&app, "products", "all")["total"], 1);
     call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
     let unlock = json!({ "call": "unlock", "passphrase": "correct horse" });
     assert_eq!(call_error_code(&app, unlock), "not-locked");
-    let review = call_ok(&app, json!({ "call": "review", "payloads": [product("P-2")] }));
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("P-2")] }));
     let signed = call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
     assert_eq!(signed["records"][0][1], "confirmed");
-    assert_eq!(table(&app, "products", "all")["total"], 2);
+    assert_eq!(list_table(&app, "products", "all")["total"], 2);
 }
 
 #[test]

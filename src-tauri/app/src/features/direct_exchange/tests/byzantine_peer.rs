@@ -2,7 +2,7 @@
 
 use super::{LaneFixture, open_unlocked, profile};
 use crate::features::sign;
-use crate::testing::{call_ok, product};
+use crate::testing::{call_ok, product_payload};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::{PublicKey, SecretKey};
@@ -73,7 +73,7 @@ impl ByzantinePeer {
 }
 
 /// Registers the Byzantine peer with the seller as a desktop of `party`.
-pub(super) fn introduce(lane: &LaneFixture, party: &str) {
+pub(super) fn register_byzantine_peer(lane: &LaneFixture, party: &str) {
     let node = SecretKey::from_seed(&PEER_SEED).public().to_string();
     let network = lane.seller.workspace().unwrap().node.network();
     let card = json!({ "addresses": [], "form": "sealroad-desk.1", "name": { "en": "Hafen Spedition" },
@@ -85,14 +85,14 @@ pub(super) fn introduce(lane: &LaneFixture, party: &str) {
 #[test]
 fn response_arriving_before_its_record_causes_no_conflict() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    lane.stop();
-    let body = json!({ "shipment": lane.shipment("S-8"), "record": "ab".repeat(32) });
+    lane.exchange_cards();
+    lane.stop_validator();
+    let body = json!({ "shipment": lane.create_shipment("S-8"), "record": "ab".repeat(32) });
     let answer = json!({ "kind": "logistics.confirmed.1", "body": body });
     let firm = lane.carrier.workspace().unwrap();
     let early = sign::sign_payloads(&firm, &[serde_json::from_value(answer).unwrap()]).unwrap();
     let peer = ByzantinePeer::new(&lane);
-    introduce(&lane, &LaneFixture::party(&lane.carrier));
+    register_byzantine_peer(&lane, &LaneFixture::party(&lane.carrier));
     let reply = peer.send_records(&[early[0].text().to_owned()], &[]).unwrap();
     assert_eq!(
         (&reply["have"], &reply["not_kept"]),
@@ -106,16 +106,16 @@ fn response_arriving_before_its_record_causes_no_conflict() {
 #[test]
 fn peer_records_are_trusted_only_by_signature() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    lane.stop();
-    let shipment = lane.shipment("S-5");
-    lane.offer(&shipment);
+    lane.exchange_cards();
+    lane.stop_validator();
+    let shipment = lane.create_shipment("S-5");
+    lane.offer_handover(&shipment);
     let outbox = |app: &crate::App| app.workspace().unwrap().node.outbox().unwrap();
     let before = outbox(&lane.seller);
     let peer = ByzantinePeer::new(&lane);
     // A peer that is not a contact is refused.
     assert!(peer.send_records(&[], &[]).is_err());
-    introduce(&lane, &LaneFixture::party(&lane.carrier));
+    register_byzantine_peer(&lane, &LaneFixture::party(&lane.carrier));
     // The seller's own record is acknowledged; a record that the carrier never signed is refused.
     let reply = peer.send_records(&[before[0].text().to_owned()], &[]).unwrap();
     assert!(reply["have"][0].is_string(), "it has its own: {reply}");
@@ -129,7 +129,7 @@ fn peer_records_are_trusted_only_by_signature() {
     let operator = open_unlocked(&lane.validator);
     let foreign = sign::sign_payloads(
         &operator.workspace().unwrap(),
-        &[serde_json::from_value(product("X")).unwrap()],
+        &[serde_json::from_value(product_payload("X")).unwrap()],
     )
     .unwrap();
     let reply = peer.send_records(&[foreign[0].text().to_owned()], &[]).unwrap();

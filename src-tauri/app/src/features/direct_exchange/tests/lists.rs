@@ -1,16 +1,16 @@
 //! Tests lists, search and Home on a member's desktop.
 
 use super::{LaneFixture, sign, wait_until};
-use crate::testing::{call_ok, product, table};
+use crate::testing::{call_ok, list_table, product_payload};
 use serde_json::{Value, json};
 
 #[test]
 fn offline_records_are_listed_and_found_as_pending() {
     let mut lane = LaneFixture::new();
-    lane.stop();
-    let shipment = lane.shipment("S-1");
+    lane.stop_validator();
+    let shipment = lane.create_shipment("S-1");
     for name in ["products", "lots", "shipments"] {
-        let page = table(&lane.seller, name, "pending");
+        let page = list_table(&lane.seller, name, "pending");
         assert_eq!(
             (&page["total"], &page["chips"]["all"]),
             (&json!(1), &json!(1)),
@@ -41,11 +41,11 @@ fn offline_records_are_listed_and_found_as_pending() {
         .row(&shipment.parse().unwrap())
         .unwrap();
     assert!(stored.is_none());
-    lane.start();
+    lane.start_validator();
     wait_until(&lane.seller, &open, "it is confirmed", |page| {
         page["row"]["status"] == "packed" && page["row"]["pending"].is_null()
     });
-    assert_eq!(table(&lane.seller, "shipments", "all")["total"], 1);
+    assert_eq!(list_table(&lane.seller, "shipments", "all")["total"], 1);
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn consignee_home_shows_recalled_material() {
     let at = json!({ "time": "2026-11-01T08:00:00.000Z", "zone": "+08:00" });
     let five = json!({ "value": 5, "unit": "H87", "scale": 0 });
     let record = |kind: &str, body: Value| sign(&lane.seller, &[json!({ "kind": format!("{kind}.1"), "body": body })]);
-    sign(&lane.seller, &[product("P")]);
+    sign(&lane.seller, &[product_payload("P")]);
     let made = json!({ "product": own("product", "P"), "number": "L-0", "quantity": five, "place": place, "at": at, "origin": "CN" });
     record("supply-chain.lot-made", made);
     for (input, output) in [("L-0", "L-1"), ("L-1", "L-2")] {
@@ -82,5 +82,5 @@ fn consignee_home_shows_recalled_material() {
             lines.any(|line| line["row"]["number"] == "L-2" && line["values"]["source_number"] == "L-0")
         },
     );
-    assert_eq!(table(&lane.carrier, "shipments", "recalled")["total"], 1);
+    assert_eq!(list_table(&lane.carrier, "shipments", "recalled")["total"], 1);
 }

@@ -2,7 +2,7 @@
 
 use super::{LaneFixture, sign, wait_until};
 use crate::core::convert::encode_base64;
-use crate::testing::{call_ok, product};
+use crate::testing::{call_ok, product_payload};
 use ledger::Subject;
 use serde_json::{Value, json};
 
@@ -16,7 +16,7 @@ fn listings_are_found_by_product_with_sellers_pictures() {
     let pictures = json!([{ "hash": stored["hash"], "shows": { "en": "From the front" } }]);
     let page = json!({ "origin": "CN", "materials": [], "pictures": pictures, "identifiers": {}, "claims": [] });
     let listed = json!({ "kind": "marketplace.listed.1", "body": { "product": goods, "page": page } });
-    sign(&lane.seller, &[product("P-1")]);
+    sign(&lane.seller, &[product_payload("P-1")]);
     sign(&lane.seller, &[listed]);
     // The listing arrives before the product by whose name it is found.
     let list = json!({ "call": "list", "table": "listings", "text": "Thing", "chip": "on-offer", "sort": "at",
@@ -24,7 +24,7 @@ fn listings_are_found_by_product_with_sellers_pictures() {
     wait_until(&lane.carrier, &list, "the goods are found", |page| page["total"] == 1);
     let picture = json!({ "call": "picture", "hash": stored["hash"], "seller": seller });
     assert_eq!(call_ok(&lane.carrier, picture.clone())["address"], Value::Null);
-    lane.introduce();
+    lane.exchange_cards();
     wait_until(&lane.carrier, &picture, "the picture comes", |shown| {
         shown["address"] == format!("data:image/jpeg;base64,{file}")
     });

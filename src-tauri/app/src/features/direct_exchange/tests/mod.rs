@@ -11,7 +11,7 @@ mod third_party;
 
 use crate::business::alliance::connect::NodeOptions;
 use crate::business::alliance::setup;
-use crate::testing::{POLL_INTERVAL, TestFolder, call_error_code, call_ok, ports, product};
+use crate::testing::{POLL_INTERVAL, TestFolder, call_error_code, call_ok, ports, product_payload};
 use crate::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -65,7 +65,7 @@ impl LaneFixture {
         let folder = TestFolder::new();
         let lock = KeyLock::Passphrase(PASSPHRASE.to_owned());
         let own = DataFolder::open(&folder.0).unwrap();
-        let descriptor = setup::create_validator(&own, &lock, "Rail", &ports::address().to_string()).unwrap();
+        let descriptor = setup::create_validator(&own, &lock, "Rail", &ports::reserve_address().to_string()).unwrap();
         let invitation = setup::create_network("Rail lane", vec![descriptor]).unwrap();
         let local_store = node::LocalStore::open(&own).unwrap();
         let operator = serde_json::from_value(profile("Rail", "DE", "forwarder")).unwrap();
@@ -81,17 +81,17 @@ impl LaneFixture {
             carrier,
             folders,
         };
-        lane.start();
+        lane.start_validator();
         lane.admit();
         lane
     }
 
-    fn start(&mut self) {
+    fn start_validator(&mut self) {
         self.operator = Some(open_unlocked(&self.validator));
     }
 
     /// Stops the validator.
-    fn stop(&mut self) {
+    fn stop_validator(&mut self) {
         self.operator = None;
     }
 
@@ -133,11 +133,11 @@ impl LaneFixture {
     }
 
     /// Creates a packed shipment of the seller's; it is confirmed only if the validator runs.
-    fn shipment(&self, number: &str) -> String {
-        self.shipment_to(number, &Self::party(&self.carrier))
+    fn create_shipment(&self, number: &str) -> String {
+        self.create_shipment_to(number, &Self::party(&self.carrier))
     }
 
-    fn shipment_to(&self, number: &str, consignee: &str) -> String {
+    fn create_shipment_to(&self, number: &str, consignee: &str) -> String {
         let us = Self::party(&self.seller);
         let party = us.parse().unwrap();
         let own = |kind: &str, number: &str| Subject::owned(kind, &party, number).unwrap().to_string();
@@ -152,14 +152,14 @@ impl LaneFixture {
             "legs": [{ "from": place, "to": { "name": "Duisburg", "locode": "DEDUI" }, "mode": "rail" }] } });
         let packed = json!({ "kind": "logistics.packed.1", "body": { "shipment": shipment, "packages": [{ "mark": "1", "kind": "CT",
             "contents": [{ "subject": lot, "quantity": { "value": 300, "unit": "H87", "scale": 0 } }] }], "place": place, "at": at } });
-        sign(&self.seller, &[product(&format!("P-{number}"))]);
+        sign(&self.seller, &[product_payload(&format!("P-{number}"))]);
         sign(&self.seller, &[made]);
         sign(&self.seller, &[planned]);
         sign(&self.seller, &[packed]);
         shipment
     }
 
-    fn offer(&self, shipment: &str) -> String {
+    fn offer_handover(&self, shipment: &str) -> String {
         let offer = json!({ "kind": "logistics.handover-offered.1", "body": {
             "shipment": shipment, "to": { "party": Self::party(&self.carrier) }, "place": { "name": "Shanghai", "locode": "CNSHA" },
             "at": { "time": "2026-11-02T08:00:00.000Z", "zone": "+08:00" }, "packages": 1 } });
@@ -167,7 +167,7 @@ impl LaneFixture {
     }
 
     /// Exchanges contact cards. Only the seller listens; the carrier's card has no address.
-    fn introduce(&self) {
+    fn exchange_cards(&self) {
         let page = call_ok(&self.seller, json!({ "call": "desk-listen", "port": 0 }));
         assert!(page["listening"].is_string(), "{page:#}");
         let theirs = call_ok(&self.carrier, json!({ "call": "desks" }));
@@ -207,7 +207,7 @@ fn sign(app: &App, payloads: &[Value]) -> Vec<String> {
     records.map(|record| record[0].as_str().unwrap().to_owned()).collect()
 }
 
-fn accept(lane: &LaneFixture, shipment: &str, offer: &str) -> String {
+fn accept_handover(lane: &LaneFixture, shipment: &str, offer: &str) -> String {
     let accepted = json!({ "kind": "logistics.handover-accepted.1", "body": { "shipment": shipment, "offer": offer,
         "at": { "time": "2026-11-02T09:00:00.000Z", "zone": "+08:00" }, "packages": 1 } });
     sign(&lane.carrier, &[accepted]).remove(0)
@@ -222,23 +222,23 @@ fn wait_until_confirmed(app: &App, id: &str) {
     assert!(record["entry"]["height"].as_u64() > Some(0), "{record:#}");
 }
 
-const OFFERED: &str = "logistics.handover-offered.1";
-const ACCEPTED: &str = "logistics.handover-accepted.1";
+const HANDOVER_OFFERED: &str = "logistics.handover-offered.1";
+const HANDOVER_ACCEPTED: &str = "logistics.handover-accepted.1";
 
 #[test]
 fn two_desktops_agree_on_handover_offline() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    lane.stop();
+    lane.exchange_cards();
+    lane.stop_validator();
     // The carrier does not know this shipment: all its records are signed offline.
-    let shipment = lane.shipment("S-1");
-    let offer = lane.offer(&shipment);
+    let shipment = lane.create_shipment("S-1");
+    let offer = lane.offer_handover(&shipment);
     let page = wait_for_exchange_page(&lane.carrier, "the offer is handed over", |page| {
-        pending_of_kind(page, OFFERED)
+        pending_of_kind(page, HANDOVER_OFFERED)
             .iter()
             .any(|line| line["to_answer"] == true)
     });
-    let line = pending_of_kind(&page, OFFERED)[0];
+    let line = pending_of_kind(&page, HANDOVER_OFFERED)[0];
     assert_eq!(
         (&line["id"], &line["mine"], &line["progress"]),
         (&json!(offer), &json!(false), &json!("shared"))
@@ -253,14 +253,18 @@ fn two_desktops_agree_on_handover_offline() {
         .collect();
     assert!(codes.contains(&"desk-offers"), "{codes:?}");
     wait_for_exchange_page(&lane.seller, "the seller knows that it arrived", |page| {
-        pending_of_kind(page, OFFERED)
+        pending_of_kind(page, HANDOVER_OFFERED)
             .iter()
             .any(|line| line["progress"] == "shared" && line["held_by"][0]["en"] == "Hafen Spedition")
     });
-    let answer = accept(&lane, &shipment, &offer);
+    let answer = accept_handover(&lane, &shipment, &offer);
     for app in [&lane.seller, &lane.carrier] {
         let page = wait_for_exchange_page(app, "both are agreed", |page| {
-            let lines = [pending_of_kind(page, OFFERED), pending_of_kind(page, ACCEPTED)].concat();
+            let lines = [
+                pending_of_kind(page, HANDOVER_OFFERED),
+                pending_of_kind(page, HANDOVER_ACCEPTED),
+            ]
+            .concat();
             lines.len() == 2 && lines.iter().all(|line| line["progress"] == "agreed")
         });
         assert_eq!(page["choices"], json!([]));
@@ -270,12 +274,12 @@ fn two_desktops_agree_on_handover_offline() {
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
     lane.carrier = open_unlocked(folder);
     wait_for_exchange_page(&lane.carrier, "agreed after a start", |page| {
-        pending_of_kind(page, ACCEPTED)
+        pending_of_kind(page, HANDOVER_ACCEPTED)
             .iter()
             .all(|line| line["progress"] == "agreed")
-            && pending_of_kind(page, ACCEPTED).len() == 1
+            && pending_of_kind(page, HANDOVER_ACCEPTED).len() == 1
     });
-    lane.start();
+    lane.start_validator();
     for app in [&lane.seller, &lane.carrier] {
         wait_until_confirmed(app, &offer);
         wait_until_confirmed(app, &answer);
@@ -293,7 +297,7 @@ fn cached_evidence_proves_subject_to_new_peer_offline() {
     let mut lane = LaneFixture::new();
     let third = LaneFixture::party(lane.operator.as_ref().unwrap());
     // The carrier is not named in it, so its desktop does not follow it.
-    let shipment = lane.shipment_to("S-2", &third);
+    let shipment = lane.create_shipment_to("S-2", &third);
     wait_until(&lane.seller, &json!({ "call": "session" }), "confirmed", |session| {
         session["unsent"] == 0
     });
@@ -306,7 +310,7 @@ fn cached_evidence_proves_subject_to_new_peer_offline() {
         std::thread::park_timeout(POLL_INTERVAL);
     }
     drop(firm);
-    lane.stop();
+    lane.stop_validator();
     let made = call_ok(
         &lane.seller,
         json!({ "call": "export", "subject": shipment, "as": "evidence" }),
@@ -321,10 +325,10 @@ fn cached_evidence_proves_subject_to_new_peer_offline() {
         "unknown-subject"
     );
     // Offered offline: the seller's cached evidence proves the records that the offer depends on.
-    let offer = lane.offer(&shipment);
-    lane.introduce();
+    let offer = lane.offer_handover(&shipment);
+    lane.exchange_cards();
     wait_for_exchange_page(&lane.carrier, "the offer is handed over", |page| {
-        pending_of_kind(page, OFFERED)
+        pending_of_kind(page, HANDOVER_OFFERED)
             .iter()
             .any(|line| line["to_answer"] == true)
     });
@@ -332,15 +336,15 @@ fn cached_evidence_proves_subject_to_new_peer_offline() {
     let [_, folder] = &lane.folders;
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
     lane.carrier = open_unlocked(folder);
-    let answer = accept(&lane, &shipment, &offer);
+    let answer = accept_handover(&lane, &shipment, &offer);
     for app in [&lane.seller, &lane.carrier] {
         wait_for_exchange_page(app, "both are agreed", |page| {
-            pending_of_kind(page, ACCEPTED)
+            pending_of_kind(page, HANDOVER_ACCEPTED)
                 .iter()
                 .any(|line| line["progress"] == "agreed")
         });
     }
-    lane.start();
+    lane.start_validator();
     for app in [&lane.seller, &lane.carrier] {
         wait_until_confirmed(app, &answer);
     }
@@ -349,15 +353,15 @@ fn cached_evidence_proves_subject_to_new_peer_offline() {
 #[test]
 fn restored_peer_receives_pending_records_again() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
+    lane.exchange_cards();
     wait_for_exchange_page(&lane.carrier, "the peers have connected", |page| {
         page["desks"][0]["heard"].is_number()
     });
     let backup = call_ok(&lane.carrier, json!({ "call": "backup" }))["path"].clone();
-    lane.stop();
-    lane.offer(&lane.shipment("S-6"));
+    lane.stop_validator();
+    lane.offer_handover(&lane.create_shipment("S-6"));
     wait_for_exchange_page(&lane.seller, "the offer is there", |page| {
-        pending_of_kind(page, OFFERED)
+        pending_of_kind(page, HANDOVER_OFFERED)
             .iter()
             .any(|line| line["held_by"][0]["en"] == "Hafen Spedition")
     });
@@ -366,7 +370,7 @@ fn restored_peer_receives_pending_records_again() {
     call_ok(&lane.carrier, json!({ "call": "restore", "folder": backup }));
     call_ok(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
     wait_for_exchange_page(&lane.carrier, "the offer is there again", |page| {
-        !pending_of_kind(page, OFFERED).is_empty()
+        !pending_of_kind(page, HANDOVER_OFFERED).is_empty()
     });
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
 }
@@ -374,8 +378,8 @@ fn restored_peer_receives_pending_records_again() {
 #[test]
 fn conflicting_offline_records_prompt_a_choice_without_loss() {
     let mut lane = LaneFixture::new();
-    let shipment = lane.shipment("S-3");
-    let offer = lane.offer(&shipment);
+    let shipment = lane.create_shipment("S-3");
+    let offer = lane.offer_handover(&shipment);
     for app in [&lane.seller, &lane.carrier] {
         wait_until(
             app,
@@ -384,15 +388,15 @@ fn conflicting_offline_records_prompt_a_choice_without_loss() {
             |page| page["view"]["offer"].is_object() && page["row"]["pending"].is_null(),
         );
     }
-    lane.stop();
+    lane.stop_validator();
     // One accepts and the other withdraws the offer, before they are connected.
-    let accepted = accept(&lane, &shipment, &offer);
+    let accepted = accept_handover(&lane, &shipment, &offer);
     let ended = json!({ "kind": "logistics.handover-ended.1", "body": { "shipment": shipment, "offer": offer, "reason": "The train is late." } });
     let ended = sign(&lane.seller, &[ended]).remove(0);
     // Only the carrier has its acceptance so far.
     let alone = call_ok(&lane.carrier, json!({ "call": "desks" }));
-    assert_eq!(pending_of_kind(&alone, ACCEPTED)[0]["progress"], "signed");
-    lane.introduce();
+    assert_eq!(pending_of_kind(&alone, HANDOVER_ACCEPTED)[0]["progress"], "signed");
+    lane.exchange_cards();
     let choice = |page: &Value, theirs: &str| page["choices"][0]["theirs"]["id"] == theirs;
     wait_for_exchange_page(&lane.seller, "the seller is asked", |page| choice(page, &accepted));
     wait_for_exchange_page(&lane.carrier, "the carrier is asked", |page| choice(page, &ended));
@@ -414,12 +418,12 @@ fn conflicting_offline_records_prompt_a_choice_without_loss() {
     );
     for app in [&lane.seller, &lane.carrier] {
         wait_for_exchange_page(app, "agreed", |page| {
-            pending_of_kind(page, ACCEPTED)
+            pending_of_kind(page, HANDOVER_ACCEPTED)
                 .iter()
                 .any(|line| line["progress"] == "agreed")
         });
     }
-    lane.start();
+    lane.start_validator();
     for app in [&lane.seller, &lane.carrier] {
         wait_until_confirmed(app, &accepted);
         wait_for_exchange_page(app, "nothing to choose", |page| page["choices"] == json!([]));
@@ -431,8 +435,8 @@ fn conflicting_offline_records_prompt_a_choice_without_loss() {
 #[test]
 fn stale_offline_record_is_rejected_with_reason() {
     let mut lane = LaneFixture::new();
-    let shipment = lane.shipment("S-4");
-    let offer = lane.offer(&shipment);
+    let shipment = lane.create_shipment("S-4");
+    let offer = lane.offer_handover(&shipment);
     wait_until(
         &lane.carrier,
         &json!({ "call": "open", "subject": shipment }),
@@ -443,7 +447,7 @@ fn stale_offline_record_is_rejected_with_reason() {
     let firm = lane.carrier.workspace().unwrap();
     firm.network().unwrap().stop();
     drop(firm);
-    let accepted = accept(&lane, &shipment, &offer);
+    let accepted = accept_handover(&lane, &shipment, &offer);
     let ended = json!({ "kind": "logistics.handover-ended.1", "body": { "shipment": shipment, "offer": offer, "reason": "The train is late." } });
     let ended = sign(&lane.seller, &[ended]).remove(0);
     wait_until_confirmed(&lane.seller, &ended);

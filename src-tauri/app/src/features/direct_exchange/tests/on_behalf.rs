@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 /// The seller records a delivery to the carrier and a lot that the carrier made. Returns the shipment and both record
 /// ids.
 fn enter_on_behalf(lane: &LaneFixture) -> (String, Vec<String>) {
-    let shipment = lane.shipment("S-7");
+    let shipment = lane.create_shipment("S-7");
     let (start, end) = (
         json!({ "name": "Shanghai", "locode": "CNSHA" }),
         json!({ "name": "Duisburg", "locode": "DEDUI" }),
@@ -32,8 +32,8 @@ fn enter_on_behalf(lane: &LaneFixture) -> (String, Vec<String>) {
 #[test]
 fn record_on_behalf_is_agreed_offline() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    lane.stop();
+    lane.exchange_cards();
+    lane.stop_validator();
     let (shipment, entered) = enter_on_behalf(&lane);
     let lines = |page: &Value| -> Vec<Value> {
         let lines = page["waiting"].as_array().unwrap().iter();
@@ -56,7 +56,7 @@ fn record_on_behalf_is_agreed_offline() {
             lines(page).len() == 2 && lines(page).iter().all(agreed)
         });
     }
-    lane.start();
+    lane.start_validator();
     for app in [&lane.seller, &lane.carrier] {
         entered
             .iter()

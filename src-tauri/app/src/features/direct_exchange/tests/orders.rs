@@ -2,12 +2,12 @@
 
 use super::{LaneFixture, pending_of_kind, sign, wait_for_exchange_page, wait_until, wait_until_confirmed};
 use crate::App;
-use crate::testing::{call_ok, product};
+use crate::testing::{call_ok, product_payload};
 use ledger::Subject;
 use serde_json::{Value, json};
 
-const ORDERED: &str = "marketplace.ordered.1";
-const ACCEPTED: &str = "marketplace.accepted.1";
+const ORDERED_KIND: &str = "marketplace.ordered.1";
+const ACCEPTED_KIND: &str = "marketplace.accepted.1";
 
 /// Subject and status of the best search result for a number.
 fn top_result(app: &App, number: &str) -> (Value, Value) {
@@ -31,7 +31,7 @@ fn list_product(lane: &LaneFixture) -> Subject {
     let goods = Subject::owned("product", &seller.parse().unwrap(), "P-1").unwrap();
     let page = json!({ "origin": "CN", "materials": [], "pictures": [], "identifiers": {}, "claims": [] });
     let listed = json!({ "kind": "marketplace.listed.1", "body": { "product": goods, "page": page } });
-    sign(&lane.seller, &[product("P-1")]);
+    sign(&lane.seller, &[product_payload("P-1")]);
     sign(&lane.seller, &[listed]);
     // No record about it names the buyer.
     let open = json!({ "call": "open", "subject": goods });
@@ -44,7 +44,7 @@ fn list_product(lane: &LaneFixture) -> Subject {
 #[test]
 fn order_of_listed_goods_is_agreed_offline() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
+    lane.exchange_cards();
     let [seller, buyer] = [&lane.seller, &lane.carrier].map(LaneFixture::party);
     let goods = list_product(&lane);
     let wanted = |kind: &str, number: &str| {
@@ -60,13 +60,13 @@ fn order_of_listed_goods_is_agreed_offline() {
     wait_until(&lane.seller, &orders, "the enquiry is confirmed", |page| {
         page["total"] == 1 && page["chips"]["pending"] == 0
     });
-    lane.stop();
+    lane.stop_validator();
     let declined = json!({ "kind": "marketplace.declined.1", "body": { "order": enquiry } });
     sign(&lane.seller, &[declined]);
     assert_eq!(top_result(&lane.seller, "E-1"), (json!(enquiry), json!("declined")));
-    let offer = sign(&lane.carrier, &[wanted(ORDERED, "O-1")]).remove(0);
+    let offer = sign(&lane.carrier, &[wanted(ORDERED_KIND, "O-1")]).remove(0);
     wait_for_exchange_page(&lane.seller, "the order is handed over", |page| {
-        pending_of_kind(page, ORDERED).len() == 1
+        pending_of_kind(page, ORDERED_KIND).len() == 1
     });
     // The order's page exists before any validator knows of it, and shows the pending action.
     let page = call_ok(&lane.seller, json!({ "call": "open", "subject": order }));
@@ -78,21 +78,25 @@ fn order_of_listed_goods_is_agreed_offline() {
     let owed = ["answer-owed", "marketplace.accepted", "O-1"].map(|text| json!(text));
     assert_eq!(required_actions(&lane.seller, &order), [owed]);
     let page = call_ok(&lane.seller, json!({ "call": "desks" }));
-    let line = pending_of_kind(&page, ORDERED)[0];
+    let line = pending_of_kind(&page, ORDERED_KIND)[0];
     assert_eq!(
         (&line["to_answer"], &line["subject"]["subject"]),
         (&json!(true), &json!(order))
     );
-    let accepted = json!({ "kind": ACCEPTED, "body": { "order": order, "offer": offer } });
+    let accepted = json!({ "kind": ACCEPTED_KIND, "body": { "order": order, "offer": offer } });
     let answer = sign(&lane.seller, &[accepted]).remove(0);
     for app in [&lane.seller, &lane.carrier] {
         wait_for_exchange_page(app, "both are agreed", |page| {
-            let lines = [pending_of_kind(page, ORDERED), pending_of_kind(page, ACCEPTED)].concat();
+            let lines = [
+                pending_of_kind(page, ORDERED_KIND),
+                pending_of_kind(page, ACCEPTED_KIND),
+            ]
+            .concat();
             lines.len() == 2 && lines.iter().all(|line| line["progress"] == "agreed")
         });
         assert_eq!(top_result(app, "O-1"), (json!(order), json!("agreed")));
     }
-    lane.start();
+    lane.start_validator();
     for app in [&lane.seller, &lane.carrier] {
         wait_until_confirmed(app, &answer);
     }

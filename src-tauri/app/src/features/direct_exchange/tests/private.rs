@@ -1,11 +1,11 @@
 //! Tests that only the two sides of an order can read its private prices and notes.
 
-use super::byzantine_peer::{ByzantinePeer, introduce};
+use super::byzantine_peer::{ByzantinePeer, register_byzantine_peer};
 use super::{LaneFixture, PASSPHRASE, sign, wait_until, wait_until_confirmed};
 use crate::App;
-use crate::records::compose::{Composer, PrivateValues, Signer, commit_private_fields, openings};
+use crate::records::compose::{Composer, PrivateValues, Signer, commit_private_fields, record_openings};
 use crate::records::submit;
-use crate::testing::{TestFolder, app_with_sample, call_ok, product, table};
+use crate::testing::{TestFolder, app_with_sample, call_ok, list_table, product_payload};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::{Opening, Party, Subject};
@@ -16,11 +16,11 @@ use std::path::Path;
 const PRICE: &str = "731944671";
 const NOTE: &str = "No capacity before the third of May.";
 
-fn prices() -> Value {
+fn private_prices() -> Value {
     json!({ "prices": { "currency": "EUR", "freight": 5_000, "lines": [PRICE.parse::<i64>().unwrap()] } })
 }
 
-fn note() -> Value {
+fn private_note() -> Value {
     json!({ "note": NOTE })
 }
 
@@ -52,9 +52,9 @@ fn order_payload(number: &str, product: &Value, seller: &str) -> Value {
 fn place_order(lane: &LaneFixture, number: &str) -> (String, String) {
     let us = LaneFixture::party(&lane.seller).parse().unwrap();
     let own = |kind: &str| Subject::owned(kind, &us, number).unwrap().to_string();
-    sign(&lane.seller, &[product(number)]);
+    sign(&lane.seller, &[product_payload(number)]);
     let ordered = order_payload(number, &json!(own("product")), &LaneFixture::party(&lane.carrier));
-    (own("order"), sign_private(&lane.seller, &ordered, &prices()))
+    (own("order"), sign_private(&lane.seller, &ordered, &private_prices()))
 }
 
 fn decline_payload(order: &str) -> Value {
@@ -91,14 +91,14 @@ fn openings_message(openings: &[Opening]) -> String {
 #[test]
 fn only_both_sides_can_read_price() {
     let lane = LaneFixture::new();
-    lane.introduce();
+    lane.exchange_cards();
     let (order, record) = place_order(&lane, "O-1");
     for app in [&lane.seller, &lane.carrier] {
-        wait_until_readable(app, &record, &prices());
+        wait_until_readable(app, &record, &private_prices());
     }
     // The reverse direction, from a desktop that does not listen.
-    let answer = sign_private(&lane.carrier, &decline_payload(&order), &note());
-    wait_until_readable(&lane.seller, &answer, &note());
+    let answer = sign_private(&lane.carrier, &decline_payload(&order), &private_note());
+    wait_until_readable(&lane.seller, &answer, &private_note());
     wait_until_confirmed(&lane.seller, &answer);
     let operator = lane.operator.as_ref().unwrap();
     let call = json!({ "call": "record", "id": answer });
@@ -122,9 +122,9 @@ fn only_both_sides_can_read_price() {
     }
     // The peer gets no openings as a third firm's desktop, and both as the carrier's.
     let other = ByzantinePeer::new(&lane);
-    introduce(&lane, &LaneFixture::party(operator));
+    register_byzantine_peer(&lane, &LaneFixture::party(operator));
     assert_eq!(other.send_raw(openings_message(&[])).unwrap()["openings"], Value::Null);
-    introduce(&lane, &LaneFixture::party(&lane.carrier));
+    register_byzantine_peer(&lane, &LaneFixture::party(&lane.carrier));
     let reply = other.send_raw(openings_message(&[])).unwrap();
     assert_eq!(reply["openings"].as_array().unwrap().len(), 2, "{reply:#}");
 }
@@ -132,9 +132,9 @@ fn only_both_sides_can_read_price() {
 #[test]
 fn accepts_only_committed_openings_addressed_to_us() {
     let lane = LaneFixture::new();
-    lane.introduce();
+    lane.exchange_cards();
     let (order, record) = place_order(&lane, "O-2");
-    wait_until_readable(&lane.carrier, &record, &prices());
+    wait_until_readable(&lane.carrier, &record, &private_prices());
     // Build a carrier record whose private fields its own desktop has not stored.
     let firm = lane.carrier.workspace().unwrap();
     let (us, them): (Party, Party) = (firm.party(), LaneFixture::party(&lane.seller).parse().unwrap());
@@ -152,8 +152,8 @@ fn accepts_only_committed_openings_addressed_to_us() {
     let salted = commit_private_fields(&mut draft, &fields).unwrap();
     let answer = Signer::new(&firm, &identity).sign(draft).unwrap();
     let id = answer.id().to_string();
-    let [note, other, plain] = <[Opening; 3]>::try_from(openings(answer.id(), salted)).unwrap();
-    submit::with_timeout(&firm, vec![answer]).unwrap();
+    let [note, other, plain] = <[Opening; 3]>::try_from(record_openings(answer.id(), salted)).unwrap();
+    submit::submit_with_timeout(&firm, vec![answer]).unwrap();
     wait_until_confirmed(&lane.seller, &record);
     let call = json!({ "call": "record", "id": id });
     wait_until(&lane.seller, &call, "the seller has it", |record| {
@@ -180,7 +180,7 @@ fn accepts_only_committed_openings_addressed_to_us() {
         note.clone(),
     ];
     let peer = ByzantinePeer::new(&lane);
-    introduce(&lane, &LaneFixture::party(&lane.carrier));
+    register_byzantine_peer(&lane, &LaneFixture::party(&lane.carrier));
     let reply = peer.send_raw(openings_message(&shown)).unwrap();
     let reply = reply["opened"].as_array().unwrap().iter();
     let rules: Vec<Option<&str>> = reply.map(|one| one["rule"].as_str()).collect();
@@ -200,19 +200,19 @@ fn accepts_only_committed_openings_addressed_to_us() {
 #[test]
 fn restored_peer_regains_private_fields_of_both_sides() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
+    lane.exchange_cards();
     let backup = call_ok(&lane.carrier, json!({ "call": "backup" }))["path"].clone();
     let (order, record) = place_order(&lane, "O-3");
-    wait_until_readable(&lane.carrier, &record, &prices());
-    let answer = sign_private(&lane.carrier, &decline_payload(&order), &note());
-    wait_until_readable(&lane.seller, &answer, &note());
+    wait_until_readable(&lane.carrier, &record, &private_prices());
+    let answer = sign_private(&lane.carrier, &decline_payload(&order), &private_note());
+    wait_until_readable(&lane.seller, &answer, &private_note());
     wait_until_confirmed(&lane.carrier, &answer);
     let folder = TestFolder::new();
     lane.carrier = folder.open();
     call_ok(&lane.carrier, json!({ "call": "restore", "folder": backup }));
     call_ok(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
-    wait_until_readable(&lane.carrier, &record, &prices());
-    wait_until_readable(&lane.carrier, &answer, &note());
+    wait_until_readable(&lane.carrier, &record, &private_prices());
+    wait_until_readable(&lane.carrier, &answer, &private_note());
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
 }
 
@@ -223,7 +223,7 @@ fn sample_parties_read_only_their_own_private_fields() {
     let identities = call_ok(&app, json!({ "call": "session" }))["shoes"].clone();
     let step_into = |at: usize| call_ok(&app, json!({ "call": "step-into", "party": identities[at]["party"] }));
     let (seller, carrier, buyer) = (0, 2, 3);
-    let products = table(&app, "products", "all")["rows"].clone();
+    let products = list_table(&app, "products", "all")["rows"].clone();
     let mut products = products.as_array().unwrap().iter();
     let cover = products.find(|row| row["number"] == "DC-155220").unwrap();
     step_into(buyer);
@@ -232,7 +232,7 @@ fn sample_parties_read_only_their_own_private_fields() {
         &cover["subject"],
         identities[seller]["party"].as_str().unwrap(),
     );
-    let record = sign_private(&app, &ordered, &prices());
+    let record = sign_private(&app, &ordered, &private_prices());
     for (party, reads) in [(buyer, true), (seller, true), (carrier, false)] {
         step_into(party);
         let entry = call_ok(&app, json!({ "call": "record", "id": record }))["entry"].clone();
@@ -240,7 +240,7 @@ fn sample_parties_read_only_their_own_private_fields() {
         let evidence = STANDARD.decode(exported["content"].as_str().unwrap()).unwrap();
         assert_eq!(String::from_utf8(evidence).unwrap().contains(PRICE), reads);
         match reads {
-            true => assert_eq!(entry["private"], prices()),
+            true => assert_eq!(entry["private"], private_prices()),
             false => assert_eq!(entry["private_closed"], json!(["prices"])),
         }
         // A verifier of the file sees the fields that it opens.

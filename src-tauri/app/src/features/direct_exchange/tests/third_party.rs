@@ -1,6 +1,6 @@
 //! Tests that a third firm's acknowledgement does not mark a record between two other firms as agreed.
 
-use super::{ACCEPTED, LaneFixture, accept, pending_of_kind, wait_for_exchange_page};
+use super::{HANDOVER_ACCEPTED, LaneFixture, accept_handover, pending_of_kind, wait_for_exchange_page};
 use crate::testing::call_ok;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -27,15 +27,15 @@ const CARD_PREFIX: &str = "sealroad-desk:";
 #[test]
 fn third_party_acknowledgement_does_not_mark_record_agreed() {
     let mut lane = LaneFixture::new();
-    let shipment = lane.shipment("S-5");
-    let offer = lane.offer(&shipment);
+    let shipment = lane.create_shipment("S-5");
+    let offer = lane.offer_handover(&shipment);
     let opened = json!({ "call": "open", "subject": shipment });
     super::wait_until(&lane.carrier, &opened, "the offer is known", |page| {
         page["view"]["offer"].is_object()
     });
     let third = LaneFixture::party(lane.operator.as_ref().unwrap());
-    lane.stop();
-    let accepted = accept(&lane, &shipment, &offer);
+    lane.stop_validator();
+    let accepted = accept_handover(&lane, &shipment, &offer);
     // Set up the third firm's node and add it as a contact of the carrier.
     let page = call_ok(&lane.carrier, json!({ "call": "desk-listen", "port": 0 }));
     let coded = page["card"].as_str().unwrap().strip_prefix(CARD_PREFIX).unwrap();
@@ -63,13 +63,13 @@ fn third_party_acknowledgement_does_not_mark_record_agreed() {
     net.request_blocking(node, Path::Exchange, "", message.to_string().into())
         .unwrap();
     let page = call_ok(&lane.carrier, json!({ "call": "desks" }));
-    let line = pending_of_kind(&page, ACCEPTED)[0];
+    let line = pending_of_kind(&page, HANDOVER_ACCEPTED)[0];
     assert_ne!(line["progress"], "agreed", "{line:#}");
     assert_eq!(line["held_by"][0]["en"], "Rail", "{line:#}");
     // Once the offer's author has the acceptance, it is agreed.
-    lane.introduce();
+    lane.exchange_cards();
     wait_for_exchange_page(&lane.carrier, "both have it", |page| {
-        pending_of_kind(page, ACCEPTED)[0]["progress"] == "agreed"
+        pending_of_kind(page, HANDOVER_ACCEPTED)[0]["progress"] == "agreed"
     });
     net.stop();
 }

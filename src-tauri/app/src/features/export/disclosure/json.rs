@@ -3,13 +3,13 @@
 
 use super::DisclosureScan;
 use crate::core::convert::decode_base64;
-use crate::features::export::credential::EVIDENCE_URL;
+use crate::features::export::credential::EVIDENCE_URL_PREFIX;
 use ledger::{Party, Subject};
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
 use systems::shared::goods::LocalText;
 
-pub(super) const DIGITAL_LINK: &str = "https://id.gs1.org/";
+pub(super) const DIGITAL_LINK_PREFIX: &str = "https://id.gs1.org/";
 /// Private fields that hold money.
 const MONEY_FIELDS: [&str; 4] = ["prices", "amount", "values", "enclosed"];
 
@@ -63,12 +63,12 @@ impl DisclosureScan {
 
     fn scan_text(&mut self, text: &str) {
         let bare = text.strip_prefix("urn:sealroad:").unwrap_or(text);
-        if let Some(encoded) = text.strip_prefix(EVIDENCE_URL) {
+        if let Some(encoded) = text.strip_prefix(EVIDENCE_URL_PREFIX) {
             self.scan_json(&decode_base64(encoded, "evidence").unwrap_or_default());
         } else if text.starts_with('{') {
             // A captured EPCIS event is stored as text.
             self.scan_json(text.as_bytes());
-        } else if text.starts_with(DIGITAL_LINK) {
+        } else if text.starts_with(DIGITAL_LINK_PREFIX) {
             self.links.insert(text.to_owned());
         } else if text.starts_with("urn:epc:") {
             self.add_number("code", text);

@@ -59,7 +59,7 @@ impl DisclosureScan {
 
     /// Adds a subject whose number appears in the file.
     pub(crate) fn add_subject(&mut self, subject: &Subject) {
-        let row = Row::bare(subject);
+        let row = Row::from_subject(subject);
         let r#type = match subject.parts() {
             SubjectParts::Code { scheme: "alliance", .. } => return,
             SubjectParts::Code { .. } => "code",
@@ -86,7 +86,7 @@ impl DisclosureScan {
         for link in std::mem::take(&mut self.links) {
             let known = codes::resolve(workspace, &link)?.known;
             if known.is_empty() {
-                self.add_number("code", link.trim_start_matches(json::DIGITAL_LINK));
+                self.add_number("code", link.trim_start_matches(json::DIGITAL_LINK_PREFIX));
             }
             known.iter().for_each(|subject| self.add_subject(subject));
         }
@@ -104,7 +104,7 @@ impl DisclosureScan {
         let groups = self
             .numbered
             .into_iter()
-            .map(|(r#type, found)| group(workspace, r#type, found));
+            .map(|(r#type, found)| disclosed_group(workspace, r#type, found));
         let disclosure = Disclosure {
             firms: self.named.into_values().chain(unnamed).collect(),
             groups: groups.collect::<Result<_, _>>()?,
@@ -116,7 +116,11 @@ impl DisclosureScan {
     }
 }
 
-fn group(workspace: &Workspace, r#type: String, found: BTreeMap<String, NumberedSubjects>) -> Result<DisclosedGroup> {
+fn disclosed_group(
+    workspace: &Workspace,
+    r#type: String,
+    found: BTreeMap<String, NumberedSubjects>,
+) -> Result<DisclosedGroup> {
     let count: usize = found.values().map(|one| one.subjects.len().max(1)).sum();
     let mut first = Vec::new();
     for (number, one) in found.into_iter().take(MAX_LISTED) {

@@ -2,7 +2,9 @@
 
 use crate::App;
 use crate::core::keys;
-use crate::testing::{TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, product, table};
+use crate::testing::{
+    TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, list_table, product_payload,
+};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -33,7 +35,7 @@ fn exported_bytes(app: &App, call: Value) -> Vec<u8> {
         .unwrap()
 }
 
-fn credential(app: &App, subject: &Value, record: &Value) -> Value {
+fn export_credential(app: &App, subject: &Value, record: &Value) -> Value {
     serde_json::from_slice(&exported_bytes(app, export_call(subject, record, "credential"))).unwrap()
 }
 
@@ -69,13 +71,13 @@ fn remove_key(app: &App, key: &Value) {
 fn credentials_verify_after_key_change_and_from_clerk() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let record = sign(&app, &product("P-1"));
-    let subject = table(&app, "products", "all")["rows"][0]["subject"].clone();
+    let record = sign(&app, &product_payload("P-1"));
+    let subject = list_table(&app, "products", "all")["rows"][0]["subject"].clone();
     let mut all = Vec::new();
     let mut issued_by = |key: &Value, holder: Value| {
         for one in [
-            credential(&app, &subject, &Value::Null),
-            credential(&app, &Value::Null, &record),
+            export_credential(&app, &subject, &Value::Null),
+            export_credential(&app, &Value::Null, &record),
         ] {
             let mandate = issuer_mandate(&app, &one);
             assert_eq!((&one["issuer"], &mandate["holder"]), (key, &holder));
@@ -128,8 +130,8 @@ fn credentials_of_every_subject_type_verify_externally() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
     let all = ["products", "lots", "items", "shipments", "orders"].map(|name| {
-        let subject = table(&app, name, "all")["rows"][0]["subject"].clone();
-        credential(&app, &subject, &Value::Null)
+        let subject = list_table(&app, name, "all")["rows"][0]["subject"].clone();
+        export_credential(&app, &subject, &Value::Null)
     });
     assert_eq!(verify_externally(&all), [true; 5]);
 }
@@ -137,7 +139,7 @@ fn credentials_of_every_subject_type_verify_externally() {
 #[test]
 fn vc_export_of_record_is_the_record_and_needs_no_key() {
     let folder = TestFolder::new();
-    let record = sign(&app_with_firm(&folder), &product("P-1"));
+    let record = sign(&app_with_firm(&folder), &product_payload("P-1"));
     let locked = folder.open();
     let file = exported_bytes(&locked, export_call(&Value::Null, &record, "vc"));
     assert_eq!(json!(ledger::Record::parse(&file).unwrap().id()), record);

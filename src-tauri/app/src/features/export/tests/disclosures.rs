@@ -1,8 +1,8 @@
 //! Tests that every export lists what it discloses to its reader.
 
 use crate::features::export::DisclosureScan;
-use crate::testing::trade::{Trade, create_goods, entered_order_body, pieces, place};
-use crate::testing::{TestFolder, app_with_sample, call_ok, table};
+use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, pieces, place};
+use crate::testing::{TestFolder, app_with_sample, call_ok, list_table};
 use serde_json::{Value, json};
 
 /// One line for each firm and each type of subject, and for prices and notes.
@@ -26,23 +26,23 @@ fn disclosure_lines(disclosure: &Value) -> Vec<String> {
     firms.chain(groups).chain(flags).collect()
 }
 
-fn export_disclosure(trade: &Trade, subject: &str, form: &str) -> Vec<String> {
+fn export_disclosure(trade: &TradeFixture, subject: &str, form: &str) -> Vec<String> {
     let call = json!({ "call": "export", "subject": subject, "record": null, "as": form });
     disclosure_lines(&call_ok(&trade.app, call)["disclosure"])
 }
 
-fn pdf_disclosure(trade: &Trade, kind: &str, subject: &str, evidence: bool) -> Vec<String> {
+fn pdf_disclosure(trade: &TradeFixture, kind: &str, subject: &str, evidence: bool) -> Vec<String> {
     let call = json!({ "call": "paper", "paper": kind, "subject": subject, "language": "en", "evidence": evidence });
     disclosure_lines(&call_ok(&trade.app, call)["disclosure"])
 }
 
 /// Packs ten pieces of a lot for a customer.
-fn ship(trade: &Trade, lot: &str, number: &str, consignee: &Value) -> String {
+fn ship(trade: &TradeFixture, lot: &str, number: &str, consignee: &Value) -> String {
     let (seller, from) = (&trade.seller, place("Changchun", "CNCGC"));
     let plan = json!({ "number": number, "consignor": { "party": seller }, "consignee": consignee,
         "legs": [{ "from": from, "to": place("Duisburg", "DEDUI"), "mode": "rail" }] });
     trade.submit(seller, "logistics.shipment-planned", plan, json!({}));
-    let shipment = Trade::subject("shipment", seller, number);
+    let shipment = TradeFixture::subject("shipment", seller, number);
     let package = json!({ "mark": number, "kind": "CT", "contents": [{ "subject": lot, "quantity": pieces(10) }] });
     let packed = json!({ "shipment": shipment, "packages": [package], "place": from, "at": trade.now() });
     trade.submit(seller, "logistics.packed", packed, json!({}));
@@ -51,7 +51,7 @@ fn ship(trade: &Trade, lot: &str, number: &str, consignee: &Value) -> String {
 
 #[test]
 fn disclosure_matches_content_of_each_format() {
-    let trade = Trade::new();
+    let trade = TradeFixture::new();
     let (product, lot) = create_goods(&trade);
     let order = entered_order_body(&trade, &product);
     let ours = ship(&trade, &lot, "S-1", &order["buyer"]);
@@ -81,7 +81,7 @@ fn disclosure_matches_content_of_each_format() {
     let private =
         json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [900] }, "internal_note": "Pays late." });
     let record = trade.submit(&trade.seller, "marketplace.order-entered", order, private);
-    let order = Trade::subject("order", &trade.seller, "T-E");
+    let order = TradeFixture::subject("order", &trade.seller, "T-E");
     let confirmation = ["Jilin address", "Rhine address", "order T-E", "product T-1", "prices"];
     assert_eq!(
         pdf_disclosure(&trade, "order-confirmation", &order, false),
@@ -102,7 +102,7 @@ fn item_evidence_lists_every_firm_whose_address_it_contains() {
     use base64::Engine as _;
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
-    let item = &table(&app, "items", "all")["rows"][0]["subject"];
+    let item = &list_table(&app, "items", "all")["rows"][0]["subject"];
     let exported = call_ok(
         &app,
         json!({ "call": "export", "subject": item, "record": null, "as": "evidence" }),

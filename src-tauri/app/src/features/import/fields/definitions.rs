@@ -1,10 +1,10 @@
 //! Lists the importable fields of each sheet type. Their headers are in `assets/import/headers.tsv`.
 
 use super::CellType::{Code, Date, Mass, Number, Text};
-use super::{Field, optional, private, required};
+use super::{Field, optional, private_field, required};
 
 /// The fields of a shipment row.
-pub(super) const SHIPMENTS: &[Field] = &[
+pub(super) const SHIPMENT_FIELDS: &[Field] = &[
     required("number", Code),
     required("consignor", Text),
     required("consignee", Text),
@@ -17,12 +17,12 @@ pub(super) const SHIPMENTS: &[Field] = &[
     optional("eta", Date),
     optional("container", Code),
     optional("tracking", Code),
-    private("ordered", Date),
-    private("order", Code),
-    private("goods", Text),
-    private("quantity", Number),
-    private("weight", Mass),
-    private("freight", Number),
+    private_field("ordered", Date),
+    private_field("order", Code),
+    private_field("goods", Text),
+    private_field("quantity", Number),
+    private_field("weight", Mass),
+    private_field("freight", Number),
     optional("consignor_country", Text),
     optional("consignee_country", Text),
     optional("bill_of_lading", Code),
@@ -30,19 +30,19 @@ pub(super) const SHIPMENTS: &[Field] = &[
     optional("carrier", Text),
     optional("conveyance", Text),
     optional("packages", Number),
-    private("seal", Code),
-    private("container_type", Text),
-    private("booking", Code),
-    private("voyage", Code),
-    private("incoterm", Text),
-    private("volume", Number),
-    private("notify_party", Text),
-    private("customer", Text),
-    private("remarks", Text),
+    private_field("seal", Code),
+    private_field("container_type", Text),
+    private_field("booking", Code),
+    private_field("voyage", Code),
+    private_field("incoterm", Text),
+    private_field("volume", Number),
+    private_field("notify_party", Text),
+    private_field("customer", Text),
+    private_field("remarks", Text),
 ];
 
 /// The fields of a product row.
-pub(super) const PRODUCTS: &[Field] = &[
+pub(super) const PRODUCT_FIELDS: &[Field] = &[
     required("number", Code),
     optional("name", Text),
     optional("name.en", Text),

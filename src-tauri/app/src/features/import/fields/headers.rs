@@ -2,7 +2,7 @@
 
 use super::{CellType, SheetKind};
 use crate::api::Mapping;
-use crate::features::import::vocabulary::{self, GRAM, is_han, key, tokens};
+use crate::features::import::vocabulary::{self, GRAM, is_han, spelling_key, tokenize};
 use crate::i18n::Language;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -11,7 +11,7 @@ use std::sync::LazyLock;
 const MAX_HEADER_BYTES: usize = 200;
 
 /// One meaning of a header.
-struct Meaning {
+struct HeaderMeaning {
     /// Position in the list; the lower wins.
     rank: usize,
     sheet: &'static str,
@@ -23,26 +23,26 @@ struct Meaning {
 
 #[derive(Default)]
 struct HeaderTable {
-    headers: BTreeMap<String, Vec<Meaning>>,
+    headers: BTreeMap<String, Vec<HeaderMeaning>>,
     /// Values for fields that some systems do not export.
-    defaults: Vec<(Meaning, &'static str)>,
+    defaults: Vec<(HeaderMeaning, &'static str)>,
 }
 
 static HEADER_TABLE: LazyLock<HeaderTable> = LazyLock::new(|| {
     let (mut list, mut rank) = (HeaderTable::default(), 0);
-    for cells in vocabulary::lines(include_str!("../../../../../../assets/import/headers.tsv")) {
+    for cells in vocabulary::split_lines(include_str!("../../../../../../assets/import/headers.tsv")) {
         for word in cells[3].split('|') {
             rank += 1;
-            let meaning = Meaning {
+            let meaning = HeaderMeaning {
                 rank,
                 sheet: cells[0],
                 field: cells[1],
                 language: cells[2],
-                requires_header: cells.get(4).map(|header| key(header)),
+                requires_header: cells.get(4).map(|header| spelling_key(header)),
             };
             match word.strip_prefix('=') {
                 Some(value) => list.defaults.push((meaning, value)),
-                None => list.headers.entry(key(word)).or_default().push(meaning),
+                None => list.headers.entry(spelling_key(word)).or_default().push(meaning),
             }
         }
     }
@@ -51,12 +51,12 @@ static HEADER_TABLE: LazyLock<HeaderTable> = LazyLock::new(|| {
 
 /// The words of a header without its unit or currency, and the micrograms of that unit if it is a mass.
 fn without_unit(header: &str) -> (Vec<String>, Option<i128>) {
-    let tokens = tokens(header);
+    let tokens = tokenize(header);
     let (mut words, mut unit) = (Vec::<String>::new(), None);
     for (i, token) in tokens.iter().enumerate() {
         // The G of `G.W.` is not a gram.
         let initial = token.len() == 1 && tokens.get(i + 1).is_some_and(|next| next.len() == 1);
-        let mass = vocabulary::mass(token).filter(|_| i > 0 && !initial);
+        let mass = vocabulary::micrograms_per_unit(token).filter(|_| i > 0 && !initial);
         if mass.is_some() || ["usd", "eur", "cny", "rmb"].contains(&token.as_str()) {
             unit = mass.or(unit);
             words.pop_if(|word| *word == "in");
@@ -73,16 +73,18 @@ pub(crate) fn mass_unit(header: &str) -> Option<i128> {
 }
 
 /// The possible meanings of a header: verbatim, else without its unit, else in one of its two languages.
-fn meanings(sheet: SheetKind, header: &str) -> Vec<&'static Meaning> {
+fn header_meanings(sheet: SheetKind, header: &str) -> Vec<&'static HeaderMeaning> {
     if header.len() > MAX_HEADER_BYTES {
         return Vec::new();
     }
     let (words, unit) = without_unit(header);
-    let fits = |meaning: &&Meaning| {
-        let field = sheet.field(meaning.field).filter(|_| meaning.sheet == sheet.name());
+    let fits = |meaning: &&HeaderMeaning| {
+        let field = sheet
+            .public_field(meaning.field)
+            .filter(|_| meaning.sheet == sheet.name());
         field.is_some_and(|field| unit.is_none() || field.cell_type == CellType::Mass)
     };
-    let find = |key: &str| -> Vec<&'static Meaning> {
+    let find = |key: &str| -> Vec<&'static HeaderMeaning> {
         let listed = HEADER_TABLE.headers.get(key).into_iter().flatten();
         listed.filter(fits).collect()
     };
@@ -93,20 +95,20 @@ fn meanings(sheet: SheetKind, header: &str) -> Vec<&'static Meaning> {
     let by_halves = || {
         let halves = header.split_once(['/', '\n', '|', '(']);
         let (first, second) = halves.unwrap_or_default();
-        let (mut first, second) = (find(&key(first)), find(&without_unit(second).0.concat()));
+        let (mut first, second) = (find(&spelling_key(first)), find(&without_unit(second).0.concat()));
         first.retain(|one| second.iter().any(|other| other.field == one.field));
         first
     };
     let scripts = [by_script(true), by_script(false)].concat();
-    let attempts = [find(&key(header)), find(&words.concat()), scripts, by_halves()];
+    let attempts = [find(&spelling_key(header)), find(&words.concat()), scripts, by_halves()];
     attempts.into_iter().find(|found| !found.is_empty()).unwrap_or_default()
 }
 
 /// Gives each field its best matching column, and each column at most one field.
-pub(super) fn mapping(sheet: SheetKind, headers: &[String]) -> Mapping {
+pub(super) fn guess_mapping(sheet: SheetKind, headers: &[String]) -> Mapping {
     let short = headers.iter().filter(|header| header.len() <= MAX_HEADER_BYTES);
-    let keys: BTreeSet<String> = short.map(|header| key(header)).collect();
-    let applies = |meaning: &Meaning| {
+    let keys: BTreeSet<String> = short.map(|header| spelling_key(header)).collect();
+    let applies = |meaning: &HeaderMeaning| {
         meaning
             .requires_header
             .as_ref()
@@ -114,7 +116,10 @@ pub(super) fn mapping(sheet: SheetKind, headers: &[String]) -> Mapping {
     };
     let mut candidates = Vec::new();
     for (column, header) in headers.iter().enumerate() {
-        for meaning in meanings(sheet, header).into_iter().filter(|meaning| applies(meaning)) {
+        for meaning in header_meanings(sheet, header)
+            .into_iter()
+            .filter(|meaning| applies(meaning))
+        {
             let grams = meaning.field == "net_kg" && mass_unit(header) == Some(GRAM);
             candidates.push((meaning.rank, column, if grams { "net_g" } else { meaning.field }));
         }
@@ -141,8 +146,11 @@ pub(super) fn mapping(sheet: SheetKind, headers: &[String]) -> Mapping {
 }
 
 /// The language of these headers; English if it is unclear.
-pub(crate) fn language(sheet: SheetKind, headers: &[String]) -> Language {
-    let meanings: Vec<_> = headers.iter().flat_map(|header| meanings(sheet, header)).collect();
+pub(crate) fn detect_language(sheet: SheetKind, headers: &[String]) -> Language {
+    let meanings: Vec<_> = headers
+        .iter()
+        .flat_map(|header| header_meanings(sheet, header))
+        .collect();
     let count = |language: &str| meanings.iter().filter(|meaning| meaning.language == language).count();
     if count("zh") > count("de") {
         Language::Zh
@@ -160,7 +168,7 @@ mod tests {
     #[test]
     fn every_listed_field_exists() {
         for meaning in HEADER_TABLE.headers.values().flatten() {
-            let field = SheetKind::from_name(meaning.sheet).and_then(|sheet| sheet.field(meaning.field));
+            let field = SheetKind::from_name(meaning.sheet).and_then(|sheet| sheet.public_field(meaning.field));
             assert!(field.is_some(), "{}", meaning.field);
         }
     }
@@ -176,7 +184,7 @@ mod tests {
             (SheetKind::Shipments, "毛重 G.W.(KGS)", Some("weight")),
             (SheetKind::Shipments, "Container #", Some("container")),
         ] {
-            let mapping = mapping(sheet, &[header.to_owned()]);
+            let mapping = guess_mapping(sheet, &[header.to_owned()]);
             assert_eq!(mapping.columns.get(header).map(String::as_str), field, "{header}");
         }
     }

@@ -4,8 +4,8 @@ mod definitions;
 mod headers;
 
 use crate::api::Mapping;
-use definitions::{PRODUCTS, SHIPMENTS};
-pub(crate) use headers::{language, mass_unit};
+use definitions::{PRODUCT_FIELDS, SHIPMENT_FIELDS};
+pub(crate) use headers::{detect_language, mass_unit};
 
 /// The type of a sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +61,7 @@ const fn required(name: &'static str, cell_type: CellType) -> Field {
     }
 }
 
-const fn private(name: &'static str, cell_type: CellType) -> Field {
+const fn private_field(name: &'static str, cell_type: CellType) -> Field {
     Field {
         private: true,
         ..optional(name, cell_type)
@@ -72,8 +72,8 @@ impl SheetKind {
     /// Its fields.
     pub(crate) const fn fields(self) -> &'static [Field] {
         match self {
-            Self::Shipments => SHIPMENTS,
-            Self::Products => PRODUCTS,
+            Self::Shipments => SHIPMENT_FIELDS,
+            Self::Products => PRODUCT_FIELDS,
         }
     }
 
@@ -93,13 +93,16 @@ impl SheetKind {
     }
 
     /// The field of this name.
-    pub(crate) fn field(self, name: &str) -> Option<&'static Field> {
+    pub(crate) fn public_field(self, name: &str) -> Option<&'static Field> {
         self.fields().iter().find(|field| field.name == name)
     }
 
     /// Guesses the sheet type by which one recognises more of the headers.
     pub(crate) fn guess(headers: &[String]) -> Self {
-        let (products, shipments) = (Self::Products.mapping(headers), Self::Shipments.mapping(headers));
+        let (products, shipments) = (
+            Self::Products.guess_mapping(headers),
+            Self::Shipments.guess_mapping(headers),
+        );
         let more = products.columns.len() > shipments.columns.len();
         if !has_required_fields(Self::Shipments, &shipments) && (more || has_required_fields(Self::Products, &products))
         {
@@ -111,13 +114,13 @@ impl SheetKind {
 
     /// Whether these headers cover every required field.
     pub(crate) fn has_required_fields(self, headers: &[String]) -> bool {
-        has_required_fields(self, &self.mapping(headers))
+        has_required_fields(self, &self.guess_mapping(headers))
     }
 
     /// Guesses the mapping from the headers: each field gets its best matching column, and each column at most one
     /// field.
-    pub(crate) fn mapping(self, headers: &[String]) -> Mapping {
-        headers::mapping(self, headers)
+    pub(crate) fn guess_mapping(self, headers: &[String]) -> Mapping {
+        headers::guess_mapping(self, headers)
     }
 }
 
@@ -143,7 +146,7 @@ fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
 mod tests {
     use super::*;
 
-    fn headers(text: &str) -> Vec<String> {
+    fn split_headers(text: &str) -> Vec<String> {
         text.split('|').map(str::to_owned).collect()
     }
 
@@ -154,9 +157,9 @@ mod tests {
             "Sendungsnummer|Absender|Empfänger|Von|Nach",
             "货运编号|发货人|收货人|起运地|目的地",
         ] {
-            let headers = headers(text);
+            let headers = split_headers(text);
             assert_eq!(SheetKind::guess(&headers), SheetKind::Shipments, "{text}");
-            let mapping = SheetKind::Shipments.mapping(&headers);
+            let mapping = SheetKind::Shipments.guess_mapping(&headers);
             let fields: Vec<_> = headers.iter().map(|header| mapping.columns[header].as_str()).collect();
             assert_eq!(fields, ["number", "consignor", "consignee", "from", "to"], "{text}");
         }
@@ -165,13 +168,14 @@ mod tests {
             "Artikelnummer|Bezeichnung|Einheit|EAN",
             "货号|名称|单位|条码",
         ] {
-            assert_eq!(SheetKind::guess(&headers(text)), SheetKind::Products, "{text}");
+            assert_eq!(SheetKind::guess(&split_headers(text)), SheetKind::Products, "{text}");
         }
     }
 
     #[test]
     fn column_maps_to_one_field_only() {
-        let mapping = SheetKind::Shipments.mapping(&headers("ID|Country|Vendor|Project Code|Manufacturing Site"));
+        let mapping =
+            SheetKind::Shipments.guess_mapping(&split_headers("ID|Country|Vendor|Project Code|Manufacturing Site"));
         let mut fields: Vec<_> = mapping.columns.values().collect();
         fields.dedup();
         assert_eq!(fields.len(), 5);

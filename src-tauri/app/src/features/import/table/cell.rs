@@ -1,6 +1,6 @@
 //! Converts spreadsheet cells to their displayed text, restricted to the characters that a record allows.
 
-use super::{Cell, REPLACEMENT};
+use super::{Cell, REPLACEMENT_CHAR};
 use calamine::Data;
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -9,7 +9,7 @@ const MAX_EXACT: f64 = 1e15;
 
 /// A text cell: on one line, without invisible characters or the markers that force a spreadsheet to treat it as text.
 /// A character that records forbid marks the cell as unreadable now, instead of failing the import later.
-pub(super) fn text(raw: &str) -> Cell {
+pub(super) fn text_cell(raw: &str) -> Cell {
     if raw.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return Cell::from_text(strip_text_marker(raw.trim()));
     }
@@ -19,7 +19,7 @@ pub(super) fn text(raw: &str) -> Cell {
     let lines = visible.split(breaks).map(str::trim).filter(|line| !line.is_empty());
     let mut line = lines.collect::<Vec<_>>().join(" ");
     if ledger::canonical::to_bytes(&line).is_err() {
-        let allowed = |c: char| ledger::canonical::to_bytes(&c).map_or(REPLACEMENT, |_| c);
+        let allowed = |c: char| ledger::canonical::to_bytes(&c).map_or(REPLACEMENT_CHAR, |_| c);
         line = line.chars().map(allowed).collect();
     }
     Cell::from_text(strip_text_marker(&line))
@@ -49,7 +49,7 @@ fn strip_text_marker(text: &str) -> &str {
 }
 
 /// A number, without the binary noise that a formula leaves beyond the fifteenth digit.
-pub(super) fn number(value: f64) -> Cell {
+pub(super) fn number_cell(value: f64) -> Cell {
     let rounded = format!("{value:.14e}").parse().ok().filter(|_| value.abs() < MAX_EXACT);
     Cell {
         text: rounded.unwrap_or(value).to_string(),
@@ -59,12 +59,12 @@ pub(super) fn number(value: f64) -> Cell {
 }
 
 /// A date given in ISO 8601, with its time of day only if it has one.
-pub(super) fn date(iso: &str) -> Cell {
-    text(&iso.strip_suffix("T00:00:00").unwrap_or(iso).replacen('T', " ", 1))
+pub(super) fn date_cell(iso: &str) -> Cell {
+    text_cell(&iso.strip_suffix("T00:00:00").unwrap_or(iso).replacen('T', " ", 1))
 }
 
 /// A cell that shows an error.
-pub(super) fn error(text: String) -> Cell {
+pub(super) fn error_cell(text: String) -> Cell {
     Cell {
         text,
         is_numeric: false,
@@ -76,22 +76,22 @@ pub(super) fn error(text: String) -> Cell {
 pub(super) fn from_excel(data: &Data, format: Option<&str>) -> Cell {
     let formatted = |plain: Cell| {
         let shown = format.and_then(|format| apply_code_format(&plain.text, format));
-        shown.map_or(plain, |shown| text(&shown))
+        shown.map_or(plain, |shown| text_cell(&shown))
     };
     match data {
         Data::Empty => Cell::default(),
-        Data::Error(kind) => error(kind.to_string()),
-        Data::String(raw) | Data::DurationIso(raw) => text(raw),
-        Data::DateTimeIso(raw) => date(raw),
+        Data::Error(kind) => error_cell(kind.to_string()),
+        Data::String(raw) | Data::DurationIso(raw) => text_cell(raw),
+        Data::DateTimeIso(raw) => date_cell(raw),
         Data::Int(value) => formatted(Cell {
             is_numeric: true,
             ..Cell::from_text(&value.to_string())
         }),
-        Data::Float(value) => formatted(number(*value)),
+        Data::Float(value) => formatted(number_cell(*value)),
         Data::Bool(value) => Cell::from_text(&value.to_string()),
         Data::DateTime(value) => match value.as_datetime() {
-            Some(time) => date(&time.format("%Y-%m-%dT%H:%M:%S").to_string()),
-            None => number(value.as_f64()),
+            Some(time) => date_cell(&time.format("%Y-%m-%dT%H:%M:%S").to_string()),
+            None => number_cell(value.as_f64()),
         },
     }
 }
@@ -145,9 +145,9 @@ mod tests {
             ("'90s jeans", "'90s jeans"),
             ("'s-Hertogenbosch", "'s-Hertogenbosch"),
         ] {
-            assert_eq!(text(raw), Cell::from_text(expected), "{raw:?}");
+            assert_eq!(text_cell(raw), Cell::from_text(expected), "{raw:?}");
         }
-        assert!(text("private \u{e000}").broken);
+        assert!(text_cell("private \u{e000}").broken);
     }
 
     #[test]

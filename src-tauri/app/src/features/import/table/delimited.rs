@@ -101,7 +101,7 @@ impl CsvParser<'_> {
                     end => break end,
                 }
             };
-            self.lines.put(row, column, cell::text(&text))?;
+            self.lines.put(row, column, cell::text_cell(&text))?;
             if end != Some(separator) {
                 return Ok(());
             }

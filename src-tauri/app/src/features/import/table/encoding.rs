@@ -14,7 +14,7 @@ const HEADER_BYTES: usize = 2048;
 const SAMPLE_BYTES: usize = 256 * 1024;
 
 /// A decoded file.
-pub(super) struct Decoded {
+pub(super) struct DecodedText {
     pub(super) text: String,
     pub(super) encoding: &'static Encoding,
     /// Whether the encoding is only a statistical guess.
@@ -26,7 +26,7 @@ pub(super) struct Decoded {
 ///
 /// # Errors
 /// The label names no encoding, or the file is not in the detected encoding throughout.
-pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<Decoded> {
+pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<DecodedText> {
     let named = |label: &str| {
         let unknown = || ErrorCode::ImportNoSuchEncoding.at("encoding").with("value", label);
         Encoding::for_label_no_replacement(label.as_bytes()).ok_or_else(unknown)
@@ -40,7 +40,7 @@ pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<Decoded> {
     if damaged && stated.is_none() && encoding != UTF_8 {
         return Err(ErrorCode::ImportEncoding.with("value", encoding.name()));
     }
-    Ok(Decoded {
+    Ok(DecodedText {
         text: text.into_owned(),
         encoding,
         guessed,

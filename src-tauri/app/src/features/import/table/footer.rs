@@ -1,11 +1,11 @@
 //! Removes signature and remark lines below a table.
 
 use super::Cell;
-use crate::features::import::vocabulary::{self, is_han, key};
+use crate::features::import::vocabulary::{self, is_han, spelling_key};
 use std::collections::BTreeMap;
 
 /// Labels that start such a line, as keys.
-const LABELS: &str = "remark remarks note notes signature signed signedby preparedby checkedby approvedby stamp date \
+const FOOTER_LABELS: &str = "remark remarks note notes signature signed signedby preparedby checkedby approvedby stamp date \
     bemerkung bemerkungen anmerkung hinweis unterschrift erstelltvon gepruft datum ortdatum \
     备注 注 说明 制单 制单人 制表 制表人 审核 审核人 签字 签名 签章 盖章 经办人 日期";
 /// A row with this many cells is data, unless it starts with a label.
@@ -14,13 +14,13 @@ const MIN_DATA_CELLS: usize = 3;
 /// Removes the lines under the last row of data that are prose or signatures, and returns their numbers. A row that may
 /// be incomplete data stays, to be refused for what it lacks.
 pub(super) fn remove(rows: &mut BTreeMap<u32, Vec<Cell>>) -> Vec<u32> {
-    let is_data = |cells: &[Cell]| texts(cells).len() >= MIN_DATA_CELLS && !is_labelled(&texts(cells));
+    let is_data = |cells: &[Cell]| filled_texts(cells).len() >= MIN_DATA_CELLS && !is_labelled(&filled_texts(cells));
     let Some((&last, _)) = rows.iter().rev().find(|(_, cells)| is_data(cells)) else {
         return Vec::new();
     };
     let (mut removed, mut next) = (Vec::new(), last.saturating_add(1));
     for (row, cells) in rows.range(next..) {
-        let texts = texts(cells);
+        let texts = filled_texts(cells);
         let is_apart = *row > next && texts.first().is_some_and(|text| !has_digit(text));
         if is_labelled(&texts) || is_apart || matches!(texts[..], [text] if is_prose(text)) {
             removed.push(*row);
@@ -32,7 +32,7 @@ pub(super) fn remove(rows: &mut BTreeMap<u32, Vec<Cell>>) -> Vec<u32> {
     removed
 }
 
-fn texts(cells: &[Cell]) -> Vec<&str> {
+fn filled_texts(cells: &[Cell]) -> Vec<&str> {
     cells
         .iter()
         .map(|cell| cell.text.as_str())
@@ -48,9 +48,9 @@ fn has_digit(text: &str) -> bool {
 fn is_labelled(texts: &[&str]) -> bool {
     let has_label = |text: &&str| text.split_once([':', '：']).is_some_and(|(label, _)| !has_digit(label));
     let Some(first) = texts.first() else { return false };
-    let label = key(first.split([':', '：']).next().unwrap_or_default());
-    let is_known = LABELS.split(' ').any(|known| known == label);
-    let is_product = texts.iter().any(|text| vocabulary::unit(text).is_some());
+    let label = spelling_key(first.split([':', '：']).next().unwrap_or_default());
+    let is_known = FOOTER_LABELS.split(' ').any(|known| known == label);
+    let is_product = texts.iter().any(|text| vocabulary::parse_unit(text).is_some());
     let labels = texts.iter().copied().filter(has_label).count();
     !is_product && (is_known || (has_label(first) && labels * 2 >= texts.len()))
 }

@@ -1,6 +1,6 @@
 //! Reads HTML tables, which web applications often export as `.xls`. Several tables are concatenated.
 
-use super::lines::{Merge, RawSheet};
+use super::lines::{MergedCells, RawSheet};
 use super::{MAX_COLUMNS, cell};
 use crate::error::{ErrorCode, Result};
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
@@ -69,7 +69,7 @@ impl Grid {
         while self.covered.get(self.column).is_some_and(|last| *last >= self.row) {
             self.column += 1;
         }
-        let merge = Merge {
+        let merge = MergedCells {
             rows: (self.row, self.row.saturating_add(span(b"rowspan").unwrap_or(0).into())),
             column: self.column,
         };
@@ -93,6 +93,6 @@ impl Grid {
             return Ok(());
         };
         let text = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
-        self.lines.put(self.row, column, cell::text(&text))
+        self.lines.put(self.row, column, cell::text_cell(&text))
     }
 }

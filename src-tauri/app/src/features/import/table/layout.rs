@@ -1,7 +1,7 @@
 //! Locates the table in a sheet: finds the header below any titles, fills merged cells and drops rows that are not
 //! data.
 
-use super::lines::{Merge, RawSheet};
+use super::lines::{MergedCells, RawSheet};
 use super::{Cell, FileNote, MAX_CELLS, ReadOptions, Table, TableSource, deduplicate, footer, join_names};
 use crate::error::{ErrorCode, Result};
 use crate::features::import::fields::SheetKind;
@@ -17,12 +17,12 @@ const TOTAL_LABELS: &str = "total totals subtotal grandtotal sum summe gesamt ge
 ///
 /// # Errors
 /// There are no rows below the header, or the chosen header row is empty.
-pub(super) fn table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Table> {
+pub(super) fn locate_table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Table> {
     let margin = lines.trim_margin();
-    let found = header_row(&lines, choices)?;
-    let (top, bottom) = header_rows(&lines, found, choices);
+    let found = find_header_row(&lines, choices)?;
+    let (top, bottom) = header_row_range(&lines, found, choices);
     let mut headers = if top == bottom {
-        texts(lines.row(top))
+        cell_texts(lines.row(top))
     } else {
         join_header_rows(&lines, top, bottom)
     };
@@ -90,11 +90,11 @@ pub(super) fn is_header(text: &str) -> bool {
 }
 
 fn count_known_headers(headers: &[String]) -> usize {
-    let counts = [SheetKind::Products, SheetKind::Shipments].map(|sheet| sheet.mapping(headers).columns.len());
+    let counts = [SheetKind::Products, SheetKind::Shipments].map(|sheet| sheet.guess_mapping(headers).columns.len());
     counts[0].max(counts[1])
 }
 
-fn texts(cells: &[Cell]) -> Vec<String> {
+fn cell_texts(cells: &[Cell]) -> Vec<String> {
     cells.iter().map(|cell| cell.text.clone()).collect()
 }
 
@@ -108,7 +108,7 @@ fn has_digit(cell: &Cell) -> bool {
 
 /// The chosen row; else the first with all required fields; else the one with the most known headers; else the first
 /// wide one.
-fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32> {
+fn find_header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32> {
     if let Some(row) = choices.header_row {
         let empty = || ErrorCode::ImportNoSuchRow.at("header_row").with("value", row);
         return lines.rows.contains_key(&row).then_some(row).ok_or_else(empty);
@@ -120,7 +120,7 @@ fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32> {
     // One known word may be chance, and so may a few among the codes and amounts of a row of data.
     let mut best = (1, *wide);
     for (row, cells) in top().filter(|(row, cells)| *row <= wide || !cells.iter().any(|cell| cell.is_numeric)) {
-        let mut headers = texts(cells);
+        let mut headers = cell_texts(cells);
         headers.resize(top().map(|(_, cells)| cells.len()).max().unwrap_or(0), String::new());
         let headers = deduplicate(headers);
         if choices.accepts_headers(&headers) {
@@ -137,7 +137,7 @@ fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32> {
 }
 
 /// The first and last row of the header that `row` is part of.
-fn header_rows(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u32, u32) {
+fn header_row_range(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u32, u32) {
     let above = row.checked_sub(1).filter(|_| choices.header_row.is_none());
     let pairs = [
         above.map(|above| (above, row)),
@@ -145,7 +145,7 @@ fn header_rows(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u32, u
     ];
     // A mapping that names the columns by one row alone keeps its meaning.
     let preserves_mapping = |(top, bottom): &(u32, u32)| {
-        !choices.mapping_applies(&deduplicate(texts(lines.row(row))))
+        !choices.mapping_applies(&deduplicate(cell_texts(lines.row(row))))
             || choices.mapping_applies(&deduplicate(join_header_rows(lines, *top, *bottom)))
     };
     let mut pairs = pairs.into_iter().flatten();
@@ -167,7 +167,7 @@ fn is_two_row_header(lines: &RawSheet, top: u32, bottom: u32) -> bool {
     let is_empty = |cells: &[Cell], column: usize| cells.get(column).is_none_or(|cell| cell.text.is_empty());
     let no_digits = |cells: &[Cell]| !filled_cells(cells).any(has_digit);
     let is_known = |cells: &[Cell]| {
-        let known = count_known_headers(&texts(cells));
+        let known = count_known_headers(&cell_texts(cells));
         known > 1 && known * 2 >= filled_cells(cells).count()
     };
     let merged = lines.merges.iter().any(|merge| merge.rows == (top, bottom));
@@ -222,7 +222,7 @@ fn join_header_rows(lines: &RawSheet, top: u32, bottom: u32) -> Vec<String> {
 fn is_unit(cell: &Cell) -> bool {
     let text = cell.text.as_str();
     let signs = ["-", "%", "$", "€", "¥", "￥", "元", "USD", "EUR", "CNY", "RMB"];
-    signs.contains(&text) || vocabulary::unit(text).is_some() || vocabulary::mass(text).is_some()
+    signs.contains(&text) || vocabulary::parse_unit(text).is_some() || vocabulary::micrograms_per_unit(text).is_some()
 }
 
 /// A line drawn with dashes or the like.
@@ -254,7 +254,7 @@ fn is_total(cells: &[Cell]) -> bool {
 }
 
 /// Gives the value of a cell that is merged over several rows to each of them; returns those merges.
-fn fill_down(lines: &mut RawSheet) -> Result<Vec<Merge>> {
+fn fill_down(lines: &mut RawSheet) -> Result<Vec<MergedCells>> {
     let (mut used, mut count) = (Vec::new(), 0_usize);
     for merge in std::mem::take(&mut lines.merges) {
         let ((top, bottom), column) = (merge.rows, merge.column);

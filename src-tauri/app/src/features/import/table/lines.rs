@@ -10,7 +10,7 @@ pub(super) struct RawSheet {
     /// Line or row of the sheet, from 1 → cells from the first column.
     pub(super) rows: BTreeMap<u32, Vec<Cell>>,
     /// Merged cells.
-    pub(super) merges: Vec<Merge>,
+    pub(super) merges: Vec<MergedCells>,
     /// Row and column of formulas that were saved without a value.
     pub(super) uncalculated: Vec<(u32, usize)>,
     /// Rows that are hidden or filtered out.
@@ -23,12 +23,12 @@ pub(super) struct RawSheet {
 
 /// Merged cells: the first and last row, from 1, and the first column, from 0.
 #[derive(Clone, Copy)]
-pub(super) struct Merge {
+pub(super) struct MergedCells {
     pub(super) rows: (u32, u32),
     pub(super) column: usize,
 }
 
-impl From<calamine::Dimensions> for Merge {
+impl From<calamine::Dimensions> for MergedCells {
     fn from(area: calamine::Dimensions) -> Self {
         Self {
             rows: (area.start.0.saturating_add(1), area.end.0.saturating_add(1)),
@@ -76,7 +76,7 @@ impl RawSheet {
     ///
     /// # Errors
     /// There are more merges than the cell limit.
-    pub(super) fn merge(&mut self, merge: Merge) -> Result<()> {
+    pub(super) fn merge(&mut self, merge: MergedCells) -> Result<()> {
         if merge.rows.0 < merge.rows.1 {
             self.merges.push(merge);
         }

@@ -32,7 +32,7 @@ const MAX_TEXT_BYTES: usize = 128 * 1024 * 1024;
 /// Maximum names listed in one note.
 const MAX_LISTED: usize = 40;
 /// The replacement character for undecodable bytes.
-const REPLACEMENT: char = '\u{fffd}';
+const REPLACEMENT_CHAR: char = '\u{fffd}';
 
 /// A parsed table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -125,7 +125,7 @@ impl Cell {
         Self {
             text: text.trim().to_owned(),
             is_numeric: false,
-            broken: text.contains(REPLACEMENT),
+            broken: text.contains(REPLACEMENT_CHAR),
         }
     }
 }
@@ -151,7 +151,7 @@ pub(crate) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     } else {
         delimited::read(&decoded.text)?
     };
-    let mut table = layout::table(lines, choices)?;
+    let mut table = layout::locate_table(lines, choices)?;
     table.source.encoding = Some(decoded.encoding.name());
     if decoded.guessed {
         let mut cells = table.rows.iter().flat_map(|(_, cells)| cells);
@@ -166,10 +166,10 @@ pub(crate) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
 }
 
 /// The mapping with its columns named as headers are read, so that it may quote a header with its line break.
-pub(super) fn normalized(mut mapping: Mapping) -> Mapping {
+pub(super) fn normalize_mapping(mut mapping: Mapping) -> Mapping {
     let columns = mapping.columns.into_iter();
     mapping.columns = columns
-        .map(|(column, field)| (cell::text(&column).text, field))
+        .map(|(column, field)| (cell::text_cell(&column).text, field))
         .collect();
     mapping
 }
@@ -220,7 +220,7 @@ mod tests {
         super::read(bytes, &ReadOptions::default())
     }
 
-    fn texts(table: &Table) -> Vec<Vec<&str>> {
+    fn cell_texts(table: &Table) -> Vec<Vec<&str>> {
         table
             .rows
             .iter()
@@ -233,16 +233,16 @@ mod tests {
         for text in ["a,b\n007,\"x;y,z\"\n", "a;b\n007;\"x;y,z\"\n", "a\tb\n007\t\"x;y,z\"\n"] {
             let table = read(text.as_bytes()).unwrap();
             assert_eq!(table.headers, ["a", "b"], "{text}");
-            assert_eq!(texts(&table), [["007", "x;y,z"]], "{text}");
+            assert_eq!(cell_texts(&table), [["007", "x;y,z"]], "{text}");
         }
     }
 
     #[test]
     fn byte_order_mark_chinese_and_german_code_pages_are_read() {
         let (gbk, ..) = encoding_rs::GB18030.encode("编号,名称\n1,被套\n");
-        assert_eq!(texts(&read(&gbk).unwrap()), [["1", "被套"]]);
+        assert_eq!(cell_texts(&read(&gbk).unwrap()), [["1", "被套"]]);
         let (latin, ..) = encoding_rs::WINDOWS_1252.encode("Nummer;Name\n1;Bezüge für Größe\n");
-        assert_eq!(texts(&read(&latin).unwrap()), [["1", "Bezüge für Größe"]]);
+        assert_eq!(cell_texts(&read(&latin).unwrap()), [["1", "Bezüge für Größe"]]);
         assert_eq!(read("\u{feff}a,b\n1,2\n".as_bytes()).unwrap().headers, ["a", "b"]);
     }
 

@@ -28,7 +28,7 @@ pub(crate) fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(ZIP_MAGIC) || bytes.starts_with(COMPOUND_MAGIC)
 }
 
-pub(super) fn damaged(what: impl ToString) -> UserError {
+pub(super) fn damaged_error(what: impl ToString) -> UserError {
     ErrorCode::ImportDamaged.with("what", what)
 }
 
@@ -48,7 +48,7 @@ pub(super) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
         }
     };
     // The input is untrusted and the parsers are third-party libraries, so a panic is reported as a damaged file.
-    catch_unwind(read).unwrap_or_else(|_| Err(damaged("XLSX, XLS, ODS")))
+    catch_unwind(read).unwrap_or_else(|_| Err(damaged_error("XLSX, XLS, ODS")))
 }
 
 fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Table> {
@@ -62,7 +62,7 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
             }
             if fitting.is_none()
                 && !sheet.hidden
-                && let Ok(table) = layout::table(lines, choices)
+                && let Ok(table) = layout::locate_table(lines, choices)
             {
                 tabular = tabular.or(Some(sheet));
                 fitting = choices.accepts_headers(&table.headers).then_some(sheet);
@@ -73,7 +73,7 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
     let sheet = match choices.sheet {
         Some(name) => all.iter().find(|sheet| sheet.name == name).ok_or_else(|| {
             let error = ErrorCode::ImportNoSuchSheet.at("sheet").with("value", name);
-            error.with("expected", names(sheets.iter()))
+            error.with("expected", sheet_names(sheets.iter()))
         })?,
         None => fitting
             .or(tabular)
@@ -81,9 +81,9 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
             .ok_or(ErrorCode::ImportEmpty)?,
     };
     let name = sheet.name.clone();
-    let mut table = layout::table(book.read(&name, usize::MAX)?, choices)?;
+    let mut table = layout::locate_table(book.read(&name, usize::MAX)?, choices)?;
     for (hidden, code) in [(false, "import.sheets-unread"), (true, "import.sheets-hidden")] {
-        let unread = names(
+        let unread = sheet_names(
             sheets
                 .iter()
                 .filter(|sheet| sheet.hidden == hidden && sheet.name != name),
@@ -97,7 +97,7 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
     Ok(table)
 }
 
-fn names<'a>(sheets: impl Iterator<Item = &'a Worksheet>) -> String {
+fn sheet_names<'a>(sheets: impl Iterator<Item = &'a Worksheet>) -> String {
     super::join_names(sheets.map(|sheet| sheet.name.clone()))
 }
 

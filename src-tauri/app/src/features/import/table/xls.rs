@@ -2,7 +2,7 @@
 //! calamine would allocate unchecked, and extracts the number formats, which it does not expose.
 
 use super::lines::RawSheet;
-use super::workbook::{Workbook, damaged, excel_sheets};
+use super::workbook::{Workbook, damaged_error, excel_sheets};
 use super::{MAX_CELLS, cell};
 use crate::api::Worksheet;
 use crate::core::convert::saturating_u32;
@@ -33,7 +33,7 @@ const MAX_AREA: usize = 65_536 * 256;
 const MAX_SHEETS: usize = 1_024;
 
 /// Row and column of a cell, from 0 → its entry among the cell formats.
-type Styles = BTreeMap<(usize, usize), usize>;
+type CellStyles = BTreeMap<(usize, usize), usize>;
 
 /// An open XLS file.
 pub(super) struct XlsWorkbook<'a> {
@@ -41,7 +41,7 @@ pub(super) struct XlsWorkbook<'a> {
     /// The code of the number format of each cell format, where it is a custom one.
     formats: Vec<Option<String>>,
     /// By sheet, the cells with a custom number format.
-    styles: Vec<Styles>,
+    styles: Vec<CellStyles>,
     /// By sheet, the hidden rows.
     hidden: Vec<BTreeSet<u32>>,
 }
@@ -51,16 +51,16 @@ pub(super) struct XlsWorkbook<'a> {
 /// # Errors
 /// It is not a workbook, or is damaged, password-protected or too large.
 pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>> {
-    let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(damaged)?;
+    let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(damaged_error)?;
     if file.exists("EncryptedPackage") {
         return Err(UserError::new(ErrorCode::ImportPassword));
     }
     let name = if file.exists("Workbook") { "Workbook" } else { "Book" };
     let mut stream = Vec::new();
-    let mut part = file.open_stream(name).map_err(damaged)?.take(bytes.len() as u64);
-    part.read_to_end(&mut stream).map_err(damaged)?;
+    let mut part = file.open_stream(name).map_err(damaged_error)?.take(bytes.len() as u64);
+    part.read_to_end(&mut stream).map_err(damaged_error)?;
     let (mut codes, mut formats, mut starts) = (BTreeMap::new(), Vec::new(), Vec::new());
-    for (kind, data) in records(&stream) {
+    for (kind, data) in stream_records(&stream) {
         match kind {
             FILE_PASS => return Err(UserError::new(ErrorCode::ImportPassword)),
             FORMAT => codes.extend(format_code(data).map(|code| (read_u16(data, 0), code))),
@@ -75,10 +75,10 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>> {
     let (mut styles, mut hidden, mut area) = (Vec::new(), Vec::new(), 0);
     for start in starts {
         let sheet = stream.get(start..).unwrap_or_default();
-        styles.push(scan(sheet, &formats, &mut area)?);
+        styles.push(scan_sheet(sheet, &formats, &mut area)?);
         hidden.push(hidden_rows(sheet));
     }
-    let book = Xls::new(Cursor::new(bytes)).map_err(damaged)?;
+    let book = Xls::new(Cursor::new(bytes)).map_err(damaged_error)?;
     Ok(XlsWorkbook {
         book,
         formats,
@@ -93,7 +93,7 @@ impl Workbook for XlsWorkbook<'_> {
     }
 
     fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet> {
-        let range = self.book.worksheet_range(name).map_err(damaged)?;
+        let range = self.book.worksheet_range(name).map_err(damaged_error)?;
         let place = self.book.sheets_metadata().iter().position(|sheet| sheet.name == name);
         let styles = place.and_then(|place| self.styles.get(place));
         let (top, left) = range.start().unwrap_or_default();
@@ -109,7 +109,7 @@ impl Workbook for XlsWorkbook<'_> {
                 break;
             }
         }
-        for area in self.book.merge_cells_by_sheet_name(name).map_err(damaged)? {
+        for area in self.book.merge_cells_by_sheet_name(name).map_err(damaged_error)? {
             lines.merge(area.into())?;
         }
         Ok(lines)
@@ -117,7 +117,7 @@ impl Workbook for XlsWorkbook<'_> {
 }
 
 /// The records of a substream, with those of the charts inside it.
-fn records(mut rest: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
+fn stream_records(mut rest: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
     let mut depth = 0_usize;
     std::iter::from_fn(move || {
         let (head, tail) = rest.split_first_chunk::<4>()?;
@@ -136,7 +136,7 @@ fn records(mut rest: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
 
 /// The rows, from 1, whose Row record has the flag `fDyZero`.
 fn hidden_rows(stream: &[u8]) -> BTreeSet<u32> {
-    let hidden = records(stream).filter(|(kind, data)| *kind == ROW && read_u16(data, 12) & 0x20 != 0);
+    let hidden = stream_records(stream).filter(|(kind, data)| *kind == ROW && read_u16(data, 12) & 0x20 != 0);
     hidden
         .map(|(_, data)| saturating_u32(read_u16(data, 0) as u64 + 1))
         .collect()
@@ -163,9 +163,9 @@ fn format_code(data: &[u8]) -> Option<String> {
 }
 
 /// Goes through the records of a sheet and adds the cells it spans to `area`.
-fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<Styles> {
-    let (mut styles, mut rows, mut columns) = (Styles::new(), 0_usize, 0_usize);
-    for (kind, data) in records(stream) {
+fn scan_sheet(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<CellStyles> {
+    let (mut styles, mut rows, mut columns) = (CellStyles::new(), 0_usize, 0_usize);
+    for (kind, data) in stream_records(stream) {
         let count = match kind {
             DIMENSIONS => {
                 let (first, last, width) = if data.len() == 10 {
@@ -174,7 +174,7 @@ fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<S
                     (read_u32(data, 0), read_u32(data, 4), read_u16(data, 10))
                 };
                 if first > last || last > 65_536 || width > 257 {
-                    return Err(damaged("XLS"));
+                    return Err(damaged_error("XLS"));
                 }
                 0
             }

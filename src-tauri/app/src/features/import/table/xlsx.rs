@@ -1,7 +1,7 @@
 //! Reads XLSX files cell by cell, after checking their uncompressed size and cell references.
 
 use super::lines::RawSheet;
-use super::workbook::{Workbook, damaged, excel_sheets};
+use super::workbook::{Workbook, damaged_error, excel_sheets};
 use super::{cell, xlsx_hidden};
 use crate::api::Worksheet;
 use crate::error::{ErrorCode, Result};
@@ -34,7 +34,7 @@ pub(super) struct XlsxWorkbook<'a> {
 /// # Errors
 /// The file is damaged.
 pub(super) fn open(bytes: &[u8], summary: ArchiveSummary) -> Result<XlsxWorkbook<'_>> {
-    let book = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
+    let book = Xlsx::new(Cursor::new(bytes)).map_err(damaged_error)?;
     Ok(XlsxWorkbook { book, summary, bytes })
 }
 
@@ -45,8 +45,8 @@ impl Workbook for XlsxWorkbook<'_> {
 
     fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet> {
         let mut lines = RawSheet::default();
-        let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged)?;
-        while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged)? {
+        let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged_error)?;
+        while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged_error)? {
             let (row, column) = cell.get_position();
             let format = reader
                 .styles()
@@ -62,8 +62,8 @@ impl Workbook for XlsxWorkbook<'_> {
         drop(reader);
         // Each of these is another pass over the sheet.
         if self.summary.formulas {
-            let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged)?;
-            while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(damaged)? {
+            let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged_error)?;
+            while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(damaged_error)? {
                 if cell.formula.is_some() && cell.value == DataRef::Empty {
                     lines
                         .uncalculated
@@ -72,10 +72,10 @@ impl Workbook for XlsxWorkbook<'_> {
             }
         }
         if self.summary.hidden_rows {
-            lines.hidden = xlsx_hidden::rows(self.bytes, name)?;
+            lines.hidden = xlsx_hidden::hidden_rows(self.bytes, name)?;
         }
         if self.summary.merges {
-            for area in self.book.merge_cells_by_sheet_name(name).map_err(damaged)? {
+            for area in self.book.merge_cells_by_sheet_name(name).map_err(damaged_error)? {
                 lines.merge(area.into())?;
             }
         }
@@ -88,16 +88,16 @@ impl Workbook for XlsxWorkbook<'_> {
 /// # Errors
 /// It is damaged or unpacks to too much.
 pub(super) fn inspect_archive(bytes: &[u8]) -> Result<ArchiveSummary> {
-    inspect(bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES)
+    inspect_with_limits(bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES)
 }
 
 /// Decompresses and discards every part, looking for anything that would make the parser allocate excessively.
-fn inspect(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary> {
-    let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
+fn inspect_with_limits(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary> {
+    let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged_error)?;
     let mut remaining = limit;
     let mut summary = ArchiveSummary::default();
     for i in 0..zip.len() {
-        let part = zip.by_index(i).map_err(damaged)?;
+        let part = zip.by_index(i).map_err(damaged_error)?;
         let allowed = remaining.min(part_limit);
         let mut part = LimitedReader {
             part,
@@ -111,7 +111,7 @@ fn inspect(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary> 
             return Err(ErrorCode::ImportUnpacks.with("expected", limit));
         }
         scanned?;
-        drained.map_err(damaged)?;
+        drained.map_err(damaged_error)?;
         remaining -= allowed - part.remaining;
     }
     Ok(summary)
@@ -153,14 +153,14 @@ impl ArchiveSummary {
         loop {
             buffer.clear();
             match xml.read_event_into(&mut buffer) {
-                Ok(Event::Start(element)) => self.element(&element)?,
+                Ok(Event::Start(element)) => self.scan_element(&element)?,
                 Ok(Event::Eof) | Err(_) => return Ok(()),
                 Ok(_) => {}
             }
         }
     }
 
-    fn element(&mut self, element: &BytesStart<'_>) -> Result<()> {
+    fn scan_element(&mut self, element: &BytesStart<'_>) -> Result<()> {
         let attribute = |name: &str| {
             element
                 .attributes()
@@ -236,9 +236,9 @@ mod tests {
             sheet.write_string(row, 0, "x").unwrap();
         }
         let bytes = book.save_to_buffer().unwrap();
-        inspect(&bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES).unwrap();
+        inspect_with_limits(&bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES).unwrap();
         for (limit, part, expected) in [(2_000, MAX_PART_BYTES, "2000"), (MAX_UNPACKED_BYTES, 1_500, "1500")] {
-            let error = inspect(&bytes, limit, part).unwrap_err();
+            let error = inspect_with_limits(&bytes, limit, part).unwrap_err();
             assert_eq!(
                 (error.code.as_str(), error.values["expected"].as_str()),
                 ("import.unpacks", expected)

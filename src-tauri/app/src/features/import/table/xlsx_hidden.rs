@@ -1,7 +1,7 @@
 //! Finds the hidden rows of an XLSX sheet (ECMA-376 part 1, 18.3.1.73), which calamine does not expose.
 
-use super::ods::{attribute, reader};
-use super::workbook::damaged;
+use super::ods::{attribute, xml_reader};
+use super::workbook::damaged_error;
 use crate::error::Result;
 use quick_xml::events::{BytesStart, Event};
 use std::collections::BTreeSet;
@@ -9,8 +9,8 @@ use std::io::{Cursor, Read as _};
 use zip::ZipArchive;
 
 /// The rows, from 1, that are hidden or filtered out in a sheet of an archive whose size was checked.
-pub(super) fn rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>> {
-    let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
+pub(super) fn hidden_rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>> {
+    let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged_error)?;
     let mut find = |part: &str, tag: &str, (name, value): (&str, &str), wanted: &str| {
         let mut found = None;
         for_each_element(&mut zip, part, tag, |element| {
@@ -18,7 +18,7 @@ pub(super) fn rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>> {
                 found = attribute(element, wanted);
             }
         })?;
-        found.ok_or_else(|| damaged(part))
+        found.ok_or_else(|| damaged_error(part))
     };
     let id = find("xl/workbook.xml", "sheet", ("name", sheet), "id")?;
     let target = find("xl/_rels/workbook.xml.rels", "Relationship", ("Id", &id), "Target")?;
@@ -44,12 +44,12 @@ fn for_each_element(
 ) -> Result<()> {
     let mut content = String::new();
     zip.by_name(part)
-        .map_err(damaged)?
+        .map_err(damaged_error)?
         .read_to_string(&mut content)
-        .map_err(damaged)?;
-    let mut xml = reader(&content);
+        .map_err(damaged_error)?;
+    let mut xml = xml_reader(&content);
     loop {
-        match xml.read_event().map_err(damaged)? {
+        match xml.read_event().map_err(damaged_error)? {
             Event::Start(element) if element.local_name().as_ref() == tag => visit(&element),
             Event::Eof => return Ok(()),
             _ => {}

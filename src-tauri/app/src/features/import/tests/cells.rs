@@ -1,6 +1,6 @@
 //! Tests importing ambiguous cells (decimal marks, missing years, modes, stops) and the messages about them.
 
-use super::files::{notes, preview_request};
+use super::files::{preview_notes, preview_request};
 use super::run::import;
 use crate::App;
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
@@ -16,7 +16,7 @@ fn preview_in_english(app: &App, file: impl AsRef<[u8]>, mut options: Value) -> 
     call_ok(app, preview_request(file.as_ref(), &options))
 }
 
-fn sheet(headers: &str, more: &str, rows: &[&str]) -> String {
+fn shipments_csv(headers: &str, more: &str, rows: &[&str]) -> String {
     let rows = rows
         .iter()
         .enumerate()
@@ -25,7 +25,7 @@ fn sheet(headers: &str, more: &str, rows: &[&str]) -> String {
 }
 
 /// Converts CSV to a workbook of text cells.
-fn workbook(csv: &str) -> Vec<u8> {
+fn csv_to_workbook(csv: &str) -> Vec<u8> {
     let mut book = Workbook::new();
     let rows = csv.lines().map(|line| line.split(';'));
     book.add_worksheet().write_row_matrix(0, 0, rows).unwrap();
@@ -33,7 +33,7 @@ fn workbook(csv: &str) -> Vec<u8> {
 }
 
 /// The previewed values of a field.
-fn column(seen: &Value, field: &str) -> String {
+fn previewed_column(seen: &Value, field: &str) -> String {
     let rows = seen["values"]["rows"].as_array().unwrap().iter();
     let texts: Vec<&str> = rows
         .map(|row| row["values"][field]["value"].as_str().unwrap_or("-"))
@@ -41,14 +41,14 @@ fn column(seen: &Value, field: &str) -> String {
     texts.join(" ")
 }
 
-fn details(app: &App, number: &str) -> Value {
+fn shipment_details(app: &App, number: &str) -> Value {
     let subject = format!("shipment:{}:{number}", app.workspace().unwrap().identity().party);
     call_ok(app, json!({ "call": "open", "subject": subject }))["amendment"]["body"]["details"].take()
 }
 
-fn legs(app: &App, number: &str) -> String {
+fn describe_legs(app: &App, number: &str) -> String {
     let leg = |leg: &Value| format!("{} {}", leg["mode"], leg["to"]["name"]).replace('"', "");
-    let legs: Vec<String> = details(app, number)["legs"]
+    let legs: Vec<String> = shipment_details(app, number)["legs"]
         .as_array()
         .unwrap()
         .iter()
@@ -65,24 +65,24 @@ fn header_language_alone_does_not_decide_column_format() {
         (CHINESE_HEADERS, "运输方式;毛重(kg);件数", "18.5 9.25"),
         (GERMAN_HEADERS, "Transportart;Gewicht;Kolli", "- -"),
     ] {
-        let file = workbook(&sheet(headers, more, &["rail;18.500;1,200", "rail;9.250;100"]));
+        let file = csv_to_workbook(&shipments_csv(headers, more, &["rail;18.500;1,200", "rail;9.250;100"]));
         let seen = preview_in_english(&app, &file, json!({}));
         assert_eq!(seen["questions"][0]["example"], "18.500");
         assert_eq!(
-            (column(&seen, "weight"), &seen["report"]["accepted"]),
+            (previewed_column(&seen, "weight"), &seen["report"]["accepted"]),
             (unanswered.to_owned(), &json!(2))
         );
         assert_eq!(seen["report"]["doubtful"][0]["code"], "import.number-ambiguous");
         let seen = preview_in_english(&app, &file, json!({ "formats": { "weight": "comma" } }));
-        assert_eq!(column(&seen, "weight"), "18500 9250");
+        assert_eq!(previewed_column(&seen, "weight"), "18500 9250");
     }
     for (headers, date, read) in [
         (CHINESE_HEADERS, "25.03.27", "-"),
         (GERMAN_HEADERS, "3/4/2027", "-"),
         (GERMAN_HEADERS, "25.03.27", "2027-03-25"),
     ] {
-        let seen = preview_in_english(&app, sheet(headers, "ETD", &[date]), json!({}));
-        assert_eq!(column(&seen, "departs"), read, "{date}");
+        let seen = preview_in_english(&app, shipments_csv(headers, "ETD", &[date]), json!({}));
+        assert_eq!(previewed_column(&seen, "departs"), read, "{date}");
     }
 }
 
@@ -101,15 +101,15 @@ fn missing_year_comes_from_row_file_or_today() {
     ];
     let seen = preview_in_english(
         &app,
-        sheet(CHINESE_HEADERS, "ETD;ETA", &rows),
+        shipments_csv(CHINESE_HEADERS, "ETD;ETA", &rows),
         json!({ "formats": { "mode": "rail" } }),
     );
     assert_eq!(
-        column(&seen, "departs"),
+        previewed_column(&seen, "departs"),
         "2020-12-14 2020-12-18 2020-12-18 2023-12-18 2023-12-20 2024-03-10 2026-02-01"
     );
     assert_eq!(
-        column(&seen, "eta"),
+        previewed_column(&seen, "eta"),
         "2021-01-01 2021-01-05 2021-01-05 2024-01-05 2024-01-07 2024-03-01 -"
     );
     let warnings = seen["report"]["doubtful"].as_array().unwrap().iter();
@@ -119,7 +119,7 @@ fn missing_year_comes_from_row_file_or_today() {
         json!(["import.due-before-departure", "import.not-a-date"])
     );
     assert_eq!(
-        notes(&seen)
+        preview_notes(&seen)
             .iter()
             .filter(|note| note.starts_with("year-assumed"))
             .count(),
@@ -133,16 +133,20 @@ fn missing_year_comes_from_row_file_or_today() {
 
     let days = [-100, 170, 200].map(|days| Utc::now().date_naive() + TimeDelta::days(days));
     let [past, soon, later] = days.map(|day| day.format("%d %b").to_string());
-    let file = sheet(
+    let file = shipments_csv(
         CHINESE_HEADERS,
         "ETD;ETA",
         &[&format!("{past};"), &format!("{soon};{later}")],
     );
     let seen = preview_in_english(&app, file, json!({}));
-    assert_eq!(column(&seen, "departs"), format!("{} {}", days[0], days[1]));
-    assert_eq!(column(&seen, "eta"), format!("- {}", days[2]));
+    assert_eq!(previewed_column(&seen, "departs"), format!("{} {}", days[0], days[1]));
+    assert_eq!(previewed_column(&seen, "eta"), format!("- {}", days[2]));
 
-    let seen = preview_in_english(&app, sheet(CHINESE_HEADERS, "ETD", &["2020-03-01", "3/4"]), json!({}));
+    let seen = preview_in_english(
+        &app,
+        shipments_csv(CHINESE_HEADERS, "ETD", &["2020-03-01", "3/4"]),
+        json!({}),
+    );
     assert_eq!(seen["questions"][0]["readings"][0][1]["value"], "2020-04-03");
 }
 
@@ -150,9 +154,9 @@ fn missing_year_comes_from_row_file_or_today() {
 fn default_mode_applies_only_to_new_rows_without_one() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let file = sheet(CHINESE_HEADERS, "Mode", &["", "air", "TBA"]);
+    let file = shipments_csv(CHINESE_HEADERS, "Mode", &["", "air", "TBA"]);
     let seen = preview_in_english(&app, &file, json!({}));
-    assert_eq!(column(&seen, "mode"), "truck air truck");
+    assert_eq!(previewed_column(&seen, "mode"), "truck air truck");
     assert_eq!(seen["questions"].as_array().unwrap().len(), 1);
     let seen = preview_in_english(&app, &file, json!({ "formats": { "mode": "rail" } }));
     assert_eq!(
@@ -161,14 +165,14 @@ fn default_mode_applies_only_to_new_rows_without_one() {
     );
     assert_eq!(import(&app, &seen, json!([]))["report"], seen["report"]);
     assert_eq!(preview_in_english(&app, &file, json!({}))["questions"], Value::Null);
-    let longer = sheet(CHINESE_HEADERS, "Mode", &["", "", "", ""]);
+    let longer = shipments_csv(CHINESE_HEADERS, "Mode", &["", "", "", ""]);
     import(
         &app,
         &preview_in_english(&app, longer, json!({ "formats": { "mode": "sea" } })),
         json!([]),
     );
     assert_eq!(
-        ["S0", "S1", "S3"].map(|number| legs(&app, number)),
+        ["S0", "S1", "S3"].map(|number| describe_legs(&app, number)),
         ["rail Duisburg", "air Duisburg", "vessel Duisburg"]
     );
     let unknown = preview_request(file.as_bytes(), &json!({ "formats": { "mode": "dmy" } }));
@@ -182,7 +186,7 @@ fn a_border_column_makes_stops_that_a_later_file_can_change() {
     let import_rows = |rows: &[&str]| {
         let seen = preview_in_english(
             &app,
-            sheet(CHINESE_HEADERS, "口岸 Border;Mode;ETD;客户 Customer;备注 Remarks", rows),
+            shipments_csv(CHINESE_HEADERS, "口岸 Border;Mode;ETD;客户 Customer;备注 Remarks", rows),
             json!({}),
         );
         assert_eq!(import(&app, &seen, json!([]))["report"]["refused"], json!([]));
@@ -195,24 +199,30 @@ fn a_border_column_makes_stops_that_a_later_file_can_change() {
         "蔡家坡;rail",
     ]);
     assert_eq!(
-        [column(&seen, "customer"), column(&seen, "remarks")],
+        [previewed_column(&seen, "customer"), previewed_column(&seen, "remarks")],
         ["Longwei - - -", "急 - - -"]
     );
-    assert_eq!(notes(&seen), ["place-unknown=蔡家坡"]);
-    assert_eq!(legs(&app, "S0"), "rail Khorgos, rail Brest, Belarus, rail Duisburg");
-    assert_eq!(details(&app, "S0")["legs"][1]["to"]["locode"], "BYBQT");
-    assert_eq!(legs(&app, "S2"), "rail Duisburg");
+    assert_eq!(preview_notes(&seen), ["place-unknown=蔡家坡"]);
+    assert_eq!(
+        describe_legs(&app, "S0"),
+        "rail Khorgos, rail Brest, Belarus, rail Duisburg"
+    );
+    assert_eq!(shipment_details(&app, "S0")["legs"][1]["to"]["locode"], "BYBQT");
+    assert_eq!(describe_legs(&app, "S2"), "rail Duisburg");
     let seen = import_rows(&["满洲里;rail", ";road", "Dostyk;rail", "蔡家坡;rail"]);
     assert_eq!(seen["values"]["unchanged"], 1);
     assert_eq!(
-        ["S0", "S1", "S2"].map(|number| legs(&app, number)),
+        ["S0", "S1", "S2"].map(|number| describe_legs(&app, number)),
         [
             "rail 满洲里, rail Duisburg",
             "truck 蔡家坡, truck Duisburg",
             "rail Dostyk, rail Duisburg"
         ]
     );
-    assert_eq!(details(&app, "S0")["legs"][0]["departs"], "2027-03-15T15:59:59.999Z");
+    assert_eq!(
+        shipment_details(&app, "S0")["legs"][0]["departs"],
+        "2027-03-15T15:59:59.999Z"
+    );
 }
 
 #[test]
@@ -224,7 +234,7 @@ fn material_is_appended_to_description() {
         "货号,品名,单位,规格,材质\nA,台灯,个,40cm,铝+玻璃\nB,壁灯,个,,铝\n",
         json!({}),
     );
-    assert_eq!(column(&seen, "description"), "40cm; 铝+玻璃 铝");
+    assert_eq!(previewed_column(&seen, "description"), "40cm; 铝+玻璃 铝");
 }
 
 #[test]
@@ -250,7 +260,7 @@ fn a_date_cell_is_shown_as_a_date() {
     let app = app_with_firm(&folder);
     let mut book = Workbook::new();
     let cells = book.add_worksheet();
-    let text = sheet(CHINESE_HEADERS, "ETD;ETA", &[";"]);
+    let text = shipments_csv(CHINESE_HEADERS, "ETD;ETA", &[";"]);
     cells
         .write_row_matrix(0, 0, text.lines().map(|line| line.split(';')))
         .unwrap();

@@ -1,9 +1,9 @@
 //! Tests importing rows that match stored data: known firms, earlier values, routes, empty cells and immutable fields.
 
-use super::files::notes;
-use super::preview::{amendment, counts, import_with, preview_with, shipments_csv};
+use super::files::preview_notes;
+use super::preview::{import_with, initial_amendment, preview_counts, preview_with, shipments_csv};
 use crate::App;
-use crate::testing::{TestFolder, app_with_firm, call_ok, profile, sign, table};
+use crate::testing::{TestFolder, app_with_firm, call_ok, list_table, sign, test_profile};
 use serde_json::{Value, json};
 
 fn own_subject(app: &App, kind: &str, number: &str) -> String {
@@ -17,17 +17,17 @@ fn add_partner(app: &App, number: &str, name: Value) {
 }
 
 fn edit(app: &App, kind: &str, number: &str, change: impl FnOnce(&mut Value)) {
-    let mut next = amendment(app, kind, number);
+    let mut next = initial_amendment(app, kind, number);
     change(&mut next["body"]);
     sign(app, next);
 }
 
-fn details(app: &App, number: &str) -> Value {
-    amendment(app, "shipment", number)["body"]["details"].take()
+fn shipment_details(app: &App, number: &str) -> Value {
+    initial_amendment(app, "shipment", number)["body"]["details"].take()
 }
 
 /// Each change as its field, with `!` for a conflict.
-fn changes(seen: &Value) -> String {
+fn changed_fields(seen: &Value) -> String {
     let rows = seen["values"]["rows"].as_array().unwrap().iter();
     let all = rows.flat_map(|row| row["changes"].as_array().unwrap());
     let mark = |change: &Value| if change["conflict"] == true { "!" } else { "" };
@@ -49,7 +49,7 @@ fn names_match_our_own_firm_and_partners() {
     edit(&app, "partner", "K01", |body| {
         body["details"]["profile"]["name"]["de"] = json!("Lichthaus Bremen GmbH");
     });
-    let us = profile()["name"]["en"].as_str().unwrap().to_uppercase();
+    let us = test_profile()["name"]["en"].as_str().unwrap().to_uppercase();
     let names = [
         "LICHTHAUS  BREMEN G.m.b.H.",
         "不来梅灯屋",
@@ -63,15 +63,15 @@ fn names_match_our_own_firm_and_partners() {
     assert_eq!(seen["report"]["doubtful"], json!([]));
     let party = app.workspace().unwrap().identity().party;
     for number in ["S0", "S1", "S2"] {
-        let plan = details(&app, number);
+        let plan = shipment_details(&app, number);
         assert_eq!(plan["consignor"], json!({ "party": party }));
         assert_eq!(
             plan["consignee"],
             json!({ "partner": own_subject(&app, "partner", "K01") })
         );
     }
-    assert_eq!(table(&app, "parties", "all")["total"], 3);
-    assert_eq!(counts(&preview_with(&app, &file, json!({}))), [0, 0, 5, 0]);
+    assert_eq!(list_table(&app, "parties", "all")["total"], 3);
+    assert_eq!(preview_counts(&preview_with(&app, &file, json!({}))), [0, 0, 5, 0]);
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn ambiguous_partner_name_gives_warning() {
     let file = shipments_between(&[("Test firm", "Shop"), ("Test firm", "Shop")]);
     let seen = preview_with(&app, &file, json!({ "language": "en" }));
     // The stored shipment retains its partner without a warning.
-    assert_eq!(counts(&seen), [1, 0, 1, 0]);
+    assert_eq!(preview_counts(&seen), [1, 0, 1, 0]);
     let warnings = seen["report"]["doubtful"].as_array().unwrap();
     assert_eq!(json!([warnings.len(), warnings[0]["id"]]), json!([1, "S1"]));
     assert!(
@@ -113,7 +113,7 @@ fn eta_only_option_does_not_set_due_date() {
     let file = shipments_csv("ETD;ETA", &["2020-03-15;2020-04-20", "2090-05-15;2090-04-20"]);
     let seen = import_with(&app, file, json!({ "eta_only": true }));
     assert_eq!(seen["report"]["doubtful"][0]["field"], "eta");
-    let plan = details(&app, "S0");
+    let plan = shipment_details(&app, "S0");
     assert_eq!(
         (&plan["due"], &plan["eta"].as_str().unwrap()[..10]),
         (&Value::Null, "2020-04-20")
@@ -127,7 +127,7 @@ fn eta_only_option_does_not_set_due_date() {
     let watched = home["watch"].as_array().unwrap().iter();
     let watched = watched.filter_map(|entry| entry["row"]["number"].as_str());
     assert_eq!(watched.collect::<Vec<_>>(), ["S0"]);
-    let late = crate::testing::table(&app, "shipments", "late");
+    let late = crate::testing::list_table(&app, "shipments", "late");
     assert_eq!((&late["total"], &late["rows"][0]["number"]), (&json!(1), &json!("S0")));
 }
 
@@ -138,19 +138,22 @@ fn reverting_to_earlier_value_is_a_conflict() {
     let file = |row: &str| shipments_csv("ETA;Carrier;Seal number;Booking number", &[row]);
     import_with(&app, file("2027-04-20;A;S1;B1"), json!({}));
     let seen = import_with(&app, file("2027-04-25;B;S2;B1"), json!({}));
-    assert_eq!(changes(&seen), "eta carrier seal");
+    assert_eq!(changed_fields(&seen), "eta carrier seal");
     let seen = import_with(&app, file("2027/04/20;A;S1;B2"), json!({}));
-    assert_eq!(changes(&seen), "eta! carrier! booking seal!");
-    assert_eq!(details(&app, "S0")["carrier"], "B");
+    assert_eq!(changed_fields(&seen), "eta! carrier! booking seal!");
+    assert_eq!(shipment_details(&app, "S0")["carrier"], "B");
     import_with(
         &app,
         file("2027/04/20;A;S1;B2"),
         json!({ "overwrite": [[2, "carrier"]] }),
     );
-    assert_eq!(details(&app, "S0")["carrier"], "A");
+    assert_eq!(shipment_details(&app, "S0")["carrier"], "A");
     // A manual edit has no private fields and does not erase the stored ones.
     edit(&app, "shipment", "S0", |body| body["details"]["reference"] = json!("R"));
-    assert_eq!(changes(&preview_with(&app, file("2027-04-25;A;S2;B2"), json!({}))), "");
+    assert_eq!(
+        changed_fields(&preview_with(&app, file("2027-04-25;A;S2;B2"), json!({}))),
+        ""
+    );
     let mut page = call_ok(
         &app,
         json!({ "call": "open", "subject": own_subject(&app, "shipment", "S0") }),
@@ -177,12 +180,12 @@ fn a_changed_mode_reaches_a_route_with_stops() {
         });
     }
     let seen = import_with(&app, file.replace("sea", "rail"), json!({}));
-    assert_eq!(changes(&seen), "mode mode!");
+    assert_eq!(changed_fields(&seen), "mode mode!");
     assert_eq!(
         seen["values"]["rows"][1]["changes"][0]["old"]["value"],
         json!(["vessel", "rail"])
     );
-    let legs = details(&app, "S0")["legs"].take();
+    let legs = shipment_details(&app, "S0")["legs"].take();
     assert_eq!(
         json!([legs[0]["mode"], legs[0]["to"]["name"], legs[1]["mode"]]),
         json!(["rail", "Stop", "rail"])
@@ -200,7 +203,7 @@ fn goods_and_weight_reach_the_cargo_without_a_column_of_packages() {
     );
     import_with(&app, shipments_csv("Goods;Weight (kg)", &["Mugs;950"]), json!({}));
     let cargo = json!({ "description": "Mugs", "packages": 40, "gross_grams": 950_000 });
-    assert_eq!(details(&app, "S0")["cargo"], cargo);
+    assert_eq!(shipment_details(&app, "S0")["cargo"], cargo);
 }
 
 #[test]
@@ -211,10 +214,10 @@ fn empty_and_unreadable_cells_are_reported_not_applied() {
     import_with(&app, file(&["B0;X;", "B1;;2027-03-15", ";;"]), json!({}));
     let seen = import_with(&app, file(&[";;", ";;2027-02-30", ";;"]), json!({ "language": "en" }));
     let emptied = "cells-emptied=B/L or waybill number (S0, S1); Seal number (S0)";
-    assert_eq!(notes(&seen), [emptied, "rows-unchanged=3"]);
+    assert_eq!(preview_notes(&seen), [emptied, "rows-unchanged=3"]);
     let warning = &seen["report"]["doubtful"][0];
     assert_eq!(json!([warning["id"], warning["value"]]), json!(["S1", "2027-02-30"]));
-    assert_eq!(details(&app, "S0")["bill_of_lading"], "B0");
+    assert_eq!(shipment_details(&app, "S0")["bill_of_lading"], "B0");
 }
 
 #[test]
@@ -228,10 +231,10 @@ fn cancelled_and_archived_subjects_are_skipped_and_reported() {
     ] {
         import_with(&app, &file, json!({}));
         edit(&app, kind, number, |body| body["lifecycle"] = json!(lifecycle));
-        let before = amendment(&app, kind, number);
+        let before = initial_amendment(&app, kind, number);
         let seen = import_with(&app, file.replace("Cup", "Mug"), json!({ "overwrite_all": true }));
-        assert_eq!(notes(&seen), [format!("rows-inactive={number}")]);
-        assert_eq!(amendment(&app, kind, number), before);
+        assert_eq!(preview_notes(&seen), [format!("rows-inactive={number}")]);
+        assert_eq!(initial_amendment(&app, kind, number), before);
     }
 }
 
@@ -242,7 +245,7 @@ fn change_to_immutable_value_is_refused_with_its_field() {
     let file = shipments_csv("Goods;Packages", &["Cups;40"]);
     import_with(&app, &file, json!({}));
     let (leg, shipment) = (
-        details(&app, "S0")["legs"][0].take(),
+        shipment_details(&app, "S0")["legs"][0].take(),
         own_subject(&app, "shipment", "S0"),
     );
     let at = |day: u32| json!({ "time": format!("2026-01-{day}T04:00:00.000Z"), "zone": "+08:00" });

@@ -8,7 +8,7 @@ use rust_xlsxwriter::{Format, Workbook};
 use serde_json::{Value, json};
 use std::path::Path;
 
-pub fn fixture(name: &str) -> Vec<u8> {
+pub fn read_fixture(name: &str) -> Vec<u8> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/fixtures/import/files");
     std::fs::read(folder.join(name)).unwrap()
 }
@@ -25,7 +25,7 @@ pub fn preview_request(bytes: &[u8], choices: &Value) -> Value {
 }
 
 /// The notes of a preview as `code=value`.
-pub fn notes(seen: &Value) -> Vec<String> {
+pub fn preview_notes(seen: &Value) -> Vec<String> {
     let notes = seen["report"]["notes"].as_array().into_iter().flatten();
     notes
         .map(|note| {
@@ -37,17 +37,17 @@ pub fn notes(seen: &Value) -> Vec<String> {
 }
 
 /// The sample as `cell|cell/cell|cell`.
-fn cells(seen: &Value) -> String {
+fn preview_cells(seen: &Value) -> String {
     let rows: Vec<Vec<String>> = serde_json::from_value(seen["sample"].clone()).unwrap();
     rows.iter().map(|row| row.join("|")).collect::<Vec<_>>().join("/")
 }
 
-const LAYOUT: &str = "000417|被套 A & B|pcs|1.25/000418|Größe M|pcs|0.2";
+const LAYOUT_CELLS: &str = "000417|被套 A & B|pcs|1.25/000418|Größe M|pcs|0.2";
 const LAYOUT_NOTES: &str = "title-rows=1; total-rows=6; merged-cells=C4:C5; sheets-hidden=Old";
 /// File, its cells, its notes.
-const FILES: [(&str, &str, &str); 14] = [
-    ("layout.xls", LAYOUT, LAYOUT_NOTES),
-    ("layout.ods", LAYOUT, LAYOUT_NOTES),
+const FILE_CASES: [(&str, &str, &str); 14] = [
+    ("layout.xls", LAYOUT_CELLS, LAYOUT_NOTES),
+    ("layout.ods", LAYOUT_CELLS, LAYOUT_NOTES),
     ("p-excel97.xls", "DV-100|被套|", ""),
     ("p-html-bom-named.xls", "DV-100|Duvet cover|pcs", ""),
     (
@@ -102,10 +102,14 @@ const FILES: [(&str, &str, &str); 14] = [
 fn files_are_read_as_their_authors_see_them() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    for (name, expected, remarks) in FILES {
-        let seen = preview(&app, name, &fixture(name), None);
-        assert!(cells(&seen).contains(expected), "{name}: {}", cells(&seen));
-        assert_eq!(notes(&seen).join("; "), remarks, "{name}");
+    for (name, expected, remarks) in FILE_CASES {
+        let seen = preview(&app, name, &read_fixture(name), None);
+        assert!(
+            preview_cells(&seen).contains(expected),
+            "{name}: {}",
+            preview_cells(&seen)
+        );
+        assert_eq!(preview_notes(&seen).join("; "), remarks, "{name}");
         assert_eq!(seen["report"]["refused"], json!([]), "{name}");
     }
 }
@@ -114,24 +118,24 @@ fn files_are_read_as_their_authors_see_them() {
 fn titles_and_totals_are_skipped_and_unread_columns_named() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let seen = preview(&app, "x", &fixture("p-packing-list-title.xlsx"), None);
+    let seen = preview(&app, "x", &read_fixture("p-packing-list-title.xlsx"), None);
     assert_eq!(
         (&seen["header_row"], &seen["report"]["accepted"]),
         (&json!(5), &json!(2))
     );
     assert_eq!(
-        notes(&seen),
+        preview_notes(&seen),
         ["title-rows=1, 2, 3", "total-rows=8", "columns-unread=数量"]
     );
-    let seen = preview(&app, "x", &fixture("s-total-row.csv"), None);
+    let seen = preview(&app, "x", &read_fixture("s-total-row.csv"), None);
     assert_eq!(
-        (&seen["report"]["rows"], notes(&seen)),
+        (&seen["report"]["rows"], preview_notes(&seen)),
         (&json!(1), vec!["total-rows=3".to_owned()])
     );
     let text = "Muster GmbH, Weg 1, Köln\n\nSKU;Name;Unit\nSUM;Total;pcs\nSKU;Name;Unit\nA-2;Pan 12\", red;pcs\n合 计 Total;;2\n";
     let seen = preview(&app, "x", text.as_bytes(), None);
-    assert_eq!(cells(&seen), "SUM|Total|pcs/A-2|Pan 12\", red|pcs");
-    assert_eq!(notes(&seen), ["title-rows=1", "total-rows=5, 7"]);
+    assert_eq!(preview_cells(&seen), "SUM|Total|pcs/A-2|Pan 12\", red|pcs");
+    assert_eq!(preview_notes(&seen), ["title-rows=1", "total-rows=5, 7"]);
 }
 
 #[test]
@@ -155,13 +159,16 @@ fn detects_two_row_header_without_swallowing_data() {
         "SKU,Name,Unit,Net kg\nA-1,Cup,pcs,2\n".into(),
     ] {
         let seen = preview(&app, "x", &file, None);
-        assert!(cells(&seen).starts_with("A-1|Cup|pcs|2"), "{seen}");
+        assert!(preview_cells(&seen).starts_with("A-1|Cup|pcs|2"), "{seen}");
         let fourth = seen["columns"][3].as_str().unwrap();
         assert_eq!(seen["mapping"]["columns"][fourth], "net_kg", "{seen}");
         assert_eq!(seen["report"]["accepted"], 1, "{seen}");
         // The screen sends the mapping back with the header row.
         let choices = json!({ "mapping": seen["mapping"], "header_row": seen["header_row"] });
-        assert_eq!(cells(&call_ok(&app, preview_request(&file, &choices))), cells(&seen));
+        assert_eq!(
+            preview_cells(&call_ok(&app, preview_request(&file, &choices))),
+            preview_cells(&seen)
+        );
     }
     let seen = preview(
         &app,
@@ -176,12 +183,12 @@ fn detects_two_row_header_without_swallowing_data() {
 fn each_sheet_of_a_workbook_can_be_chosen_and_is_imported_by_itself() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let file = fixture("p-two-sheets.xlsx");
+    let file = read_fixture("p-two-sheets.xlsx");
     let first = preview(&app, "x", &file, None);
-    assert_eq!(notes(&first), ["sheets-unread=Towels"]);
+    assert_eq!(preview_notes(&first), ["sheets-unread=Towels"]);
     assert_eq!(import(&app, &first, json!([]))["report"]["accepted"], 1);
     let second = call_ok(&app, preview_request(&file, &json!({ "sheet": "Towels" })));
-    assert_eq!(cells(&second), "TW-1|Towel|pcs");
+    assert_eq!(preview_cells(&second), "TW-1|Towel|pcs");
     assert!(second["report"]["already_imported"].is_null());
     assert_eq!(
         call_error_code(&app, preview_request(&file, &json!({ "sheet": "Rugs" }))),
@@ -215,7 +222,7 @@ fn a_cover_sheet_does_not_hide_a_table_with_unknown_headers() {
         .write_row_matrix(0, 0, [["Our key", "What"], ["A-1", "Cup"]])
         .unwrap();
     let seen = preview(&app, "x", &book.save_to_buffer().unwrap(), None);
-    assert_eq!(cells(&seen), "A-1|Cup");
+    assert_eq!(preview_cells(&seen), "A-1|Cup");
 }
 
 #[test]
@@ -224,10 +231,10 @@ fn a_chosen_encoding_is_used_without_a_note_on_it() {
     let app = app_with_firm(&folder);
     let seen = call_ok(
         &app,
-        preview_request(&fixture("s-cp1250.csv"), &json!({ "encoding": "cp1252" })),
+        preview_request(&read_fixture("s-cp1250.csv"), &json!({ "encoding": "cp1252" })),
     );
-    assert!(cells(&seen).contains("Przyk³ad"), "{seen}");
-    assert_eq!(notes(&seen), ["place-unknown=Ma³aszewicze"]);
+    assert!(preview_cells(&seen).contains("Przyk³ad"), "{seen}");
+    assert_eq!(preview_notes(&seen), ["place-unknown=Ma³aszewicze"]);
     assert_eq!(seen["encoding"], "windows-1252");
 }
 
@@ -248,7 +255,7 @@ fn mapping_finds_multiline_header_under_title() {
 fn formula_without_value_warns_with_its_cell() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let seen = preview(&app, "x", &fixture("p-formula-no-value.xlsx"), None);
+    let seen = preview(&app, "x", &read_fixture("p-formula-no-value.xlsx"), None);
     let doubt = &seen["report"]["doubtful"][0];
     assert_eq!(
         json!([doubt["row"], doubt["id"], doubt["field"], doubt["code"]]),
@@ -261,7 +268,7 @@ fn formula_without_value_warns_with_its_cell() {
 fn the_dry_run_predicts_the_run() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let seen = preview(&app, "x", &fixture("s-goods-line-break-row-230.csv"), None);
+    let seen = preview(&app, "x", &read_fixture("s-goods-line-break-row-230.csv"), None);
     let done = import(&app, &seen, json!([]));
     assert_eq!(
         json!([seen["report"]["accepted"], done["state"], done["report"]["accepted"]]),
@@ -273,7 +280,7 @@ fn the_dry_run_predicts_the_run() {
 fn invalid_event_rejects_its_whole_document() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let seen = preview(&app, "x", &fixture("e-half-taken.json"), None);
+    let seen = preview(&app, "x", &read_fixture("e-half-taken.json"), None);
     let done = import(&app, &seen, json!([]));
     for report in [&seen["report"], &done["report"]] {
         let refused = &report["refused"];
@@ -288,7 +295,7 @@ fn invalid_event_rejects_its_whole_document() {
 fn a_damaged_xls_file_is_read_or_refused() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let whole = fixture("layout.xls");
+    let whole = read_fixture("layout.xls");
     for at in (8..whole.len()).step_by(23) {
         let mut file = whole.clone();
         file[at] ^= 0xff;

@@ -10,7 +10,7 @@ use std::io::Write as _;
 use zip::write::SimpleFileOptions;
 
 /// A workbook of one sheet with these XML rows.
-fn workbook(rows: &str) -> Vec<u8> {
+fn workbook_with_rows(rows: &str) -> Vec<u8> {
     zip_workbook(rows.as_bytes())
 }
 
@@ -49,7 +49,7 @@ fn preview_call(file: &[u8]) -> Value {
     json!({ "call": "import-preview", "name": "a", "file": STANDARD.encode(file), "as": "products", "mapping": null })
 }
 
-const HEADERS: &str = r#"<row r="2"><c r="B2" t="str"><v>SKU</v></c><c r="C2" t="str"><v>Name</v></c><c r="D2" t="str"><v>Unit</v></c></row>"#;
+const HEADER_ROW_XML: &str = r#"<row r="2"><c r="B2" t="str"><v>SKU</v></c><c r="C2" t="str"><v>Name</v></c><c r="D2" t="str"><v>Unit</v></c></row>"#;
 
 #[test]
 fn rejects_out_of_range_cells_and_reads_last_row() {
@@ -57,7 +57,7 @@ fn rejects_out_of_range_cells_and_reads_last_row() {
     let app = app_with_firm(&folder);
     let cell = |row: &str, at: &str| {
         let cell = format!(r#"<row r="{row}"><c r="{at}" t="str"><v>x</v></c></row>"#);
-        workbook(&format!("{HEADERS}{cell}"))
+        workbook_with_rows(&format!("{HEADER_ROW_XML}{cell}"))
     };
     for (row, at, code) in [
         ("1048576", "XFD1048576", "import.too-wide"),
@@ -69,7 +69,10 @@ fn rejects_out_of_range_cells_and_reads_last_row() {
         assert_eq!(call_error_code(&app, preview_call(&cell(row, at))), code, "{at}");
     }
     let row = r#"<row r="1048576"><c r="B1048576" t="str"><v>A-1</v></c><c r="C1048576" t="str"><v>x</v></c><c r="D1048576" t="str"><v>pcs</v></c></row>"#;
-    let previewed = call_ok(&app, preview_call(&workbook(&format!("{HEADERS}{row}"))));
+    let previewed = call_ok(
+        &app,
+        preview_call(&workbook_with_rows(&format!("{HEADER_ROW_XML}{row}"))),
+    );
     assert_eq!(previewed["columns"], json!(["SKU", "Name", "Unit"]));
     assert_eq!(previewed["report"]["accepted"], 1, "{}", previewed["report"]);
 }
@@ -80,8 +83,8 @@ fn corrupt_sheets_fail_with_import_errors() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let row = r#"<row r="3"><c r="B3" t="inlineStr"><is><t>A-1</t></is></c><c r="C3"><v>1.5</v></c><c r="D3" t="b"><v>1</v></c></row>"#;
-    let sheet = format!("{HEADERS}{row}").into_bytes();
-    let whole = workbook(std::str::from_utf8(&sheet).unwrap());
+    let sheet = format!("{HEADER_ROW_XML}{row}").into_bytes();
+    let whole = workbook_with_rows(std::str::from_utf8(&sheet).unwrap());
     assert!(app.call(preview_call(&whole)).is_ok());
     let mut seed = 20_261_121_u32;
     let mut random_below = move |below: usize| {

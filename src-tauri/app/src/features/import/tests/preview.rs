@@ -1,9 +1,9 @@
 //! Tests the import preview: values, format questions, conflicts, skipped rows and templates.
 
-use super::files::{fixture, notes, preview_request};
+use super::files::{preview_notes, preview_request, read_fixture};
 use super::run::import;
 use crate::App;
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, sign, table};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table, sign};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use calamine::{Reader as _, Xlsx};
@@ -21,12 +21,12 @@ pub(crate) fn import_with(app: &App, file: impl AsRef<[u8]>, options: Value) -> 
     seen
 }
 
-pub(crate) fn amendment(app: &App, kind: &str, number: &str) -> Value {
+pub(crate) fn initial_amendment(app: &App, kind: &str, number: &str) -> Value {
     let subject = format!("{kind}:{}:{number}", app.workspace().unwrap().identity().party);
     call_ok(app, json!({ "call": "open", "subject": subject }))["amendment"].take()
 }
 
-pub(crate) fn counts(seen: &Value) -> [u64; 4] {
+pub(crate) fn preview_counts(seen: &Value) -> [u64; 4] {
     ["new", "changed", "unchanged", "conflicts"].map(|name| seen["values"][name].as_u64().unwrap())
 }
 
@@ -50,7 +50,7 @@ fn preview_shows_parsed_values() {
         &["15 Mar 2027 20:30;1,5;tstu 100001-9", ";;TSTU1000010"],
     );
     let seen = preview_with(&app, &file, json!({}));
-    assert_eq!(counts(&seen), [1, 0, 0, 0]);
+    assert_eq!(preview_counts(&seen), [1, 0, 0, 0]);
     let values = &seen["values"]["rows"][0]["values"];
     assert_eq!(values["weight"], json!({ "type": "mass", "value": "1500" }));
     assert_eq!(values["container"]["value"], "TSTU1000019");
@@ -120,7 +120,7 @@ fn reimport_with_answer_adds_omitted_value() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let file = "SKU;Name;Unit;Net weight\nA;Cup;pcs;1,250\n";
-    let grams = || amendment(&app, "product", "A")["body"]["details"]["net_grams"].take();
+    let grams = || initial_amendment(&app, "product", "A")["body"]["details"]["net_grams"].take();
     import_with(&app, file, json!({}));
     assert_eq!(grams(), Value::Null);
     import_with(&app, file, json!({ "formats": { "numbers": "comma" } }));
@@ -132,7 +132,7 @@ fn a_changed_eta_does_not_move_the_agreed_date() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let dates = |number: &str| {
-        let details = amendment(&app, "shipment", number)["body"]["details"].take();
+        let details = initial_amendment(&app, "shipment", number)["body"]["details"].take();
         ["due", "eta"].map(|name| {
             details[name]
                 .as_str()
@@ -150,7 +150,7 @@ fn a_changed_eta_does_not_move_the_agreed_date() {
         shipments_csv("ETA", &["2027-04-25", "2027-04-20", "2027-04-22"]),
         json!({}),
     );
-    assert_eq!(counts(&seen), [1, 1, 1, 0]);
+    assert_eq!(preview_counts(&seen), [1, 1, 1, 0]);
     let change = &seen["values"]["rows"][1]["changes"][0];
     assert_eq!(
         json!([change["field"], change["old"]["value"], change["new"]["value"]]),
@@ -171,16 +171,16 @@ fn manual_correction_stays_until_overwrite_is_chosen() {
     let app = app_with_firm(&folder);
     let file = |name: &str, grams: u32| format!("SKU,Name,Unit,Net weight (g)\nA,{name},pcs,{grams}\n");
     let stored = || {
-        let details = amendment(&app, "product", "A")["body"]["details"].take();
+        let details = initial_amendment(&app, "product", "A")["body"]["details"].take();
         json!([details["name"]["en"], details["net_grams"]])
     };
     import_with(&app, file("Cpu", 250), json!({}));
-    let mut correction = amendment(&app, "product", "A");
+    let mut correction = initial_amendment(&app, "product", "A");
     correction["body"]["details"]["name"]["en"] = json!("Cup");
     sign(&app, correction);
     for grams in [260, 270] {
         let seen = import_with(&app, file("Cpu", grams), json!({}));
-        assert_eq!(counts(&seen), [0, 1, 0, 1]);
+        assert_eq!(preview_counts(&seen), [0, 1, 0, 1]);
         let conflict = &seen["values"]["rows"][0]["changes"][0];
         assert_eq!(
             json!([
@@ -191,15 +191,22 @@ fn manual_correction_stays_until_overwrite_is_chosen() {
             ]),
             json!(["Cup", "Cpu", true, false])
         );
-        assert!(notes(&seen).iter().any(|note| note.starts_with("rows-edited=A (")));
+        assert!(
+            preview_notes(&seen)
+                .iter()
+                .any(|note| note.starts_with("rows-edited=A ("))
+        );
         assert_eq!(stored(), json!(["Cup", grams]));
     }
     // An old file does not undo a newer one either.
-    assert_eq!(counts(&import_with(&app, file("Cpu", 250), json!({}))), [0, 0, 1, 1]);
+    assert_eq!(
+        preview_counts(&import_with(&app, file("Cpu", 250), json!({}))),
+        [0, 0, 1, 1]
+    );
     import_with(&app, file("Mug", 270), json!({ "overwrite": [[2, "name.en"]] }));
     assert_eq!(stored(), json!(["Mug", 270]));
     assert_eq!(
-        counts(&import_with(&app, file("Tea mug", 270), json!({}))),
+        preview_counts(&import_with(&app, file("Tea mug", 270), json!({}))),
         [0, 1, 0, 0]
     );
 }
@@ -222,11 +229,11 @@ fn hidden_rows_are_named_and_imported_only_when_asked_for() {
         .unwrap();
     for file in [
         book.save_to_buffer().unwrap(),
-        fixture("hidden-row.xls"),
-        fixture("hidden-row.ods"),
+        read_fixture("hidden-row.xls"),
+        read_fixture("hidden-row.ods"),
     ] {
         let seen = preview_with(&app, &file, json!({}));
-        assert!(notes(&seen).contains(&"hidden-rows=3".to_owned()), "{seen}");
+        assert!(preview_notes(&seen).contains(&"hidden-rows=3".to_owned()), "{seen}");
         assert_eq!(
             json!([seen["report"]["accepted"], seen["report"]["doubtful"][0]["id"]]),
             json!([1, "B"])
@@ -249,7 +256,10 @@ fn footer_rows_are_noted_and_incomplete_rows_still_count() {
             json!({}),
         );
         assert_eq!(seen["values"]["rows"][0]["values"]["net_kg"]["value"], "0.25");
-        (notes(&seen)[1..].join("; "), seen["report"]["rows"].as_u64().unwrap())
+        (
+            preview_notes(&seen)[1..].join("; "),
+            seen["report"]["rows"].as_u64().unwrap(),
+        )
     };
     for footer in [
         "制单人：张三,,审核：李四,日期：2027-03-15",
@@ -324,9 +334,9 @@ fn a_filled_template_imports_without_a_remark_in_every_language() {
             assert_eq!(seen["mapping"]["columns"], columns, "{language}");
             let clean = json!({ "rows": 1, "accepted": 1, "refused": [], "doubtful": [], "already_imported": null });
             assert_eq!(seen["report"], clean, "{language} {kind}");
-            assert_eq!(table(&app, kind, "all")["rows"][0]["number"], "007");
+            assert_eq!(list_table(&app, kind, "all")["rows"][0]["number"], "007");
         }
-        let names = amendment(&app, "product", "007")["body"]["details"]["name"].take();
+        let names = initial_amendment(&app, "product", "007")["body"]["details"]["name"].take();
         assert_eq!(names, json!({ "en": "Cup", "zh": "杯", "de": "Tasse" }), "{language}");
     }
 }
@@ -334,8 +344,8 @@ fn a_filled_template_imports_without_a_remark_in_every_language() {
 #[test]
 fn error_declaration_withdraws_imported_event() {
     let (original, declaration) = (
-        fixture("e-error-1-original.json"),
-        fixture("e-error-2-declaration.json"),
+        read_fixture("e-error-1-original.json"),
+        read_fixture("e-error-2-declaration.json"),
     );
     let events = |file: &[u8]| serde_json::from_slice::<Value>(file).unwrap()["epcisBody"]["eventList"][0].take();
     let mut both: Value = serde_json::from_slice(&original).unwrap();

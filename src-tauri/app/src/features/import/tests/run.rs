@@ -34,14 +34,14 @@ pub fn import(app: &App, preview: &Value, corrections: Value) -> Value {
     }
 }
 
-const PRODUCTS: &str =
+const PRODUCTS_CSV: &str =
     "货号;名称;单位;EAN\n007;被套;件;9506000155227\n008;枕套;件;9506000155228\n;无号;件;\n009;床单;箱;\n007;重复;件;\n";
 
 #[test]
 fn valid_rows_are_signed_and_invalid_ones_reported() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let seen = preview(&app, "products.csv", PRODUCTS.as_bytes(), None);
+    let seen = preview(&app, "products.csv", PRODUCTS_CSV.as_bytes(), None);
     assert_eq!(seen["as"], "products");
     assert_eq!(
         (&seen["report"]["rows"], &seen["report"]["accepted"]),
@@ -84,7 +84,7 @@ fn valid_rows_are_signed_and_invalid_ones_reported() {
     );
     let found = call_ok(&app, json!({ "call": "search", "text": "007", "limit": 5 }));
     assert_eq!(found["rows"][0]["number"], "007");
-    let again = preview(&app, "other-name.csv", PRODUCTS.as_bytes(), None);
+    let again = preview(&app, "other-name.csv", PRODUCTS_CSV.as_bytes(), None);
     assert!(again["report"]["already_imported"].is_string());
 }
 
@@ -227,7 +227,7 @@ fn cancelled_import_leaves_only_whole_reported_batches() {
 }
 
 /// Row, field and code of each problem.
-fn problems(list: &Value) -> Vec<(u64, &str, &str)> {
+fn row_problems(list: &Value) -> Vec<(u64, &str, &str)> {
     let list = list.as_array().unwrap().iter();
     list.map(|one| {
         let text = |name: &str| one[name].as_str().unwrap();
@@ -246,7 +246,7 @@ fn all_invalid_cells_are_reported_also_after_correction() {
     let report = &seen["report"];
     assert_eq!((&report["rows"], &report["accepted"]), (&json!(2), &json!(0)));
     assert_eq!(
-        problems(&report["refused"]),
+        row_problems(&report["refused"]),
         [
             (2, "gtin", "supply-chain.gtin"),
             (3, "number", "import.missing"),
@@ -259,7 +259,7 @@ fn all_invalid_cells_are_reported_also_after_correction() {
         (3, "net_kg", "import.not-whole-grams"),
     ];
     assert_eq!(
-        problems(&report["doubtful"]),
+        row_problems(&report["doubtful"]),
         [left_out[0], (2, "hs", "import.hs-form"), left_out[1]]
     );
     let correction = |field: &str, value: &str| json!({ "row": 2, "field": field, "value": value });
@@ -271,12 +271,15 @@ fn all_invalid_cells_are_reported_also_after_correction() {
     ]);
     let report = import(&app, &seen, again)["report"].clone();
     assert_eq!(report["accepted"], 0);
-    assert_eq!(problems(&report["refused"])[0], (2, "net_kg", "import.not-a-number"));
+    assert_eq!(
+        row_problems(&report["refused"])[0],
+        (2, "net_kg", "import.not-a-number")
+    );
     // A corrected row is parsed again from all its cells.
     let corrections = json!([correction("gtin", "4006381333931"), correction("hs", "")]);
     let report = import(&app, &seen, corrections)["report"].clone();
     assert_eq!(report["accepted"], 1);
-    assert_eq!(problems(&report["doubtful"]), left_out);
+    assert_eq!(row_problems(&report["doubtful"]), left_out);
     let unknown = json!({ "call": "import-start", "import": seen["import"], "mapping": null, "mended": [correction("legs.0", "x")] });
     assert_eq!(call_error_code(&app, unknown), "import.no-such-field");
 }
@@ -289,7 +292,7 @@ fn dropped_values_are_reported_as_warnings() {
     let seen = preview(&app, "told.csv", text.as_bytes(), None);
     assert_eq!(seen["report"]["accepted"], 3);
     assert_eq!(
-        problems(&seen["report"]["doubtful"]),
+        row_problems(&seen["report"]["doubtful"]),
         [
             (2, "name", "import.name-twice"),
             (2, "gtin", "import.gtin-twice"),
@@ -342,8 +345,8 @@ fn file_of_another_kind_is_identified() {
     let evidence = own(json!(format!("party:{us}:self")), "evidence");
     let anchor = own(Value::Null, "anchor");
     let cases: [(&[u8], Option<&str>, &str); 10] = [
-        (PRODUCTS.as_bytes(), Some("epcis"), "import.is-table"),
-        (PRODUCTS.as_bytes(), Some("shipments"), "import.is-products"),
+        (PRODUCTS_CSV.as_bytes(), Some("epcis"), "import.is-table"),
+        (PRODUCTS_CSV.as_bytes(), Some("shipments"), "import.is-products"),
         (shipments, Some("products"), "import.is-shipments"),
         (b"{\"type\":\"EPCISDocument\"}", Some("products"), "import.is-events"),
         (&evidence, None, "import.is-evidence"),

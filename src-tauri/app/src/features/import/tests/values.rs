@@ -7,7 +7,7 @@ use ledger::Hash;
 use serde_json::{Value, json};
 
 /// Fixture: a firm and the report of its last import.
-struct Importer {
+struct ImportFixture {
     app: App,
     report: Value,
     _folder: TestFolder,
@@ -19,12 +19,12 @@ fn file_bytes(file: &str) -> Vec<u8> {
         return file.as_bytes().to_vec();
     }
     let fixtures = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/fixtures/import/values");
-    std::fs::read(std::path::Path::new(fixtures).join(file)).unwrap_or_else(|_| super::files::fixture(file))
+    std::fs::read(std::path::Path::new(fixtures).join(file)).unwrap_or_else(|_| super::files::read_fixture(file))
 }
 
-fn imported(file: &str) -> Importer {
+fn import_fixture(file: &str) -> ImportFixture {
     let folder = TestFolder::new();
-    let mut importer = Importer {
+    let mut importer = ImportFixture {
         app: app_with_firm(&folder),
         report: Value::Null,
         _folder: folder,
@@ -33,7 +33,7 @@ fn imported(file: &str) -> Importer {
     importer
 }
 
-impl Importer {
+impl ImportFixture {
     /// Imports without a mapping; the preview must predict the run.
     fn import(&mut self, file: &str) {
         let seen = preview(&self.app, "file", &file_bytes(file), None);
@@ -42,7 +42,7 @@ impl Importer {
     }
 
     /// The bodies of the records of a kind, with their private fields, by number.
-    fn bodies(&self, kind: &str) -> Vec<Value> {
+    fn record_bodies(&self, kind: &str) -> Vec<Value> {
         let call = json!({ "call": "records", "from": null, "to": null, "height": null, "offset": 0, "limit": 100 });
         let records = call_ok(&self.app, call)["records"].as_array().unwrap().clone();
         let of_kind = |record: &&Value| record["payload"]["kind"].as_str().unwrap().contains(kind);
@@ -59,9 +59,12 @@ impl Importer {
     }
 
     /// The value at a JSON path in each record of a kind, joined by spaces; `-` if absent.
-    fn column(&self, kind: &str, path: &str) -> String {
+    fn values_at(&self, kind: &str, path: &str) -> String {
         let text = |body: &Value| match body.pointer(path) {
-            Some(Value::String(text)) => match text.parse().ok().and_then(crate::reference::gazetteer::days::whole_day)
+            Some(Value::String(text)) => match text
+                .parse()
+                .ok()
+                .and_then(crate::reference::gazetteer::days::day_ending_at)
             {
                 Some(day) => day.to_string(),
                 None => text.replace(":00.000Z", "").replace("T00:00", ""),
@@ -69,11 +72,11 @@ impl Importer {
             Some(value) => value.to_string(),
             None => "-".to_owned(),
         };
-        self.bodies(kind).iter().map(text).collect::<Vec<_>>().join(" ")
+        self.record_bodies(kind).iter().map(text).collect::<Vec<_>>().join(" ")
     }
 
     /// Row and code of each entry of a list of the report.
-    fn remarks(&self, list: &str) -> String {
+    fn remark_codes(&self, list: &str) -> String {
         let entries = self.report[list].as_array().unwrap().iter();
         let text = |one: &Value| {
             format!(
@@ -86,7 +89,7 @@ impl Importer {
     }
 
     /// The value of the note with this code.
-    fn note(&self, code: &str) -> &str {
+    fn note_value(&self, code: &str) -> &str {
         let mut notes = self.report["notes"].as_array().unwrap().iter();
         notes.find(|note| note["code"] == code).unwrap()["value"]
             .as_str()
@@ -100,14 +103,14 @@ type Case<'a> = (&'a str, &'a str, &'a str, &'a [(&'a str, &'a str)]);
 fn assert_cases(kind: &str, cases: &[Case<'_>]) {
     let mut wrong = Vec::new();
     for (file, refused, doubtful, columns) in cases {
-        let done = imported(file);
+        let done = import_fixture(file);
         let remarks = [
-            (done.remarks("refused"), *refused),
-            (done.remarks("doubtful"), *doubtful),
+            (done.remark_codes("refused"), *refused),
+            (done.remark_codes("doubtful"), *doubtful),
         ];
         let values = columns
             .iter()
-            .map(|(path, expected)| (done.column(kind, path), *expected));
+            .map(|(path, expected)| (done.values_at(kind, path), *expected));
         let differing = remarks
             .into_iter()
             .chain(values)
@@ -215,28 +218,28 @@ fn every_file_format_imports_displayed_values() {
         ("p-html-bom-named.xls", "", "", &[("/number", "DV-100")]),
     ]);
     assert_cases("shipment", &[("s-total-row.csv", "", "", &[("/number", "S-1"), ("/private/weight", "1500")])]);
-    let polish = imported("s-cp1250.csv");
-    assert!(polish.column("partner", "/profile/name/en").contains("Przykład Pościel Sp. z o.o."));
-    assert!(polish.column("shipment", "/legs/0/to/name").contains("Małaszewicze"));
+    let polish = import_fixture("s-cp1250.csv");
+    assert!(polish.values_at("partner", "/profile/name/en").contains("Przykład Pościel Sp. z o.o."));
+    assert!(polish.values_at("shipment", "/legs/0/to/name").contains("Małaszewicze"));
 }
 
 #[test]
 fn declaration_lines_give_their_hs_codes_and_ask_for_numbers() {
-    let mut done = imported("p-zh-declaration-lines.csv");
+    let mut done = import_fixture("p-zh-declaration-lines.csv");
     let seen = preview(&done.app, "file", &file_bytes("p-zh-declaration-lines.csv"), None);
     let numbers = json!([{ "row": 2, "field": "number", "value": "A" }, { "row": 3, "field": "number", "value": "B" }]);
     done.report = import(&done.app, &seen, numbers)["report"].clone();
-    assert_eq!(done.remarks("refused"), "");
-    assert_eq!(done.column("product", "/hs"), "630221 630231");
+    assert_eq!(done.remark_codes("refused"), "");
+    assert_eq!(done.values_at("product", "/hs"), "630221 630231");
 }
 
 #[test]
 fn towns_are_not_codes_and_partners_get_the_country_of_their_place() {
-    let towns = imported("s-five-letter-cities.csv");
-    assert_eq!(towns.column("shipment", "/legs/0/to/country"), "FR DE IT - BE");
-    assert_eq!(towns.column("shipment", "/legs/0/to/locode"), "- - - - -");
+    let towns = import_fixture("s-five-letter-cities.csv");
+    assert_eq!(towns.values_at("shipment", "/legs/0/to/country"), "FR DE IT - BE");
+    assert_eq!(towns.values_at("shipment", "/legs/0/to/locode"), "- - - - -");
     assert_eq!(
-        towns.remarks("doubtful"),
+        towns.remark_codes("doubtful"),
         "5:place-ambiguous 5:country-needed",
         "Brest is in Belarus and in France"
     );
@@ -251,61 +254,61 @@ fn towns_are_not_codes_and_partners_get_the_country_of_their_place() {
             .contains(r#""country":"BY""#)
     );
 
-    let names = imported("s-city-names.csv");
+    let names = import_fixture("s-city-names.csv");
     assert_eq!(
-        names.column("shipment", "/legs/0/to/locode"),
+        names.values_at("shipment", "/legs/0/to/locode"),
         "DEDUI DEDUI DEDUI DEDUI DEHAM"
     );
-    assert_eq!(names.column("partner", "/profile/country").matches("DE").count(), 5);
-    assert_eq!(names.remarks("doubtful"), "");
+    assert_eq!(names.values_at("partner", "/profile/country").matches("DE").count(), 5);
+    assert_eq!(names.remark_codes("doubtful"), "");
 }
 
 #[test]
 fn damaged_gtin_refuses_row_until_corrected() {
-    let mut done = imported("p-scientific.csv");
-    assert_eq!(done.remarks("refused"), "2:code-scientific");
+    let mut done = import_fixture("p-scientific.csv");
+    assert_eq!(done.remark_codes("refused"), "2:code-scientific");
     done.import("p-scientific-mended.csv");
-    assert_eq!(done.column("product", "/gtin"), "9521000000018");
+    assert_eq!(done.values_at("product", "/gtin"), "9521000000018");
 }
 
 #[test]
 fn reimport_skips_unchanged_rows_and_amends_changed_ones() {
     let file = "s-goods-line-break-row-230.csv";
     let text = String::from_utf8(file_bytes(file)).unwrap();
-    let mut done = imported(&text.lines().take(201).collect::<Vec<_>>().join("\n"));
+    let mut done = import_fixture(&text.lines().take(201).collect::<Vec<_>>().join("\n"));
     done.import(file);
     assert_eq!(
-        (&done.report["accepted"], done.remarks("refused")),
+        (&done.report["accepted"], done.remark_codes("refused")),
         (&json!(50), String::new())
     );
-    assert_eq!(done.note("import.rows-unchanged"), "200");
+    assert_eq!(done.note_value("import.rows-unchanged"), "200");
     done.import(&text.replace(
         "S-1,Sample Co,Muster GmbH,CNCGQ,DEDUI,rail,Covers",
         "S-1,Sample Co,Muster GmbH,CNCGQ,DEDUI,air,Towels",
     ));
-    assert_eq!(done.remarks("refused"), "");
-    assert_eq!(done.column("shipment-amended", "/details/legs/0/mode"), "air");
-    assert_eq!(done.column("shipment-amended", "/private/goods"), "Towels");
-    assert_eq!(done.note("import.rows-amended"), "S-1 (Mode of transport, Goods)");
+    assert_eq!(done.remark_codes("refused"), "");
+    assert_eq!(done.values_at("shipment-amended", "/details/legs/0/mode"), "air");
+    assert_eq!(done.values_at("shipment-amended", "/private/goods"), "Towels");
+    assert_eq!(done.note_value("import.rows-amended"), "S-1 (Mode of transport, Goods)");
 }
 
 #[test]
 fn exporter_and_forwarder_lists_import_completely() {
-    let mut done = imported("exporter-products.xlsx");
+    let mut done = import_fixture("exporter-products.xlsx");
     assert_eq!(
-        (&done.report["accepted"], done.remarks("refused")),
+        (&done.report["accepted"], done.remark_codes("refused")),
         (&done.report["rows"], String::new())
     );
-    assert_eq!(done.remarks("doubtful"), "");
-    assert!(done.note("import.columns-unread").contains("单价USD"));
-    assert!(done.column("product", "/tariff").contains("8539521000"));
+    assert_eq!(done.remark_codes("doubtful"), "");
+    assert!(done.note_value("import.columns-unread").contains("单价USD"));
+    assert!(done.values_at("product", "/tariff").contains("8539521000"));
     done.import("forwarder-shipments.xlsx");
     assert_eq!(
-        (&done.report["accepted"], done.remarks("refused")),
+        (&done.report["accepted"], done.remark_codes("refused")),
         (&done.report["rows"], String::new())
     );
-    assert_eq!(done.remarks("doubtful"), "");
-    let first = done.bodies("shipment").swap_remove(0);
+    assert_eq!(done.remark_codes("doubtful"), "");
+    let first = done.record_bodies("shipment").swap_remove(0);
     let details = ["seal", "container_type", "incoterm"].map(|name| first["private"][name].as_str().unwrap());
     assert_eq!(details, ["S880000", "40HC", "FCA"]);
     let cargo = json!({ "description": "Solar modules", "packages": 40, "gross_grams": 12_000_000 });
@@ -314,12 +317,12 @@ fn exporter_and_forwarder_lists_import_completely() {
     assert_eq!(texts, ["XIADUI2612000", "PO-457000", "Xi'an Port Rail", "X8153"]);
     done.import("forwarder-shipments-updated.xlsx");
     assert!(
-        done.note("import.rows-amended")
+        done.note_value("import.rows-amended")
             .contains("SF26-1003 (Estimated arrival, Container)")
     );
     assert_eq!(done.report["accepted"], 41);
     // The one new row has a wrong check digit.
-    assert_eq!(done.remarks("refused"), "62:logistics.container");
+    assert_eq!(done.remark_codes("refused"), "62:logistics.container");
     let subject = format!("shipment:{}:SF26-1003", done.app.workspace().unwrap().identity().party);
     let view = call_ok(&done.app, json!({ "call": "open", "subject": subject }))["view"].take();
     assert_eq!(
@@ -333,15 +336,16 @@ fn exporter_and_forwarder_lists_import_completely() {
     sign(&done.app, correction);
     done.import("forwarder-shipments-updated.xlsx");
     assert_eq!(done.report["accepted"], 0);
-    assert_eq!(done.note("import.rows-edited"), "SF26-1003 (Container)");
-    assert_eq!(done.note("import.rows-unchanged"), "59");
+    assert_eq!(done.note_value("import.rows-edited"), "SF26-1003 (Container)");
+    assert_eq!(done.note_value("import.rows-unchanged"), "59");
 }
 
 #[test]
 fn an_empty_cell_of_a_second_import_changes_nothing() {
-    let mut done = imported("SKU,Name,Unit,HS code,Net weight (g)\nA,Cup,pcs,6911100000,250\nB,Jug,pcs,691110,900\n");
+    let mut done =
+        import_fixture("SKU,Name,Unit,HS code,Net weight (g)\nA,Cup,pcs,6911100000,250\nB,Jug,pcs,691110,900\n");
     done.import("SKU,Name,Unit,HS code,Net weight (g)\nA,Tea cup,pcs,,\nB,Jug,pcs,,\n");
-    assert_eq!(done.note("import.rows-unchanged"), "1");
+    assert_eq!(done.note_value("import.rows-unchanged"), "1");
     let details = json!({ "number": "A", "name": { "en": "Tea cup" }, "unit": "H87", "net_grams": 250, "hs": "691110", "tariff": "6911100000" });
-    assert_eq!(done.bodies("product-amended")[0]["details"], details);
+    assert_eq!(done.record_bodies("product-amended")[0]["details"], details);
 }

@@ -1,7 +1,7 @@
 //! Tests XLSX imports: leading zeros, remembered column mappings and detection of a repeated file.
 
 use super::run::{import, preview};
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, table};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};
@@ -68,7 +68,7 @@ fn keeps_leading_zeros_and_remembers_column_mapping() {
         json!([done["state"], done["done"], done["of"], done["report"]["accepted"]]),
         json!(["done", 3, 3, 3])
     );
-    let rows = table(&app, "products", "all")["rows"].clone();
+    let rows = list_table(&app, "products", "all")["rows"].clone();
     let rows: Vec<_> = rows
         .as_array()
         .unwrap()
@@ -126,7 +126,7 @@ fn reads_date_cells_as_written() {
         json!([[], []])
     );
     assert_eq!(import(&app, &previewed, json!([]))["report"]["accepted"], 1);
-    let row = table(&app, "shipments", "all")["rows"][0].clone();
+    let row = list_table(&app, "shipments", "all")["rows"][0].clone();
     assert_eq!(row["number"], "0042");
     assert!(row["due"].as_str().unwrap().starts_with("2026-12-24"), "{row}");
 }

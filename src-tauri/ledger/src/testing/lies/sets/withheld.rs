@@ -3,17 +3,17 @@
 
 use serde_json::json;
 
-use super::{PROVED, QUORUM, SELF_CERTIFIED, Truth};
+use super::{PROVED, QUORUM_CHECK, SELF_CERTIFIED, Truth};
 use crate::ids::Time;
-use crate::testing::lies::{Change, Lie, forgery, good, replace};
+use crate::testing::lies::{Change, Lie, forgery, good, replace_op};
 use crate::testing::{SETS, certificate_of, changed_alliance, changed_at};
 
 /// A height, and the set that its header names as the next.
 type SetChangeAt = (u64, &'static [(&'static str, u64)]);
 
 /// Only the parties that sign the shipment's records.
-const AUTHORS: &[(&str, u64)] = &[("carrier", 1), ("exporter", 1)];
-const NEUTRAL: &[(&str, u64)] = &[("chamber", 1), ("port", 1)];
+const AUTHOR_VALIDATORS: &[(&str, u64)] = &[("carrier", 1), ("exporter", 1)];
+const NEUTRAL_VALIDATORS: &[(&str, u64)] = &[("chamber", 1), ("port", 1)];
 
 /// Evidence of a ledger with these changes, without those at `withheld`. The shipment's blocks have the heights 1 to 4.
 fn evidence_without(changes: &[SetChangeAt], withheld: &[u64]) -> Change {
@@ -25,32 +25,32 @@ fn evidence_without(changes: &[SetChangeAt], withheld: &[u64]) -> Change {
 pub(super) fn forgeries() -> Vec<Lie> {
     let whole = |name, changes: &[SetChangeAt], withheld: &[u64]| Lie {
         change: evidence_without(changes, withheld),
-        ..forgery(name, QUORUM, Vec::new())
+        ..forgery(name, QUORUM_CHECK, Vec::new())
     };
     let mut cases = vec![
         whole(
             "changes to the authors and back withheld, as form 1",
-            &[(2, AUTHORS), (4, SETS[0])],
+            &[(2, AUTHOR_VALIDATORS), (4, SETS[0])],
             &[2, 4],
         ),
         whole(
             "changes to others and back withheld, as form 1",
-            &[(2, NEUTRAL), (4, SETS[0])],
+            &[(2, NEUTRAL_VALIDATORS), (4, SETS[0])],
             &[2, 4],
         ),
         whole(
             "changes to the authors and back withheld, before one shown",
-            &[(2, AUTHORS), (4, SETS[0]), (5, SETS[1])],
+            &[(2, AUTHOR_VALIDATORS), (4, SETS[0]), (5, SETS[1])],
             &[2, 4],
         ),
         whole(
             "changes to the authors and back withheld, after one shown",
-            &[(1, SETS[1]), (3, AUTHORS), (4, SETS[1])],
+            &[(1, SETS[1]), (3, AUTHOR_VALIDATORS), (4, SETS[1])],
             &[3, 4],
         ),
         whole(
             "changes to the authors and back withheld, between two shown",
-            &[(1, SETS[1]), (3, AUTHORS), (4, SETS[1]), (5, SETS[2])],
+            &[(1, SETS[1]), (3, AUTHOR_VALIDATORS), (4, SETS[1]), (5, SETS[2])],
             &[3, 4],
         ),
     ];
@@ -68,8 +68,8 @@ fn head_at(name: &'static str, time: Time) -> Lie {
     let commit = certificate_of(&head, 0, &signers);
     forgery(
         name,
-        QUORUM,
-        vec![replace("/head", json!(head)), replace("/commit", json!(commit))],
+        QUORUM_CHECK,
+        vec![replace_op("/head", json!(head)), replace_op("/commit", json!(commit))],
     )
 }
 
@@ -83,13 +83,13 @@ pub(super) fn valid_cases() -> Vec<Truth> {
     vec![
         whole(
             "the authors alone certified the records, then the first set came back",
-            &[(2, AUTHORS), (4, SETS[0])],
+            &[(2, AUTHOR_VALIDATORS), (4, SETS[0])],
             &[],
             SELF_CERTIFIED,
         ),
         whole(
             "changes to the authors and back withheld, with no block shown between them",
-            &[(5, AUTHORS), (6, SETS[0])],
+            &[(5, AUTHOR_VALIDATORS), (6, SETS[0])],
             &[5, 6],
             PROVED,
         ),

@@ -15,7 +15,7 @@ impl Deal {
                 at_fault: true,
                 undone: None,
                 ..
-            } => decision.holds() && filing.owner() == Some(cause),
+            } => decision.holds_goods() && filing.owner() == Some(cause),
             _ => false,
         })
     }
@@ -66,6 +66,6 @@ impl Deal {
             _ => None,
         });
         let until = next.chain(*undone).chain([came]).min()?;
-        (decision.holds() && excused).then_some([*at, until])
+        (decision.holds_goods() && excused).then_some([*at, until])
     }
 }

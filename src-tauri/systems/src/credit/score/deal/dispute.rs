@@ -1,6 +1,6 @@
 //! Finds the open disputes of a deal, and the problems that its two sides have remedied.
 
-use super::super::{DAY, Side};
+use super::super::{DAY_MILLIS, Side};
 use super::invoice::InvoiceHistory;
 use super::verdict::SupportingRecords;
 use super::{Deal, DealEvent, DealEventKind, Reporter};
@@ -8,9 +8,9 @@ use ledger::Time;
 use std::collections::BTreeMap;
 
 /// How long an unconfirmed payment or delivery may stay so before it counts as a dispute.
-const CONFIRMATION_TIMEOUT: i64 = 30 * DAY;
+const CONFIRMATION_TIMEOUT: i64 = 30 * DAY_MILLIS;
 /// The longest dispute period that a contract allows; a refund may take as long.
-const MAX_DISPUTE_PERIOD: i64 = 60 * DAY;
+const MAX_DISPUTE_PERIOD: i64 = 60 * DAY_MILLIS;
 
 #[derive(Default)]
 pub(super) struct Disputes {
@@ -61,7 +61,7 @@ impl Disputes {
             event
                 .into_iter()
                 .filter(|(open, _)| *open)
-                .for_each(|(_, proof)| disputes.open.join(proof));
+                .for_each(|(_, proof)| disputes.open.merge(proof));
         }
         if side == Side::Seller {
             disputes.add_deliveries(
@@ -82,12 +82,12 @@ impl Disputes {
         let known = !deal.entered || deal.said.values().any(cancelled_by_buyer);
         if overdue && known && arrivals.is_empty() {
             let (time, records) = (Some(deal.by), vec![deal.record]);
-            self.open.join(SupportingRecords { time, records });
+            self.open.merge(SupportingRecords { time, records });
         }
         let blamed = arrivals
             .into_values()
             .filter(|arrival| arrival.is_late_by_buyer_only(deal.extended_deadline(arrival.earliest())));
-        blamed.for_each(|arrival| self.open.join(arrival.proof));
+        blamed.for_each(|arrival| self.open.merge(arrival.proof));
     }
 
     fn add_claims(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
@@ -95,13 +95,13 @@ impl Disputes {
         for claim in deal.claims().into_values() {
             let (we_owe, disputed) = (claim.creditor != Some(us), claim.disputed.time.is_some());
             match claim.agreed {
-                Some(true) if we_owe => self.remedied.join(claim.claimed),
-                None if claim.met && !disputed && we_owe => self.remedied.join(claim.claimed),
+                Some(true) if we_owe => self.remedied.merge(claim.claimed),
+                None if claim.met && !disputed && we_owe => self.remedied.merge(claim.claimed),
                 // Marking a disputed claim as met waives it.
                 Some(_) => {}
                 None if claim.met => {}
-                None if disputed => self.open.join(claim.disputed),
-                None if we_owe && past(claim.claimed.time, MAX_DISPUTE_PERIOD) => self.open.join(claim.claimed),
+                None if disputed => self.open.merge(claim.disputed),
+                None if we_owe && past(claim.claimed.time, MAX_DISPUTE_PERIOD) => self.open.merge(claim.claimed),
                 None => {}
             }
         }
@@ -125,16 +125,16 @@ impl Disputes {
             proof.add(record, request_event);
             if unpaid {
                 self.refund_missing |= !withdrawn && side == Side::Seller;
-                self.open.join(proof);
+                self.open.merge(proof);
             } else if withdrawn {
                 // A withdrawal is no party's fault.
             } else if refunded && side == Side::Seller {
-                self.remedied.join(proof);
+                self.remedied.merge(proof);
             } else if !refunded
                 && !declined(Side::Buyer)
                 && (declined(Side::Seller) || past(proof.time, MAX_DISPUTE_PERIOD))
             {
-                self.open.join(proof);
+                self.open.merge(proof);
             }
         }
     }

@@ -1,13 +1,13 @@
 //! Derives the seller's delivery marks from the arrival reports of buyer, seller and third parties.
 
-use super::super::{DAY, Side};
+use super::super::{DAY_MILLIS, Side};
 use super::verdict::{DealMark, Mark, SupportingRecords, set_earliest};
 use super::{Deal, DealEventKind, Reporter};
 use ledger::{Party, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How long the buyer may take to count goods after they arrive.
-const RECEIPT_GRACE: i64 = 7 * DAY;
+const RECEIPT_GRACE: i64 = 7 * DAY_MILLIS;
 
 /// A shipment's earliest arrival time according to each kind of reporter.
 #[derive(Default)]
@@ -26,7 +26,7 @@ impl Arrival {
 
     /// Whether it was on time; `None` if unclear. A carrier may collude with the seller, so a timely arrival must fit
     /// the buyer's receipt date.
-    fn in_time(&self, by: Time) -> Option<bool> {
+    fn is_on_time(&self, by: Time) -> Option<bool> {
         let mut reported = [self.other, self.seller].into_iter().flatten();
         match self.buyer {
             Some(at) if at <= by => Some(true),
@@ -38,7 +38,7 @@ impl Arrival {
 
     /// Whether only the buyer reports it as late.
     pub(super) fn is_late_by_buyer_only(&self, by: Time) -> bool {
-        self.in_time(by).is_none() && self.buyer > Some(by.plus_millis(RECEIPT_GRACE))
+        self.is_on_time(by).is_none() && self.buyer > Some(by.plus_millis(RECEIPT_GRACE))
     }
 }
 
@@ -52,9 +52,9 @@ impl Deal {
         );
         let mut sure = taken.time.is_some();
         for arrival in self.arrivals().into_values() {
-            match arrival.in_time(self.extended_deadline(arrival.earliest())) {
-                Some(true) => in_time.join(arrival.proof),
-                Some(false) => late.join(arrival.proof),
+            match arrival.is_on_time(self.extended_deadline(arrival.earliest())) {
+                Some(true) => in_time.merge(arrival.proof),
+                Some(false) => late.merge(arrival.proof),
                 None => sure = false,
             }
         }

@@ -1,13 +1,13 @@
 //! Derives the buyer's payment marks from the invoice events of a deal.
 
-use super::super::DAY;
+use super::super::DAY_MILLIS;
 use super::verdict::{DealMark, Mark, SupportingRecords};
 use super::{Deal, DealEventKind};
 use ledger::{Party, Subject, Time};
 use std::collections::BTreeMap;
 
 /// The time allowed for a bank transfer.
-const TRANSFER_GRACE: i64 = 5 * DAY;
+const TRANSFER_GRACE: i64 = 5 * DAY_MILLIS;
 
 /// The events of one invoice, aggregated.
 #[derive(Default)]

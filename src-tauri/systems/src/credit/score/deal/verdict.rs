@@ -80,7 +80,7 @@ impl SupportingRecords {
         self.records.push(*record);
     }
 
-    pub(super) fn join(&mut self, other: Self) {
+    pub(super) fn merge(&mut self, other: Self) {
         other
             .time
             .into_iter()
@@ -148,7 +148,10 @@ impl Deal {
     pub(in super::super) fn settled_with(&self, party: &Party) -> Vec<Party> {
         let taken = *party == self.seller && self.accepted_receipts().time.is_some();
         let settled = taken || self.invoices().values().any(InvoiceHistory::is_settled_by_both);
-        let partner = self.side(party).filter(|_| settled).map(|side| self.counterparty(side));
+        let partner = self
+            .side_of(party)
+            .filter(|_| settled)
+            .map(|side| self.counterparty(side));
         let lenders = self.repaid_lenders().filter(|_| *party == self.seller);
         lenders.map(|(lender, _)| lender).chain(partner).collect()
     }

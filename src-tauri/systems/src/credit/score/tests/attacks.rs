@@ -1,11 +1,11 @@
 //! Tests that attacks on the credit score stay within the bounds of the table in `score.rs`.
 
 use super::super::Side::{Buyer, Seller};
-use super::super::{MAX_PARTNER_WEIGHT, points};
+use super::super::{MAX_PARTNER_WEIGHT, score_from_weights};
 use super::market::Market;
 
 /// Firms that trade with each other only, as often as they like.
-fn ring(market: &mut Market, members: usize) -> Vec<String> {
+fn build_trading_ring(market: &mut Market, members: usize) -> Vec<String> {
     let names: Vec<String> = (0..members).map(|member| format!("ring{member}")).collect();
     for (at, seller) in names.iter().enumerate() {
         for step in [1, 2, 5] {
@@ -19,12 +19,12 @@ fn ring(market: &mut Market, members: usize) -> Vec<String> {
 fn ring_score_is_bounded_by_its_outsiders() {
     for outsiders in 0..3_usize {
         let mut market = Market::with_known(&["B", "K", "R"]);
-        let names = ring(&mut market, 24);
+        let names = build_trading_ring(&mut market, 24);
         // Some ring members make real sales to outsiders.
         for (member, buyer) in names.iter().zip(["B", "K"]).take(outsiders) {
             drop(market.complete_trade(buyer, member, 20));
         }
-        let bound = points(MAX_PARTNER_WEIGHT * i64::try_from(outsiders).unwrap(), 0);
+        let bound = score_from_weights(MAX_PARTNER_WEIGHT * i64::try_from(outsiders).unwrap(), 0);
         let scores: Vec<i32> = names.iter().map(|name| market.score(name, Seller, 60).score).collect();
         assert!(
             scores.iter().all(|score| *score <= bound),
@@ -32,9 +32,9 @@ fn ring_score_is_bounded_by_its_outsiders() {
         );
         assert_eq!(
             (
-                points(0, 0),
-                points(MAX_PARTNER_WEIGHT, 0),
-                points(2 * MAX_PARTNER_WEIGHT, 0)
+                score_from_weights(0, 0),
+                score_from_weights(MAX_PARTNER_WEIGHT, 0),
+                score_from_weights(2 * MAX_PARTNER_WEIGHT, 0)
             ),
             (200, 333, 428)
         );
@@ -103,7 +103,7 @@ fn one_disputing_partner_is_free_and_two_cost_one_fault() {
     assert_eq!(scores(&["new1", "new2", "new3"]), honest);
     let two = scores(&["B", "S"]);
     assert!(
-        two.1 && honest.0 - two.0 <= points(4_000_000, 0) - points(4_000_000, 1_000_000),
+        two.1 && honest.0 - two.0 <= score_from_weights(4_000_000, 0) - score_from_weights(4_000_000, 1_000_000),
         "{honest:?} {two:?}"
     );
 }

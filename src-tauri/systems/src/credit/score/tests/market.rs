@@ -1,7 +1,7 @@
 //! Test fixture: a market of firms whose records go to their credit files without passing the ledger's rules.
 
 use super::super::{AsOf, Profile, Score, Side, TradeGraph, score};
-use crate::testing::{key, party, place};
+use crate::testing::{party, place, secret_key};
 use crate::{CommittedRecord, Payload};
 use ledger::{Hash, Party, Record, RecordDraft, Subject, Time};
 use serde_json::{Value, json};
@@ -26,7 +26,7 @@ impl Order {
         format!(
             "shipment:{}:{}",
             party(&self.seller),
-            crate::shared::state_parts::number(&self.subject)
+            crate::shared::state_parts::subject_number(&self.subject)
         )
     }
 
@@ -91,7 +91,7 @@ impl Market {
             body: payload.body(),
             commits: Vec::new(),
         };
-        let record = draft.sign(&key(who)).unwrap();
+        let record = draft.sign(&secret_key(who)).unwrap();
         let id = record.id();
         self.records.push((record, payload, day(on)));
         id
@@ -173,7 +173,7 @@ impl Market {
     }
 
     pub(super) fn issue_invoice(&mut self, order: &Order, on: i64, due: i64) {
-        let number = crate::shared::state_parts::number(&order.subject);
+        let number = crate::shared::state_parts::subject_number(&order.subject);
         let body = json!({"number": number, "order": order.subject, "due": day(due)});
         self.submit(
             &order.seller,
@@ -373,7 +373,7 @@ impl Market {
     }
 
     /// Adds the records from index `from` on to a profile.
-    pub(super) fn fold(&self, profile: &mut Profile, from: usize) {
+    pub(super) fn update_profile(&self, profile: &mut Profile, from: usize) {
         let file: Subject = format!("credit:{}:self", profile.party()).parse().unwrap();
         let find = |id: &Hash| {
             let found = self.records.iter().find(|(record, ..)| record.id() == *id);
@@ -394,14 +394,14 @@ impl Market {
 
     pub(super) fn profile(&self, name: &str) -> Profile {
         let mut profile = Profile::new(party(name));
-        self.fold(&mut profile, 0);
+        self.update_profile(&mut profile, 0);
         profile
     }
 
     pub(super) fn graph_fixture(&self) -> GraphFixture {
         let all: BTreeSet<Party> = self.records.iter().map(|(record, ..)| *record.party()).collect();
         let mut files: BTreeMap<Party, Profile> = all.into_iter().map(|party| (party, Profile::new(party))).collect();
-        files.values_mut().for_each(|file| self.fold(file, 0));
+        files.values_mut().for_each(|file| self.update_profile(file, 0));
         GraphFixture {
             partners: files
                 .into_iter()

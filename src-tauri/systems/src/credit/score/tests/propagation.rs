@@ -9,9 +9,9 @@ use ledger::{Hash, Subject};
 use serde_json::json;
 
 fn settled_trade() -> World {
-    let mut steps = trade::packed();
-    steps.extend(trade::transported(25));
-    steps.extend(trade::delivered(25));
+    let mut steps = trade::packed_steps();
+    steps.extend(trade::transport_steps(25));
+    steps.extend(trade::delivery_steps(25));
     let line = json!({"product": "product:@M:COVER", "received": amount(20, "H87")});
     let received = json!({"order": ORDER, "shipment": SHIPMENT, "lines": [line], "at": day(26)});
     let money = json!({"amount": {"amount": 45_000, "currency": "EUR"}});
@@ -40,7 +40,7 @@ fn settled_trade() -> World {
 
 /// The score of a party, treating every other party as an operator.
 pub(super) fn score_of(world: &World, name: &str, side: Side) -> Score {
-    score_at(world, name, side, World::now())
+    score_at(world, name, side, World::start_time())
 }
 
 pub(super) fn score_at(world: &World, name: &str, side: Side, now: ledger::Time) -> Score {
@@ -50,7 +50,7 @@ pub(super) fn score_at(world: &World, name: &str, side: Side, now: ledger::Time)
         let found = world.history.iter().find(|(record, ..)| record.id() == *id);
         found.map(|(_, payload, _)| payload.clone())
     };
-    let time = World::now();
+    let time = World::start_time();
     for (record, payload, height) in world
         .history
         .iter()
@@ -77,7 +77,7 @@ pub(super) fn score_at(world: &World, name: &str, side: Side, now: ledger::Time)
 }
 
 /// The first three words of each reason in a score.
-pub(super) fn headings(score: Score) -> Vec<String> {
+pub(super) fn reason_headings(score: Score) -> Vec<String> {
     let parts = score.parts.into_iter().skip(1);
     parts
         .map(|part| {
@@ -97,7 +97,7 @@ pub(super) fn headings(score: Score) -> Vec<String> {
 fn entered_order_headings(before: Vec<Step>, after: Vec<Step>) -> Vec<String> {
     let partner = "partner:@M:Y";
     let order = json!({"number": "E1", "buyer": {"partner": partner}, "seller": {"party": "@M"},
-        "lines": trade::covers(20), "delivery": trade::delivery()});
+        "lines": trade::cover_lines(20), "delivery": trade::delivery_terms()});
     let confirmed = json!({"order": ENTERED_ORDER, "record": "#entered", "partner": partner});
     let mut steps = trade::setup();
     steps.push(Step("entered", "M", "marketplace.order-entered", order, ""));
@@ -117,7 +117,7 @@ fn entered_order_headings(before: Vec<Step>, after: Vec<Step>) -> Vec<String> {
         World::with_parties(&["M", "C", "B"]),
         Scenario("an order is entered", steps),
     );
-    headings(score_of(&world, "M", Seller))
+    reason_headings(score_of(&world, "M", Seller))
 }
 
 const ENTERED_ORDER: &str = "order:@M:E1";
@@ -127,7 +127,7 @@ fn entered_order_counts_once_confirmed() {
     let late = || {
         let mut steps = trade::plan_and_pack();
         steps[0].3["orders"] = json!([ENTERED_ORDER]);
-        steps.extend(trade::transported(25));
+        steps.extend(trade::transport_steps(25));
         steps
     };
     assert_eq!(entered_order_headings(Vec::new(), late()), ["Orders delivered late"]);
@@ -144,11 +144,11 @@ fn entered_order_counts_once_confirmed() {
 fn trade_records_score_both_sides() {
     let world = settled_trade();
     assert_eq!(
-        headings(score_of(&world, "M", Seller)),
+        reason_headings(score_of(&world, "M", Seller)),
         ["Orders delivered and", "Orders delivered late"]
     );
     assert_eq!(
-        headings(score_of(&world, "B", Buyer)),
+        reason_headings(score_of(&world, "B", Buyer)),
         ["Invoices paid, as", "Paid in time,"]
     );
 }

@@ -4,10 +4,17 @@ use super::CheckCase;
 use serde_json::json;
 
 pub(super) fn cases() -> Vec<CheckCase> {
-    [money(), goods(), tariff(), law(), others()].concat()
+    [
+        money_cases(),
+        goods_cases(),
+        tariff_cases(),
+        legal_cases(),
+        other_cases(),
+    ]
+    .concat()
 }
 
-fn money() -> Vec<CheckCase> {
+fn money_cases() -> Vec<CheckCase> {
     check_cases! {
         "a line declared at a tenth": parcel {
             "declaration.lines.1.price": "4", "declaration.lines.1.total": "4", "declaration.goods": "64",
@@ -54,7 +61,7 @@ fn money() -> Vec<CheckCase> {
     }
 }
 
-fn goods() -> Vec<CheckCase> {
+fn goods_cases() -> Vec<CheckCase> {
     check_cases! {
         "net above gross": parcel {"declaration.lines.1.gross": "0.05"} => ["mass.net"];
         "lines heavier than the whole": container {"declaration.lines.0.gross": "2500"} => ["mass.sum"];
@@ -93,7 +100,7 @@ fn goods() -> Vec<CheckCase> {
     }
 }
 
-fn tariff() -> Vec<CheckCase> {
+fn tariff_cases() -> Vec<CheckCase> {
     check_cases! {
         "gifts": parcel {"declaration.lines.1.description": "Gifts"} => ["description.vague"];
         "a parcel, in Chinese": retail {"waybill.description": "包裹"} => ["description.vague"];
@@ -124,7 +131,7 @@ fn tariff() -> Vec<CheckCase> {
     }
 }
 
-fn law() -> Vec<CheckCase> {
+fn legal_cases() -> Vec<CheckCase> {
     check_cases! {
         "a toy without certificate": container {"certificates": []} => ["certificate.missing"];
         "a revoked certificate": container {
@@ -182,7 +189,7 @@ fn law() -> Vec<CheckCase> {
     }
 }
 
-fn others() -> Vec<CheckCase> {
+fn other_cases() -> Vec<CheckCase> {
     let before = |order: &str, euros: &str| {
         json!([{"number": "LRN-0", "date": "2026-11-29", "transport_document": "LX123456771CN", "order": order,
             "consignee": {"name": "Anna Mueller", "address": "Hauptstr. 1, Düsseldorf"}, "euros": euros}])

@@ -4,10 +4,10 @@ use super::CheckCase;
 use serde_json::json;
 
 pub(super) fn cases() -> Vec<CheckCase> {
-    [coverage(), valuation()].concat()
+    [coverage_cases(), valuation_cases()].concat()
 }
 
-fn coverage() -> Vec<CheckCase> {
+fn coverage_cases() -> Vec<CheckCase> {
     check_cases! {
         "everything is there": parcel {} => [];
         "no order": parcel {"orders": [], "payments": []} => ["amount.no-order"];
@@ -22,7 +22,7 @@ fn coverage() -> Vec<CheckCase> {
     }
 }
 
-fn valuation() -> Vec<CheckCase> {
+fn valuation_cases() -> Vec<CheckCase> {
     check_cases! {
         "CIF is the value at the border": container {"declaration.incoterm": "CIF"} => [];
         "no Incoterm": container {} => ["valuation.no-incoterm"];

@@ -4,10 +4,10 @@ use super::CheckCase;
 use serde_json::json;
 
 pub(super) fn cases() -> Vec<CheckCase> {
-    [sales(), goods()].concat()
+    [sale_cases(), goods_cases()].concat()
 }
 
-fn sales() -> Vec<CheckCase> {
+fn sale_cases() -> Vec<CheckCase> {
     check_cases! {
         "a parcel under IOSS": parcel {} => [];
         "toys by rail": container {} => [];
@@ -56,7 +56,7 @@ fn sales() -> Vec<CheckCase> {
     }
 }
 
-fn goods() -> Vec<CheckCase> {
+fn goods_cases() -> Vec<CheckCase> {
     check_cases! {
         "forty cartons on two pallets": container {"waybill.packages": 2, "waybill.package_kind": "PX"} => [];
         "made in Vietnam, sent from China, traced": container {

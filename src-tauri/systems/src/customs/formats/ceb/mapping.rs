@@ -17,7 +17,7 @@ const MAX_TEXT_CHARS: usize = 1000;
 
 /// How a message encodes a value.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Kind {
+pub(super) enum ValueEncoding {
     Text,
     Number,
     /// A whole number.
@@ -27,13 +27,13 @@ pub(super) enum Kind {
     /// A code from this table.
     Code(&'static str),
 }
-use Kind::{Code, Count, Number, Text};
+use ValueEncoding::{Code, Count, Number, Text};
 
 /// Element name, document field and encoding. Exports and imports share the mappings; each message has a subset of the
 /// elements.
-pub(super) type FieldMapping = (&'static str, &'static str, Kind);
+pub(super) type FieldMapping = (&'static str, &'static str, ValueEncoding);
 
-pub(super) const ORDER: &[FieldMapping] = &[
+pub(super) const ORDER_FIELDS: &[FieldMapping] = &[
     ("orderNo", "number", Text),
     ("ebcCode", "seller.number", Text),
     ("ebcName", "seller.name", Text),
@@ -51,7 +51,7 @@ pub(super) const ORDER: &[FieldMapping] = &[
     ("currency", "currency", Code(CURRENCIES)),
 ];
 
-pub(super) const ORDER_LINE: &[FieldMapping] = &[
+pub(super) const ORDER_LINE_FIELDS: &[FieldMapping] = &[
     ("gnum", "number", Count),
     ("itemNo", "item", Text),
     ("itemName", "description", Text),
@@ -62,7 +62,7 @@ pub(super) const ORDER_LINE: &[FieldMapping] = &[
     ("currency", "currency", Code(CURRENCIES)),
 ];
 
-const PAYMENT: &[FieldMapping] = &[
+const PAYMENT_FIELDS: &[FieldMapping] = &[
     ("orderNo", "order", Text),
     ("payerName", "payer.name", Text),
     ("payerIdNumber", "payer.number", Text),
@@ -74,7 +74,7 @@ const PAYMENT: &[FieldMapping] = &[
     ("currency", "currency", Code(CURRENCIES)),
 ];
 
-pub(super) const WAYBILL: &[FieldMapping] = &[
+pub(super) const WAYBILL_FIELDS: &[FieldMapping] = &[
     ("logisticsNo", "number", Text),
     ("orderNo", "order", Text),
     ("ebcCode", "sender.number", Text),
@@ -92,9 +92,9 @@ pub(super) const WAYBILL: &[FieldMapping] = &[
     ("currency", "currency", Code(CURRENCIES)),
 ];
 
-pub(super) const DECLARATION: &[FieldMapping] = &[
+pub(super) const DECLARATION_FIELDS: &[FieldMapping] = &[
     ("copNo", "number", Text),
-    ("appTime", "date", Kind::Day),
+    ("appTime", "date", ValueEncoding::Day),
     ("tradeMode", "mode", Text),
     ("orderNo", "order", Text),
     ("logisticsNo", "transport_document", Text),
@@ -109,7 +109,7 @@ pub(super) const DECLARATION: &[FieldMapping] = &[
     ("insuredFee", "insurance", Number),
 ];
 
-pub(super) const DECLARED_LINE: &[FieldMapping] = &[
+pub(super) const DECLARED_LINE_FIELDS: &[FieldMapping] = &[
     ("gnum", "number", Count),
     ("itemNo", "item", Text),
     ("gcode", "tariff", Text),
@@ -122,23 +122,23 @@ pub(super) const DECLARED_LINE: &[FieldMapping] = &[
 ];
 
 /// The quantities in the tariff's statutory units.
-pub(super) const MEASURES: [[FieldMapping; 2]; 2] = [
+pub(super) const MEASURE_FIELDS: [[FieldMapping; 2]; 2] = [
     [("qty1", "quantity", Number), ("unit1", "unit", Code(UNITS))],
     [("qty2", "quantity", Number), ("unit2", "unit", Code(UNITS))],
 ];
 
 /// Exports name the country of destination, imports the country of origin.
-pub(super) const DESTINATION: FieldMapping = ("country", "destination", Code(COUNTRIES));
-const ORIGIN: FieldMapping = ("country", "origin", Code(COUNTRIES));
+pub(super) const DESTINATION_FIELD: FieldMapping = ("country", "destination", Code(COUNTRIES));
+const ORIGIN_FIELD: FieldMapping = ("country", "origin", Code(COUNTRIES));
 
-impl Kind {
+impl ValueEncoding {
     /// Decodes an element's text; `None` if it is invalid.
-    fn read(self, text: &str) -> Option<Value> {
+    fn decode(self, text: &str) -> Option<Value> {
         Some(match self {
             Text => text.chars().take(MAX_TEXT_CHARS).collect::<String>().into(),
             Number => Decimal::parse(text).ok()?.to_string().into(),
             Count => text.parse::<u32>().ok()?.into(),
-            Kind::Day => {
+            ValueEncoding::Day => {
                 let part = |from, to| text.get(from..to);
                 let day = format!("{}-{}-{}", part(0, 4)?, part(4, 6)?, part(6, 8)?);
                 Day::parse(&day).ok()?.to_string().into()
@@ -148,7 +148,7 @@ impl Kind {
     }
 
     /// Encodes a value; `None` if customs has no code for it.
-    pub(super) fn write(self, value: &Value) -> Option<String> {
+    pub(super) fn encode(self, value: &Value) -> Option<String> {
         let text = value.as_str().map_or_else(|| value.to_string(), ToOwned::to_owned);
         match self {
             Code(table) => codes::to_chinese(table, &text).map(ToOwned::to_owned),
@@ -158,13 +158,13 @@ impl Kind {
 }
 
 /// Collects the documents of a message; `false` if its type has none.
-pub(super) fn collect(message: &Element, collected: &mut CollectedDocuments) -> bool {
+pub(super) fn collect_documents(message: &Element, collected: &mut CollectedDocuments) -> bool {
     let all = |name| message.children_named(name).take(MAX_ITEMS);
     let heads = |name, head| all(name).filter_map(move |part| part.children_named(head).next());
     let payment = |part: &Element, number| {
         (
             part.child_text(number).map(ToOwned::to_owned),
-            read_fields(part, PAYMENT),
+            read_fields(part, PAYMENT_FIELDS),
         )
     };
     let kind: String = message.name.chars().filter(char::is_ascii_digit).collect();
@@ -179,10 +179,10 @@ pub(super) fn collect(message: &Element, collected: &mut CollectedDocuments) -> 
         }
         "505" => collected
             .waybills
-            .extend(all("Logistics").map(|part| read_fields(part, WAYBILL))),
+            .extend(all("Logistics").map(|part| read_fields(part, WAYBILL_FIELDS))),
         "511" => collected
             .waybills
-            .extend(heads("Logistics", "LogisticsHead").map(|part| read_fields(part, WAYBILL))),
+            .extend(heads("Logistics", "LogisticsHead").map(|part| read_fields(part, WAYBILL_FIELDS))),
         "603" => collected
             .declarations
             .extend(all("Inventory").map(|part| read_declaration(part, true))),
@@ -199,7 +199,7 @@ fn read_fields<T: DeserializeOwned + Default>(element: &Element, rows: &[FieldMa
     let mut document = Value::Object(Map::new());
     for (name, path, kind) in rows {
         // If two elements map to one field, a message has only one of them.
-        let value = element.child_text(name).and_then(|text| kind.read(text));
+        let value = element.child_text(name).and_then(|text| kind.decode(text));
         if let Some(value) = value.filter(|_| field_at(&document, path).is_none()) {
             set_field(&mut document, path, value);
         }
@@ -211,8 +211,10 @@ fn read_order(element: &Element) -> Order {
     let head = element.children_named("OrderHead").next();
     let lines = element.children_named("OrderList").take(MAX_ITEMS);
     Order {
-        lines: lines.map(|line| read_fields::<OrderLine>(line, ORDER_LINE)).collect(),
-        ..head.map(|head| read_fields(head, ORDER)).unwrap_or_default()
+        lines: lines
+            .map(|line| read_fields::<OrderLine>(line, ORDER_LINE_FIELDS))
+            .collect(),
+        ..head.map(|head| read_fields(head, ORDER_FIELDS)).unwrap_or_default()
     }
 }
 
@@ -220,11 +222,11 @@ fn read_declaration(element: &Element, exports: bool) -> DeclarationDocument {
     let Some(head) = element.children_named("InventoryHead").next() else {
         return DeclarationDocument::default();
     };
-    let mut document: DeclarationDocument = read_fields(head, DECLARATION);
+    let mut document: DeclarationDocument = read_fields(head, DECLARATION_FIELDS);
     let lines = element.children_named("InventoryList").take(MAX_ITEMS);
     document.lines = lines.map(|part| read_line(part, exports)).collect();
     if exports {
-        document.destination = read_fields::<DeclarationDocument>(head, &[DESTINATION]).destination;
+        document.destination = read_fields::<DeclarationDocument>(head, &[DESTINATION_FIELD]).destination;
         document.regime = match document.mode.as_deref() {
             Some("9710") => Some(Regime::Cn9710),
             Some("9810") => Some(Regime::Cn9810),
@@ -252,8 +254,8 @@ fn read_declaration(element: &Element, exports: bool) -> DeclarationDocument {
 }
 
 fn read_line(element: &Element, exports: bool) -> DeclaredLine {
-    let mut line: DeclaredLine = read_fields(element, DECLARED_LINE);
-    let measures = MEASURES.iter().map(|rows| {
+    let mut line: DeclaredLine = read_fields(element, DECLARED_LINE_FIELDS);
+    let measures = MEASURE_FIELDS.iter().map(|rows| {
         let mut measure: Measure = read_fields(element, rows);
         // 件 and 条 both map to pieces, but one 件 may hold three 条.
         let code = element.child_text(rows[1].0);
@@ -264,7 +266,7 @@ fn read_line(element: &Element, exports: bool) -> DeclaredLine {
     });
     line.measures = measures.filter(|measure| measure.quantity.is_some()).collect();
     if !exports {
-        line.origin = read_fields::<DeclaredLine>(element, &[ORIGIN]).origin;
+        line.origin = read_fields::<DeclaredLine>(element, &[ORIGIN_FIELD]).origin;
     }
     line
 }

@@ -34,9 +34,9 @@ const NAMESPACE: &str = "http://www.chinaport.gov.cn/ceb";
 /// The element of the declaration list for a field of the declaration or of one of its lines.
 pub(super) fn element_name(is_line: bool, name: &str) -> Option<&'static str> {
     let rows = if is_line {
-        mapping::DECLARED_LINE
+        mapping::DECLARED_LINE_FIELDS
     } else {
-        mapping::DECLARATION
+        mapping::DECLARATION_FIELDS
     };
     rows.iter().find(|row| row.1 == name).map(|row| row.0)
 }
@@ -44,8 +44,8 @@ pub(super) fn element_name(is_line: bool, name: &str) -> Option<&'static str> {
 /// Collects the documents of a message; returns its deviations from the schema.
 pub(super) fn read(text: &str, collected: &mut CollectedDocuments) -> Result<Vec<FormatError>, FormatError> {
     let message = xml::parse(text)?;
-    let mut deviations = schema::deviations(&message);
-    if !mapping::collect(&message, collected) {
+    let mut deviations = schema::find_deviations(&message);
+    if !mapping::collect_documents(&message, collected) {
         deviations.push(FormatError::new("format.reply", "").with("message", excerpt(&message.name)));
     }
     Ok(deviations)

@@ -42,7 +42,7 @@ static SCHEMAS: LazyLock<[Schema; 2]> = LazyLock::new(|| {
 });
 
 /// The schema for exports.
-pub(super) fn exports() -> &'static Schema {
+pub(super) fn export_schema() -> &'static Schema {
     &SCHEMAS[0]
 }
 
@@ -113,7 +113,7 @@ fn number_error(found: &str, field: &str, decimals: u8) -> FormatError {
 }
 
 /// Lists a message's deviations from its schema.
-pub(super) fn deviations(message: &Element) -> Vec<FormatError> {
+pub(super) fn find_deviations(message: &Element) -> Vec<FormatError> {
     let mut found = Vec::new();
     let named = |name: &str| {
         SCHEMAS

@@ -11,7 +11,7 @@ use std::sync::LazyLock;
 use ts_rs::TS;
 
 /// Decimals of a quantity in a message.
-const DECIMALS: u32 = 5;
+const QUANTITY_DECIMALS: u32 = 5;
 
 /// The statutory units of a product.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -54,7 +54,7 @@ pub struct KnownUnit {
     pub equals: Option<Unit>,
 }
 
-static UNITS: LazyLock<Vec<KnownUnit>> = LazyLock::new(|| {
+static KNOWN_UNITS: LazyLock<Vec<KnownUnit>> = LazyLock::new(|| {
     let unit = |row: &str| {
         let [code, equals, zh, en, de] = <[&str; 5]>::try_from(row.split('\t').collect::<Vec<_>>()).ok()?;
         Some(KnownUnit {
@@ -73,7 +73,7 @@ static UNITS: LazyLock<Vec<KnownUnit>> = LazyLock::new(|| {
 /// The units to choose from. Any other code of three digits is accepted with a factor.
 #[must_use]
 pub fn known_units() -> &'static [KnownUnit] {
-    &UNITS
+    &KNOWN_UNITS
 }
 
 impl StatutoryUnits {
@@ -120,7 +120,7 @@ impl StatutoryUnit {
         if self.code.len() != 3 || !self.code.bytes().all(|byte| byte.is_ascii_digit()) {
             return Err(error("format.code", "code").with("found", &self.code));
         }
-        let equals = UNITS
+        let equals = KNOWN_UNITS
             .iter()
             .find(|unit| unit.code == self.code)
             .and_then(|unit| unit.equals);
@@ -128,13 +128,13 @@ impl StatutoryUnit {
         let quantity = match (equals.and_then(Unit::grams), self.factor) {
             (Some(grams), _) => line
                 .net
-                .map(|net| net.share(1000.into(), Decimal::from_minor(grams, 0))),
+                .map(|net| net.pro_rata(1000.into(), Decimal::from_minor(grams, 0))),
             (None, Some(factor)) if factor > Decimal::ZERO => line.quantity.map(|quantity| quantity.times(factor)),
             (None, None) if same => line.quantity,
             (None, _) => return Err(error("format.unit-factor", "factor")),
         };
         Ok(Measure {
-            quantity: quantity.map(|quantity| quantity.rounded(DECIMALS)),
+            quantity: quantity.map(|quantity| quantity.rounded(QUANTITY_DECIMALS)),
             unit: Some(self.code.clone()),
         })
     }

@@ -2,7 +2,8 @@
 
 use super::codes::CURRENCIES;
 use super::mapping::{
-    DECLARATION, DECLARED_LINE, DESTINATION, FieldMapping, Kind, MEASURES, ORDER, ORDER_LINE, WAYBILL,
+    DECLARATION_FIELDS, DECLARED_LINE_FIELDS, DESTINATION_FIELD, FieldMapping, MEASURE_FIELDS, ORDER_FIELDS,
+    ORDER_LINE_FIELDS, ValueEncoding, WAYBILL_FIELDS,
 };
 use super::units::StatutoryUnits;
 use super::{NAMESPACE, schema};
@@ -134,7 +135,7 @@ pub fn write(
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
              <!-- 未签名，由海关客户端签名后发送。 Unsigned: the customs client signs and sends it. Unsigniert: Der Zoll-Client signiert und sendet es. -->\n\
              <ceb:{code}Message guid=\"{}\" version=\"1.0\" xmlns:ceb=\"{NAMESPACE}\">\n{}</ceb:{code}Message>\n",
-            guid(&writer.text),
+            content_guid(&writer.text),
             writer.text,
         ),
     })
@@ -143,7 +144,7 @@ pub fn write(
 /// A candidate value for an element: name, text and source path. The first candidate with a text is written.
 type Candidate = (&'static str, Option<String>, String);
 
-fn literal(name: &'static str, text: &str) -> Candidate {
+fn literal_candidate(name: &'static str, text: &str) -> Candidate {
     (name, Some(text.to_owned()), String::new())
 }
 
@@ -158,13 +159,13 @@ impl MessageWriter<'_> {
     fn write_order(&mut self, at: usize, order_type: &str) {
         let path = format!("orders.{at}");
         let mut head = self.header_values(&path);
-        head.push(literal("orderType", order_type));
+        head.push(literal_candidate("orderType", order_type));
         head.extend(platform_values(self.particulars));
-        head.extend(self.mapped_values(ORDER, &path));
+        head.extend(self.mapped_values(ORDER_FIELDS, &path));
         self.text += "  <ceb:Order>\n";
         self.write_element("OrderHead", &head);
         self.write_lines("OrderList", &path, |writer, line, _| {
-            writer.mapped_values(ORDER_LINE, line)
+            writer.mapped_values(ORDER_LINE_FIELDS, line)
         });
         self.text += "  </ceb:Order>\n";
     }
@@ -172,7 +173,7 @@ impl MessageWriter<'_> {
     fn write_waybill(&mut self) {
         let mut parts = self.header_values("waybill");
         parts.extend(carrier_values(self.particulars));
-        parts.extend(self.mapped_values(WAYBILL, "waybill"));
+        parts.extend(self.mapped_values(WAYBILL_FIELDS, "waybill"));
         self.write_element("Logistics", &parts);
     }
 
@@ -180,33 +181,34 @@ impl MessageWriter<'_> {
         let path = "declaration";
         let particulars = self.particulars;
         let mut head = self.header_values(path);
-        head.push(literal("tradeMode", mode));
+        head.push(literal_candidate("tradeMode", mode));
         head.extend(border_values(particulars));
-        head.extend(self.mapped_values(DECLARATION, path));
-        head.extend(self.mapped_values(&[DESTINATION], path));
+        head.extend(self.mapped_values(DECLARATION_FIELDS, path));
+        head.extend(self.mapped_values(&[DESTINATION_FIELD], path));
         // Freight and insurance are sums, in the currency of the goods.
-        head.extend([literal("fFlag", "3"), literal("iFlag", "3")]);
+        head.extend([literal_candidate("fFlag", "3"), literal_candidate("iFlag", "3")]);
         head.extend(
-            ["fCurrency", "iCurrency"].map(|name| self.mapped_value(&(name, "currency", Kind::Code(CURRENCIES)), path)),
+            ["fCurrency", "iCurrency"]
+                .map(|name| self.mapped_value(&(name, "currency", ValueEncoding::Code(CURRENCIES)), path)),
         );
         // Fallback code for a kind of package that customs does not list.
-        head.push(literal("wrapType", "7"));
+        head.push(literal_candidate("wrapType", "7"));
         self.text += "  <ceb:Inventory>\n";
         self.write_element("InventoryHead", &head);
         self.write_lines("InventoryList", path, |writer, line, at| {
-            let mut parts = writer.mapped_values(DECLARED_LINE, line);
-            for (place, rows) in MEASURES.iter().enumerate() {
+            let mut parts = writer.mapped_values(DECLARED_LINE_FIELDS, line);
+            for (place, rows) in MEASURE_FIELDS.iter().enumerate() {
                 parts.extend(writer.mapped_values(rows, &format!("{line}.measures.{place}")));
             }
-            parts.push(writer.mapped_value(&DESTINATION, path));
+            parts.push(writer.mapped_value(&DESTINATION_FIELD, path));
             parts.push((
                 "gmodel",
                 particulars.models.get(at).cloned(),
                 format!("particulars.models.{at}"),
             ));
             parts.extend([
-                writer.mapped_value(&("barCode", "standard", Kind::Text), line),
-                literal("barCode", "无"),
+                writer.mapped_value(&("barCode", "standard", ValueEncoding::Text), line),
+                literal_candidate("barCode", "无"),
             ]);
             parts
         });
@@ -216,7 +218,7 @@ impl MessageWriter<'_> {
     /// Writes the sender block, which the data exchange requires.
     fn write_transfer(&mut self) {
         let mut parts = party_values(&self.particulars.sender, "sender", ["copCode", "copName"]).to_vec();
-        parts.push(literal("dxpMode", "DXP"));
+        parts.push(literal_candidate("dxpMode", "DXP"));
         parts.push((
             "dxpId",
             Some(self.particulars.exchange.clone()),
@@ -232,14 +234,14 @@ impl MessageWriter<'_> {
         let document = field_at(&self.documents, path)
             .map(Value::to_string)
             .unwrap_or_default();
-        let guid = guid(&format!("{path} {time} {document}"));
+        let guid = content_guid(&format!("{path} {time} {document}"));
         [
             ("guid", guid.as_str()),
             ("appType", "1"),
             ("appTime", &time),
             ("appStatus", "2"),
         ]
-        .map(|(name, text)| literal(name, text))
+        .map(|(name, text)| literal_candidate(name, text))
         .to_vec()
     }
 
@@ -251,7 +253,7 @@ impl MessageWriter<'_> {
         let path = format!("{path}.{inner}");
         (
             name,
-            field_at(&self.documents, &path).and_then(|value| kind.write(value)),
+            field_at(&self.documents, &path).and_then(|value| kind.encode(value)),
             path,
         )
     }
@@ -270,8 +272,8 @@ impl MessageWriter<'_> {
         }
         for at in 0..lines {
             let mut parts = parts(self, &format!("{path}.lines.{at}"), at);
-            parts.push(literal("gnum", &(at + 1).to_string()));
-            parts.push(self.mapped_value(&("currency", "currency", Kind::Code(CURRENCIES)), path));
+            parts.push(literal_candidate("gnum", &(at + 1).to_string()));
+            parts.push(self.mapped_value(&("currency", "currency", ValueEncoding::Code(CURRENCIES)), path));
             self.write_element(name, &parts);
         }
     }
@@ -279,7 +281,7 @@ impl MessageWriter<'_> {
     /// Writes an element with its children in schema order.
     fn write_element(&mut self, name: &str, candidates: &[Candidate]) {
         self.text += &format!("    <ceb:{name}>\n");
-        for part in schema::exports().get(name).into_iter().flatten() {
+        for part in schema::export_schema().get(name).into_iter().flatten() {
             let all = || candidates.iter().filter(|(name, ..)| *name == part.name);
             let text = all().find_map(|(_, text, path)| Some((text.as_deref().filter(|text| !text.is_empty())?, path)));
             if let Some((text, path)) = text {
@@ -318,7 +320,7 @@ fn party_values(party: &NamedParty, member: &str, [number, name]: [&'static str;
 
 fn platform_values(particulars: &Particulars) -> Vec<Candidate> {
     let mut parts = party_values(&particulars.platform, "platform", ["ebpCode", "ebpName"]).to_vec();
-    parts.push(literal("ebpCode", "无"));
+    parts.push(literal_candidate("ebpCode", "无"));
     parts
 }
 
@@ -343,7 +345,7 @@ fn border_values(particulars: &Particulars) -> Vec<Candidate> {
         ["ownerCode", "ownerName"],
     ));
     parts.extend([
-        literal("ownerCode", "NO"),
+        literal_candidate("ownerCode", "NO"),
         (
             "customsCode",
             Some(particulars.office.clone()),
@@ -355,16 +357,16 @@ fn border_values(particulars: &Particulars) -> Vec<Candidate> {
             "particulars.border".to_owned(),
         ),
         ("POD", Some(particulars.port.clone()), "particulars.port".to_owned()),
-        literal("ieFlag", "E"),
-        literal("ieDate", &particulars.leaves.to_string().replace('-', "")),
-        literal("statisticsFlag", if particulars.simplified { "A" } else { "B" }),
-        literal("trafMode", transport),
+        literal_candidate("ieFlag", "E"),
+        literal_candidate("ieDate", &particulars.leaves.to_string().replace('-', "")),
+        literal_candidate("statisticsFlag", if particulars.simplified { "A" } else { "B" }),
+        literal_candidate("trafMode", transport),
     ]);
     parts
 }
 
 /// A deterministic 36-character UUID of the content: version 8 of RFC 9562.
-fn guid(content: &str) -> String {
+fn content_guid(content: &str) -> String {
     let hash = Hash::of(content.as_bytes()).to_string().to_uppercase();
     let part = |from: usize, to: usize| hash.get(from..to).unwrap_or_default();
     format!(

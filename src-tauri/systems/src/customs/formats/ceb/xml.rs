@@ -55,7 +55,7 @@ pub(super) fn parse(text: &str) -> Result<Element, FormatError> {
                     ..Element::default()
                 };
                 if ancestors.is_empty() {
-                    element.attributes = attributes(&tag).map_err(broken)?;
+                    element.attributes = parse_attributes(&tag).map_err(broken)?;
                 }
                 // Verifying the signature is left to the customs client.
                 if element.name == "Signature" {
@@ -84,7 +84,7 @@ pub(super) fn parse(text: &str) -> Result<Element, FormatError> {
     current.children.into_iter().next().ok_or_else(|| syntax_error(text, 0))
 }
 
-fn attributes(tag: &BytesStart<'_>) -> Result<Vec<(String, String)>, Error> {
+fn parse_attributes(tag: &BytesStart<'_>) -> Result<Vec<(String, String)>, Error> {
     let mut attributes = Vec::new();
     for attribute in tag.attributes() {
         let attribute = attribute?;

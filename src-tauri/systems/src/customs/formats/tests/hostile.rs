@@ -71,8 +71,8 @@ proptest! {
     /// Reading and checking finish without panicking for any damage to a file.
     #[test]
     fn damaged_files_do_not_panic(file in 0_usize..4, cuts in prop::collection::vec((any::<prop::sample::Index>(), 0_usize..30, "\\PC{0,6}"), 1..6)) {
-        let mut texts: Vec<String> = write_all(&retail(), &particulars()).into_iter().map(|document| document.text).collect();
-        let declaration = eu::write(&serde_json::from_value(parcel()).unwrap()).unwrap();
+        let mut texts: Vec<String> = write_all(&retail_consignment(), &sample_particulars()).into_iter().map(|document| document.text).collect();
+        let declaration = eu::write(&serde_json::from_value(ioss_parcel()).unwrap()).unwrap();
         texts.push(serde_json::to_string(&declaration).unwrap());
         let mut bytes = texts.swap_remove(file).into_bytes();
         for (at, length, new) in cuts {
@@ -82,7 +82,7 @@ proptest! {
         }
         if let Ok(reading) = read(&[("damaged", &bytes)]) {
             reading.consignments.iter().for_each(|documents| drop(check(documents)));
-            prop_assert!(reading.deviations.iter().all(|it| CODES.contains(&it.rule)));
+            prop_assert!(reading.deviations.iter().all(|it| ERROR_CODES.contains(&it.rule)));
         }
     }
 }

@@ -1,14 +1,16 @@
 //! Scenarios for the expiry, renewal and revocation of clerks' mandates.
 
-use super::{advance_days, expect_state, grants, names_kit, replaces, revokes, same_block, updates_profile};
-use crate::parties::tests::grant;
+use super::{
+    advance_days, expect_state, grant_step, name_kit_step, replace_root_step, revoke_step, same_block, updates_profile,
+};
+use crate::parties::tests::grant_body;
 use crate::testing::{Scenario, Step};
 use serde_json::{Value, json};
 
 pub(super) fn scenarios() -> Vec<Scenario> {
-    let mut until = grant("K", json!(["*"]));
+    let mut until = grant_body("K", json!(["*"]));
     until["until"] = json!("2026-03-31T12:00:00.000Z");
-    let other = grant("K", json!(["logistics.*"]));
+    let other = grant_body("K", json!(["logistics.*"]));
     vec![
         Scenario(
             "a clerk's mandate ends, the root key does not",
@@ -20,9 +22,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 updates_profile("M/K", "shared.mandate"),
                 updates_profile("M", ""),
                 advance_days(3_650),
-                names_kit("M", "E", ""),
+                name_kit_step("M", "E", ""),
                 advance_days(3_650),
-                replaces("M/E", "R", ""),
+                replace_root_step("M/E", "R", ""),
                 updates_profile("M/R", ""),
             ],
         ),
@@ -32,7 +34,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 Step("", "M", "parties.mandate-granted", until.clone(), ""),
                 Step("", "M", "parties.mandate-granted", other, "parties.key-known"),
                 advance_days(31),
-                grants("M", "K", ""),
+                grant_step("M", "K", ""),
                 updates_profile("M/K", ""),
             ],
         ),
@@ -41,7 +43,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             vec![
                 Step("", "M", "parties.mandate-granted", until.clone(), ""),
                 Step("", "M", "parties.mandate-granted", until, "parties.key-known"),
-                grants("M", "K", ""),
+                grant_step("M", "K", ""),
                 expect_state("/keys/1/until", Value::Null),
                 expect_state("/keys/2", Value::Null),
                 advance_days(31),
@@ -51,9 +53,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario(
             "a revoked clerk counts to the end of the block",
             vec![
-                grants("M", "K", ""),
+                grant_step("M", "K", ""),
                 updates_profile("M/K", ""),
-                revokes("M", "K", ""),
+                revoke_step("M", "K", ""),
                 same_block(),
                 updates_profile("M/K", ""),
                 updates_profile("M/K", "shared.mandate"),

@@ -41,20 +41,20 @@ impl Default for Context {
 impl Context {
     /// The context of an object: the standard prefixes and those of its `@context`.
     pub fn from_object(object: &Json) -> Self {
-        Self::default().within(object)
+        Self::default().extended_by(object)
     }
 
     /// This context with the additions of an inner object's `@context`.
-    pub fn within(&self, object: &Json) -> Self {
+    pub fn extended_by(&self, object: &Json) -> Self {
         let mut context = self.clone();
         if let Some(given) = object.get("@context") {
-            context.add(given);
+            context.add_prefixes(given);
         }
         context
     }
 
-    fn add(&mut self, given: &Json) {
-        given.elements().iter().for_each(|part| self.add(part));
+    fn add_prefixes(&mut self, given: &Json) {
+        given.elements().iter().for_each(|part| self.add_prefixes(part));
         for (name, value) in given.members() {
             if let Some(space) = value.text().or_else(|| value.get("@id").and_then(Json::text)) {
                 self.prefixes.insert(name.clone(), space.to_owned());
@@ -85,7 +85,7 @@ impl Context {
 
     /// A compact name or value as full URI; other texts unchanged.
     pub fn expand(&self, text: &str) -> String {
-        match self.split(text) {
+        match self.split_prefix(text) {
             Some((space, local)) => format!("{space}{local}"),
             None => text.to_owned(),
         }
@@ -93,7 +93,7 @@ impl Context {
 
     /// A member name as `{namespace}local`, the form of the event hash (CBV 2.0, section 8.9, rules 19 and 20).
     pub fn expand_name(&self, name: &str) -> String {
-        if let Some((space, local)) = self.split(name) {
+        if let Some((space, local)) = self.split_prefix(name) {
             return format!("{{{space}}}{local}");
         }
         let end = name.contains(':').then(|| name.rfind(['#', '/', ':'])).flatten();
@@ -103,7 +103,7 @@ impl Context {
         }
     }
 
-    fn split<'a>(&self, text: &'a str) -> Option<(&str, &'a str)> {
+    fn split_prefix<'a>(&self, text: &'a str) -> Option<(&str, &'a str)> {
         let (prefix, local) = text.split_once(':')?;
         self.prefixes.get(prefix).map(|space| (space.as_str(), local))
     }
@@ -125,6 +125,6 @@ mod tests {
         assert_eq!(context.expand_name("plain"), "plain");
         assert_eq!(context.expand("gs1:Temperature"), "https://gs1.org/voc/Temperature");
         let inner = Json::parse(br#"{"@context":{"a":"https://other.example/"}}"#).unwrap();
-        assert_eq!(context.within(&inner).expand("a:x"), "https://other.example/x");
+        assert_eq!(context.extended_by(&inner).expand("a:x"), "https://other.example/x");
     }
 }

@@ -5,7 +5,7 @@
 use serde::Serialize;
 
 use super::context::Context;
-use super::error::{EpcisError, Expected, truncated};
+use super::error::{EpcisError, Expected, truncate_value};
 use super::event::{Event, EventType};
 use super::json::{Json, JsonRule, write_string};
 use super::normalise::Instant;
@@ -60,7 +60,7 @@ impl EpcisDocument {
     ///
     /// # Errors
     /// When `creation` is not a date-time with offset.
-    pub fn capture(creation: &str, namespaces: &[(&str, &str)], events: Vec<Event>) -> Result<Self, EpcisError> {
+    pub fn new_capture(creation: &str, namespaces: &[(&str, &str)], events: Vec<Event>) -> Result<Self, EpcisError> {
         if Instant::parse(creation).is_none() {
             return Err(envelope_error("/creationDate", creation, Expected::DateTime));
         }
@@ -143,7 +143,7 @@ pub fn parse_lenient(bytes: &[u8], max_bytes: usize) -> Result<LenientParse, Vec
     }
     check_envelope(&envelope, kind, &mut errors);
     let path = find_events_path(&envelope, kind);
-    let Some(list) = take(&mut envelope, &path) else {
+    let Some(list) = take_at_path(&mut envelope, &path) else {
         errors.push(envelope_error(&format!("/{}", path.join("/")), "", Expected::Member));
         return Err(errors);
     };
@@ -242,7 +242,7 @@ fn parse_single_event(
 }
 
 fn check_envelope(envelope: &Json, kind: DocumentKind, errors: &mut Vec<EpcisError>) {
-    const KNOWN: [&str; 10] = [
+    const ENVELOPE_MEMBERS: [&str; 10] = [
         "@context",
         "id",
         "type",
@@ -270,7 +270,7 @@ fn check_envelope(envelope: &Json, kind: DocumentKind, errors: &mut Vec<EpcisErr
             "schemaVersion" if !value.text().is_some_and(version) => Expected::Version,
             "creationDate" if value.text().and_then(Instant::parse).is_none() => Expected::DateTime,
             "epcisBody" | "epcisHeader" if !matches!(value, Json::Object(_)) => Expected::Object,
-            known if KNOWN.contains(&known) || is_extension(known) => continue,
+            known if ENVELOPE_MEMBERS.contains(&known) || is_extension(known) => continue,
             _ => Expected::KnownMember,
         };
         errors.push(member_error(envelope, name, expected));
@@ -290,13 +290,13 @@ fn find_events_path(envelope: &Json, kind: DocumentKind) -> Vec<String> {
 }
 
 /// Removes the value at `path`, leaving `null`.
-fn take(json: &mut Json, path: &[String]) -> Option<Json> {
+fn take_at_path(json: &mut Json, path: &[String]) -> Option<Json> {
     let Some((first, rest)) = path.split_first() else {
         return Some(std::mem::replace(json, Json::Null));
     };
     let Json::Object(members) = json else { return None };
     let (_, value) = members.iter_mut().find(|(name, _)| name == first)?;
-    take(value, rest)
+    take_at_path(value, rest)
 }
 
 fn write_envelope(json: &Json, path: &[String], events: &[Event], out: &mut String) {
@@ -334,7 +334,7 @@ fn envelope_error(path: &str, value: &str, expected: Expected) -> EpcisError {
     EpcisError {
         event_index: None,
         path: path.to_owned(),
-        value: truncated(value),
+        value: truncate_value(value),
         expected,
     }
 }
@@ -353,10 +353,10 @@ fn member_error(envelope: &Json, name: &str, expected: Expected) -> EpcisError {
 mod tests {
     use proptest::prelude::*;
 
-    use super::super::{check_query, event_hash, summary};
+    use super::super::{check_query, event_hash, summarise};
     use super::*;
 
-    const TEXT: &str = r#"{"@context":["https://x.example",{"e":"https://e.example/"}],"type":"EPCISDocument",
+    const SAMPLE_DOCUMENT: &str = r#"{"@context":["https://x.example",{"e":"https://e.example/"}],"type":"EPCISDocument",
         "schemaVersion":"2.0","creationDate":"2026-03-05T00:00:00Z","epcisBody":{"eventList":[
         {"type":"AggregationEvent","eventTime":"2026-03-04T11:00:30+08:00","eventTimeZoneOffset":"+08:00",
         "action":"ADD","parentID":"urn:epc:id:sscc:4012345.3111111111","childEPCs":
@@ -403,7 +403,7 @@ mod tests {
         ];
         for (from, to, path, expected) in cases {
             assert_eq!(
-                error_locations(&TEXT.replace(from, to)),
+                error_locations(&SAMPLE_DOCUMENT.replace(from, to)),
                 [(None, path.to_owned(), expected)],
                 "{to}"
             );
@@ -413,16 +413,23 @@ mod tests {
             error_locations("{\"a\":1,\n\"a\":2}"),
             [(None, "2:4".to_owned(), Expected::UniqueName)]
         );
-        assert_eq!(parse(TEXT.as_bytes(), 100).unwrap_err()[0].expected, Expected::Size);
+        assert_eq!(
+            parse(SAMPLE_DOCUMENT.as_bytes(), 100).unwrap_err()[0].expected,
+            Expected::Size
+        );
     }
 
     #[test]
     fn lenient_parse_keeps_valid_events() {
-        let list = TEXT.find("[\n").unwrap() + 1;
-        let end = TEXT.len() - 3;
-        let good = &TEXT[list..end];
+        let list = SAMPLE_DOCUMENT.find("[\n").unwrap() + 1;
+        let end = SAMPLE_DOCUMENT.len() - 3;
+        let good = &SAMPLE_DOCUMENT[list..end];
         let bad = good.replace("ADD", "PUT");
-        let text = format!("{}{good},{bad},{good}{}", &TEXT[..list], &TEXT[end..]);
+        let text = format!(
+            "{}{good},{bad},{good}{}",
+            &SAMPLE_DOCUMENT[..list],
+            &SAMPLE_DOCUMENT[end..]
+        );
         let parsed = parse_lenient(text.as_bytes(), 10_000).unwrap();
         assert_eq!((parsed.document.events().len(), parsed.indices), (2, vec![0, 2]));
         let fault = |e: &EpcisError| (e.event_index, e.path.clone(), e.value.clone());
@@ -453,7 +460,7 @@ mod tests {
         ];
         for (from, to, path, expected) in cases {
             assert_eq!(
-                error_locations(&TEXT.replace(from, to))[0],
+                error_locations(&SAMPLE_DOCUMENT.replace(from, to))[0],
                 (Some(0), path.to_owned(), expected),
                 "{to}"
             );
@@ -461,13 +468,13 @@ mod tests {
     }
 
     /// Any document that parses can be written, parsed again, summarised and hashed.
-    fn exercise(bytes: &[u8]) {
+    fn assert_round_trip(bytes: &[u8]) {
         let _ = check_query(bytes, 10_000);
         let Ok(document) = parse(bytes, 10_000) else { return };
         let again = parse(write(&document).as_bytes(), 20_000).unwrap();
         assert_eq!(again, document);
         for event in document.events() {
-            let _ = summary(event, document.context());
+            let _ = summarise(event, document.context());
             assert_eq!(
                 event_hash(event, again.context()),
                 event_hash(event, document.context())
@@ -478,15 +485,15 @@ mod tests {
     proptest! {
         #[test]
         fn random_bytes_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
-            exercise(&bytes);
+            assert_round_trip(&bytes);
         }
 
         #[test]
-        fn mutated_documents_never_panic(at in 0..TEXT.len(), cut in 0..6_usize, put in "[\"{}\\[\\]:,0-9a-zé\\\\%.*]{0,4}") {
-            let mut bytes = TEXT.as_bytes().to_vec();
+        fn mutated_documents_never_panic(at in 0..SAMPLE_DOCUMENT.len(), cut in 0..6_usize, put in "[\"{}\\[\\]:,0-9a-zé\\\\%.*]{0,4}") {
+            let mut bytes = SAMPLE_DOCUMENT.as_bytes().to_vec();
             let end = (at + cut).min(bytes.len());
             bytes.splice(at..end, put.bytes());
-            exercise(&bytes);
+            assert_round_trip(&bytes);
         }
     }
 }

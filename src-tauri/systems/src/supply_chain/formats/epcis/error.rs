@@ -91,6 +91,6 @@ pub enum Expected {
 }
 
 /// Cuts a value for an error message.
-pub(super) fn truncated(text: &str) -> String {
+pub(super) fn truncate_value(text: &str) -> String {
     text.chars().take(120).collect()
 }

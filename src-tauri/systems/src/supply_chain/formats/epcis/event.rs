@@ -62,7 +62,7 @@ impl Event {
     /// # Errors
     /// Every error with its path.
     pub fn new(json: Json, index: Option<usize>) -> Result<Self, Vec<EpcisError>> {
-        let event_type = validate::event(&json, index)?;
+        let event_type = validate::validate_event(&json, index)?;
         Ok(Self { event_type, json })
     }
 

@@ -55,10 +55,10 @@ impl Json {
     pub fn parse(bytes: &[u8]) -> Result<Json, JsonFault> {
         let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
         let text = std::str::from_utf8(bytes)
-            .map_err(|error| fault(&bytes[..error.valid_up_to()], error.valid_up_to(), JsonRule::Encoding))?;
+            .map_err(|error| fault_at(&bytes[..error.valid_up_to()], error.valid_up_to(), JsonRule::Encoding))?;
         let mut reader = Reader { text, at: 0 };
         reader
-            .value(0)
+            .parse_value(0)
             .and_then(|value| {
                 reader.skip_whitespace();
                 if reader.at == text.len() {
@@ -67,7 +67,7 @@ impl Json {
                     Err(JsonRule::Syntax)
                 }
             })
-            .map_err(|rule| fault(bytes, reader.at, rule))
+            .map_err(|rule| fault_at(bytes, reader.at, rule))
     }
 
     /// The member of an object.
@@ -153,7 +153,7 @@ pub(super) fn write_string(text: &str, out: &mut String) {
     out.push('"');
 }
 
-fn fault(bytes: &[u8], at: usize, rule: JsonRule) -> JsonFault {
+fn fault_at(bytes: &[u8], at: usize, rule: JsonRule) -> JsonFault {
     let before = &bytes[..at.min(bytes.len())];
     let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
     let column = before.len()
@@ -181,7 +181,7 @@ impl Reader<'_> {
         }
     }
 
-    fn take(&mut self, byte: u8) -> bool {
+    fn consume(&mut self, byte: u8) -> bool {
         self.skip_whitespace();
         let found = self.peek() == Some(byte);
         self.at += usize::from(found);
@@ -189,17 +189,21 @@ impl Reader<'_> {
     }
 
     fn expect(&mut self, byte: u8) -> Result<(), JsonRule> {
-        if self.take(byte) { Ok(()) } else { Err(JsonRule::Syntax) }
+        if self.consume(byte) {
+            Ok(())
+        } else {
+            Err(JsonRule::Syntax)
+        }
     }
 
-    fn value(&mut self, depth: usize) -> Result<Json, JsonRule> {
+    fn parse_value(&mut self, depth: usize) -> Result<Json, JsonRule> {
         self.skip_whitespace();
         match self.peek() {
             Some(b'{' | b'[') if depth >= MAX_DEPTH => Err(JsonRule::Depth),
-            Some(b'{') => self.object(depth),
-            Some(b'[') => self.array(depth),
-            Some(b'"') => self.string().map(Json::String),
-            Some(b'-' | b'0'..=b'9') => self.number(),
+            Some(b'{') => self.parse_object(depth),
+            Some(b'[') => self.parse_array(depth),
+            Some(b'"') => self.parse_string().map(Json::String),
+            Some(b'-' | b'0'..=b'9') => self.parse_number(),
             _ => {
                 let literals = [
                     ("null", Json::Null),
@@ -217,44 +221,44 @@ impl Reader<'_> {
         }
     }
 
-    fn array(&mut self, depth: usize) -> Result<Json, JsonRule> {
+    fn parse_array(&mut self, depth: usize) -> Result<Json, JsonRule> {
         self.expect(b'[')?;
         let mut elements = Vec::new();
-        if self.take(b']') {
+        if self.consume(b']') {
             return Ok(Json::Array(elements));
         }
         loop {
-            elements.push(self.value(depth + 1)?);
-            if self.take(b']') {
+            elements.push(self.parse_value(depth + 1)?);
+            if self.consume(b']') {
                 return Ok(Json::Array(elements));
             }
             self.expect(b',')?;
         }
     }
 
-    fn object(&mut self, depth: usize) -> Result<Json, JsonRule> {
+    fn parse_object(&mut self, depth: usize) -> Result<Json, JsonRule> {
         self.expect(b'{')?;
         let mut members: Vec<(String, Json)> = Vec::new();
         let mut names = std::collections::BTreeSet::new();
-        if self.take(b'}') {
+        if self.consume(b'}') {
             return Ok(Json::Object(members));
         }
         loop {
             self.skip_whitespace();
-            let name = self.string()?;
+            let name = self.parse_string()?;
             if !names.insert(name.clone()) {
                 return Err(JsonRule::DuplicateName);
             }
             self.expect(b':')?;
-            members.push((name, self.value(depth + 1)?));
-            if self.take(b'}') {
+            members.push((name, self.parse_value(depth + 1)?));
+            if self.consume(b'}') {
                 return Ok(Json::Object(members));
             }
             self.expect(b',')?;
         }
     }
 
-    fn digits(&mut self) -> Result<(), JsonRule> {
+    fn skip_digits(&mut self) -> Result<(), JsonRule> {
         let start = self.at;
         while matches!(self.peek(), Some(b'0'..=b'9')) {
             self.at += 1;
@@ -262,27 +266,27 @@ impl Reader<'_> {
         if self.at > start { Ok(()) } else { Err(JsonRule::Syntax) }
     }
 
-    fn number(&mut self) -> Result<Json, JsonRule> {
+    fn parse_number(&mut self) -> Result<Json, JsonRule> {
         let start = self.at;
         self.at += usize::from(self.peek() == Some(b'-'));
         if self.peek() == Some(b'0') {
             self.at += 1;
         } else {
-            self.digits()?;
+            self.skip_digits()?;
         }
         if self.peek() == Some(b'.') {
             self.at += 1;
-            self.digits()?;
+            self.skip_digits()?;
         }
         if matches!(self.peek(), Some(b'e' | b'E')) {
             self.at += 1;
             self.at += usize::from(matches!(self.peek(), Some(b'+' | b'-')));
-            self.digits()?;
+            self.skip_digits()?;
         }
         Ok(Json::Number(self.text[start..self.at].to_owned()))
     }
 
-    fn string(&mut self) -> Result<String, JsonRule> {
+    fn parse_string(&mut self) -> Result<String, JsonRule> {
         self.expect(b'"')?;
         let mut out = String::new();
         loop {
@@ -298,14 +302,14 @@ impl Reader<'_> {
                 }
                 Some(b'\\') => {
                     self.at += 1;
-                    out.push(self.escaped()?);
+                    out.push(self.parse_escape()?);
                 }
                 _ => return Err(JsonRule::Syntax),
             }
         }
     }
 
-    fn escaped(&mut self) -> Result<char, JsonRule> {
+    fn parse_escape(&mut self) -> Result<char, JsonRule> {
         let byte = self.peek().ok_or(JsonRule::Syntax)?;
         let c = match byte {
             b'"' | b'\\' | b'/' => char::from(byte),
@@ -316,7 +320,7 @@ impl Reader<'_> {
             b't' => '\t',
             b'u' => {
                 self.at += 1;
-                return self.unicode();
+                return self.parse_unicode_escape();
             }
             _ => return Err(JsonRule::Syntax),
         };
@@ -325,8 +329,8 @@ impl Reader<'_> {
     }
 
     /// The character of one `\u` escape, or of two that make a surrogate pair.
-    fn unicode(&mut self) -> Result<char, JsonRule> {
-        let first = self.hex4()?;
+    fn parse_unicode_escape(&mut self) -> Result<char, JsonRule> {
+        let first = self.parse_hex4()?;
         if !(0xD800..0xDC00).contains(&first) {
             return char::from_u32(first).ok_or(JsonRule::Syntax);
         }
@@ -334,14 +338,14 @@ impl Reader<'_> {
             return Err(JsonRule::Syntax);
         }
         self.at += 2;
-        let second = self.hex4()?;
+        let second = self.parse_hex4()?;
         if !(0xDC00..0xE000).contains(&second) {
             return Err(JsonRule::Syntax);
         }
         char::from_u32(0x10000 + ((first - 0xD800) << 10) + (second - 0xDC00)).ok_or(JsonRule::Syntax)
     }
 
-    fn hex4(&mut self) -> Result<u32, JsonRule> {
+    fn parse_hex4(&mut self) -> Result<u32, JsonRule> {
         let digits = self.text.get(self.at..self.at + 4).ok_or(JsonRule::Syntax)?;
         if !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
             return Err(JsonRule::Syntax);

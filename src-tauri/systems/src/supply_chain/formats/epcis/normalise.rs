@@ -3,7 +3,7 @@
 //! Source: GS1 CBV 2.0, section 8.9, rules 6 to 9; the date-time form is RFC 3339, section 5.6, as EPCIS 2.0 requires.
 
 /// Largest number of digits a decimal exponent may add before the number is left as written.
-const MAX_SHIFT: i32 = 64;
+const MAX_EXPONENT_DIGITS: i32 = 64;
 
 /// A point in time, rounded to the millisecond.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,7 +31,7 @@ impl Instant {
         let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
         if !(1..=12).contains(&month)
             || day < 1
-            || day > days_in(year, month)
+            || day > days_in_month(year, month)
             || hour > 23
             || minute > 59
             || second > 60
@@ -90,7 +90,7 @@ fn is_leap(year: i64) -> bool {
     year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
 }
 
-fn days_in(year: i64, month: i64) -> i64 {
+fn days_in_month(year: i64, month: i64) -> i64 {
     match month {
         2 => 28 + i64::from(is_leap(year)),
         4 | 6 | 9 | 11 => 30,
@@ -125,7 +125,7 @@ fn civil_from_days(days: i64) -> (i64, i64, i64) {
 }
 
 /// A decimal number without plus sign, exponent, leading or trailing zeros; `None` when the text is not a number.
-pub fn decimal(text: &str) -> Option<String> {
+pub fn canonical_decimal(text: &str) -> Option<String> {
     let (negative, unsigned) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
         None => (false, text.strip_prefix('+').unwrap_or(text)),
@@ -136,7 +136,7 @@ pub fn decimal(text: &str) -> Option<String> {
     };
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let digits = format!("{whole}{fraction}");
-    if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) || exponent.abs() > MAX_SHIFT {
+    if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) || exponent.abs() > MAX_EXPONENT_DIGITS {
         return None;
     }
     let point = i32::try_from(whole.len()).ok()? + exponent;
@@ -164,7 +164,7 @@ pub fn decimal(text: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn time(text: &str) -> String {
+    fn canonical_time(text: &str) -> String {
         Instant::parse(text).map(Instant::text).unwrap_or_default()
     }
 
@@ -179,7 +179,7 @@ mod tests {
             ("2024-02-29T00:30:00+14:00", "2024-02-28T10:30:00.000Z"),
             ("1900-03-01T00:00:00.5Z", "1900-03-01T00:00:00.500Z"),
         ] {
-            assert_eq!(time(given), expected);
+            assert_eq!(canonical_time(given), expected);
         }
         for wrong in [
             "22-07-2026",
@@ -195,7 +195,7 @@ mod tests {
             "٢٠٢٦-07-22T06:45:00Z",
             "",
         ] {
-            assert_eq!(time(wrong), "", "{wrong}");
+            assert_eq!(canonical_time(wrong), "", "{wrong}");
         }
     }
 
@@ -224,10 +224,10 @@ mod tests {
             ("1.5e1", "15"),
             ("12345678901234567890.10", "12345678901234567890.1"),
         ] {
-            assert_eq!(decimal(given).as_deref(), Some(expected));
+            assert_eq!(canonical_decimal(given).as_deref(), Some(expected));
         }
         for text in ["", "-", ".", "1e", "e5", "0x10", "1 2", "nan", "1e999", "--1", "1.2.3"] {
-            assert_eq!(decimal(text), None, "{text}");
+            assert_eq!(canonical_decimal(text), None, "{text}");
         }
     }
 }

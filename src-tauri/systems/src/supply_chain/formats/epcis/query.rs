@@ -3,7 +3,7 @@
 //! Source: EPCIS 2.0, SimpleEventQuery, and the REST binding's query schema.
 
 use super::document::read_object;
-use super::error::{EpcisError, Expected, truncated};
+use super::error::{EpcisError, Expected, truncate_value};
 use super::event::EventType;
 use super::json::Json;
 use super::normalise::Instant;
@@ -83,7 +83,7 @@ const PARAMETERS: [(&str, ParamType); 55] = [
 ];
 
 /// Prefixes of parameters that end in a user-defined name.
-const FAMILIES: [&str; 10] = [
+const PARAMETER_PREFIXES: [&str; 10] = [
     "EQ_bizTransaction_",
     "EQ_source_",
     "EQ_destination_",
@@ -108,11 +108,11 @@ pub fn check_query(bytes: &[u8], max_bytes: usize) -> Result<(), Vec<EpcisError>
             .iter()
             .find(|(known, _)| known == name)
             .map(|(_, param_type)| *param_type);
-        let own = FAMILIES.iter().any(|family| name.starts_with(family)) || is_extension(name);
+        let own = PARAMETER_PREFIXES.iter().any(|family| name.starts_with(family)) || is_extension(name);
         match known {
             Some(param_type) => check(&format!("/{name}"), value, param_type, &mut errors),
             None if own => {}
-            None => errors.push(error(&format!("/{name}"), value, Expected::QueryParameter)),
+            None => errors.push(parameter_error(&format!("/{name}"), value, Expected::QueryParameter)),
         }
     }
     if errors.is_empty() { Ok(()) } else { Err(errors) }
@@ -121,12 +121,12 @@ pub fn check_query(bytes: &[u8], max_bytes: usize) -> Result<(), Vec<EpcisError>
 fn check(path: &str, value: &Json, param_type: ParamType, errors: &mut Vec<EpcisError>) {
     let all = |errors: &mut Vec<EpcisError>, expected: Expected, allowed: fn(&str) -> bool| {
         let Json::Array(elements) = value else {
-            errors.push(error(path, value, Expected::Array));
+            errors.push(parameter_error(path, value, Expected::Array));
             return;
         };
         for (index, element) in elements.iter().enumerate() {
             if !element.text().is_some_and(allowed) {
-                errors.push(error(&format!("{path}/{index}"), element, expected));
+                errors.push(parameter_error(&format!("{path}/{index}"), element, expected));
             }
         }
     };
@@ -154,11 +154,11 @@ fn check(path: &str, value: &Json, param_type: ParamType, errors: &mut Vec<Epcis
         ParamType::Context => matches!(value, Json::Null | Json::Bool(_) | Json::Number(_)).then_some(Expected::Text),
     };
     if let Some(expected) = fault {
-        errors.push(error(path, value, expected));
+        errors.push(parameter_error(path, value, expected));
     }
 }
 
-fn error(path: &str, value: &Json, expected: Expected) -> EpcisError {
+fn parameter_error(path: &str, value: &Json, expected: Expected) -> EpcisError {
     let mut text = String::new();
     match value {
         Json::String(given) => text.clone_from(given),
@@ -167,7 +167,7 @@ fn error(path: &str, value: &Json, expected: Expected) -> EpcisError {
     EpcisError {
         event_index: None,
         path: path.to_owned(),
-        value: truncated(&text),
+        value: truncate_value(&text),
         expected,
     }
 }

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::context::Context;
 use super::event::{Event, EventType};
 use super::json::Json;
-use super::normalise::{Instant, decimal};
+use super::normalise::{Instant, canonical_decimal};
 use super::vocabulary::Vocabulary;
 use crate::shared::codes::DigitalLink;
 
@@ -119,14 +119,20 @@ const SUMMARISED_MEMBERS: [&str; 24] = [
 ];
 
 /// Summarises an event; `context` is that of its document.
-pub fn summary(event: &Event, context: &Context) -> EventSummary {
-    let context = context.within(event.json());
+pub fn summarise(event: &Event, context: &Context) -> EventSummary {
+    let context = context.extended_by(event.json());
     let reader = Reader {
         json: event.json(),
         context: &context,
     };
     let given = reader.text("eventTime").unwrap_or_default();
-    let either = |first: &str, second: &str| reader.refs(first).into_iter().chain(reader.refs(second)).collect();
+    let either = |first: &str, second: &str| {
+        reader
+            .epc_refs(first)
+            .into_iter()
+            .chain(reader.epc_refs(second))
+            .collect()
+    };
     EventSummary {
         event_type: event.event_type(),
         event_id: reader.text("eventID"),
@@ -143,11 +149,11 @@ pub fn summary(event: &Event, context: &Context) -> EventSummary {
             reader.quantities("childQuantityList"),
         ]
         .concat(),
-        inputs: reader.refs("inputEPCList"),
+        inputs: reader.epc_refs("inputEPCList"),
         input_quantities: reader.quantities("inputQuantityList"),
-        outputs: reader.refs("outputEPCList"),
+        outputs: reader.epc_refs("outputEPCList"),
         output_quantities: reader.quantities("outputQuantityList"),
-        parent: reader.text("parentID").map(|given| reader.epc(given)),
+        parent: reader.text("parentID").map(|given| reader.resolve_epc(given)),
         biz_transactions: reader.transactions(),
         sources: reader.parties("sourceList", "source"),
         destinations: reader.parties("destinationList", "destination"),
@@ -178,12 +184,12 @@ impl Reader<'_> {
         self.text(name).map(|text| bare_term(&text, self.context, vocabulary))
     }
 
-    fn epc(&self, given: String) -> EpcRef {
+    fn resolve_epc(&self, given: String) -> EpcRef {
         let expanded = self.context.expand(&given);
         match DigitalLink::parse(&expanded) {
             Ok(link) => EpcRef {
                 given,
-                canonical: link.canonical(),
+                canonical: link.canonical_or_error(),
                 key: link
                     .elements()
                     .map(|(ai, value)| (ai.to_owned(), value.to_owned()))
@@ -199,24 +205,24 @@ impl Reader<'_> {
         }
     }
 
-    fn refs(&self, name: &str) -> Vec<EpcRef> {
+    fn epc_refs(&self, name: &str) -> Vec<EpcRef> {
         self.list(name)
             .iter()
             .filter_map(Json::text)
-            .map(|text| self.epc(text.trim().to_owned()))
+            .map(|text| self.resolve_epc(text.trim().to_owned()))
             .collect()
     }
 
     fn place(&self, name: &str) -> Option<EpcRef> {
         let id = self.json.get(name)?.get("id")?.text()?;
-        Some(self.epc(id.trim().to_owned()))
+        Some(self.resolve_epc(id.trim().to_owned()))
     }
 
     fn quantities(&self, name: &str) -> Vec<Quantity> {
         let element = |json: &Json| {
-            let class = self.epc(json.get("epcClass")?.text()?.trim().to_owned());
+            let class = self.resolve_epc(json.get("epcClass")?.text()?.trim().to_owned());
             let amount = match json.get("quantity") {
-                Some(Json::Number(text)) => decimal(text),
+                Some(Json::Number(text)) => canonical_decimal(text),
                 _ => None,
             };
             Some(Quantity {
@@ -231,7 +237,7 @@ impl Reader<'_> {
     fn transactions(&self) -> Vec<BizTransaction> {
         let element = |json: &Json| {
             let kind = json.get("type").and_then(Json::text);
-            let id = self.epc(json.get("bizTransaction")?.text()?.trim().to_owned());
+            let id = self.resolve_epc(json.get("bizTransaction")?.text()?.trim().to_owned());
             Some(BizTransaction {
                 kind: kind.map(|kind| bare_term(kind, self.context, Vocabulary::BizTransaction)),
                 id,
@@ -243,7 +249,7 @@ impl Reader<'_> {
     fn parties(&self, list: &str, member: &str) -> Vec<(String, EpcRef)> {
         let element = |json: &Json| {
             let kind = bare_term(json.get("type")?.text()?, self.context, Vocabulary::SourceDestination);
-            Some((kind, self.epc(json.get(member)?.text()?.trim().to_owned())))
+            Some((kind, self.resolve_epc(json.get(member)?.text()?.trim().to_owned())))
         };
         self.list(list).iter().filter_map(element).collect()
     }
@@ -276,13 +282,13 @@ impl Reader<'_> {
 
 fn bare_term(text: &str, context: &Context, vocabulary: Vocabulary) -> String {
     let expanded = context.expand(text.trim());
-    vocabulary.bare(&expanded).map_or(expanded.clone(), str::to_owned)
+    vocabulary.bare_term(&expanded).map_or(expanded.clone(), str::to_owned)
 }
 
 /// Names expanded and sorted, numbers as strings in decimal form.
 fn normalise_json(value: &Json, context: &Context, inner: bool) -> Json {
     match value {
-        Json::Number(text) => Json::String(decimal(text).unwrap_or_else(|| text.clone())),
+        Json::Number(text) => Json::String(canonical_decimal(text).unwrap_or_else(|| text.clone())),
         Json::Array(elements) => Json::Array(
             elements
                 .iter()
@@ -306,7 +312,7 @@ mod tests {
     use super::super::{EpcisDocument, event_hash, parse, write};
     use super::*;
 
-    const TEXT: &str = r#"{"@context":["https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld",
+    const SAMPLE_EVENT: &str = r#"{"@context":["https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld",
         {"own":"https://own.example/"}],"type":"ObjectEvent","eventTime":"2026-03-04T11:00:30+08:00",
         "eventTimeZoneOffset":"+08:00","action":"ADD","bizStep":"cbv:BizStep-commissioning",
         "disposition":"urn:epcglobal:cbv:disp:active","epcList":["urn:epc:id:sgtin:4012345.011111.9876"],
@@ -317,8 +323,8 @@ mod tests {
         "ilmd":{"own:z":1.20,"own:a":[true,null]},"own:deep":{"plain":{"b":1e2,"a":"x"}}}"#;
 
     fn parse_fixture() -> (EpcisDocument, EventSummary) {
-        let document = parse(TEXT.as_bytes(), 10_000).unwrap();
-        let plain = summary(&document.events()[0], document.context());
+        let document = parse(SAMPLE_EVENT.as_bytes(), 10_000).unwrap();
+        let plain = summarise(&document.events()[0], document.context());
         (document, plain)
     }
 
@@ -358,13 +364,14 @@ mod tests {
     fn written_document_round_trips() {
         let (single, _) = parse_fixture();
         let namespaces = [("own", "https://own.example/")];
-        let exported = EpcisDocument::capture("2026-03-05T00:00:00Z", &namespaces, single.events().to_vec()).unwrap();
+        let exported =
+            EpcisDocument::new_capture("2026-03-05T00:00:00Z", &namespaces, single.events().to_vec()).unwrap();
         let text = write(&exported);
         let again = parse(text.as_bytes(), 10_000).unwrap();
         assert_eq!(again, exported);
         let hash = |document: &EpcisDocument| event_hash(&document.events()[0], document.context());
         assert_eq!(hash(&again), hash(&single));
         assert!(text.contains("\"quantity\":1.50"), "numbers keep their digits: {text}");
-        assert!(EpcisDocument::capture("yesterday", &[], Vec::new()).is_err());
+        assert!(EpcisDocument::new_capture("yesterday", &[], Vec::new()).is_err());
     }
 }

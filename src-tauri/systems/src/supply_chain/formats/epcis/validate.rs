@@ -3,10 +3,10 @@
 //! Source: the event types of EPCIS 2.0 and the EPCIS 2.0 JSON schema; stricter in one place: members without namespace that
 //! the standard does not know are refused everywhere except inside extensions.
 
-use super::error::{EpcisError, Expected, truncated};
+use super::error::{EpcisError, Expected, truncate_value};
 use super::event::EventType;
 use super::json::Json;
-use super::normalise::{Instant, decimal, zone_minutes};
+use super::normalise::{Instant, canonical_decimal, zone_minutes};
 use super::vocabulary::Vocabulary;
 
 /// The constraint on a member's value.
@@ -57,7 +57,7 @@ const ERROR_DECLARATION: Rule = Rule::Object(
     true,
 );
 
-const METADATA: Rule = Rule::Object(
+const SENSOR_METADATA: Rule = Rule::Object(
     &[
         ("time", Rule::Time),
         ("startTime", Rule::Time),
@@ -73,7 +73,7 @@ const METADATA: Rule = Rule::Object(
 );
 
 /// `bizRules` belongs to the metadata, but published documents carry it in reports, too.
-const REPORTS: Rule = Rule::Objects(
+const SENSOR_REPORTS: Rule = Rule::Objects(
     &[
         ("type", Rule::Term(Vocabulary::Measurement, Expected::MeasurementType)),
         ("exception", Rule::Term(Vocabulary::Alert, Expected::AlertType)),
@@ -105,7 +105,7 @@ const REPORTS: Rule = Rule::Objects(
 );
 
 /// Members of every event.
-const COMMON: [(&str, Rule); 17] = [
+const COMMON_MEMBERS: [(&str, Rule); 17] = [
     ("@context", Rule::Any),
     ("type", Rule::Text),
     ("eventTime", Rule::Time),
@@ -149,14 +149,14 @@ const COMMON: [(&str, Rule); 17] = [
     (
         "sensorElementList",
         Rule::Objects(
-            &[("sensorMetadata", METADATA), ("sensorReport", REPORTS)],
+            &[("sensorMetadata", SENSOR_METADATA), ("sensorReport", SENSOR_REPORTS)],
             &["sensorReport"],
             true,
         ),
     ),
 ];
 
-const OBJECT: [(&str, Rule); 4] = [
+const OBJECT_MEMBERS: [(&str, Rule); 4] = [
     ("action", Rule::Action),
     ("epcList", Rule::Uris),
     ("quantityList", QUANTITIES),
@@ -164,21 +164,21 @@ const OBJECT: [(&str, Rule); 4] = [
 ];
 
 /// Members of an aggregation and of an association.
-const PARENT: [(&str, Rule); 4] = [
+const AGGREGATION_MEMBERS: [(&str, Rule); 4] = [
     ("action", Rule::Action),
     ("parentID", Rule::Uri),
     ("childEPCs", Rule::Uris),
     ("childQuantityList", QUANTITIES),
 ];
 
-const TRANSACTION: [(&str, Rule); 4] = [
+const TRANSACTION_MEMBERS: [(&str, Rule); 4] = [
     ("action", Rule::Action),
     ("parentID", Rule::Uri),
     ("epcList", Rule::Uris),
     ("quantityList", QUANTITIES),
 ];
 
-const TRANSFORMATION: [(&str, Rule); 6] = [
+const TRANSFORMATION_MEMBERS: [(&str, Rule); 6] = [
     ("inputEPCList", Rule::Uris),
     ("inputQuantityList", QUANTITIES),
     ("outputEPCList", Rule::Uris),
@@ -188,7 +188,7 @@ const TRANSFORMATION: [(&str, Rule); 6] = [
 ];
 
 /// Validates one event and returns its type.
-pub(super) fn event(json: &Json, index: Option<usize>) -> Result<EventType, Vec<EpcisError>> {
+pub(super) fn validate_event(json: &Json, index: Option<usize>) -> Result<EventType, Vec<EpcisError>> {
     let mut check = EventValidator {
         index,
         path: String::new(),
@@ -203,10 +203,10 @@ pub(super) fn event(json: &Json, index: Option<usize>) -> Result<EventType, Vec<
         return Err(check.errors);
     };
     let own: &[(&str, Rule)] = match event_type {
-        EventType::Object => &OBJECT,
-        EventType::Aggregation | EventType::Association => &PARENT,
-        EventType::Transaction => &TRANSACTION,
-        EventType::Transformation => &TRANSFORMATION,
+        EventType::Object => &OBJECT_MEMBERS,
+        EventType::Aggregation | EventType::Association => &AGGREGATION_MEMBERS,
+        EventType::Transaction => &TRANSACTION_MEMBERS,
+        EventType::Transformation => &TRANSFORMATION_MEMBERS,
     };
     let required: &[&str] = match event_type {
         EventType::Object | EventType::Aggregation => &["eventTime", "eventTimeZoneOffset", "action"],
@@ -214,8 +214,8 @@ pub(super) fn event(json: &Json, index: Option<usize>) -> Result<EventType, Vec<
         EventType::Transaction => &["eventTime", "eventTimeZoneOffset", "action", "bizTransactionList"],
         EventType::Transformation => &["eventTime", "eventTimeZoneOffset"],
     };
-    check.members(json, &[&COMMON, own], required, true);
-    check.goods(json, event_type);
+    check.check_members(json, &[&COMMON_MEMBERS, own], required, true);
+    check.check_goods(json, event_type);
     if check.errors.is_empty() {
         Ok(event_type)
     } else {
@@ -261,20 +261,20 @@ impl EventValidator {
         self.errors.push(EpcisError {
             event_index,
             path,
-            value: truncated(&text),
+            value: truncate_value(&text),
             expected,
         });
     }
 
     /// Reports a member as invalid or missing.
     fn reject_member(&mut self, object: &Json, name: &str, expected: Expected) {
-        self.inside(name, |check| match object.get(name) {
+        self.with_path_segment(name, |check| match object.get(name) {
             Some(value) => check.reject(value, expected),
-            None => check.missing(expected),
+            None => check.report_missing(expected),
         });
     }
 
-    fn missing(&mut self, expected: Expected) {
+    fn report_missing(&mut self, expected: Expected) {
         let (event_index, path) = (self.index, self.path.clone());
         self.errors.push(EpcisError {
             event_index,
@@ -284,7 +284,7 @@ impl EventValidator {
         });
     }
 
-    fn inside(&mut self, name: &str, check: impl FnOnce(&mut Self)) {
+    fn with_path_segment(&mut self, name: &str, check: impl FnOnce(&mut Self)) {
         let length = self.path.len();
         self.path.push('/');
         // As in a JSON pointer (RFC 6901): names may hold addresses.
@@ -293,7 +293,7 @@ impl EventValidator {
         self.path.truncate(length);
     }
 
-    fn members(&mut self, object: &Json, rules: &[&[(&'static str, Rule)]], required: &[&str], open: bool) {
+    fn check_members(&mut self, object: &Json, rules: &[&[(&'static str, Rule)]], required: &[&str], open: bool) {
         for names in required {
             let first = names.split('|').next().unwrap_or(names);
             if !names.split('|').any(|name| object.get(name).is_some()) {
@@ -305,35 +305,35 @@ impl EventValidator {
                 .iter()
                 .flat_map(|list| list.iter())
                 .find(|(known, _)| known == name);
-            self.inside(name, |check| match rule {
-                Some((_, rule)) => check.value(value, *rule),
+            self.with_path_segment(name, |check| match rule {
+                Some((_, rule)) => check.check_value(value, *rule),
                 None if open && is_extension(name) => {}
                 None => check.reject(value, Expected::KnownMember),
             });
         }
     }
 
-    fn value(&mut self, value: &Json, rule: Rule) {
+    fn check_value(&mut self, value: &Json, rule: Rule) {
         match rule {
             Rule::Any => {}
-            Rule::Uri => self.text(value, Expected::Uri, is_uri),
-            Rule::UriOrUris if matches!(value, Json::Array(_)) => self.list(value, Rule::Uri),
-            Rule::UriOrUris => self.value(value, Rule::Uri),
-            Rule::Uris => self.list(value, Rule::Uri),
-            Rule::Time => self.text(value, Expected::DateTime, |text| Instant::parse(text).is_some()),
-            Rule::Zone => self.text(value, Expected::ZoneOffset, |text| zone_minutes(text).is_some()),
-            Rule::Action => self.text(value, Expected::Action, |text| {
+            Rule::Uri => self.check_text(value, Expected::Uri, is_uri),
+            Rule::UriOrUris if matches!(value, Json::Array(_)) => self.check_list(value, Rule::Uri),
+            Rule::UriOrUris => self.check_value(value, Rule::Uri),
+            Rule::Uris => self.check_list(value, Rule::Uri),
+            Rule::Time => self.check_text(value, Expected::DateTime, |text| Instant::parse(text).is_some()),
+            Rule::Zone => self.check_text(value, Expected::ZoneOffset, |text| zone_minutes(text).is_some()),
+            Rule::Action => self.check_text(value, Expected::Action, |text| {
                 matches!(text, "ADD" | "OBSERVE" | "DELETE")
             }),
             Rule::Term(vocabulary, expected) => {
-                self.text(value, expected, |text| vocabulary.contains(text) || is_uri(text));
+                self.check_text(value, expected, |text| vocabulary.contains(text) || is_uri(text));
             }
             Rule::Terms(vocabulary, expected) if matches!(value, Json::Array(_)) => {
-                self.list(value, Rule::Term(vocabulary, expected));
+                self.check_list(value, Rule::Term(vocabulary, expected));
             }
-            Rule::Terms(vocabulary, expected) => self.value(value, Rule::Term(vocabulary, expected)),
+            Rule::Terms(vocabulary, expected) => self.check_value(value, Rule::Term(vocabulary, expected)),
             Rule::Number => {
-                if !matches!(value, Json::Number(text) if decimal(text).is_some()) {
+                if !matches!(value, Json::Number(text) if canonical_decimal(text).is_some()) {
                     self.reject(value, Expected::Number);
                 }
             }
@@ -342,44 +342,44 @@ impl EventValidator {
                     self.reject(value, Expected::Boolean);
                 }
             }
-            Rule::Hex => self.text(value, Expected::HexBinary, |text| {
+            Rule::Hex => self.check_text(value, Expected::HexBinary, |text| {
                 !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_hexdigit())
             }),
-            Rule::Text => self.text(value, Expected::Text, |_| true),
-            Rule::Unit => self.text(value, Expected::UnitCode, |text| {
+            Rule::Text => self.check_text(value, Expected::Text, |_| true),
+            Rule::Unit => self.check_text(value, Expected::UnitCode, |text| {
                 (2..=3).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_uppercase() || b.is_ascii_digit())
             }),
             Rule::Object(members, required, open) => match value {
-                Json::Object(_) => self.members(value, &[members], required, open),
+                Json::Object(_) => self.check_members(value, &[members], required, open),
                 other => self.reject(other, Expected::Object),
             },
-            Rule::Objects(members, required, open) => self.list(value, Rule::Object(members, required, open)),
+            Rule::Objects(members, required, open) => self.check_list(value, Rule::Object(members, required, open)),
             Rule::Ilmd => match value {
-                Json::Object(_) => self.members(value, &[], &[], true),
+                Json::Object(_) => self.check_members(value, &[], &[], true),
                 other => self.reject(other, Expected::Object),
             },
         }
     }
 
-    fn text(&mut self, value: &Json, expected: Expected, allowed: impl Fn(&str) -> bool) {
+    fn check_text(&mut self, value: &Json, expected: Expected, allowed: impl Fn(&str) -> bool) {
         if !value.text().is_some_and(allowed) {
             self.reject(value, expected);
         }
     }
 
-    fn list(&mut self, value: &Json, rule: Rule) {
+    fn check_list(&mut self, value: &Json, rule: Rule) {
         let Json::Array(elements) = value else {
             self.reject(value, Expected::Array);
             return;
         };
         for (place, element) in elements.iter().enumerate() {
-            self.inside(&place.to_string(), |check| check.value(element, rule));
+            self.with_path_segment(&place.to_string(), |check| check.check_value(element, rule));
         }
     }
 
     /// Checks the goods that each event type must name, and where `ilmd` is allowed (EPCIS 2.0, sections 7.4.2 to
     /// 7.4.7).
-    fn goods(&mut self, json: &Json, event_type: EventType) {
+    fn check_goods(&mut self, json: &Json, event_type: EventType) {
         let filled = |name: &str| json.get(name).is_some_and(|list| !list.elements().is_empty());
         let action = json.get("action").and_then(Json::text);
         let deleting = action == Some("DELETE");

@@ -68,7 +68,7 @@ impl Vocabulary {
     }
 
     /// The URL prefix of this list's terms.
-    fn base(self) -> &'static str {
+    fn base_url(self) -> &'static str {
         match self {
             Vocabulary::BizStep => "https://ref.gs1.org/cbv/BizStep-",
             Vocabulary::Disposition => "https://ref.gs1.org/cbv/Disp-",
@@ -86,27 +86,27 @@ impl Vocabulary {
     }
 
     /// The URL of a bare term; `None` if it is not in the list.
-    pub fn address(self, term: &str) -> Option<String> {
-        self.contains(term).then(|| format!("{}{term}", self.base()))
+    pub fn term_url(self, term: &str) -> Option<String> {
+        self.contains(term).then(|| format!("{}{term}", self.base_url()))
     }
 
     /// The bare term of a URL or CBV URN of this list; `None` for other texts.
-    pub fn bare(self, uri: &str) -> Option<&str> {
+    pub fn bare_term(self, uri: &str) -> Option<&str> {
         let urn = match self {
             Vocabulary::BizStep => "urn:epcglobal:cbv:bizstep:",
             Vocabulary::Disposition => "urn:epcglobal:cbv:disp:",
             Vocabulary::BizTransaction => "urn:epcglobal:cbv:btt:",
             Vocabulary::SourceDestination => "urn:epcglobal:cbv:sdt:",
             Vocabulary::ErrorReason => "urn:epcglobal:cbv:er:",
-            Vocabulary::Component | Vocabulary::Measurement | Vocabulary::Alert => self.base(),
+            Vocabulary::Component | Vocabulary::Measurement | Vocabulary::Alert => self.base_url(),
         };
-        let term = uri.strip_prefix(self.base()).or_else(|| uri.strip_prefix(urn))?;
+        let term = uri.strip_prefix(self.base_url()).or_else(|| uri.strip_prefix(urn))?;
         self.contains(term).then_some(term)
     }
 }
 
 /// The URL of a CBV term given as a URN (CBV 1.x); `None` for other texts.
-pub fn web_address(urn: &str) -> Option<String> {
+pub fn urn_to_url(urn: &str) -> Option<String> {
     let rest = urn.strip_prefix("urn:epcglobal:cbv:")?;
     let (list, term) = rest.split_once(':')?;
     let list = match list {
@@ -137,14 +137,14 @@ mod tests {
             Vocabulary::Alert,
         ] {
             for term in list.terms().split_ascii_whitespace() {
-                assert_eq!(list.bare(&list.address(term).unwrap()), Some(term));
+                assert_eq!(list.bare_term(&list.term_url(term).unwrap()), Some(term));
             }
-            assert_eq!(list.address("no_such_word"), None);
+            assert_eq!(list.term_url("no_such_word"), None);
         }
         assert_eq!(
-            web_address("urn:epcglobal:cbv:bizstep:receiving").unwrap(),
+            urn_to_url("urn:epcglobal:cbv:bizstep:receiving").unwrap(),
             "https://ref.gs1.org/cbv/BizStep-receiving"
         );
-        assert_eq!(web_address("urn:epcglobal:cbv:bt:4012345000009:ASN1099"), None);
+        assert_eq!(urn_to_url("urn:epcglobal:cbv:bt:4012345000009:ASN1099"), None);
     }
 }

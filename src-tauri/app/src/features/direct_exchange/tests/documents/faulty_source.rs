@@ -3,7 +3,7 @@
 
 use super::super::{LaneFixture, open_unlocked, profile, wait_until, wait_until_confirmed};
 use super::{
-    TestFolder, attach, card_without, content, is_downloaded, offer_payload, saved_content, sign_with,
+    TestFolder, attach, card_without, is_downloaded, offer_payload, saved_content, sign_with_attachments, test_content,
     wait_for_document,
 };
 use crate::App;
@@ -20,7 +20,7 @@ use std::time::Instant;
 
 const MIB: u64 = 1 << 20;
 /// The seed of its node key.
-const SEED: [u8; 32] = [78; 32];
+const NODE_KEY_SEED: [u8; 32] = [78; 32];
 
 /// How the mock peer serves chunks.
 #[derive(Clone, Copy, Default)]
@@ -102,10 +102,10 @@ impl TransferFixture {
         let lane = LaneFixture::new();
         let page = call_ok(&lane.carrier, json!({ "call": "desks" }));
         call_ok(&lane.seller, json!({ "call": "desk-meet", "card": page["card"] }));
-        let shipment = lane.shipment(number);
-        let bytes = content(2_800_000);
+        let shipment = lane.create_shipment(number);
+        let bytes = test_content(2_800_000);
         let attached = attach(&lane.seller, "big.pdf", &bytes);
-        let offer = sign_with(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
+        let offer = sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
         wait_until_confirmed(&lane.seller, &offer);
         wait_until(
             &lane.carrier,
@@ -124,7 +124,7 @@ impl TransferFixture {
             ..MockState::default()
         }));
         let config = TransportConfig {
-            key: Arc::new(SecretKey::from_seed(&SEED)),
+            key: Arc::new(SecretKey::from_seed(&NODE_KEY_SEED)),
             network: firm.node.network(),
             listen: Some(SocketAddr::from((Ipv4Addr::LOCALHOST, 0))),
             workers: 1,
@@ -133,7 +133,7 @@ impl TransferFixture {
         let net = Transport::start(config, Arc::new(MockSource(Arc::clone(&state)))).unwrap();
         let address = format!("127.0.0.1:{}", net.address().unwrap().port());
         let card = json!({ "addresses": [address], "form": "sealroad-desk.1", "name": { "en": "Jilin Textiles" },
-            "network": firm.node.network(), "node": SecretKey::from_seed(&SEED).public(), "party": LaneFixture::party(&lane.seller) });
+            "network": firm.node.network(), "node": SecretKey::from_seed(&NODE_KEY_SEED).public(), "party": LaneFixture::party(&lane.seller) });
         let card = format!("sealroad-desk:{}", URL_SAFE_NO_PAD.encode(card.to_string()));
         drop(firm);
         Self {
@@ -172,7 +172,7 @@ impl TransferFixture {
         let peers = view
             .peers
             .iter()
-            .filter(|peer| peer.key == SecretKey::from_seed(&SEED).public());
+            .filter(|peer| peer.key == SecretKey::from_seed(&NODE_KEY_SEED).public());
         peers.filter_map(|peer| peer.refused_by_us.get(code).copied()).sum()
     }
 }
@@ -354,7 +354,7 @@ fn request_chunk(fixture: &TransferFixture, query: &str) -> Result<usize, String
 }
 
 /// Registers the mock peer with the seller as a desktop of the firm of `app`.
-fn introduce(fixture: &TransferFixture, app: &App) {
+fn register_mock_peer(fixture: &TransferFixture, app: &App) {
     let own = call_ok(app, json!({ "call": "desks" }))["card"].clone();
     let coded = card_without(&own, "reading");
     let mut card: Value = serde_json::from_slice(
@@ -363,7 +363,7 @@ fn introduce(fixture: &TransferFixture, app: &App) {
             .unwrap(),
     )
     .unwrap();
-    card["node"] = json!(SecretKey::from_seed(&SEED).public());
+    card["node"] = json!(SecretKey::from_seed(&NODE_KEY_SEED).public());
     card["addresses"] = json!([]);
     let card = format!("sealroad-desk:{}", URL_SAFE_NO_PAD.encode(card.to_string()));
     call_ok(&fixture.lane.seller, json!({ "call": "desk-meet", "card": card }));
@@ -390,7 +390,7 @@ fn only_readers_receive_chunks() {
     let invitation = node::Invitation::load(&invitation.path).unwrap().unwrap();
     let folder = TestFolder::new();
     let third = super::super::join_as_member(&folder, &invitation, profile("Third", "DE", "forwarder"));
-    introduce(&fixture, &third);
+    register_mock_peer(&fixture, &third);
     let none = format!("hash={}&offset=0&length=1000", "00".repeat(32));
     assert_eq!(
         request_chunk(&fixture, &query(0, 1000)),
@@ -399,7 +399,7 @@ fn only_readers_receive_chunks() {
     assert_eq!(request_chunk(&fixture, &none), refused("documents.not-a-reader"));
     drop(third);
     // A reader gets every chunk, and nothing out of range.
-    introduce(&fixture, &fixture.lane.carrier);
+    register_mock_peer(&fixture, &fixture.lane.carrier);
     assert_eq!(request_chunk(&fixture, &none), refused("documents.not-a-reader"));
     assert_eq!(request_chunk(&fixture, &query(0, MIB)), Ok(1 << 20));
     assert_eq!(request_chunk(&fixture, &query(bytes - 10, MIB)), Ok(10));

@@ -3,17 +3,17 @@
 mod faulty_source;
 
 use super::{
-    ACCEPTED, LaneFixture, OFFERED, PASSPHRASE, open_unlocked, pending_of_kind, wait_for_exchange_page, wait_until,
-    wait_until_confirmed,
+    HANDOVER_ACCEPTED, HANDOVER_OFFERED, LaneFixture, PASSPHRASE, open_unlocked, pending_of_kind,
+    wait_for_exchange_page, wait_until, wait_until_confirmed,
 };
 use crate::App;
-use crate::testing::{TestFolder, call_error_code, call_ok, product, recovery_phrase};
+use crate::testing::{TestFolder, call_error_code, call_ok, product_payload, recovery_phrase};
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::{Value, json};
 
 /// Test content in which no two chunks are equal.
-pub(super) fn content(size: usize) -> Vec<u8> {
+pub(super) fn test_content(size: usize) -> Vec<u8> {
     (0..size).map(|at| (at / 251 + at % 251) as u8).collect()
 }
 
@@ -30,7 +30,7 @@ fn review_with(app: &App, payload: &Value, attached: &[&Value]) -> Value {
 }
 
 /// Reviews and signs a record with attachments and returns its id.
-pub(super) fn sign_with(app: &App, payload: &Value, attached: &[&Value]) -> String {
+pub(super) fn sign_with_attachments(app: &App, payload: &Value, attached: &[&Value]) -> String {
     let review = review_with(app, payload, attached);
     assert_eq!(review["problems"], json!([]));
     assert_eq!(
@@ -45,13 +45,13 @@ pub(super) fn sign_with(app: &App, payload: &Value, attached: &[&Value]) -> Stri
 }
 
 pub(super) fn offer_payload(lane: &LaneFixture, shipment: &str) -> Value {
-    json!({ "kind": OFFERED, "body": {
+    json!({ "kind": HANDOVER_OFFERED, "body": {
         "shipment": shipment, "to": { "party": LaneFixture::party(&lane.carrier) }, "place": { "name": "Shanghai", "locode": "CNSHA" },
         "at": { "time": "2026-11-02T08:00:00.000Z", "zone": "+08:00" }, "packages": 1 } })
 }
 
 fn acceptance_payload(shipment: &str, offer: &str) -> Value {
-    json!({ "kind": ACCEPTED, "body": { "shipment": shipment, "offer": offer,
+    json!({ "kind": HANDOVER_ACCEPTED, "body": { "shipment": shipment, "offer": offer,
         "at": { "time": "2026-11-02T09:00:00.000Z", "zone": "+08:00" }, "packages": 1 } })
 }
 
@@ -96,10 +96,10 @@ fn blob_path(line: &Value, app: &App) -> std::path::PathBuf {
 #[test]
 fn document_reaches_its_reader_unchanged() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    lane.stop();
-    let (packing, photo) = (content(3_300_000), content(70_000));
-    let shipment = lane.shipment("D-1");
+    lane.exchange_cards();
+    lane.stop_validator();
+    let (packing, photo) = (test_content(3_300_000), test_content(70_000));
+    let shipment = lane.create_shipment("D-1");
     let attached = [
         attach(&lane.seller, "packing list 装箱单.pdf", &packing),
         attach(&lane.seller, "seal.jpg", &photo),
@@ -118,7 +118,7 @@ fn document_reaches_its_reader_unchanged() {
         "{text}"
     );
     assert!(!text.contains("packing") && !text.contains("jpg"), "{text}");
-    let offer = sign_with(
+    let offer = sign_with_attachments(
         &lane.seller,
         &offer_payload(&lane, &shipment),
         &[&attached[0], &attached[1]],
@@ -143,19 +143,19 @@ fn document_reaches_its_reader_unchanged() {
         assert!(!stored.windows(64).any(|window| window == &packing[..64]));
     }
     let page = wait_for_exchange_page(&lane.carrier, "the offer is there", |page| {
-        !pending_of_kind(page, OFFERED).is_empty()
+        !pending_of_kind(page, HANDOVER_OFFERED).is_empty()
     });
     assert_eq!(
-        pending_of_kind(&page, OFFERED)[0]["documents"]
+        pending_of_kind(&page, HANDOVER_OFFERED)[0]["documents"]
             .as_array()
             .unwrap()
             .len(),
         2
     );
     // The acceptance has a document too, which waits until its author's desktop is reachable.
-    let receipt = content(5_000);
+    let receipt = test_content(5_000);
     let staged = attach(&lane.carrier, "receipt.pdf", &receipt);
-    let answer = sign_with(&lane.carrier, &acceptance_payload(&shipment, &offer), &[&staged]);
+    let answer = sign_with_attachments(&lane.carrier, &acceptance_payload(&shipment, &offer), &[&staged]);
     wait_for_document(&lane.seller, "receipt.pdf", "no way there", |line| {
         line["failed"]["code"] == "documents.no-way"
     });
@@ -163,7 +163,7 @@ fn document_reaches_its_reader_unchanged() {
     call_ok(&lane.seller, json!({ "call": "desk-meet", "card": card }));
     let got = wait_for_document(&lane.seller, "receipt.pdf", "it comes", is_downloaded);
     assert_eq!(saved_content(&lane.seller, &got), receipt);
-    lane.start();
+    lane.start_validator();
     for app in [&lane.seller, &lane.carrier] {
         wait_until_confirmed(app, &answer);
         let record = call_ok(app, json!({ "call": "record", "id": offer }));
@@ -174,11 +174,11 @@ fn document_reaches_its_reader_unchanged() {
 #[test]
 fn document_of_immediately_confirmed_record_is_delivered() {
     let lane = LaneFixture::new();
-    lane.introduce();
-    let shipment = lane.shipment("D-2");
-    let bytes = content(200_000);
+    lane.exchange_cards();
+    let shipment = lane.create_shipment("D-2");
+    let bytes = test_content(200_000);
     let attached = attach(&lane.seller, "cmr.pdf", &bytes);
-    let offer = sign_with(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
+    let offer = sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
     wait_until_confirmed(&lane.seller, &offer);
     let got = wait_for_document(&lane.carrier, "cmr.pdf", "it comes", is_downloaded);
     assert_eq!(saved_content(&lane.carrier, &got), bytes);
@@ -210,7 +210,7 @@ pub(super) fn card_without(card: &Value, member: &str) -> String {
 #[test]
 fn invalid_attachments_give_specific_errors() {
     let lane = LaneFixture::new();
-    let shipment = lane.shipment("D-3");
+    let shipment = lane.create_shipment("D-3");
     let attach_as =
         |name: &str, file: &str| json!({ "call": "document-attach", "name": name, "media_type": "", "file": file });
     assert_eq!(call_error_code(&lane.seller, attach_as("a.pdf", "")), "documents.empty");
@@ -232,7 +232,7 @@ fn invalid_attachments_give_specific_errors() {
     let offer = || offer_payload(&lane, &shipment);
     let attached = json!([staged["id"]]);
     assert_eq!(
-        call_error_code(&lane.seller, review(product("X"), attached.clone())),
+        call_error_code(&lane.seller, review(product_payload("X"), attached.clone())),
         "documents.one-sided"
     );
     assert_eq!(
@@ -273,8 +273,8 @@ fn invalid_attachments_give_specific_errors() {
 #[test]
 fn unsigned_forms_and_reviews_leave_no_blobs() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    let shipment = lane.shipment("D-4");
+    lane.exchange_cards();
+    let shipment = lane.create_shipment("D-4");
     let documents = |app: &App| {
         app.workspace()
             .unwrap()
@@ -285,8 +285,8 @@ fn unsigned_forms_and_reviews_leave_no_blobs() {
             .unwrap()
             .len()
     };
-    let drafted = attach(&lane.seller, "drafted.pdf", &content(900));
-    let left = attach(&lane.seller, "left.pdf", &content(800));
+    let drafted = attach(&lane.seller, "drafted.pdf", &test_content(900));
+    let left = attach(&lane.seller, "left.pdf", &test_content(800));
     let draft = call_ok(
         &lane.seller,
         json!({ "call": "save-draft", "id": null, "form": { "attached": [drafted] }, "kind": "logistics.handover-offered" }),
@@ -302,10 +302,10 @@ fn unsigned_forms_and_reviews_leave_no_blobs() {
     drop(std::mem::replace(&mut lane.seller, TestFolder::new().open()));
     lane.seller = open_unlocked(folder);
     assert_eq!(documents(&lane.seller), 1, "what the draft holds");
-    sign_with(&lane.seller, &offer_payload(&lane, &shipment), &[&drafted]);
+    sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&drafted]);
     assert_eq!(documents(&lane.seller), 1, "what the record names");
     call_ok(&lane.seller, json!({ "call": "discard-draft", "id": draft["id"] }));
-    let other = attach(&lane.seller, "other.pdf", &content(700));
+    let other = attach(&lane.seller, "other.pdf", &test_content(700));
     let draft = call_ok(
         &lane.seller,
         json!({ "call": "save-draft", "id": null, "form": { "attached": [other] }, "kind": "logistics.handover-offered" }),
@@ -320,9 +320,9 @@ fn save_never_overwrites_and_refuses_missing_document() {
     let lane = LaneFixture::new();
     let page = call_ok(&lane.carrier, json!({ "call": "desks" }));
     call_ok(&lane.seller, json!({ "call": "desk-meet", "card": page["card"] }));
-    let shipment = lane.shipment("D-5");
-    let attached = attach(&lane.seller, "weights.xlsx", &content(400));
-    sign_with(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
+    let shipment = lane.create_shipment("D-5");
+    let attached = attach(&lane.seller, "weights.xlsx", &test_content(400));
+    sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
     let line = wait_for_document(&lane.seller, "weights.xlsx", "it is ours", is_downloaded);
     let folder = TestFolder::new();
     std::fs::create_dir_all(&folder.0).unwrap();
@@ -357,15 +357,15 @@ fn save_never_overwrites_and_refuses_missing_document() {
 #[test]
 fn restored_peer_receives_documents_sent_since_backup() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    let first = attach(&lane.seller, "before.pdf", &content(2_000));
-    let shipment = lane.shipment("D-30");
-    sign_with(&lane.seller, &offer_payload(&lane, &shipment), &[&first]);
+    lane.exchange_cards();
+    let first = attach(&lane.seller, "before.pdf", &test_content(2_000));
+    let shipment = lane.create_shipment("D-30");
+    sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&first]);
     wait_for_document(&lane.carrier, "before.pdf", "it comes", is_downloaded);
     let backup = call_ok(&lane.carrier, json!({ "call": "backup" }))["path"].clone();
-    let second = attach(&lane.seller, "after.pdf", &content(3_000));
-    let shipment = lane.shipment("D-31");
-    sign_with(&lane.seller, &offer_payload(&lane, &shipment), &[&second]);
+    let second = attach(&lane.seller, "after.pdf", &test_content(3_000));
+    let shipment = lane.create_shipment("D-31");
+    sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&second]);
     wait_for_document(&lane.carrier, "after.pdf", "it comes", is_downloaded);
     wait_for_document(&lane.seller, "after.pdf", "its sender knows", |line| {
         !line["fetched_by"].as_array().unwrap().is_empty()
@@ -375,18 +375,18 @@ fn restored_peer_receives_documents_sent_since_backup() {
     call_ok(&lane.carrier, json!({ "call": "restore", "folder": backup }));
     call_ok(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
     let got = wait_for_document(&lane.carrier, "after.pdf", "it comes again", is_downloaded);
-    assert_eq!(saved_content(&lane.carrier, &got), content(3_000));
+    assert_eq!(saved_content(&lane.carrier, &got), test_content(3_000));
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
 }
 
 #[test]
 fn recovery_kit_restores_reading_key() {
     let mut lane = LaneFixture::new();
-    lane.introduce();
-    let shipment = lane.shipment("D-12");
-    let bytes = content(30_000);
+    lane.exchange_cards();
+    let shipment = lane.create_shipment("D-12");
+    let bytes = test_content(30_000);
     let attached = attach(&lane.seller, "invoice.pdf", &bytes);
-    let offer = sign_with(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
+    let offer = sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
     let got = wait_for_document(&lane.carrier, "invoice.pdf", "it comes", is_downloaded);
     wait_until_confirmed(&lane.carrier, &offer);
     let printer = TestFolder::new();
