@@ -10,7 +10,7 @@ import { useSession } from "../shared/session";
 /** Polling interval for the admission status, in milliseconds. */
 const POLL_INTERVAL_MS = 5_000;
 
-export function Admission() {
+export function AdmissionBanner() {
   const { t } = useTranslation();
   const session = useSession();
   // A firm registers as soon as it is admitted, so a profile on the ledger implies admission.

@@ -33,7 +33,7 @@ import { SigningProvider } from "../shared/signing";
 import { Frame } from "./Frame";
 import { i18next, LANGUAGES, type Language, languageFor, loadLanguage } from "./i18n";
 import { Pages } from "./Pages";
-import { resolver, theme } from "./theme";
+import { cssVariablesResolver, theme } from "./theme";
 
 // Loaded lazily, since a firm sees it only once.
 const FirstRun = lazyComponent(async () => (await import("../features/first-run/Page")).FirstRun);
@@ -132,7 +132,12 @@ function AppContent() {
 export function App(props: { client: QueryClient; env?: "test" | "default" }) {
   return (
     <QueryClientProvider client={props.client}>
-      <MantineProvider theme={theme} cssVariablesResolver={resolver} defaultColorScheme="auto" env={props.env}>
+      <MantineProvider
+        theme={theme}
+        cssVariablesResolver={cssVariablesResolver}
+        defaultColorScheme="auto"
+        env={props.env}
+      >
         <ErrorBoundary>
           <AppContent />
         </ErrorBoundary>

@@ -16,8 +16,8 @@ import { navigate, routeUrl, useRoute } from "../shared/route";
 import { useSession } from "../shared/session";
 import { SigningStrip } from "../shared/signing";
 import { LockedBanner } from "../shared/Unlock";
-import { Admission } from "./Admission";
-import { NAV } from "./features";
+import { AdmissionBanner } from "./Admission";
+import { NAV_ENTRIES } from "./features";
 import { Palette } from "./Palette";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
@@ -26,7 +26,7 @@ import { useScanner } from "./scanner";
 /** Number of rail entries with a digit shortcut, which is their position. */
 const SHORTCUT_PAGE_COUNT = 9;
 const PAGE_SHORTCUTS = Object.fromEntries(
-  NAV.slice(0, SHORTCUT_PAGE_COUNT).map(({ path }, n) => [String(n + 1), () => navigate(path)]),
+  NAV_ENTRIES.slice(0, SHORTCUT_PAGE_COUNT).map(({ path }, n) => [String(n + 1), () => navigate(path)]),
 );
 
 /** Focuses the first action of the open detail, or else of the page. */
@@ -46,7 +46,7 @@ function NavRail() {
         <circle cx="16" cy="16" r="13" />
         <path d="M9 20c4 0 3-8 7-8s3 8 7 8" />
       </svg>
-      {NAV.map(({ name, path, icon: NavIcon, subpages }, n) => (
+      {NAV_ENTRIES.map(({ name, path, icon: NavIcon, subpages }, n) => (
         <a
           key={name}
           href={routeUrl(path)}
@@ -263,7 +263,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         <TopBar {...props} onSearch={() => setSearching(true)} onShowShortcuts={() => setShortcutsOpen(true)} />
         {session.sample && <SampleBanner />}
         <LockedBanner />
-        <Admission />
+        <AdmissionBanner />
         {session.halted && <HaltBanner code={session.halted} />}
         <main id="page" className="sr-main" tabIndex={-1}>
           {props.children}

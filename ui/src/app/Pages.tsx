@@ -5,7 +5,7 @@ import { Suspense, useLayoutEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail, Settings } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Empty, PageFrame, PageHead } from "../components/Blocks";
+import { EmptyState, PageFrame, PageHead } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { QueryStatus } from "../shared/CallStatus";
 import { lazyComponent } from "../shared/feature";
@@ -13,7 +13,7 @@ import { FormsContext } from "../shared/RecordBody";
 import { navigate, type Route, useRoute } from "../shared/route";
 import { SubjectLoader } from "../shared/SubjectLoader";
 import { LockedForm, WhenUnlocked } from "../shared/Unlock";
-import { DETAILS, FORMS, PAGES } from "./features";
+import { DETAIL_VIEWS, FORMS, PAGES } from "./features";
 
 const FormPage = lazyComponent(async () => (await import("../shared/form/FormPage")).FormPage);
 
@@ -28,7 +28,7 @@ function NotFoundPage() {
 }
 
 function SubjectDetail({ detail }: { detail: Detail }) {
-  const DetailComponent = DETAILS[detail.view.type];
+  const DetailComponent = DETAIL_VIEWS[detail.view.type];
   return <DetailComponent detail={detail} full />;
 }
 
@@ -46,7 +46,11 @@ function DraftPage({ id }: { id: string }) {
   const draft = opened.current;
   const form = FORMS.find((f) => f.kind === draft?.kind);
   if (!draft || !form)
-    return <Empty action={<Button onClick={() => navigate([])}>{t("nav.home")}</Button>}>{t("forms.no-draft")}</Empty>;
+    return (
+      <EmptyState action={<Button onClick={() => navigate([])}>{t("nav.home")}</Button>}>
+        {t("forms.no-draft")}
+      </EmptyState>
+    );
   return <FormPage key={draft.id} form={form} about={null} draft={draft.id} savedDraft={draft.form} />;
 }
 

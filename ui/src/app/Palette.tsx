@@ -6,7 +6,7 @@ import { type KeyboardEvent, useEffect, useState } from "react";
 import type { Row } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Soft } from "../components/Blocks";
-import { isSeparator, SEPARATOR } from "../components/scannerInput";
+import { GROUP_SEPARATOR, isSeparator } from "../components/scannerInput";
 import { ErrorBanner } from "../shared/CallStatus";
 import { ExportDialog } from "../shared/ExportDialog";
 import { displayNumber, joinParts, useLocale } from "../shared/format";
@@ -16,7 +16,7 @@ import { RowStates } from "../shared/State";
 import { type Command, type CommandsProps, matchesQuery, useCommands } from "./commands";
 import { loadAllLanguages } from "./i18n";
 
-interface Hit {
+interface SearchHit {
   key: string;
   kind: string;
   title: string;
@@ -46,11 +46,11 @@ function useHits(text: string, commands: Command[]) {
     .filter((command) => matchesQuery(command, text))
     .sort((a, b) => nameMatchRank(b, text) - nameMatchRank(a, text));
   const commandHits = matching.map(
-    (c): Hit => ({ ...HIT_DEFAULTS, ...c, kind: t(c.page ? "search.page" : "search.command") }),
+    (c): SearchHit => ({ ...HIT_DEFAULTS, ...c, kind: t(c.page ? "search.page" : "search.command") }),
   );
   const rows = debouncedText ? (found.data?.rows ?? []) : [];
   const hits = rows.map(
-    (row): Hit => ({
+    (row): SearchHit => ({
       key: row.subject,
       href: subjectUrl(row.subject),
       kind: t(`types.${row.type}`, row.type),
@@ -80,7 +80,7 @@ function useHits(text: string, commands: Command[]) {
 }
 
 /** Confirmation entries for deleting the sample; the safe choice comes first. */
-function useLeaveConfirmation(leave: () => void, stay: () => void): Hit[] {
+function useLeaveConfirmation(leave: () => void, stay: () => void): SearchHit[] {
   const { t } = useLocale();
   const kind = t("search.command");
   return [
@@ -89,7 +89,7 @@ function useLeaveConfirmation(leave: () => void, stay: () => void): Hit[] {
   ];
 }
 
-function HitList(props: { hits: Hit[]; at: number; onEnter(hit: Hit): void }) {
+function HitList(props: { hits: SearchHit[]; at: number; onEnter(hit: SearchHit): void }) {
   const { t } = useLocale();
   return (
     <div id="palette-hits" role="listbox" aria-label={t("search.hits")} className="sr-hits">
@@ -134,7 +134,7 @@ function SearchField({ text, onText, onPress, active }: SearchFieldProps) {
       placeholder={t("search.hint")}
       aria-label={t("search.hint")}
       value={text}
-      onKeyDown={(e) => (isSeparator(e) ? onText(text + SEPARATOR) : onPress(e))}
+      onKeyDown={(e) => (isSeparator(e) ? onText(text + GROUP_SEPARATOR) : onPress(e))}
       data-testid="palette-field"
       role="combobox"
       aria-expanded
@@ -201,7 +201,7 @@ export function Palette(props: PaletteProps) {
     }
   }, [props.open]);
   useEffect(() => document.getElementById(`hit-${at}`)?.scrollIntoView?.({ block: "nearest" }), [at]);
-  const enter = (hit: Hit | undefined) => {
+  const enter = (hit: SearchHit | undefined) => {
     if (!hit) return;
     commands.forget();
     if (hit.href) window.location.hash = hit.href;

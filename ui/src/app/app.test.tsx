@@ -3,14 +3,14 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import { FIRST_RUN, lotRow, READY } from "../test/mock-core";
+import { FIRST_RUN_SESSION, lotRow, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
 describe("first run", () => {
   it("opens the sample", async () => {
-    const transport = renderApp(FIRST_RUN);
+    const transport = renderApp(FIRST_RUN_SESSION);
     transport.overrides["load-sample"] = () => {
-      transport.session = { ...READY, sample: true };
+      transport.session = { ...READY_SESSION, sample: true };
       return transport.session;
     };
     await userEvent.click(await screen.findByTestId("first-run-sample"));
@@ -20,10 +20,10 @@ describe("first run", () => {
 
   it("validates required fields and submits the setup form", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(FIRST_RUN);
+    const transport = renderApp(FIRST_RUN_SESSION);
     transport.overrides["set-up"] = () => {
-      transport.session = READY;
-      return READY;
+      transport.session = READY_SESSION;
+      return READY_SESSION;
     };
     await user.click(await screen.findByTestId("first-run-setup"));
     await user.click(screen.getByTestId("set-up"));
@@ -44,7 +44,7 @@ describe("first run", () => {
 
 describe("status line", () => {
   it("shows the signing key, latest block and unsent count", async () => {
-    renderApp(READY);
+    renderApp(READY_SESSION);
     expect(await screen.findByTestId("status-key")).toHaveTextContent("Key: Jilin Textiles");
     expect(screen.getByTestId("status-asof")).toHaveTextContent("48,120");
     expect(screen.getByTestId("status-asof")).toHaveTextContent("3 of 4 validators");
@@ -52,16 +52,16 @@ describe("status line", () => {
   });
 
   it("says only that the ledger is up to date, with block and validators on hover", async () => {
-    renderApp({ ...READY, time: new Date().toISOString() });
+    renderApp({ ...READY_SESSION, time: new Date().toISOString() });
     const status = await screen.findByTestId("status-asof");
     expect(status).toHaveTextContent(/^Up to date, \d\d:\d\d$/);
     expect(status.title).toMatch(/^As of block 48,120, .* · 3 of 4 validators$/);
   });
 
   it("refreshes on a core event", async () => {
-    const transport = renderApp(READY);
+    const transport = renderApp(READY_SESSION);
     await screen.findByTestId("status-key");
-    transport.session = { ...READY, unsent: 0 };
+    transport.session = { ...READY_SESSION, unsent: 0 };
     act(() => transport.emit({ event: "touched", subjects: [] }));
     await waitFor(() => expect(screen.getByTestId("status-unsent")).toHaveTextContent("All sent"));
   });
@@ -70,7 +70,7 @@ describe("status line", () => {
 describe("table", () => {
   it("navigates with j, k and Enter and virtualises rows", async () => {
     const user = userEvent.setup();
-    renderApp(READY, "#/goods/lots");
+    renderApp(READY_SESSION, "#/goods/lots");
     await screen.findByTestId(`row-${lotRow(0).subject}`);
     expect(document.querySelectorAll('[data-testid^="row-"]').length).toBeLessThan(60);
     const chosen = (n: number) =>
@@ -91,7 +91,7 @@ describe("table", () => {
 
   it("previews on Enter and opens on second Enter or Ctrl+Enter", async () => {
     const user = userEvent.setup();
-    renderApp(READY, "#/goods/lots");
+    renderApp(READY_SESSION, "#/goods/lots");
     await screen.findByTestId(`row-${lotRow(0).subject}`);
     await user.keyboard("{Enter}");
     expect(await screen.findByTestId("beside")).toBeVisible();
@@ -106,7 +106,7 @@ describe("table", () => {
 
   it("ignores row shortcuts while typing in the filter", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY, "#/goods/lots");
+    const transport = renderApp(READY_SESSION, "#/goods/lots");
     await user.type(await screen.findByTestId("list-filter"), "jk");
     await waitFor(() => expect(requestsOf(transport, "list").at(-1)?.text).toBe("jk"));
     expect(screen.queryByTestId("beside")).toBeNull();
@@ -114,7 +114,7 @@ describe("table", () => {
 
   it("shows the reason instead of a button for refused actions", async () => {
     const user = userEvent.setup();
-    renderApp(READY, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
     expect(await screen.findByTestId("action-supply-chain.processed")).toBeEnabled();
     await user.click(screen.getByTestId("action-more"));
     expect(await screen.findByText("This recall is not active for these goods.")).toBeVisible();
@@ -138,7 +138,7 @@ describe("draft, review, sign", () => {
 
   it("autosaves the draft, shows the review and signs on demand", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY, inspect);
+    const transport = renderApp(READY_SESSION, inspect);
     const page = await toReview(user);
     expect(requestsOf(transport, "save-draft").at(-1)).toMatchObject({
       kind: "supply-chain.inspected",
@@ -160,7 +160,7 @@ describe("draft, review, sign", () => {
 
   it("restores the draft in the URL after a reload", async () => {
     const values = { note: "all good" };
-    renderApp(READY, `${inspect}&draft=d1`, {
+    renderApp(READY_SESSION, `${inspect}&draft=d1`, {
       drafts: () => [{ id: "d1", kind: "supply-chain.inspected", form: { about: null, values }, changed: "" }],
     });
     expect(await screen.findByTestId("field-note")).toHaveValue("all good");
@@ -168,7 +168,7 @@ describe("draft, review, sign", () => {
 
   it("reports an unsigned record after a reload", async () => {
     sessionStorage.setItem(UNSIGNED_STORAGE_KEY, JSON.stringify({ kind: "supply-chain.inspected", draft: "d1" }));
-    const transport = renderApp(READY, "#/", { drafts: () => [] });
+    const transport = renderApp(READY_SESSION, "#/", { drafts: () => [] });
     expect(await screen.findByTestId("signing-unsigned")).toHaveTextContent("not signed yet");
     expect(window.location.hash).toBe("#/draft/d1");
     expect(requestsOf(transport, "sign")).toHaveLength(0);
@@ -177,7 +177,7 @@ describe("draft, review, sign", () => {
 
   it("undo signs nothing and returns to the draft", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY, inspect);
+    const transport = renderApp(READY_SESSION, inspect);
     await toReview(user);
     await user.click(screen.getByTestId("sign"));
     await user.click(await screen.findByTestId("undo"));
@@ -188,7 +188,7 @@ describe("draft, review, sign", () => {
 
   it("shows a rule violation at its field while typing", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY, inspect);
+    const transport = renderApp(READY_SESSION, inspect);
     transport.overrides.check = () => ({
       problems: [{ code: "supply-chain.condition-missing", field: "note", values: {}, retry: false }],
     });
@@ -201,7 +201,7 @@ describe("draft, review, sign", () => {
 describe("verify", () => {
   it("shows the verdict and the result of each check", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY, "#/verify");
+    const transport = renderApp(READY_SESSION, "#/verify");
     const input = await screen.findByTestId("verify-drop");
     const field = input.querySelector('input[type="file"]') as HTMLInputElement;
     await user.upload(field, new File(["{}"], "evidence.json", { type: "application/json" }));
@@ -214,7 +214,7 @@ describe("verify", () => {
 
 describe("barcode scanner", () => {
   it("is detected by typing speed and opens scan mode", async () => {
-    const transport = renderApp(READY);
+    const transport = renderApp(READY_SESSION);
     transport.overrides.search = () => ({ rows: [lotRow(0)], read_as: "words", exact: lotRow(0).subject });
     await screen.findByTestId("app");
     for (const key of [..."395060000011800018", "Enter"]) {
@@ -239,13 +239,13 @@ describe("accessibility (axe)", () => {
     ["scan", "#/scan", "scan-field"],
   ];
   it.each(pages)("%s has no violations", async (_, hash, ready) => {
-    renderApp(READY, hash);
+    renderApp(READY_SESSION, hash);
     await screen.findByTestId(ready);
     expect(await axeViolations()).toEqual([]);
   });
 
   it("first run has no violations", async () => {
-    renderApp(FIRST_RUN);
+    renderApp(FIRST_RUN_SESSION);
     await screen.findByTestId("first-run");
     expect(await axeViolations()).toEqual([]);
   });

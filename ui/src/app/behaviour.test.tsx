@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, ImportProgress, ImportReport } from "../api/generated";
-import { lotDetail, lotRow, ME, READY } from "../test/mock-core";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../test/mock-core";
 import { pressKeys, renderApp, requestsOf } from "../test/render";
 
 const SCANNED_KEYS = [..."SSs-E0j/9506k", "Enter"];
@@ -21,7 +21,7 @@ describe("scanner input", () => {
   }
 
   it("neither signs nor leaves the form, and shows the code", async () => {
-    const transport = renderApp(READY, inspect);
+    const transport = renderApp(READY_SESSION, inspect);
     await toReview();
     pressKeys(SCANNED_KEYS, 8);
     expect(await screen.findByTestId("heard")).toHaveTextContent("SSs-E0j/9506k");
@@ -35,7 +35,7 @@ describe("scanner input", () => {
   });
 
   it("does not trigger table shortcuts", async () => {
-    const transport = renderApp(READY, "#/goods/lots");
+    const transport = renderApp(READY_SESSION, "#/goods/lots");
     transport.overrides.search = () => ({ rows: [lotRow(3)], read_as: "words", exact: lotRow(3).subject });
     await screen.findByTestId(`row-${lotRow(0).subject}`);
     pressKeys([..."jjk0jj", "Enter"], 8);
@@ -44,7 +44,7 @@ describe("scanner input", () => {
   });
 
   it("swallows Enter when too short to be a label", async () => {
-    renderApp(READY, "#/goods/lots");
+    renderApp(READY_SESSION, "#/goods/lots");
     await screen.findByTestId(`row-${lotRow(0).subject}`);
     pressKeys(["j"], 1_000);
     await screen.findByTestId("beside");
@@ -60,7 +60,7 @@ describe("scanner input", () => {
 describe("a table of 100,000 rows", () => {
   it("virtualises rows and jumps to the last with End", async () => {
     const total = 100_000;
-    renderApp(READY, "#/goods/lots", {
+    renderApp(READY_SESSION, "#/goods/lots", {
       list: (request) => ({
         rows: Array.from({ length: Math.min(request.limit, total - request.offset) }, (_, n) =>
           lotRow(request.offset + n),
@@ -92,7 +92,7 @@ describe("import", () => {
   it("continues in the background and shows its progress", async () => {
     const user = userEvent.setup();
     let now = at(120);
-    const transport = renderApp(READY, "#/import", {
+    const transport = renderApp(READY_SESSION, "#/import", {
       "import-preview": () => ({
         import: "i1",
         as: "products",
@@ -132,7 +132,7 @@ describe("invalid import cell", () => {
   it("can be corrected, and the correction survives navigation", async () => {
     const user = userEvent.setup();
     const bad = { row: 6, id: "A-4", field: "unit", value: "xx", code: "import.unit-unknown", reason: "" };
-    const transport = renderApp(READY, "#/import", {
+    const transport = renderApp(READY_SESSION, "#/import", {
       "import-preview": () => ({
         import: "i1",
         as: "products",
@@ -167,7 +167,7 @@ describe("invalid import cell", () => {
 });
 
 describe("locked ledger", () => {
-  const LOCKED = { ...READY, stage: "locked", locked: true };
+  const LOCKED = { ...READY_SESSION, stage: "locked", locked: true };
 
   it("is read-only and unlocks in place", async () => {
     const user = userEvent.setup();
@@ -176,8 +176,8 @@ describe("locked ledger", () => {
       unlock: (request) => {
         if (request.passphrase !== "long enough")
           throw { code: "node.wrong-passphrase", field: "passphrase", values: {}, retry: true };
-        transport.session = READY;
-        return READY;
+        transport.session = READY_SESSION;
+        return READY_SESSION;
       },
     });
     expect(await screen.findByTestId("timeline")).toBeVisible();
@@ -246,7 +246,7 @@ describe("imported EPCIS event", () => {
       source: { name: "events.json", hash: "ab", when: "2026-11-19T06:31:00.000Z" },
       actions: [],
     };
-    renderApp(READY, `#/subject/${encodeURIComponent(subject)}`, { open: () => detail });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open: () => detail });
     const page = await screen.findByTestId(`detail-${subject}`);
     for (const text of [
       "Shipping",

@@ -4,12 +4,12 @@ import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../api/hooks";
 import { exportFormats } from "../shared/Actions";
 import type { PaletteLink } from "../shared/feature";
-import { formPage } from "../shared/form/open";
+import { formPageUrl } from "../shared/form/open";
 import { useLocale } from "../shared/format";
 import { routeUrl, useRoute } from "../shared/route";
 import { useSession } from "../shared/session";
 import { useExport } from "../shared/useExport";
-import { FEATURES, FORMS, NAV } from "./features";
+import { FEATURES, FORMS, NAV_ENTRIES } from "./features";
 import { i18next, LANGUAGES } from "./i18n";
 
 export interface Command {
@@ -112,7 +112,7 @@ function formLinks(isOperator: boolean): PaletteLink[] {
   return forms.map(({ kind }) => ({
     key: `new-${kind}`,
     labelKey: `actions.${kind}`,
-    href: formPage(kind),
+    href: formPageUrl(kind),
     synonymKeys: ["search.also.new"],
   }));
 }
@@ -140,7 +140,7 @@ export function useCommands(props: CommandsProps) {
     return { key, title: t(labelKey), page: false, termKeys: [labelKey, ...synonymKeys], href };
   };
   const page = (link: PaletteLink): Command => ({ ...command(link), page: true });
-  const pages = NAV.map(({ name, path }) => page({ key: name, labelKey: `nav.${name}`, href: routeUrl(path) }));
+  const pages = NAV_ENTRIES.map(({ name, path }) => page({ key: name, labelKey: `nav.${name}`, href: routeUrl(path) }));
   const lists = FEATURES.flatMap((feature) => feature.tabs ?? []).map(page);
   const links = [
     ...(session.locked ? [] : formLinks(network.data?.operator ?? false)),

@@ -42,14 +42,14 @@ const DECLARATIONS = [
 ] as const;
 
 export const FEATURES: readonly Feature[] = DECLARATIONS;
-export const NAV = FEATURES.flatMap((feature) => feature.nav ?? []);
+export const NAV_ENTRIES = FEATURES.flatMap((feature) => feature.nav ?? []);
 export const PAGES = new Map(FEATURES.flatMap((feature) => Object.entries(feature.pages ?? {})));
 export const FORMS = FEATURES.flatMap((feature) => feature.forms ?? []).map(withInternalNote);
 
 type SubjectTypesOf<F> = F extends { details: infer Details } ? keyof Details : never;
 
 /** Typed by the declared keys, so that a subject type without a detail view is a compile error. */
-export const DETAILS: Record<SubjectTypesOf<(typeof DECLARATIONS)[number]>, ComponentType<DetailProps>> = Object.assign(
-  {},
-  ...FEATURES.map((feature) => feature.details),
-);
+export const DETAIL_VIEWS: Record<
+  SubjectTypesOf<(typeof DECLARATIONS)[number]>,
+  ComponentType<DetailProps>
+> = Object.assign({}, ...FEATURES.map((feature) => feature.details));

@@ -3,11 +3,11 @@
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, describe, expect, it } from "vitest";
-import { FIRST_RUN, lotRow, READY } from "../test/mock-core";
+import { FIRST_RUN_SESSION, lotRow, READY_SESSION } from "../test/mock-core";
 import { renderApp } from "../test/render";
 
 const LOT = lotRow(0).subject;
-const LIST = "#/goods/lots";
+const LOTS_URL = "#/goods/lots";
 const expectFocus = (name: string) => waitFor(() => expect(screen.getByTestId(name)).toHaveFocus());
 const expectHeadingFocus = (name: string) =>
   waitFor(() => {
@@ -17,7 +17,7 @@ const expectHeadingFocus = (name: string) =>
 
 /** Opens the list and selects its first row by keyboard. */
 async function openFirstRow(user: ReturnType<typeof userEvent.setup>) {
-  renderApp(READY, LIST);
+  renderApp(READY_SESSION, LOTS_URL);
   await screen.findByTestId(`row-${LOT}`);
   await user.keyboard("j");
   await screen.findByTestId(`detail-${LOT}`);
@@ -30,7 +30,7 @@ describe("keyboard focus", () => {
   });
 
   it("moves to the heading of each page", async () => {
-    renderApp(READY, `#/subject/${encodeURIComponent(LOT)}`);
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`);
     await screen.findByTestId("timeline");
     await user.click(screen.getByTestId("nav-parties"));
     await expectHeadingFocus("Partners");
@@ -41,7 +41,7 @@ describe("keyboard focus", () => {
   });
 
   it("moves through form, review and the page after signing", async () => {
-    renderApp(READY, `#/form/supply-chain.inspected?about=${encodeURIComponent(LOT)}`);
+    renderApp(READY_SESSION, `#/form/supply-chain.inspected?about=${encodeURIComponent(LOT)}`);
     await expectFocus("field-about");
     // Focus moves to the missing field.
     await user.keyboard("{Control>}{Enter}{/Control}");
@@ -84,7 +84,7 @@ describe("keyboard focus", () => {
   });
 
   it("stays on the tabs when another feature renders them", async () => {
-    renderApp(READY, "#/orders");
+    renderApp(READY_SESSION, "#/orders");
     (await screen.findByTestId("tab-orders")).focus();
     await user.keyboard("{ArrowRight}");
     await waitFor(() => expect(window.location.hash).toBe("#/orders/contracts"));
@@ -92,7 +92,7 @@ describe("keyboard focus", () => {
   });
 
   it("moves into a newly added entry", async () => {
-    renderApp(READY, "#/form/supply-chain.processed");
+    renderApp(READY_SESSION, "#/form/supply-chain.processed");
     await user.click(await screen.findByTestId("add-outputs"));
     await waitFor(() =>
       expect(document.activeElement?.getAttribute("data-testid")).toMatch(/^field-outputs\.\d+\.number$/),
@@ -100,7 +100,7 @@ describe("keyboard focus", () => {
   });
 
   it("follows each step of the first run", async () => {
-    renderApp(FIRST_RUN);
+    renderApp(FIRST_RUN_SESSION);
     await user.click(await screen.findByTestId("first-run-setup"));
     await expectFocus("field-name");
     await user.click(screen.getByTestId("set-up-back"));

@@ -18,7 +18,7 @@ const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../../..");
  */
 const KINDS_WITHOUT_FORM = ["parties.registered", "supply-chain.event-captured", "alliance.double-voted"];
 const english = await loadMessages("en");
-const missing = (keys: string[]) => keys.filter((key) => !(key in english || `${key}_other` in english));
+const missingKeys = (keys: string[]) => keys.filter((key) => !(key in english || `${key}_other` in english));
 
 /** The texts of the files under a folder whose paths match, without tests. */
 function readFiles(folder: string, pattern: RegExp): string[] {
@@ -29,11 +29,11 @@ function readFiles(folder: string, pattern: RegExp): string[] {
 }
 
 /** The distinct first groups of a pattern. */
-function find(texts: string[], pattern: RegExp): string[] {
+function findCaptures(texts: string[], pattern: RegExp): string[] {
   return [...new Set(texts.flatMap((text) => [...text.matchAll(pattern)].map((match) => match[1] as string)))];
 }
 
-const rust = readFiles("src-tauri", /^[^/]+\/src\/.*\.rs$/);
+const rustSources = readFiles("src-tauri", /^[^/]+\/src\/.*\.rs$/);
 
 describe("translations", () => {
   it.each([
@@ -51,15 +51,18 @@ describe("translations", () => {
 
   it("cover every relayed error, halt, consequence, Home entry and tour step", () => {
     // Some of these prefixes also begin file names.
-    const errors = find(rust, /"((?:desk|documents|exchange|keys|node|repair)\.(?!(?:db|sealed|part)")[a-z-]+)"/g);
-    const halts = find(rust, /"(halt\.[a-z-]+)"/g);
-    const consequences = find(rust, /"consequence\.([a-z-]+)"/g);
-    const homeSources = rust.filter((text) => /\bHomeEntry\b|\bhome::|fn action_counts\b/.test(text));
+    const errors = findCaptures(
+      rustSources,
+      /"((?:desk|documents|exchange|keys|node|repair)\.(?!(?:db|sealed|part)")[a-z-]+)"/g,
+    );
+    const halts = findCaptures(rustSources, /"(halt\.[a-z-]+)"/g);
+    const consequences = findCaptures(rustSources, /"consequence\.([a-z-]+)"/g);
+    const homeSources = rustSources.filter((text) => /\bHomeEntry\b|\bhome::|fn action_counts\b/.test(text));
     const home = [
-      ...find(homeSources, /(?<![.\w])(?:home::)?\w*entry\w*\(\s*"([a-z-]+)"/g),
-      ...find(homeSources, /(?:=> |\| |Some)\("([a-z]+(?:-[a-z]+)+)"[,)]/g),
-      ...find(homeSources, /^ +\("([a-z-]+)", .*\.(?:len|count)\(\)\),$/gm),
-      ...find(readFiles("assets/sample", /\.json$/), /"code":\s*"(thread\.[a-z]+)"/g),
+      ...findCaptures(homeSources, /(?<![.\w])(?:home::)?\w*entry\w*\(\s*"([a-z-]+)"/g),
+      ...findCaptures(homeSources, /(?:=> |\| |Some)\("([a-z]+(?:-[a-z]+)+)"[,)]/g),
+      ...findCaptures(homeSources, /^ +\("([a-z-]+)", .*\.(?:len|count)\(\)\),$/gm),
+      ...findCaptures(readFiles("assets/sample", /\.json$/), /"code":\s*"(thread\.[a-z]+)"/g),
     ];
     for (const some of [errors, home, consequences]) expect(some.length).toBeGreaterThan(17);
     expect(halts.length).toBeGreaterThan(7);
@@ -69,17 +72,17 @@ describe("translations", () => {
       ...consequences.map((code) => `consequences.${code}`),
       ...home.map((code) => `home.entries.${code}`),
     ];
-    expect(missing(needed)).toEqual([]);
+    expect(missingKeys(needed)).toEqual([]);
   });
 
   it("cover every network refusal", () => {
-    const codes = find(rust, /"((?:net|block|light)\.(?!db")[a-z-]+)"/g);
+    const codes = findCaptures(rustSources, /"((?:net|block|light)\.(?!db")[a-z-]+)"/g);
     expect(codes.length).toBeGreaterThan(30);
-    expect(missing(codes.map((code) => `refusals.${code}`))).toEqual([]);
+    expect(missingKeys(codes.map((code) => `refusals.${code}`))).toEqual([]);
   });
 
   it("cover the form of every record kind", () => {
-    const kinds = find(readFiles("ui/src/api/generated", /index\.ts$/), /"kind": "([a-z-]+\.[a-z-]+)\.1"/g);
+    const kinds = findCaptures(readFiles("ui/src/api/generated", /index\.ts$/), /"kind": "([a-z-]+\.[a-z-]+)\.1"/g);
     expect(kinds.length).toBeGreaterThan(25);
     const needed: string[] = [];
     for (const form of FORMS) {
@@ -91,7 +94,7 @@ describe("translations", () => {
           );
       }
     }
-    expect(missing(needed)).toEqual([]);
+    expect(missingKeys(needed)).toEqual([]);
     const formless = kinds.filter(
       (kind) => !KINDS_WITHOUT_FORM.includes(kind) && !FORMS.some((form) => form.kind === kind),
     );
@@ -110,8 +113,8 @@ describe("translations", () => {
   });
 
   it("cover every key that the UI uses", () => {
-    const keys = find(readFiles("ui/src", /^(?!verify\/).*\.tsx?$/), /\bt\(\s*"([a-z-]+\.[^"]+)"/g);
+    const keys = findCaptures(readFiles("ui/src", /^(?!verify\/).*\.tsx?$/), /\bt\(\s*"([a-z-]+\.[^"]+)"/g);
     expect(keys.length).toBeGreaterThan(500);
-    expect(missing(keys)).toEqual([]);
+    expect(missingKeys(keys)).toEqual([]);
   });
 });

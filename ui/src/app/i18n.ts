@@ -10,14 +10,14 @@ export const LANGUAGES = { en: "en-GB", zh: "zh-CN", de: "de-DE" } as const;
 export type Language = keyof typeof LANGUAGES;
 
 /** The catalogue's files, without those that only the core or the standalone verifier page reads. */
-const FILES = import.meta.glob<Messages>(
+const CATALOGUE_FILES = import.meta.glob<Messages>(
   ["../../../locales/*/*.json", "!../../../locales/*/{cli,customs-checks,import-report,pdf,verifier}.json"],
   { import: "default" },
 );
 
 /** Loads all messages of a language. */
 export async function loadMessages(language: Language): Promise<Messages> {
-  const files = Object.entries(FILES).filter(([path]) => path.includes(`/${language}/`));
+  const files = Object.entries(CATALOGUE_FILES).filter(([path]) => path.includes(`/${language}/`));
   return Object.assign({}, ...(await Promise.all(files.map(([, load]) => load()))));
 }
 

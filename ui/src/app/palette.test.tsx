@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Session } from "../api/generated";
-import { lotRow, READY } from "../test/mock-core";
+import { lotRow, READY_SESSION } from "../test/mock-core";
 import { renderApp, requestsOf } from "../test/render";
 
 async function openPalette(session: Session, hash = "#/") {
@@ -24,7 +24,7 @@ async function openPalette(session: Session, hash = "#/") {
 
 describe("the command palette", () => {
   it("finds commands in all three languages", async () => {
-    const { type, found } = await openPalette(READY);
+    const { type, found } = await openPalette(READY_SESSION);
     for (const [text, keys] of [
       ["import", ["import"]],
       ["einlesen", ["import"]],
@@ -45,7 +45,7 @@ describe("the command palette", () => {
   });
 
   it("navigates by keyboard", async () => {
-    const { user, type } = await openPalette(READY);
+    const { user, type } = await openPalette(READY_SESSION);
     await type("new product");
     await user.keyboard("{Enter}");
     expect(window.location.hash).toBe("#/form/supply-chain.product-defined");
@@ -53,14 +53,14 @@ describe("the command palette", () => {
   });
 
   it("changes the colour scheme", async () => {
-    const { user, transport, type } = await openPalette(READY);
+    const { user, transport, type } = await openPalette(READY_SESSION);
     await type("dunkel");
     await user.keyboard("{Enter}");
     await waitFor(() => expect(requestsOf(transport, "change-settings").at(-1)?.settings.scheme).toBe("dark"));
   });
 
   it("offers only allowed commands", async () => {
-    const { type, found } = await openPalette({ ...READY, locked: true });
+    const { type, found } = await openPalette({ ...READY_SESSION, locked: true });
     await type("");
     expect(found()).toContain("verify-file");
     expect(found().filter((key) => key === "import" || key?.startsWith("new-"))).toEqual([]);
@@ -68,7 +68,10 @@ describe("the command palette", () => {
   });
 
   it("exports the open subject", async () => {
-    const { user, transport, type } = await openPalette(READY, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
+    const { user, transport, type } = await openPalette(
+      READY_SESSION,
+      `#/subject/${encodeURIComponent(lotRow(0).subject)}`,
+    );
     transport.overrides.export = () => ({ name: "lot.json", path: "exports/lot.json", content: null, size: 4 });
     await type("evidence");
     await user.keyboard("{Enter}");
@@ -81,7 +84,7 @@ describe("the command palette", () => {
   });
 
   it("confirms before deleting the sample and defaults to staying", async () => {
-    const { user, transport, type, found } = await openPalette({ ...READY, sample: true });
+    const { user, transport, type, found } = await openPalette({ ...READY_SESSION, sample: true });
     await type("leave");
     await user.keyboard("{Enter}");
     await waitFor(() => expect(found()).toEqual(["stay", "leave-sure"]));

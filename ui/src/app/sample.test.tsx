@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import type { HomeEntry, PartyView, Session } from "../api/generated";
 import * as M from "../features/orders/fixtures";
 import { navigate, parseRoute } from "../shared/route";
-import { READY } from "../test/mock-core";
+import { READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBan";
@@ -16,17 +16,17 @@ function partyView(party: string, en: string, role: "exporter" | "lender"): Part
   return { subject: `party:${party}:self`, party, profile, mandates: [] };
 }
 
-const OWN_PARTY = READY.party ?? "";
-const SAMPLE: Session = {
-  ...READY,
+const OWN_PARTY = READY_SESSION.party ?? "";
+const SAMPLE_SESSION: Session = {
+  ...READY_SESSION,
   sample: true,
   shoes: [partyView(OWN_PARTY, "Jilin Textiles", "exporter"), partyView(BANK, "Elbufer Trade Bank", "lender")],
 };
 
 it("switches to any sample firm and shows its roles", async () => {
-  const transport = renderApp(SAMPLE);
+  const transport = renderApp(SAMPLE_SESSION);
   transport.overrides["step-into"] = ({ party }) => {
-    transport.session = { ...SAMPLE, party };
+    transport.session = { ...SAMPLE_SESSION, party };
     return transport.session;
   };
   const switcher = await screen.findByTestId("shoes");
@@ -57,7 +57,7 @@ it("shows the tour step and opens its prefilled form", async () => {
       private: "{}",
     },
   };
-  renderApp(SAMPLE, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread: tourStep }) });
+  renderApp(SAMPLE_SESSION, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread: tourStep }) });
   expect(await screen.findByTestId("thread")).toHaveTextContent("Step 13 of 27");
   expect(screen.getByTestId("thread")).toHaveTextContent("Send the invoice.");
   await userEvent.click(screen.getByTestId("thread-go"));
@@ -69,10 +69,10 @@ it("shows the tour step and opens its prefilled form", async () => {
   ]);
 });
 
-const PREPARED = { said: '{"number":"R1"}', confided: "{}" };
+const PREFILL_QUERY = { said: '{"number":"R1"}', confided: "{}" };
 
 it.each([
-  ["with the tour step if that is ours", OWN_PARTY, PREPARED],
+  ["with the tour step if that is ours", OWN_PARTY, PREFILL_QUERY],
   ["without the tour step if that belongs to another company", BANK, {}],
 ])("opens the form from the subject's own page %s", async (_, actingParty, prepared) => {
   const kind = "marketplace.invoiced";
@@ -88,13 +88,16 @@ it.each([
       place: "13",
       of: "27",
       kind: `${kind}.1`,
-      body: PREPARED.said,
-      private: PREPARED.confided,
+      body: PREFILL_QUERY.said,
+      private: PREFILL_QUERY.confided,
     },
   };
   const sold = { buyer: { party: M.SELLER }, seller: { party: OWN_PARTY }, invoices: [] };
-  const order = M.order(sold, { actions: [{ kind, refused: null }] });
-  renderApp(SAMPLE, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread: tourStep }), open: () => order });
+  const order = M.orderDetail(sold, { actions: [{ kind, refused: null }] });
+  renderApp(SAMPLE_SESSION, "#/", {
+    home: () => ({ now: [], waiting: [], watch: [], thread: tourStep }),
+    open: () => order,
+  });
   // Start on the home page, so that an empty form cannot be caused by the tour not having loaded.
   await screen.findByTestId("thread");
   act(() => navigate(["subject", M.ORDER]));

@@ -1,7 +1,7 @@
 // Detects barcode scanner input outside text fields: characters in quick succession, followed by Enter.
 
 import { useEffect, useRef } from "react";
-import { isCharacter, isSeparator, MAX_SCAN_GAP_MS, SEPARATOR } from "../components/scannerInput";
+import { GROUP_SEPARATOR, isCharacter, isSeparator, MAX_SCAN_GAP_MS } from "../components/scannerInput";
 import { isTyping } from "../components/shortcuts";
 
 /** Shorter input is not a label, but its Enter is still swallowed. */
@@ -28,7 +28,7 @@ export function useScanner(onScan: (text: string) => void, active: boolean): voi
         text = "";
         return;
       }
-      text += isSeparator(event) ? SEPARATOR : event.key;
+      text += isSeparator(event) ? GROUP_SEPARATOR : event.key;
       // A space inside a label must not activate the focused button.
       if (text.length > 1) event.preventDefault();
     };

@@ -7,8 +7,8 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 
 const SRC = join(dirname(fileURLToPath(import.meta.url)), "..");
-const MANTINE = join(SRC, "../node_modules/@mantine/core");
-const read = (path: string) => readFileSync(path, "utf8");
+const MANTINE_DIR = join(SRC, "../node_modules/@mantine/core");
+const readText = (path: string) => readFileSync(path, "utf8");
 
 function listSourceFiles(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
@@ -31,8 +31,8 @@ function mantineImports(text: string): string[] {
 /** The stylesheets that components need, transitively. */
 function requiredSheets(components: Iterable<string>): Set<string> {
   const home = new Map(
-    [...read(join(MANTINE, "esm/index.mjs")).matchAll(/import \{([^}]*)\} from "(\.[^"]+)"/g)].flatMap(
-      ([, list = "", from = ""]) => splitNames(list).map((name) => [name, join(MANTINE, "esm", from)] as const),
+    [...readText(join(MANTINE_DIR, "esm/index.mjs")).matchAll(/import \{([^}]*)\} from "(\.[^"]+)"/g)].flatMap(
+      ([, list = "", from = ""]) => splitNames(list).map((name) => [name, join(MANTINE_DIR, "esm", from)] as const),
     ),
   );
   const found = new Set<string>();
@@ -40,7 +40,7 @@ function requiredSheets(components: Iterable<string>): Set<string> {
   const walk = (path: string) => {
     if (seen.has(path)) return;
     seen.add(path);
-    for (const [, from = ""] of read(path).matchAll(/(?:from|import) "(\.[^"]+)"/g)) {
+    for (const [, from = ""] of readText(path).matchAll(/(?:from|import) "(\.[^"]+)"/g)) {
       if (from.endsWith(".module.mjs")) found.add(basename(from, ".module.mjs"));
       walk(join(dirname(path), from));
     }
@@ -54,19 +54,21 @@ function requiredSheets(components: Iterable<string>): Set<string> {
 }
 
 describe("Mantine stylesheets", () => {
-  const listed = [...read(join(SRC, "app/mantine.css")).matchAll(/@import "@mantine\/core\/styles\/([\w-]+)\.css";/g)];
+  const listed = [
+    ...readText(join(SRC, "app/mantine.css")).matchAll(/@import "@mantine\/core\/styles\/([\w-]+)\.css";/g),
+  ];
   const parts = listed.map(([, part = ""]) => part);
   const BASE = ["baseline", "default-css-variables", "global"];
 
   it("match the components in use", () => {
-    const used = new Set(listSourceFiles(SRC).flatMap((path) => mantineImports(read(path))));
+    const used = new Set(listSourceFiles(SRC).flatMap((path) => mantineImports(readText(path))));
     expect(used.size).toBeGreaterThan(15);
     expect([...parts].sort()).toEqual([...BASE, ...requiredSheets(used)].sort());
   });
 
   it("keep the order of the full bundle", () => {
-    const whole = read(join(MANTINE, "styles.css"));
-    const at = parts.map((part) => whole.indexOf(read(join(MANTINE, `styles/${part}.css`)).trim()));
+    const whole = readText(join(MANTINE_DIR, "styles.css"));
+    const at = parts.map((part) => whole.indexOf(readText(join(MANTINE_DIR, `styles/${part}.css`)).trim()));
     expect(at.filter((place) => place < 0)).toEqual([]);
     expect(at).toEqual([...at].sort((a, b) => a - b));
   });

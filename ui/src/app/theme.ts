@@ -51,7 +51,7 @@ export const theme = createTheme({
   },
 });
 
-const light = {
+const lightVariables = {
   "--sr-ground": "#f3f5f4",
   "--sr-surface": "#ffffff",
   "--sr-raised": "#ffffff",
@@ -78,7 +78,7 @@ const light = {
   "--sr-late-soft": "#fcf0d6",
 };
 
-const dark: typeof light = {
+const darkVariables: typeof lightVariables = {
   "--sr-ground": "#111615",
   "--sr-surface": "#182020",
   "--sr-raised": "#1f2928",
@@ -106,7 +106,7 @@ const dark: typeof light = {
 };
 
 // Mantine's greys for dimmed text, placeholders and errors fail AA on our background, so they are replaced.
-const shared = {
+const sharedVariables = {
   "--mantine-color-dimmed": "var(--sr-ink-soft)",
   "--mantine-color-text": "var(--sr-ink)",
   "--mantine-color-body": "var(--sr-ground)",
@@ -120,8 +120,8 @@ const shared = {
   "--mantine-color-accent-outline": "var(--sr-accent)",
 };
 
-export const resolver: CSSVariablesResolver = () => ({
+export const cssVariablesResolver: CSSVariablesResolver = () => ({
   variables: {},
-  light: { ...light, ...shared },
-  dark: { ...dark, ...shared },
+  light: { ...lightVariables, ...sharedVariables },
+  dark: { ...darkVariables, ...sharedVariables },
 });

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { assemble, assemblePrivate } from "../shared/form/assemble";
-import { fill } from "../shared/form/fill";
+import { assembleBody, assemblePrivate } from "../shared/form/assemble";
+import { toFormValues } from "../shared/form/fill";
 import type { Body } from "../shared/payload";
 import { FORMS } from "./features";
 
@@ -44,11 +44,11 @@ describe("guided tour", () => {
       (template) => resolvePlaceholders(template, step.zone) as Body,
     ) as [Body, Body];
     const own = form.private ?? [];
-    const assembled = assemble(form.fields, fill(form.fields, body));
+    const assembled = assembleBody(form.fields, toFormValues(form.fields, body));
     const rest = Object.entries(body).filter(([name]) => form.fields.every((field) => field.path !== name));
     expect(assembled.problems).toEqual([]);
     expect({ ...assembled.body, ...Object.fromEntries(rest) }).toEqual(body);
-    const hidden = assemblePrivate(own, fill(own, privateFields, body), body);
+    const hidden = assemblePrivate(own, toFormValues(own, privateFields, body), body);
     expect(hidden.body).toEqual(privateFields);
   });
 });

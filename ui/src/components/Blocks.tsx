@@ -79,7 +79,7 @@ export function Banner({
   );
 }
 
-export function Empty(props: { children: ReactNode; action?: ReactNode }) {
+export function EmptyState(props: { children: ReactNode; action?: ReactNode }) {
   return (
     <div className="sr-empty">
       <p>{props.children}</p>

@@ -55,7 +55,7 @@ export function FilterChip({
 }
 
 /** A party's signature mark, either set or still awaited. */
-export function Seal({ set, title, name }: { name: string; set: boolean; title: string }) {
+export function SignatureSeal({ set, title, name }: { name: string; set: boolean; title: string }) {
   return (
     <span className={set ? "sr-seal" : "sr-seal sr-seal-open"} title={title}>
       <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true">
@@ -68,7 +68,7 @@ export function Seal({ set, title, name }: { name: string; set: boolean; title: 
 }
 
 /** One ring for a single source; linked rings for two or more. */
-export function Rings({ linked }: { linked: boolean }) {
+export function SourceRings({ linked }: { linked: boolean }) {
   return (
     <svg viewBox="0 0 26 16" width="22" height="14" className="sr-rings" aria-hidden="true">
       <circle cx={linked ? 9 : 13} cy="8" r="6" />

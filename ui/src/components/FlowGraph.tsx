@@ -20,7 +20,7 @@ export interface FlowEdge {
   unverified: boolean;
 }
 
-const BOX = { width: 180, height: 74, gapX: 72, gapY: 18 };
+const NODE_BOX = { width: 180, height: 74, gapX: 72, gapY: 18 };
 /** Horizontal margin inside the SVG, because a scroll container drops its trailing padding. */
 const MARGIN = 16;
 
@@ -28,15 +28,18 @@ function layOutNodes(nodes: FlowNode[]) {
   const steps = [...new Set(nodes.map((n) => n.step))].sort((a, b) => a - b);
   const columns = steps.map((step) => nodes.filter((n) => n.step === step));
   const maxRows = Math.max(1, ...columns.map((c) => c.length));
-  const height = maxRows * (BOX.height + BOX.gapY) + BOX.gapY;
+  const height = maxRows * (NODE_BOX.height + NODE_BOX.gapY) + NODE_BOX.gapY;
   const positions = new Map<string, NodePosition>();
   columns.forEach((column, at) => {
-    const free = height - column.length * (BOX.height + BOX.gapY) + BOX.gapY;
+    const free = height - column.length * (NODE_BOX.height + NODE_BOX.gapY) + NODE_BOX.gapY;
     column.forEach((node, line) => {
-      positions.set(node.id, { x: MARGIN + at * (BOX.width + BOX.gapX), y: free / 2 + line * (BOX.height + BOX.gapY) });
+      positions.set(node.id, {
+        x: MARGIN + at * (NODE_BOX.width + NODE_BOX.gapX),
+        y: free / 2 + line * (NODE_BOX.height + NODE_BOX.gapY),
+      });
     });
   });
-  const width = columns.length * BOX.width + Math.max(0, columns.length - 1) * BOX.gapX;
+  const width = columns.length * NODE_BOX.width + Math.max(0, columns.length - 1) * NODE_BOX.gapX;
   return { positions, height, width: 2 * MARGIN + width };
 }
 
@@ -116,13 +119,13 @@ interface NodeBoxProps {
   isTabStop: boolean;
   open(): void;
   /** Index of the node that an arrow key moves to from here. */
-  next(key: string): number;
+  neighbourIndex(key: string): number;
 }
 
 function NodeBox(props: NodeBoxProps) {
   const { node, at, open } = props;
   const press = (event: KeyboardEvent<SVGGElement>) => {
-    const next = props.next(event.key);
+    const next = props.neighbourIndex(event.key);
     const boxes = event.currentTarget.parentElement?.querySelectorAll<SVGElement>('[role="button"]');
     if (event.key === "Enter" || event.key === " ") open();
     else if (next >= 0) boxes?.[next]?.focus();
@@ -141,7 +144,7 @@ function NodeBox(props: NodeBoxProps) {
     >
       {/* The accessible name, which also shows the untruncated text. */}
       <title>{`${node.title}\n${node.kind} ${node.number}`}</title>
-      <rect width={BOX.width} height={BOX.height} rx="6" />
+      <rect width={NODE_BOX.width} height={NODE_BOX.height} rx="6" />
       {wrapTwoLines(node.title, 20).map((line, n) => (
         <text key={n} x="12" y={24 + n * 17} className="sr-flow-title">
           {line}
@@ -186,7 +189,7 @@ export function FlowGraph({
           const a = positions.get(edge.from);
           const b = positions.get(edge.to);
           if (!a || !b) return null;
-          const [x1, y1, x2, y2] = [a.x + BOX.width, a.y + BOX.height / 2, b.x, b.y + BOX.height / 2];
+          const [x1, y1, x2, y2] = [a.x + NODE_BOX.width, a.y + NODE_BOX.height / 2, b.x, b.y + NODE_BOX.height / 2];
           const bend = (x2 - x1) / 2;
           return (
             <g key={n} className={edge.unverified ? "sr-flow-edge sr-flow-unsure" : "sr-flow-edge"}>
@@ -206,7 +209,7 @@ export function FlowGraph({
               at={at}
               isTabStop={n === first}
               open={() => onOpen(node.id)}
-              next={(key) => nextNodeIndex(places, at, key)}
+              neighbourIndex={(key) => nextNodeIndex(places, at, key)}
             />
           );
         })}

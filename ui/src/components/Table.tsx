@@ -42,13 +42,16 @@ export interface TableProps<R> {
 const ROW_HEIGHT = 28;
 const HEADER_HEIGHT = 32;
 /** Column gap and total outer margin; must match `components.css`. */
-const GUTTER = 12;
-const MARGINS = 48;
+const COLUMN_GAP_PX = 12;
+const OUTER_MARGINS_PX = 48;
 
 /** The minimum width in pixels at which no column is cut. In a narrower container the table scrolls sideways. */
 function minTableWidth(tracks: string[]): number {
   const minWidths = tracks.map((track) => Number(/^(?:minmax\()?(\d+)px/.exec(track)?.[1] ?? 0));
-  return minWidths.reduce((sum, width) => sum + width, MARGINS + GUTTER * Math.max(0, tracks.length - 1));
+  return minWidths.reduce(
+    (sum, width) => sum + width,
+    OUTER_MARGINS_PX + COLUMN_GAP_PX * Math.max(0, tracks.length - 1),
+  );
 }
 
 function loadColumnChoice(id: string): string[] | null {

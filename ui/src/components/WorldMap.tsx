@@ -28,7 +28,7 @@ const world = feature(topology, topology.objects.countries) as FeatureCollection
 const WIDTH = 900;
 const HEIGHT = 340;
 
-const arc = (line: MapLine): LineString => ({
+const toLineString = (line: MapLine): LineString => ({
   type: "LineString",
   coordinates: [
     [line.from.lon, line.from.lat],
@@ -39,7 +39,7 @@ const arc = (line: MapLine): LineString => ({
 function fitProjection(points: MapPoint[], lines: MapLine[]) {
   const places: MultiPoint = { type: "MultiPoint", coordinates: points.map((p) => [p.lon, p.lat]) };
   // Include the arcs in the bounds: a great circle runs north of both its ends.
-  const around: GeoJsonCollection = { type: "GeometryCollection", geometries: [places, ...lines.map(arc)] };
+  const around: GeoJsonCollection = { type: "GeometryCollection", geometries: [places, ...lines.map(toLineString)] };
   const projection = geoMercator().fitExtent(
     [
       [50, 60],
@@ -97,7 +97,7 @@ export function WorldMap({ points, lines, label }: { label: string; points: MapP
           className={
             line.unsure ? "sr-map-way sr-map-way-unsure" : line.done ? "sr-map-way" : "sr-map-way sr-map-way-planned"
           }
-          d={path(arc(line)) ?? ""}
+          d={path(toLineString(line)) ?? ""}
         />
       ))}
       {labels.map(({ point, x, y, dy, right }, n) => (

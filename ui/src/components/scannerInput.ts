@@ -4,17 +4,17 @@
 /** Longest pause between two characters of a scan, in milliseconds. People type slower, even in a hurry. */
 export const MAX_SCAN_GAP_MS = 60;
 
-let presses = 0;
-let last = Number.NEGATIVE_INFINITY;
+let totalKeyPresses = 0;
+let lastPressTime = Number.NEGATIVE_INFINITY;
 let followsQuickly = false;
-let watchers = 0;
+let watcherCount = 0;
 
 export function isCharacter(event: KeyboardEvent): boolean {
   return event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey && !event.repeat;
 }
 
 /** How the GS1 group separator is written in a field. */
-export const SEPARATOR = "<GS>";
+export const GROUP_SEPARATOR = "<GS>";
 
 /** A scanner types the group separator, ASCII 29, as Ctrl+], which a field would drop. */
 export function isSeparator(event: Pick<KeyboardEvent, "key" | "code" | "ctrlKey" | "altKey">): boolean {
@@ -23,31 +23,31 @@ export function isSeparator(event: Pick<KeyboardEvent, "key" | "code" | "ctrlKey
 
 function recordKeyPress(event: KeyboardEvent): void {
   if (!isCharacter(event)) return;
-  followsQuickly = event.timeStamp - last < MAX_SCAN_GAP_MS;
-  last = event.timeStamp;
-  presses += 1;
+  followsQuickly = event.timeStamp - lastPressTime < MAX_SCAN_GAP_MS;
+  lastPressTime = event.timeStamp;
+  totalKeyPresses += 1;
 }
 
 /** Forgets the latest key press, for tests. */
 export function resetKeyTiming(): void {
-  last = Number.NEGATIVE_INFINITY;
+  lastPressTime = Number.NEGATIVE_INFINITY;
 }
 
 /** Observes all key presses in the capture phase, until the returned function is called. */
 export function watchKeys(): () => void {
-  watchers += 1;
-  if (watchers === 1) window.addEventListener("keydown", recordKeyPress, true);
+  watcherCount += 1;
+  if (watcherCount === 1) window.addEventListener("keydown", recordKeyPress, true);
   return () => {
-    watchers -= 1;
-    if (watchers === 0) window.removeEventListener("keydown", recordKeyPress, true);
+    watcherCount -= 1;
+    if (watcherCount === 0) window.removeEventListener("keydown", recordKeyPress, true);
   };
 }
 
 /** Runs the action `wait` milliseconds after the latest key press, unless that key is part of a scan. */
 export function runUnlessScan(wait: number, act: () => void): void {
   if (followsQuickly) return;
-  const pressCount = presses;
-  const alone = () => presses === pressCount;
+  const pressCount = totalKeyPresses;
+  const alone = () => totalKeyPresses === pressCount;
   // Key events may be queued behind slow work when the timer fires, so yield once more before deciding.
   setTimeout(() => alone() && setTimeout(() => alone() && act(), 0), wait);
 }

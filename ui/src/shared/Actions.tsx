@@ -10,7 +10,7 @@ import { useCall } from "../api/hooks";
 import { ButtonRow, SecondaryButton } from "../components/Blocks";
 import { useActionLabel } from "./actionLabel";
 import { ExportResult } from "./ExportDialog";
-import { openEdit, openForm, openTourStep, tourStepKind } from "./form/open";
+import { openEditForm, openForm, openTourStep, tourStepKind } from "./form/open";
 import { idOf } from "./format";
 import { PdfMenu } from "./PdfMenu";
 import { useSession } from "./session";
@@ -98,7 +98,7 @@ export function Actions(props: ActionsProps) {
   const status = edit && nextStatus(detail);
   const open = (kind: string) => {
     if (step?.kind === kind) openTourStep(step);
-    else (kind === edit?.kind ? openEdit : openForm)(kind, subject);
+    else (kind === edit?.kind ? openEditForm : openForm)(kind, subject);
   };
   const [first, ...others] = allowed;
   // An unlikely action gets no button of its own.
@@ -134,7 +134,7 @@ export function Actions(props: ActionsProps) {
               </Menu.Item>
             ))}
             {edit && status && (
-              <Menu.Item onClick={() => openEdit(edit.kind, subject, status)} data-testid={`action-${status}`}>
+              <Menu.Item onClick={() => openEditForm(edit.kind, subject, status)} data-testid={`action-${status}`}>
                 {nameOf(`${edit.kind}.${status}`)}
               </Menu.Item>
             )}

@@ -79,7 +79,7 @@ function DownloadProgress({ doc }: { doc: DocumentLine }) {
 }
 
 /** Decrypts the document and saves it to a path the user chooses. */
-function SaveAs({ doc }: { doc: DocumentLine }) {
+function SaveDocumentButton({ doc }: { doc: DocumentLine }) {
   const { t } = useLocale();
   const [open, setOpen] = useState(false);
   const [to, setTo] = useInputState("");
@@ -168,7 +168,7 @@ function DocumentItem({ doc, linked }: { doc: DocumentLine; linked?: boolean }) 
         )}
       </Hint>
       {doc.mine ? <DeliveryProgress doc={doc} /> : doc.standing !== "here" && <DownloadProgress doc={doc} />}
-      {doc.standing === "here" && <SaveAs doc={doc} />}
+      {doc.standing === "here" && <SaveDocumentButton doc={doc} />}
     </li>
   );
 }

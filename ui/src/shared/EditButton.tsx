@@ -5,7 +5,7 @@ import type { MouseEvent } from "react";
 import { useTranslation } from "react-i18next";
 import type { Row } from "../api/generated";
 import { IconButton } from "../components/Blocks";
-import { openEdit } from "./form/open";
+import { openEditForm } from "./form/open";
 import { useSession } from "./session";
 
 const AMENDMENT_KINDS: Record<string, string> = {
@@ -21,7 +21,7 @@ export function EditButton({ row }: { row: Row }) {
   if (!kind || locked || !row.subject.startsWith(`${row.type}:${party}:`)) return null;
   const edit = (event: MouseEvent) => {
     event.stopPropagation();
-    openEdit(kind, row.subject);
+    openEditForm(kind, row.subject);
   };
   return (
     <div role="gridcell" tabIndex={-1} className="sr-row-action">

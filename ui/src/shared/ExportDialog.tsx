@@ -14,7 +14,8 @@ const TYPE_ORDER = ["product", "lot", "item", "shipment", "order", "invoice"];
 /** Types whose numbers are not meaningful to users, so only a count is shown. */
 const COUNT_ONLY_TYPES = ["event", "review", "credit"];
 
-const rank = ({ type }: DisclosedGroup) => (TYPE_ORDER.includes(type) ? TYPE_ORDER.indexOf(type) : TYPE_ORDER.length);
+const groupRank = ({ type }: DisclosedGroup) =>
+  TYPE_ORDER.includes(type) ? TYPE_ORDER.indexOf(type) : TYPE_ORDER.length;
 const disclosureLevel = (firm: DisclosedFirm) => (firm.address ? "address" : firm.named ? "name" : "identifier");
 const containsEvidence = (call: ExportCall) => (call.call === "paper" ? call.evidence : call.as.endsWith("evidence"));
 
@@ -31,7 +32,7 @@ function DisclosureSummary(props: { disclosure: Disclosure }) {
     return [t(`exports.firms-${level}`), matching.length > 0 && listed(names, matching.length)];
   });
   const groupFacts = [...groups]
-    .sort((a, b) => rank(a) - rank(b))
+    .sort((a, b) => groupRank(a) - groupRank(b))
     .map(({ type, count, first }): [string, ReactNode] => {
       const readable = COUNT_ONLY_TYPES.includes(type) ? [] : first.filter((one) => isReadableNumber(one.number));
       const texts = readable.map((one) => `${one.number} ${f.local(one.name)}`.trim());

@@ -7,7 +7,7 @@ import { useQueries } from "@tanstack/react-query";
 import { type ComponentType, type ReactNode, type RefObject, useCallback, useMemo, useRef, useState } from "react";
 import type { OfferFilter, Row, Table as TableName } from "../api/generated";
 import { call } from "../api/host";
-import { Empty } from "../components/Blocks";
+import { EmptyState } from "../components/Blocks";
 import { FilterChip } from "../components/Chip";
 import { useShortcuts } from "../components/shortcuts";
 import { type Column, Table } from "../components/Table";
@@ -45,7 +45,7 @@ export interface RowFilter {
   offers?: OfferFilter;
 }
 
-const isNarrowed = (only: RowFilter | undefined) =>
+const hasRowFilter = (only: RowFilter | undefined) =>
   only !== undefined && (only.by !== undefined || Object.keys({ ...only.offers }).length > 0);
 
 export type ColumnName =
@@ -306,7 +306,7 @@ export function SubjectList(props: SubjectListProps) {
   });
   const result = first?.data;
   const isEmpty =
-    result?.total === 0 && !result.chips.all && !debouncedText && !(props.narrowed ?? isNarrowed(props.only));
+    result?.total === 0 && !result.chips.all && !debouncedText && !(props.narrowed ?? hasRowFilter(props.only));
   return (
     <div className={selected ? "sr-split sr-split-open" : "sr-split"}>
       <div className="sr-list">
@@ -323,8 +323,8 @@ export function SubjectList(props: SubjectListProps) {
         {props.tools}
         {first?.isError && <QueryError query={first} />}
         {!result && !first?.isError && <LoadingSkeleton lines={10} />}
-        {isEmpty && <Empty action={props.emptyAction}>{props.empty}</Empty>}
-        {result && !isEmpty && result.total === 0 && <Empty>{t("lists.nothing")}</Empty>}
+        {isEmpty && <EmptyState action={props.emptyAction}>{props.empty}</EmptyState>}
+        {result && !isEmpty && result.total === 0 && <EmptyState>{t("lists.nothing")}</EmptyState>}
         {result && result.total > 0 && (
           <Table
             id={props.table}

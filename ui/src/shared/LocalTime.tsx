@@ -5,7 +5,7 @@ import type { EventTime, Place, PlaceLocation } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { useFormats } from "./format";
 
-type Located = Partial<PlaceLocation>;
+type KnownLocation = Partial<PlaceLocation>;
 
 /** Cache key of a place. With a UN/LOCODE the name is ignored, so all records of a place share one look-up. */
 const placeKey = ({ name, country, locode }: Place) =>
@@ -15,7 +15,7 @@ const placeKey = ({ name, country, locode }: Place) =>
  * Looks up coordinates and time zones. Until the reply arrives, and for unlisted places, only the place's own data is
  * returned.
  */
-export function useLocate(places: ReadonlyArray<Place | undefined>): (place: Place | undefined) => Located {
+export function useLocate(places: ReadonlyArray<Place | undefined>): (place: Place | undefined) => KnownLocation {
   const keys = [...new Set(places.flatMap((place) => (place ? [placeKey(place)] : [])))].join("\n");
   const requested = keys ? keys.split("\n").map((key): Place => JSON.parse(key)) : [];
   const { data } = useCall({ call: "locate", places: requested }, { enabled: keys !== "" });
@@ -29,7 +29,8 @@ export function useLocate(places: ReadonlyArray<Place | undefined>): (place: Pla
 }
 
 /** The IANA time zone of a place, where it is known. */
-export const useZone = (place: Place | undefined): string | undefined => useLocate([place])(place).zone ?? undefined;
+export const useTimeZone = (place: Place | undefined): string | undefined =>
+  useLocate([place])(place).zone ?? undefined;
 
 /** The place whose time zone applies to a time member of a record or form, chosen by the member's name. */
 export function placeOfTime(name: string, siblings: object | undefined): Place | undefined {
@@ -48,6 +49,6 @@ export function placeOfTime(name: string, siblings: object | undefined): Place |
 
 export function LocalTime({ time, place }: { time: string | EventTime; place: Place | undefined }) {
   const f = useFormats();
-  const zone = useZone(place);
+  const zone = useTimeZone(place);
   return <>{typeof time === "string" ? f.zoned(time, zone) : f.when(time, zone)}</>;
 }

@@ -88,10 +88,10 @@ const isPlace = (value: object) =>
   hasKeys(value, "name") && Object.keys(value).every((key) => PLACE_KEYS.includes(key));
 const isSubject = (text: string) => /^[a-z]+:did:key:/.test(text) || text.startsWith("did:key:");
 
-const comma = (f: Formats) => (f.language === "zh" ? "，" : ", ");
+const listSeparator = (f: Formats) => (f.language === "zh" ? "，" : ", ");
 
 function PlaceText({ place, f }: { place: Place; f: Formats }) {
-  const country = place.country ? comma(f) + f.country(place.country) : "";
+  const country = place.country ? listSeparator(f) + f.country(place.country) : "";
   return <>{`${f.place(place)}${country}`}</>;
 }
 
@@ -162,7 +162,8 @@ function TextValue({
       </time>
     );
   const pack = name === "rules" && /^([a-z]{2})-(\d{4}-\d\d-\d\d)$/.exec(text);
-  if (pack) return <span title={text}>{f.country((pack[1] ?? "").toUpperCase()) + comma(f) + f.day(pack[2])}</span>;
+  if (pack)
+    return <span title={text}>{f.country((pack[1] ?? "").toUpperCase()) + listSeparator(f) + f.day(pack[2])}</span>;
   if ((name === "hs" || name === "tariff") && /^\d{6,}$/.test(text)) return <TariffCode code={text} />;
   if (name === "unit" && i18n.exists(`units.${text}`)) return <>{t(`units.${text}`)}</>;
   for (const key of [`values.${name}.${text}`, `values.${name === "kind" ? "package" : name}.${text}`]) {

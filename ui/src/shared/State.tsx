@@ -33,7 +33,7 @@ import {
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { Row, TimelineEntry } from "../api/generated";
-import { Chip, Rings, type Tone } from "../components/Chip";
+import { Chip, SourceRings, type Tone } from "../components/Chip";
 import { currentTime } from "./clock";
 import { useLocale } from "./format";
 
@@ -176,7 +176,7 @@ export function SourceCount({ count }: { count: number }) {
   const tooltip = t(linked ? "records.sources-many" : "records.sources-one", { count });
   return (
     <span className="sr-sources" title={tooltip}>
-      <Rings linked={linked} />
+      <SourceRings linked={linked} />
       {linked ? t("records.said-by-many", { count }) : t("records.said-by-one")}
     </span>
   );
@@ -205,7 +205,7 @@ function currentStatus(row: Row): string {
 }
 
 /** Whether a row is late against its agreed date, expected to be late, or neither. */
-export function lateness(row: Row): "late" | "will-be-late" | null {
+export function latenessOf(row: Row): "late" | "will-be-late" | null {
   // Without an agreed date, a shipment's ETA is its deadline.
   const date = row.due ?? (row.type === "shipment" ? row.expected : null);
   if (date === null || !CAN_BE_LATE[row.type]?.(row.status)) return null;
@@ -252,7 +252,7 @@ export function RowStates({ row, brief, place }: { row: Row; brief?: boolean; pl
   const reported = Number(!!row.discrepancy?.damage) + Number(!!row.discrepancy?.shortage && !row.discrepancy.missing);
   const more = [
     row.single_sourced && row.status !== "single-sourced" && "single-sourced",
-    lateness(row),
+    latenessOf(row),
     row.exceptions > reported && "exception",
   ].filter((state): state is string => !!state);
   const extraChips = [

@@ -8,7 +8,7 @@ import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import { useCallMutation } from "../api/hooks";
-import { Empty, Link, Note, SubmitForm } from "../components/Blocks";
+import { EmptyState, Link, Note, SubmitForm } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { Dialog } from "./controls";
 import { routeUrl } from "./route";
@@ -22,7 +22,7 @@ export function WhenUnlocked(props: { children: ReactNode; fallback?: ReactNode 
 /** Replaces a form while the ledger is locked. */
 export function LockedForm() {
   const { t } = useTranslation();
-  return <Empty>{t("locked.form")}</Empty>;
+  return <EmptyState>{t("locked.form")}</EmptyState>;
 }
 
 function UnlockForm(props: { onDone(): void }) {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { clockGap } from "./clock";
 
-const WITNESSED = "2026-11-15T12:00:00.000Z";
+const WITNESSED_TIME = "2026-11-15T12:00:00.000Z";
 
 describe("clockGap", () => {
   it.each([
@@ -16,7 +16,7 @@ describe("clockGap", () => {
     ["2027-11-15T12:00:00.000Z", { days: 365, ahead: true }],
     ["not a time", null],
   ])("%s", (claimed, gap) => {
-    expect(clockGap({ claimed, witnessed: WITNESSED })).toEqual(gap);
+    expect(clockGap({ claimed, witnessed: WITNESSED_TIME })).toEqual(gap);
   });
 
   it("returns null for a record not yet witnessed", () => {

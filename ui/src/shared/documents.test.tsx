@@ -5,27 +5,27 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { i18next } from "../app/i18n";
 import * as M from "../features/network/direct-exchange.fixtures";
-import { OPERATORS, SOLO } from "../features/network/fixtures";
-import { ENTRY, READY } from "../test/mock-core";
+import { OPERATORS, SOLO_PAGE } from "../features/network/fixtures";
+import { ENTRY, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
-const PAGE = "#/network/desks";
+const PAGE_URL = "#/network/desks";
 const ME = OPERATORS[0];
-const fresh = { ...READY, party: ME, time: new Date().toISOString() };
+const freshSession = { ...READY_SESSION, party: ME, time: new Date().toISOString() };
 const BODY = { shipment: `shipment:${ME}:DU-0042`, offer: M.OFFER, packages: 40 };
-const FORM = `#/form/logistics.handover-accepted?said=${encodeURIComponent(JSON.stringify(BODY))}&back=network/desks`;
-const pdf = (name: string, content = "hello") => new File([content], name, { type: "application/pdf" });
+const FORM_URL = `#/form/logistics.handover-accepted?said=${encodeURIComponent(JSON.stringify(BODY))}&back=network/desks`;
+const pdfFile = (name: string, content = "hello") => new File([content], name, { type: "application/pdf" });
 const findDocumentList = async () => within(await screen.findByTestId("desk-documents"));
 const findDocument = async (n: number) => within((await findDocumentList()).getAllByRole("listitem")[n] as HTMLElement);
 
-async function attach(...files: File[]) {
+async function attachFiles(...files: File[]) {
   const input = await screen.findByTestId("attach-file");
   fireEvent.change(input, { target: { files } });
 }
 
 describe("documents of records", () => {
   it("shows each document's size, readers and transfer status", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const here = await findDocument(0);
     expect(here.getByText("Packliste DU-0042.pdf")).toBeVisible();
     expect(here.getByText("3.1 MiB")).toBeVisible();
@@ -45,15 +45,17 @@ describe("documents of records", () => {
   });
 
   it("lists a document with the offer that references it", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const offer = within(await screen.findByTestId(`waiting-${M.OFFER}`));
     expect(offer.getByText("Packliste DU-0042.pdf")).toBeVisible();
-    expect(within(await screen.findByTestId(`waiting-${M.SIGNED}`)).queryByTestId("document-document.1")).toBeNull();
+    expect(
+      within(await screen.findByTestId(`waiting-${M.SIGNED_RECORD}`)).queryByTestId("document-document.1"),
+    ).toBeNull();
   });
 
   it("saves to the chosen path, or else to downloads", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE);
+    const transport = renderApp(freshSession, PAGE_URL);
     const here = await findDocument(0);
     await user.click(here.getByRole("button", { name: "Save Packliste DU-0042.pdf as …" }));
     await user.keyboard("/media/a/papers{Enter}");
@@ -73,7 +75,7 @@ describe("documents of records", () => {
     const refuse = () => {
       throw { code: "keys.file-exists", field: "to", values: { path: "/media/a/b.pdf" }, retry: false };
     };
-    renderApp(fresh, PAGE, { "document-save": refuse });
+    renderApp(freshSession, PAGE_URL, { "document-save": refuse });
     const here = await findDocument(0);
     await user.click(here.getByRole("button", { name: /^Save/ }));
     await user.keyboard("/media/a/b.pdf{Enter}");
@@ -84,7 +86,7 @@ describe("documents of records", () => {
   });
 
   it("marks a peer without a reading key", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const not = "Cannot read attachments: its connection card has no reading key";
     expect(await screen.findByTestId(`desk-${M.NODES[1]}`)).toHaveTextContent(not);
     expect(screen.getByTestId(`desk-${M.NODES[0]}`)).not.toHaveTextContent(not);
@@ -99,22 +101,22 @@ describe("documents of records", () => {
       documents: [],
       ...more,
     });
-    renderApp(fresh, `#/record/${M.OFFER}`, { record: record({ documents: M.DOCUMENTS.slice(0, 2) }) });
+    renderApp(freshSession, `#/record/${M.OFFER}`, { record: record({ documents: M.DOCUMENTS.slice(0, 2) }) });
     expect(await screen.findByText("Packliste DU-0042.pdf")).toBeVisible();
     cleanup();
-    renderApp(fresh, `#/record/${M.SIGNED}`, {
+    renderApp(freshSession, `#/record/${M.SIGNED_RECORD}`, {
       record: record({ text: '{"commits":[{"hash":"00","name":"document.1"}]}' }),
     });
     expect(await screen.findByText(/attachments that are not, or not yet, disclosed to us/)).toBeVisible();
     cleanup();
-    renderApp(fresh, `#/record/${M.SHARED}`, { record: record({}) });
+    renderApp(freshSession, `#/record/${M.SHARED_RECORD}`, { record: record({}) });
     await screen.findByTestId("record-page");
     expect(screen.queryByTestId("record-documents")).toBeNull();
   });
 
   it.each(["en", "zh", "de"])("has no violations in %s", async (language) => {
     await i18next.changeLanguage(language);
-    renderApp({ ...fresh, language }, PAGE);
+    renderApp({ ...freshSession, language }, PAGE_URL);
     await findDocumentList();
     expect(await axeViolations()).toEqual([]);
     await i18next.changeLanguage("en");
@@ -124,8 +126,8 @@ describe("documents of records", () => {
 describe("attaching", () => {
   it("uploads files, saves them with the draft and reviews them", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, FORM);
-    await attach(pdf("a.pdf"), pdf("b.pdf", "other"));
+    const transport = renderApp(freshSession, FORM_URL);
+    await attachFiles(pdfFile("a.pdf"), pdfFile("b.pdf", "other"));
     expect(await screen.findByText("b.pdf is attached.")).toBeVisible();
     expect(requestsOf(transport, "document-attach").map((one) => [one.name, one.media_type, atob(one.file)])).toEqual([
       ["a.pdf", "application/pdf", "hello"],
@@ -147,8 +149,8 @@ describe("attaching", () => {
       values: {},
       attached: [{ id: "k", name: "kept.pdf", media_type: "a/b", size: 9 }],
     };
-    const draft = { id: "d7", kind: "logistics.handover-accepted", form: savedForm, changed: fresh.time };
-    renderApp(fresh, "#/draft/d7", { drafts: () => [draft] });
+    const draft = { id: "d7", kind: "logistics.handover-accepted", form: savedForm, changed: freshSession.time };
+    renderApp(freshSession, "#/draft/d7", { drafts: () => [draft] });
     expect(await screen.findByTestId("attached")).toHaveTextContent("kept.pdf");
   });
 
@@ -156,19 +158,19 @@ describe("attaching", () => {
     const refuse = () => {
       throw { code: "documents.empty", field: null, values: { value: "none.pdf" }, retry: false };
     };
-    const transport = renderApp(fresh, FORM);
-    await attach(pdf("a.pdf"));
+    const transport = renderApp(freshSession, FORM_URL);
+    await attachFiles(pdfFile("a.pdf"));
     await screen.findByTestId("attached");
-    const large = pdf("large.pdf");
+    const large = pdfFile("large.pdf");
     Object.defineProperty(large, "size", { value: 48 * 1_048_576 });
-    await attach(large);
+    await attachFiles(large);
     expect(await screen.findByTestId("attach-problem")).toHaveTextContent("large.pdf is larger than 47 MiB.");
-    const lost = pdf("lost.pdf");
+    const lost = pdfFile("lost.pdf");
     lost.arrayBuffer = () => Promise.reject(new DOMException("gone", "NotFoundError"));
-    await attach(lost);
+    await attachFiles(lost);
     await waitFor(() => expect(screen.getByTestId("attach-problem")).toHaveTextContent("lost.pdf cannot be read."));
     transport.overrides["document-attach"] = refuse;
-    await attach(pdf("none.pdf"));
+    await attachFiles(pdfFile("none.pdf"));
     await waitFor(() => expect(screen.getByTestId("attach-problem")).toHaveTextContent("none.pdf is empty."));
     expect(screen.getAllByTestId("attached")).toHaveLength(1);
     expect(requestsOf(transport, "document-attach")).toHaveLength(2);
@@ -179,8 +181,8 @@ describe("attaching", () => {
     const refuse = () => {
       throw { code: "documents.no-reading-key", field: null, values: { value: "Hafen" }, retry: false };
     };
-    renderApp(fresh, FORM, { review: refuse });
-    await attach(pdf("a.pdf"));
+    renderApp(freshSession, FORM_URL, { review: refuse });
+    await attachFiles(pdfFile("a.pdf"));
     await screen.findByTestId("attached");
     await user.click(screen.getByTestId("review"));
     expect(
@@ -198,7 +200,9 @@ describe("attaching", () => {
       consequences: [],
       documents,
     };
-    renderApp(fresh, FORM, { review: () => ({ review: "r1", records: [record], fingerprint: "1", problems: [] }) });
+    renderApp(freshSession, FORM_URL, {
+      review: () => ({ review: "r1", records: [record], fingerprint: "1", problems: [] }),
+    });
     await user.click(await screen.findByTestId("review"));
     expect(await screen.findByTestId("review-documents")).toHaveTextContent(
       /a\.pdf.*2 KiB.*Can be read by Hafen and us/,
@@ -206,11 +210,14 @@ describe("attaching", () => {
   });
 
   it("is hidden on solo ledgers and for one-party records", async () => {
-    renderApp(fresh, FORM, { network: () => SOLO, desks: () => ({ ...M.EMPTY_EXCHANGE_PAGE, card: null }) });
+    renderApp(freshSession, FORM_URL, {
+      network: () => SOLO_PAGE,
+      desks: () => ({ ...M.EMPTY_EXCHANGE_PAGE, card: null }),
+    });
     await screen.findByTestId("review");
     expect(screen.queryByTestId("attach")).toBeNull();
     cleanup();
-    renderApp(fresh, "#/form/supply-chain.product-defined");
+    renderApp(freshSession, "#/form/supply-chain.product-defined");
     await screen.findByTestId("review");
     expect(screen.queryByTestId("attach")).toBeNull();
   });

@@ -5,10 +5,10 @@ import userEvent from "@testing-library/user-event";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Disclosure } from "../api/generated";
 import * as M from "../features/orders/fixtures";
-import { lotRow, READY } from "../test/mock-core";
+import { lotRow, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
-const LOT = `#/subject/${encodeURIComponent(lotRow(0).subject)}`;
+const LOT_URL = `#/subject/${encodeURIComponent(lotRow(0).subject)}`;
 const DISCLOSURE: Disclosure = {
   firms: [
     { name: { en: "Cixi Drivers" }, named: true, address: true },
@@ -21,24 +21,30 @@ const DISCLOSURE: Disclosure = {
   prices: false,
   confidential: false,
 };
-const file = (name: string, disclosure?: Disclosure) => ({ name, content: "e30=", path: null, size: 2, disclosure });
+const exportedFile = (name: string, disclosure?: Disclosure) => ({
+  name,
+  content: "e30=",
+  path: null,
+  size: 2,
+  disclosure,
+});
 const overrides = {
-  export: ({ as }: { as: string }) => file(as, ["anchor", "verifier"].includes(as) ? undefined : DISCLOSURE),
+  export: ({ as }: { as: string }) => exportedFile(as, ["anchor", "verifier"].includes(as) ? undefined : DISCLOSURE),
 };
 
-let saved: string[] = [];
+let savedFiles: string[] = [];
 beforeEach(() => {
-  saved = [];
+  savedFiles = [];
   URL.createObjectURL = () => "blob:file";
   URL.revokeObjectURL = () => undefined;
   vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(function (this: HTMLAnchorElement) {
-    saved.push(this.download);
+    savedFiles.push(this.download);
   });
 });
 afterEach(() => vi.restoreAllMocks());
 
 it("lists the disclosures of a proof of origin and offers verify.html", async () => {
-  const transport = renderApp(READY, LOT, overrides);
+  const transport = renderApp(READY_SESSION, LOT_URL, overrides);
   await userEvent.click(await screen.findByRole("button", { name: "Proof of origin for my buyer" }));
   const dialog = await screen.findByTestId("export-dialog");
   for (const line of [
@@ -49,44 +55,44 @@ it("lists the disclosures of a proof of origin and offers verify.html", async ()
     "Prices and amountsNot included",
   ])
     expect(dialog).toHaveTextContent(line);
-  expect(saved).toEqual([]);
+  expect(savedFiles).toEqual([]);
   expect(await axeViolations()).toEqual([]);
   await userEvent.click(within(dialog).getByRole("button", { name: "Save verify.html" }));
-  await waitFor(() => expect(saved).toEqual(["verifier"]));
+  await waitFor(() => expect(savedFiles).toEqual(["verifier"]));
   await userEvent.click(screen.getByTestId("export-confirm"));
-  expect(saved).toEqual(["verifier", "evidence"]);
+  expect(savedFiles).toEqual(["verifier", "evidence"]);
   expect(requestsOf(transport, "export").map(({ as }) => as)).toEqual(["evidence", "verifier"]);
   await waitFor(() => expect(screen.queryByTestId("export-dialog")).toBeNull());
 });
 
 it.each(["epcis", "credential"])("saves nothing when %s is cancelled", async (as) => {
-  renderApp(READY, LOT, overrides);
+  renderApp(READY_SESSION, LOT_URL, overrides);
   await userEvent.click(await screen.findByTestId("export"));
   await userEvent.click(await screen.findByTestId(`export-${as}`));
   await userEvent.click(await screen.findByTestId("export-cancel"));
   await waitFor(() => expect(screen.queryByTestId("export-dialog")).toBeNull());
-  expect(saved).toEqual([]);
+  expect(savedFiles).toEqual([]);
 });
 
 it("asks for confirmation from the palette too", async () => {
-  renderApp(READY, LOT, overrides);
+  renderApp(READY_SESSION, LOT_URL, overrides);
   await screen.findByTestId("export");
   await userEvent.keyboard("{Control>}k{/Control}");
   await userEvent.type(await screen.findByTestId("palette-field"), "proof of origin");
   await userEvent.keyboard("{Enter}");
   const confirm = await screen.findByTestId("export-confirm");
-  expect(saved).toEqual([]);
+  expect(savedFiles).toEqual([]);
   await userEvent.click(confirm);
-  expect(saved).toEqual(["evidence"]);
+  expect(savedFiles).toEqual(["evidence"]);
 });
 
 it("warns that a PDF contains prices before saving", async () => {
-  const paper = () => file("order.pdf", { ...DISCLOSURE, prices: true });
-  renderApp(READY, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.order(), paper });
+  const paper = () => exportedFile("order.pdf", { ...DISCLOSURE, prices: true });
+  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.orderDetail(), paper });
   await userEvent.click(await screen.findByTestId("papers"));
   await userEvent.click(await screen.findByTestId("paper-order-confirmation"));
   expect(await screen.findByTestId("export-dialog")).toHaveTextContent("Prices and amountsIncluded");
-  expect([saved, screen.queryByTestId("export-how")]).toEqual([[], null]);
+  expect([savedFiles, screen.queryByTestId("export-how")]).toEqual([[], null]);
   await userEvent.click(screen.getByTestId("export-confirm"));
-  expect(saved).toEqual(["order.pdf"]);
+  expect(savedFiles).toEqual(["order.pdf"]);
 });

@@ -4,12 +4,14 @@ import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Row } from "../api/generated";
-import { lotRow, READY } from "../test/mock-core";
+import { lotRow, READY_SESSION } from "../test/mock-core";
 import { renderApp, requestsOf } from "../test/render";
 
 async function openList(hash: string, own: Partial<Row>, chips: Record<string, number> = {}) {
   const row: Row = { ...lotRow(0), status: "ok", single_sourced: false, ...own };
-  const transport = renderApp(READY, hash, { list: () => ({ rows: [row], total: 1, chips: { all: 1, ...chips } }) });
+  const transport = renderApp(READY_SESSION, hash, {
+    list: () => ({ rows: [row], total: 1, chips: { all: 1, ...chips } }),
+  });
   const line = await screen.findByTestId(`row-${row.subject}`);
   const heads = screen.getAllByRole("columnheader").map((head) => head.textContent);
   return { line, heads, chip: () => requestsOf(transport, "list").at(-1)?.chip };

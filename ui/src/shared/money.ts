@@ -22,20 +22,20 @@ const NATIONAL_CURRENCIES =
   "AE:AED AU:AUD BR:BRL BY:BYN CA:CAD CH:CHF CN:CNY CZ:CZK DK:DKK GB:GBP GE:GEL HK:HKD HU:HUF ID:IDR IL:ILS IN:INR JP:JPY " +
   "KG:KGS KR:KRW KZ:KZT LI:CHF MN:MNT MO:MOP MX:MXN MY:MYR NO:NOK NZ:NZD PH:PHP PL:PLN RO:RON RS:RSD RU:RUB SA:SAR SE:SEK " +
   "SG:SGD TH:THB TR:TRY TW:TWD UA:UAH US:USD UZ:UZS VN:VND ZA:ZAR";
-const BY_COUNTRY = new Map<string, string>([
+const CURRENCY_BY_COUNTRY = new Map<string, string>([
   ...splitCodes(EURO_COUNTRIES).map((country): [string, string] => [country, "EUR"]),
   ...splitCodes(NATIONAL_CURRENCIES).map((pair) => pair.split(":") as [string, string]),
 ]);
 
 /** The selectable currencies, the most traded first. */
-export const CURRENCIES = [...new Set(["EUR", "USD", "CNY", ...[...BY_COUNTRY.values()].sort()])];
+export const CURRENCIES = [...new Set(["EUR", "USD", "CNY", ...[...CURRENCY_BY_COUNTRY.values()].sort()])];
 
 const LAST_CURRENCY_KEY = "sealroad-currency";
 
 /** The currency last used on this machine, otherwise that of the company's country. */
 export function preferredCurrency(country: string | undefined): string {
   const last = localStorage.getItem(LAST_CURRENCY_KEY);
-  return last && CURRENCIES.includes(last) ? last : (BY_COUNTRY.get(country ?? "") ?? "USD");
+  return last && CURRENCIES.includes(last) ? last : (CURRENCY_BY_COUNTRY.get(country ?? "") ?? "USD");
 }
 export const rememberCurrency = (currency: string): void => localStorage.setItem(LAST_CURRENCY_KEY, currency);
 

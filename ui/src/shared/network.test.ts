@@ -1,13 +1,13 @@
 // Tests the quorum margin, sync status and membership status.
 
 import { describe, expect, it } from "vitest";
-import { ALLIANCE, SOLO } from "../features/network/fixtures";
-import { READY } from "../test/mock-core";
+import { ALLIANCE_PAGE, SOLO_PAGE } from "../features/network/fixtures";
+import { READY_SESSION } from "../test/mock-core";
 import { membershipStatus, quorumMargin, STALE_AFTER_MS, syncStatus } from "./network";
 
 /** A page with these validator weights, where all signed the latest block and `reached` marks the reachable ones. */
 function pageWithValidators(weights: number[], reached: boolean[]) {
-  const first = ALLIANCE.validators[0];
+  const first = ALLIANCE_PAGE.validators[0];
   if (!first) throw new Error("no validator");
   return { validators: weights.map((weight, n) => ({ ...first, weight, agreed: true, reached: reached[n] ?? false })) };
 }
@@ -44,35 +44,37 @@ describe("syncStatus", () => {
   const aged = (milliseconds: number) => new Date(Date.now() - milliseconds).toISOString();
 
   it("is lost at two thirds or less, only in an alliance", () => {
-    expect(syncStatus({ ...READY, validators: [3, 4], time: now() })).toBe("fresh");
-    expect(syncStatus({ ...READY, validators: [2, 3], time: now() })).toBe("lost");
-    expect(syncStatus({ ...READY, validators: [2, 4], time: now() })).toBe("lost");
-    expect(syncStatus({ ...READY, validators: [0, 1], shared: false, time: aged(10 * STALE_AFTER_MS) })).toBe("fresh");
-    expect(syncStatus({ ...READY, validators: [0, 4], height: 0, time: null })).toBe("fresh");
+    expect(syncStatus({ ...READY_SESSION, validators: [3, 4], time: now() })).toBe("fresh");
+    expect(syncStatus({ ...READY_SESSION, validators: [2, 3], time: now() })).toBe("lost");
+    expect(syncStatus({ ...READY_SESSION, validators: [2, 4], time: now() })).toBe("lost");
+    expect(syncStatus({ ...READY_SESSION, validators: [0, 1], shared: false, time: aged(10 * STALE_AFTER_MS) })).toBe(
+      "fresh",
+    );
+    expect(syncStatus({ ...READY_SESSION, validators: [0, 4], height: 0, time: null })).toBe("fresh");
   });
 
   it("is old after two minutes without a block", () => {
-    expect(syncStatus({ ...READY, validators: [4, 4], time: aged(STALE_AFTER_MS - 30_000) })).toBe("fresh");
-    expect(syncStatus({ ...READY, validators: [4, 4], time: aged(STALE_AFTER_MS + 30_000) })).toBe("old");
+    expect(syncStatus({ ...READY_SESSION, validators: [4, 4], time: aged(STALE_AFTER_MS - 30_000) })).toBe("fresh");
+    expect(syncStatus({ ...READY_SESSION, validators: [4, 4], time: aged(STALE_AFTER_MS + 30_000) })).toBe("old");
   });
 });
 
 describe("membershipStatus", () => {
   const member = (status: "proposed" | "admitted" | "suspended") => ({
-    ...ALLIANCE,
+    ...ALLIANCE_PAGE,
     operator: false,
-    members: [{ party: ALLIANCE.party, name: {}, standing: status, votes: [] }],
+    members: [{ party: ALLIANCE_PAGE.party, name: {}, standing: status, votes: [] }],
   });
 
   it("lets operators, admitted members and solo ledgers submit", () => {
-    expect(membershipStatus(ALLIANCE)).toBe("speaks");
-    expect(membershipStatus(SOLO)).toBe("speaks");
+    expect(membershipStatus(ALLIANCE_PAGE)).toBe("speaks");
+    expect(membershipStatus(SOLO_PAGE)).toBe("speaks");
     expect(membershipStatus(member("admitted"))).toBe("speaks");
   });
 
   it("reports waiting and suspended members", () => {
     expect(membershipStatus(member("proposed"))).toBe("waiting");
-    expect(membershipStatus({ ...ALLIANCE, operator: false, members: [] })).toBe("waiting");
+    expect(membershipStatus({ ...ALLIANCE_PAGE, operator: false, members: [] })).toBe("waiting");
     expect(membershipStatus(member("suspended"))).toBe("suspended");
   });
 });

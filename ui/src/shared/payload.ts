@@ -7,7 +7,7 @@ import type { Detail, JsonValue, Payload, View } from "../api/generated";
 export type Body = { [key: string]: JsonValue | undefined };
 
 /** Builds a version 1 payload. Undefined members are dropped, because absent and null differ in a record. */
-export function payload(kind: string, body: Body): Payload {
+export function buildPayload(kind: string, body: Body): Payload {
   return { kind: `${kind}.1`, body: JSON.parse(JSON.stringify(body)) } as Payload;
 }
 

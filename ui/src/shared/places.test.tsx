@@ -10,24 +10,24 @@ import type { Place } from "../api/generated";
 import { createQueryClient } from "../api/hooks";
 import { setTransport } from "../api/host";
 import { i18next } from "../app/i18n";
-import { mockTransport, READY } from "../test/mock-core";
-import { assemble, dateInputInDays, parseInstant } from "./form/assemble";
-import { fill } from "./form/fill";
+import { mockTransport, READY_SESSION } from "../test/mock-core";
+import { assembleBody, dateInputInDays, parseInstant } from "./form/assemble";
+import { toFormValues } from "./form/fill";
 import { PlaceField } from "./form/PlaceField";
 import { DateTimeField } from "./form/pickers";
 import type { Field, FormValues } from "./form/spec";
 import { useFormats } from "./format";
 import { MemberValue } from "./RecordBody";
-import { samePlace } from "./stops";
+import { isSamePlace } from "./stops";
 import { offsetAtWallTime } from "./zones";
 
 const DUISBURG = { name: "Duisburg", country: "DE", locode: "DEDUI", point: { lat_e6: 51_430_000, lon_e6: 6_770_000 } };
 const XIAN = { name: "Xi'an", country: "CN", locode: "CNXIA" };
 const ZONES: Record<string, string> = { DEDUI: "Europe/Berlin", CNXIA: "Asia/Shanghai" };
-const DUE: Field = { path: "due", type: "time", endOfDay: true };
+const DUE_FIELD: Field = { path: "due", type: "time", endOfDay: true };
 
 function renderWithProviders(children: ReactNode) {
-  const transport = mockTransport(READY);
+  const transport = mockTransport(READY_SESSION);
   transport.overrides.locate = ({ places }) =>
     places.map((one) => ({ point: null, zone: ZONES[one.locode ?? ""] ?? null }));
   setTransport(transport);
@@ -40,11 +40,11 @@ function renderWithProviders(children: ReactNode) {
 
 afterEach(() => i18next.changeLanguage("en"));
 
-let entered: FormValues = {};
+let enteredValues: FormValues = {};
 
 function TestForm(props: { start?: FormValues }) {
   const [values, setValues] = useState(props.start ?? {});
-  entered = values;
+  enteredValues = values;
   const control = (path: string) => ({
     label: path,
     path,
@@ -66,15 +66,15 @@ describe("the place field", () => {
     await i18next.changeLanguage("zh");
     renderWithProviders(<TestForm />);
     await userEvent.type(screen.getByTestId("field-place"), "duis");
-    expect(entered.place).toEqual({ name: "duis" });
+    expect(enteredValues.place).toEqual({ name: "duis" });
     await userEvent.click(await screen.findByRole("option", { name: /杜伊斯堡 \(DEDUI\)/ }));
-    expect(entered.place).toEqual({ ...DUISBURG, name: "杜伊斯堡" });
+    expect(enteredValues.place).toEqual({ ...DUISBURG, name: "杜伊斯堡" });
     expect(screen.getByTestId("field-place")).toHaveValue("杜伊斯堡 (DEDUI)");
   });
 
   it("treats the codes of a town and its port as one stop", () => {
     const at = (locode: string) => ({ name: "", locode });
-    expect([samePlace(at("CNSHA"), at("CNSHG")), samePlace(at("KEMBA"), at("KENBO"))]).toEqual([true, false]);
+    expect([isSamePlace(at("CNSHA"), at("CNSHG")), isSamePlace(at("KEMBA"), at("KENBO"))]).toEqual([true, false]);
   });
 });
 
@@ -84,19 +84,21 @@ describe("a day without a time", () => {
     await userEvent.type(screen.getByTestId("field-due"), "2027-07-01");
     await userEvent.type(screen.getByTestId("field-place"), "DEDUI");
     await userEvent.click(await screen.findByRole("option", { name: /Duisburg/ }));
-    await waitFor(() => expect(assemble([DUE], entered).body).toEqual({ due: "2027-07-01T21:59:59.999Z" }));
+    await waitFor(() =>
+      expect(assembleBody([DUE_FIELD], enteredValues).body).toEqual({ due: "2027-07-01T21:59:59.999Z" }),
+    );
   });
 
   it.each(["15T15:59", "15T22:59", "16T06:59"])("is the same day for every reader and round-trips", (end) => {
     const due = `2031-03-${end}:59.999Z`;
     const f = renderHook(() => useFormats()).result.current;
     expect([f.time(due), f.zoned(due), f.zoned(due, "Asia/Tokyo"), f.day(due)]).toEqual(Array(4).fill("15 Mar 2031"));
-    expect(fill([DUE], { due })).toMatchObject({ due: { text: "2031-03-15" } });
-    expect(assemble([DUE], fill([DUE], { due })).body).toEqual({ due });
+    expect(toFormValues([DUE_FIELD], { due })).toMatchObject({ due: { text: "2031-03-15" } });
+    expect(assembleBody([DUE_FIELD], toFormValues([DUE_FIELD], { due })).body).toEqual({ due });
   });
 
   it("is not overdue today and shows no 00:00", () => {
-    expect(Date.parse(String(assemble([DUE], { due: dateInputInDays(0) }).body.due))).toBeGreaterThanOrEqual(
+    expect(Date.parse(String(assembleBody([DUE_FIELD], { due: dateInputInDays(0) }).body.due))).toBeGreaterThanOrEqual(
       Date.now(),
     );
     const f = renderHook(() => useFormats()).result.current;
@@ -111,7 +113,7 @@ describe("a day without a time", () => {
       { place: XIAN, mode: "truck", arrives: at("2027-03-15 14:00"), departs: at("2027-03-15") },
       { place: DUISBURG, mode: "rail", arrives: at("2027-04-02") },
     ];
-    expect(assemble([{ path: "legs", type: "flow" }], { legs }).body.legs).toMatchObject([
+    expect(assembleBody([{ path: "legs", type: "flow" }], { legs }).body.legs).toMatchObject([
       { departs: "2027-03-15T00:00:00.000Z", arrives: "2027-03-15T14:00:00.000Z" },
       { departs: "2027-03-15T23:59:59.999Z", arrives: "2027-04-02T23:59:59.999Z" },
     ]);
@@ -132,7 +134,7 @@ describe("a time", () => {
     const start = { place: DUISBURG, due: { text: "2027-01-15 19:00", zone: "+08:00" } };
     renderWithProviders(<TestForm start={start} />);
     await waitFor(() => expect(screen.getByTestId("field-due")).toHaveValue("2027-01-15 12:00"));
-    expect(entered).toBe(start);
+    expect(enteredValues).toBe(start);
   });
 
   it("uses the UTC offset of its own date", () => {

@@ -10,15 +10,16 @@ export interface TradePlace {
 
 const splitCell = (cell: string) => cell.split("|").filter(Boolean);
 
-const BY_CODE = new Map<string, TradePlace>();
+const PLACES_BY_LOCODE = new Map<string, TradePlace>();
 for (const line of list.trim().split(/\r?\n/).slice(1)) {
   const [code = "", en = "", zh = "", de, aliases = "", otherCodes = ""] = line.split("\t");
   const place = { name: { en, zh, de: de || en }, aliases: splitCell(aliases) };
-  for (const one of [code, ...splitCell(otherCodes)]) BY_CODE.set(one, place);
+  for (const one of [code, ...splitCell(otherCodes)]) PLACES_BY_LOCODE.set(one, place);
 }
 
 /**
  * Looks up a place by UN/LOCODE. A town, its port and its airport may have separate codes, which all give the same
  * object.
  */
-export const findTradePlace = (locode: string | undefined): TradePlace | undefined => BY_CODE.get(locode ?? "");
+export const findTradePlace = (locode: string | undefined): TradePlace | undefined =>
+  PLACES_BY_LOCODE.get(locode ?? "");

@@ -9,10 +9,10 @@ import { createQueryClient } from "../api/hooks";
 import { setTransport } from "../api/host";
 import { FORMS } from "../app/features";
 import { i18next, type Language, loadLanguage } from "../app/i18n";
-import { ENTRY, mockTransport, READY } from "../test/mock-core";
+import { ENTRY, mockTransport, READY_SESSION } from "../test/mock-core";
 import { RECORDS } from "../test/records";
 import { PrivateFields } from "./PrivateFields";
-import { bodyOf, kindOf, payload } from "./payload";
+import { bodyOf, buildPayload, kindOf } from "./payload";
 import { FormsContext, RecordBody } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
 import { ReviewScreen } from "./ReviewScreen";
@@ -21,12 +21,12 @@ import { SigningProvider } from "./signing";
 import { Timeline } from "./Timeline";
 
 function renderWithProviders(inside: React.ReactNode, overrides: object = {}): HTMLElement {
-  const transport = mockTransport(READY);
+  const transport = mockTransport(READY_SESSION);
   Object.assign(transport.overrides, overrides);
   setTransport(transport);
   return render(
     <QueryClientProvider client={createQueryClient()}>
-      <SessionProvider session={READY}>
+      <SessionProvider session={READY_SESSION}>
         <FormsContext.Provider value={FORMS}>{inside}</FormsContext.Provider>
       </SessionProvider>
     </QueryClientProvider>,
@@ -93,9 +93,9 @@ describe("a response", () => {
   const about = { order: "order:did:key:z6Mk:A1", request: "cd".repeat(32) };
 
   it("shows the refund that it answers", async () => {
-    const closed = payload("marketplace.return-closed", { ...about, refund: 10_000 });
+    const closed = buildPayload("marketplace.return-closed", { ...about, refund: 10_000 });
     const entry = { ...ENTRY, payload: closed, private: { amount: { amount: 4_200, currency: "EUR" }, note: "Shown" } };
-    const recordPayload = payload("marketplace.refund-answered", { ...about, came: true });
+    const recordPayload = buildPayload("marketplace.refund-answered", { ...about, came: true });
     renderWithProviders(<ReferencedRecords payload={recordPayload} names={{}} shown={["note"]} />, {
       open: () => ({ timeline: [entry] }),
       record: ({ id }: { id: string }) =>
@@ -108,7 +108,7 @@ describe("a response", () => {
   });
 
   it("shows the author of the referenced record in the review", async () => {
-    const recordPayload = payload("marketplace.return-answered", { ...about, agreed: true });
+    const recordPayload = buildPayload("marketplace.return-answered", { ...about, agreed: true });
     const record = { payload: recordPayload, text: "", subjects: [], consequences: [], documents: [] };
     const review = { review: "r1", records: [record], fingerprint: "", problems: [] };
     renderWithProviders(
@@ -134,13 +134,13 @@ describe("a response", () => {
     ["return-answered", { agreed: true }, "Return approved"],
     ["refund-answered", { came: false }, "Refund not received"],
   ])("shows its outcome in the timeline: %s", (kind, body, text) => {
-    const entry = { ...ENTRY, payload: payload(`marketplace.${kind}`, body) };
+    const entry = { ...ENTRY, payload: buildPayload(`marketplace.${kind}`, body) };
     expect(renderWithProviders(<Timeline entries={[entry]} names={{}} />)).toHaveTextContent(text);
   });
 
   it("names a clause by its title", async () => {
     const view = { type: "contract", clauses: [{ title: { en: "Late delivery" } }] };
-    const recordPayload = payload("contracts.met", { contract: "contract:did:key:z6Mk:V1", clause: 0 });
+    const recordPayload = buildPayload("contracts.met", { contract: "contract:did:key:z6Mk:V1", clause: 0 });
     renderWithProviders(<RecordBody payload={recordPayload} names={{}} without={["contract"]} />, {
       open: () => ({ view }),
     });

@@ -3,18 +3,23 @@
 import { act, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import { READY, REPAIR_RESULT } from "../test/mock-core";
+import { READY_SESSION, REPAIR_RESULT } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
-const DAMAGED = { code: "node.damaged", field: null, values: { file: "ledger.db", reason: "block 7" }, retry: false };
+const DAMAGE_ERROR = {
+  code: "node.damaged",
+  field: null,
+  values: { file: "ledger.db", reason: "block 7" },
+  retry: false,
+};
 
 it("repairs a damaged ledger and shows progress and result", async () => {
   let repaired = false;
   let finish = () => {};
-  const transport = renderApp(READY, "#/", {
+  const transport = renderApp(READY_SESSION, "#/", {
     session: () => {
-      if (!repaired) throw DAMAGED;
-      return READY;
+      if (!repaired) throw DAMAGE_ERROR;
+      return READY_SESSION;
     },
     repair: () =>
       new Promise((done) => {

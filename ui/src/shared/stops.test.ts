@@ -6,17 +6,17 @@ import { shipmentStops } from "./stops";
 
 const place = (name: string) => ({ name });
 const leg = (from: string, to: string) => ({ from: place(from), to: place(to), mode: "rail" });
-const move = (event: string, at: string) => ({ event, place: place(at), mode: "rail" });
+const movement = (event: string, at: string) => ({ event, place: place(at), mode: "rail" });
 
 it("inserts an unplanned stop after the last one reached", () => {
   const view = {
     legs: [leg("Xi'an", "Alashankou"), leg("Alashankou", "Duisburg")],
     movements: [
-      move("packed", "Factory"),
-      move("departed", "Xi'an"),
-      move("arrived", "Horgos"),
-      move("departed", "Horgos"),
-      move("arrived", "Almaty"),
+      movement("packed", "Factory"),
+      movement("departed", "Xi'an"),
+      movement("arrived", "Horgos"),
+      movement("departed", "Horgos"),
+      movement("arrived", "Almaty"),
     ],
   } as ShipmentView;
   const stops = shipmentStops(view);

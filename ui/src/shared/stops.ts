@@ -16,7 +16,7 @@ export interface Stop {
   unplanned?: boolean;
 }
 
-export const samePlace = (a: Place, b: Place): boolean =>
+export const isSamePlace = (a: Place, b: Place): boolean =>
   a.locode && b.locode
     ? (findTradePlace(a.locode) ?? a.locode) === (findTradePlace(b.locode) ?? b.locode)
     : a.name === b.name;
@@ -41,7 +41,7 @@ export function shipmentStops(view: ShipmentView): Stop[] {
     })),
   ];
   for (const move of view.movements) {
-    const matching = stops.filter((s) => samePlace(s.place, move.place));
+    const matching = stops.filter((s) => isSamePlace(s.place, move.place));
     const planned = matching[matching.length - 1];
     if (!planned && move.event === "packed") continue;
     const stop: Stop = planned ?? { place: move.place, mode: move.mode, reached: true, unplanned: true };

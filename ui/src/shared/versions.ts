@@ -56,24 +56,24 @@ export interface FieldChange {
 const NESTED_MEMBERS = ["profile", "cargo"];
 
 /** JSON with sorted members. */
-const canonical = (value: unknown): string | undefined =>
+const sortedJson = (value: unknown): string | undefined =>
   JSON.stringify(value, (_, inner) =>
     inner?.constructor === Object
       ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
       : inner,
   );
 
-function differences(before: Body, after: Body, prefix: string[]): FieldChange[] {
+function diffBodies(before: Body, after: Body, prefix: string[]): FieldChange[] {
   const names = [...new Set([...Object.keys(after), ...Object.keys(before)])].filter((name) => name !== "brought");
   return names.flatMap((name) => {
     const path = [...prefix, name];
     if (NESTED_MEMBERS.includes(name))
-      return differences((before[name] ?? {}) as Body, (after[name] ?? {}) as Body, path);
-    return canonical(before[name]) === canonical(after[name])
+      return diffBodies((before[name] ?? {}) as Body, (after[name] ?? {}) as Body, path);
+    return sortedJson(before[name]) === sortedJson(after[name])
       ? []
       : [{ path, before: before[name], after: after[name] }];
   });
 }
 
 export const diffVersions = (previous: Payload, amendment: Payload): FieldChange[] =>
-  differences(detailsOf(previous), detailsOf(amendment), []);
+  diffBodies(detailsOf(previous), detailsOf(amendment), []);

@@ -1,8 +1,8 @@
 // Handles UTC offsets and date-only values, which are stored as the last millisecond of the local day (decision 0023).
 
 export const END_OF_DAY = "23:59:59.999";
-const MINUTE = 60_000;
-const HOUR = 60 * MINUTE;
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
 
 /** `+08:00` for 480. */
 function offsetText(minutes: number): string {
@@ -29,7 +29,7 @@ export function utcOffset(date: Date, timeZone?: string | null): string {
   const formatter = timeZone && !Number.isNaN(date.getTime()) ? zoneFormatter(timeZone) : null;
   const wall = Date.parse(`${formatter?.format(date).replace(" ", "T")}Z`);
   if (!formatter || Number.isNaN(wall)) return offsetText(-date.getTimezoneOffset());
-  return offsetText(wall / MINUTE - Math.floor(date.getTime() / MINUTE));
+  return offsetText(wall / MINUTE_MS - Math.floor(date.getTime() / MINUTE_MS));
 }
 
 /** The offset in force at a wall-clock time such as `2027-03-28T14:00`. */
@@ -41,8 +41,8 @@ export function offsetAtWallTime(wall: string, timeZone?: string | null): string
 /** Decodes a date-only timestamp into its day and offset; null for any other time. */
 export function asDateOnly(iso: string): { day: string; zone: string } | null {
   const midnight = Date.parse(iso) + 1;
-  if (midnight % (15 * MINUTE) !== 0) return null;
+  if (midnight % (15 * MINUTE_MS) !== 0) return null;
   // A day that ends between −10:45 and +13:00 is that day in UTC eleven hours earlier.
-  const day = new Date(midnight - 11 * HOUR).toISOString().slice(0, 10);
-  return { day, zone: offsetText((Date.parse(day) + 24 * HOUR - midnight) / MINUTE) };
+  const day = new Date(midnight - 11 * HOUR_MS).toISOString().slice(0, 10);
+  return { day, zone: offsetText((Date.parse(day) + 24 * HOUR_MS - midnight) / MINUTE_MS) };
 }

@@ -35,16 +35,16 @@ const STYLE_ATTRIBUTES = ["style", "hidden", "type", "open"];
 const INHERITED_PROPERTIES = ["visibility", "pointer-events"];
 
 const computeStyle = window.getComputedStyle.bind(window);
-const styles = new Map<string, { style: CSSStyleDeclaration; inherited: string }>();
+const styleCache = new Map<string, { style: CSSStyleDeclaration; inherited: string }>();
 
 function cachedStyle(element: Element): { style: CSSStyleDeclaration; inherited: string } {
   let key = `${element.parentElement && cachedStyle(element.parentElement).inherited}|${element.localName}`;
   for (const name of STYLE_ATTRIBUTES) key += `|${element.getAttribute(name)}`;
-  let entry = styles.get(key);
+  let entry = styleCache.get(key);
   if (!entry) {
     const style = computeStyle(element);
     entry = { style, inherited: INHERITED_PROPERTIES.map((name) => style.getPropertyValue(name)).join() };
-    styles.set(key, entry);
+    styleCache.set(key, entry);
   }
   return entry;
 }

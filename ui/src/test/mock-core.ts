@@ -2,9 +2,9 @@
 
 import type { Call, Detail, RepairResult, Row, Session, TariffLine, TimelineEntry, Verdict } from "../api/generated";
 import type { CoreEvent, Transport } from "../api/host";
-import { CLERK, KEYS, KIT } from "../features/keys/fixtures";
+import { CLERK_KEY, KEYS_PAGE, RECOVERY_KIT } from "../features/keys/fixtures";
 import { EXCHANGE_PAGE } from "../features/network/direct-exchange.fixtures";
-import { ALLIANCE, INVITATION, MIGRATION_PAGE } from "../features/network/fixtures";
+import { ALLIANCE_PAGE, INVITATION, MIGRATION_PAGE } from "../features/network/fixtures";
 
 export const ME = "did:key:z6MkmeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMe";
 const PROFILE = {
@@ -15,9 +15,9 @@ const PROFILE = {
 };
 const PARTY = { subject: `party:${ME}:self`, party: ME, profile: PROFILE, mandates: [] };
 const PLACE = { name: "Changchun", country: "CN", locode: "CNCGC" };
-const AT = { time: "2026-11-19T06:31:00.000Z", zone: "+08:00" };
+const EVENT_TIME = { time: "2026-11-19T06:31:00.000Z", zone: "+08:00" };
 
-export const FIRST_RUN: Session = {
+export const FIRST_RUN_SESSION: Session = {
   stage: "first-run",
   locked: false,
   sample: false,
@@ -40,8 +40,8 @@ export const FIRST_RUN: Session = {
   halted: null,
 };
 
-export const READY: Session = {
-  ...FIRST_RUN,
+export const READY_SESSION: Session = {
+  ...FIRST_RUN_SESSION,
   stage: "ready",
   party: ME,
   party_view: PARTY,
@@ -86,13 +86,13 @@ export const ENTRY: TimelineEntry = {
       product: `product:${ME}:Y`,
       quantity: { value: 5_000, scale: 1, unit: "KGM" },
       place: PLACE,
-      at: AT,
+      at: EVENT_TIME,
       origin: "CN",
     },
   },
   party: ME,
   party_name: PROFILE.name,
-  claimed: AT.time,
+  claimed: EVENT_TIME.time,
   witnessed: "2026-11-19T06:32:00.000Z",
   height: 7,
   status: "confirmed",
@@ -115,7 +115,7 @@ export function lotDetail(subject: string): Detail {
       made: { value: 5_000, scale: 1, unit: "KGM" },
       left: { value: 3_000, scale: 1, unit: "KGM" },
       place: PLACE,
-      at: AT,
+      at: EVENT_TIME,
       origin: "CN",
       owner: ME,
       maker: null,
@@ -149,7 +149,7 @@ const BED_LINEN: Pick<TariffLine, "heading" | "chapter"> = {
   chapter: { en: "Other textile goods", zh: "其他纺织制品", de: "Andere Textilwaren" },
 };
 
-const TARIFF: TariffLine[] = [
+const TARIFF_LINES: TariffLine[] = [
   { ...BED_LINEN, code: "6302", subheading: null, word: null },
   { ...BED_LINEN, code: "630221", subheading: { en: "Bed linen; of cotton, printed" }, word: "bed linen" },
   { ...BED_LINEN, code: "630231", subheading: { en: "Bed linen; of cotton" }, word: "bed linen" },
@@ -204,7 +204,7 @@ function cannedLedgerReply(request: Call): unknown {
       };
     case "blocks":
       return {
-        blocks: [{ height: 7, id: "cd".repeat(32), time: AT.time, records: 1, header: "{}", signers: [3, 4] }],
+        blocks: [{ height: 7, id: "cd".repeat(32), time: EVENT_TIME.time, records: 1, header: "{}", signers: [3, 4] }],
         height: 7,
       };
     case "records":
@@ -215,7 +215,7 @@ function cannedLedgerReply(request: Call): unknown {
     case "approve-rules":
     case "open-to-others":
     case "trust":
-      return ALLIANCE;
+      return ALLIANCE_PAGE;
     case "seat-make":
       return { name: "seat.json", content: btoa(JSON.stringify(INVITATION.seats[0])), path: null, size: 400 };
     case "bring-look":
@@ -229,13 +229,13 @@ function cannedLedgerReply(request: Call): unknown {
     }
     case "keys":
     case "kit-forget":
-      return KEYS;
+      return KEYS_PAGE;
     case "kit-make":
-      return { key: KIT.key, fingerprint: KIT.fingerprint, file: KIT_FILE };
+      return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, file: KIT_FILE };
     case "kit-try":
-      return { key: KIT.key, fingerprint: KIT.fingerprint, named: true };
+      return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, named: true };
     case "next-root":
-      return { key: CLERK.key, fingerprint: CLERK.fingerprint };
+      return { key: CLERK_KEY.key, fingerprint: CLERK_KEY.fingerprint };
     case "desks":
     case "desk-listen":
     case "desk-meet":
@@ -295,7 +295,9 @@ function cannedReply(request: Call, session: Session): unknown {
         cut: false,
       };
     case "tariff":
-      return TARIFF.filter((line) => line.code.startsWith(request.text.replace(".", "")) || /linen/.test(request.text));
+      return TARIFF_LINES.filter(
+        (line) => line.code.startsWith(request.text.replace(".", "")) || /linen/.test(request.text),
+      );
     case "places":
       return PLACES.filter(({ place }) =>
         `${place.name} ${place.locode}`.toLowerCase().includes(request.text.toLowerCase()),
@@ -308,7 +310,7 @@ function cannedReply(request: Call, session: Session): unknown {
     case "pinned":
       return [];
     case "save-draft":
-      return { id: request.id ?? "d1", kind: request.kind, form: request.form, changed: AT.time };
+      return { id: request.id ?? "d1", kind: request.kind, form: request.form, changed: EVENT_TIME.time };
     case "check":
       return { problems: [] };
     case "review":

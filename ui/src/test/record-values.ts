@@ -12,7 +12,7 @@ export const [M, B, C] = ["M", "B", "C"].map((letter) => `did:key:z6Mk${letter.r
 ];
 export const HASH = "ab".repeat(32);
 export const TIME = "2026-11-03T06:02:00.000Z";
-export const AT: EventTime = { time: TIME, zone: "+08:00" };
+export const EVENT_TIME: EventTime = { time: TIME, zone: "+08:00" };
 export const PLACE: Place = { name: "Duisburg", country: "DE", locode: "DEDUI" };
 export const QUANTITY: Quantity = { value: 1205, scale: 1, unit: "KGM" };
 export const TEXT: LocalText = { en: "Duvet covers", zh: "被套", de: "Bettbezüge" };

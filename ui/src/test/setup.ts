@@ -18,8 +18,8 @@ configure({
 });
 
 // React's development build captures a stack trace for each element until this counter reaches its limit.
-const internals = Reflect.get(React, "__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE");
-Object.defineProperty(internals, "recentlyCreatedOwnerStacks", { get: () => Infinity, set() {} });
+const reactInternals = Reflect.get(React, "__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE");
+Object.defineProperty(reactInternals, "recentlyCreatedOwnerStacks", { get: () => Infinity, set() {} });
 
 beforeEach(async () => {
   window.location.hash = "#/";

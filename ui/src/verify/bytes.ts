@@ -2,7 +2,7 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 
-const HEX = /^(?:[0-9a-f]{2})*$/;
+const HEX_PATTERN = /^(?:[0-9a-f]{2})*$/;
 const encoder = new TextEncoder();
 
 /** UTF-8 bytes of a text. */
@@ -37,7 +37,7 @@ export function toHex(bytes: Uint8Array): string {
 
 /** Decodes lower-case hex of exactly `length` bytes; null for anything else. */
 export function fromHex(text: string, length: number): Uint8Array | null {
-  if (text.length !== 2 * length || !HEX.test(text)) return null;
+  if (text.length !== 2 * length || !HEX_PATTERN.test(text)) return null;
   const bytes = new Uint8Array(length);
   for (let i = 0; i < length; i++) bytes[i] = Number.parseInt(text.slice(2 * i, 2 * i + 2), 16);
   return bytes;

@@ -14,9 +14,9 @@ export const MAX_DEPTH = 16;
 /** Maximum nesting depth of an evidence file. */
 export const MAX_EVIDENCE_DEPTH = 24;
 
-const NUMBER = /-?(?:0|[1-9][0-9]*)/y;
+const NUMBER_PATTERN = /-?(?:0|[1-9][0-9]*)/y;
 /** The characters that may follow a number; any other (`.`, `e`, a digit after 0) makes it non-canonical. */
-const AFTER_NUMBER = new Set([",", "]", "}", undefined]);
+const NUMBER_TERMINATORS = new Set([",", "]", "}", undefined]);
 
 /**
  * Parses canonical bytes (protocol, section 1) strictly. Any other encoding of the same value is refused, so accepted
@@ -29,7 +29,7 @@ export function parseCanonical(bytes: Uint8Array, maxDepth: number): Json {
   } catch {
     throw new Refusal("utf8", "file");
   }
-  return new CanonicalReader(text, maxDepth).document();
+  return new CanonicalReader(text, maxDepth).readDocument();
 }
 
 class CanonicalReader {
@@ -42,8 +42,8 @@ class CanonicalReader {
     this.maxDepth = maxDepth;
   }
 
-  document(): Json {
-    const value = this.value(0);
+  readDocument(): Json {
+    const value = this.readValue(0);
     ensure(this.position === this.text.length, this.unexpectedCharCode(), this.location());
     return value;
   }
@@ -56,41 +56,41 @@ class CanonicalReader {
     return /[ \t\r\n]/.test(this.text[this.position] ?? "") ? "white-space" : "syntax";
   }
 
-  private value(depth: number): Json {
+  private readValue(depth: number): Json {
     const first = this.text[this.position];
     switch (first) {
       case "{":
-        return this.object(depth + 1);
+        return this.readObject(depth + 1);
       case "[":
-        return this.array(depth + 1);
+        return this.readArray(depth + 1);
       case '"':
-        return this.string();
+        return this.readString();
       case "t":
-        return this.literal("true", true);
+        return this.readLiteral("true", true);
       case "f":
-        return this.literal("false", false);
+        return this.readLiteral("false", false);
       case "n":
-        return this.literal("null", null);
+        return this.readLiteral("null", null);
       default:
-        return this.number();
+        return this.readNumber();
     }
   }
 
-  private literal<T extends boolean | null>(word: string, value: T): T {
+  private readLiteral<T extends boolean | null>(word: string, value: T): T {
     ensure(this.text.startsWith(word, this.position), "syntax", this.location());
     this.position += word.length;
     return value;
   }
 
-  private number(): number {
-    NUMBER.lastIndex = this.position;
-    const found = NUMBER.exec(this.text)?.[0];
+  private readNumber(): number {
+    NUMBER_PATTERN.lastIndex = this.position;
+    const found = NUMBER_PATTERN.exec(this.text)?.[0];
     ensure(found !== undefined, this.unexpectedCharCode(), this.location());
     const value = Number(found);
     ensure(found !== "-0" && Number.isSafeInteger(value), "number", this.location());
     this.position += found.length;
     const next = this.text[this.position];
-    ensure(AFTER_NUMBER.has(next), this.unexpectedCharCode() === "white-space" ? "white-space" : "number", this.location());
+    ensure(NUMBER_TERMINATORS.has(next), this.unexpectedCharCode() === "white-space" ? "white-space" : "number", this.location());
     return value;
   }
 
@@ -100,7 +100,7 @@ class CanonicalReader {
     this.position += 1;
   }
 
-  private array(depth: number): readonly Json[] {
+  private readArray(depth: number): readonly Json[] {
     ensure(depth <= this.maxDepth, "depth", this.location());
     this.consume("[");
     const elements: Json[] = [];
@@ -109,7 +109,7 @@ class CanonicalReader {
       return elements;
     }
     for (;;) {
-      elements.push(this.value(depth));
+      elements.push(this.readValue(depth));
       if (this.text[this.position] === "]") break;
       this.consume(",");
     }
@@ -117,7 +117,7 @@ class CanonicalReader {
     return elements;
   }
 
-  private object(depth: number): JsonObject {
+  private readObject(depth: number): JsonObject {
     ensure(depth <= this.maxDepth, "depth", this.location());
     this.consume("{");
     const members = new Map<string, Json>();
@@ -128,13 +128,13 @@ class CanonicalReader {
     let previous: string | null = null;
     for (;;) {
       const start = this.location();
-      const key = this.string();
+      const key = this.readString();
       // JavaScript compares strings by UTF-16 code units, which is the order of RFC 8785, 3.2.3. Strictly ascending
       // keys are sorted and unique.
       ensure(previous === null || previous < key, "key-order", start);
       previous = key;
       this.consume(":");
-      members.set(key, this.value(depth));
+      members.set(key, this.readValue(depth));
       if (this.text[this.position] === "}") break;
       this.consume(",");
     }
@@ -142,7 +142,7 @@ class CanonicalReader {
     return members;
   }
 
-  private string(): string {
+  private readString(): string {
     this.consume('"');
     const start = this.position;
     let escaped = false;
@@ -193,17 +193,17 @@ export function canonicalText(value: Json): string {
     ensure(Number.isSafeInteger(value) && !Object.is(value, -0), "number", String(value));
     return String(value);
   }
-  if (typeof value === "string") return quoted(value);
+  if (typeof value === "string") return quoteString(value);
   if (isArray(value)) return `[${value.map(canonicalText).join(",")}]`;
   const keys = [...value.keys()].sort(byCodeUnits);
-  return `{${keys.map((key) => `${quoted(key)}:${canonicalText(value.get(key) ?? null)}`).join(",")}}`;
+  return `{${keys.map((key) => `${quoteString(key)}:${canonicalText(value.get(key) ?? null)}`).join(",")}}`;
 }
 
 function byCodeUnits(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function quoted(text: string): string {
+function quoteString(text: string): string {
   return `"${text.replace(/["\\]/g, "\\$&")}"`;
 }
 

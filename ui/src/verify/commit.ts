@@ -42,18 +42,18 @@ export type Header = {
 export function readHeader(value: Json, where: string): Header {
   const object = form.exactObject(value, [...HEADER_HASHES, "height", "records_count", "time"], where);
   ensure(depthOf(object) <= MAX_DEPTH, "depth", where);
-  const hex = (key: string): Uint8Array => form.hex32(form.member(object, key, where), `${where}.${key}`);
+  const hex = (key: string): Uint8Array => form.readHex32(form.member(object, key, where), `${where}.${key}`);
   for (const key of HEADER_HASHES) hex(key);
   return {
     id: hash(canonicalBytes(object)),
-    height: form.integer(form.member(object, "height", where), 1, MAX_INTEGER, `${where}.height`),
+    height: form.readInteger(form.member(object, "height", where), 1, MAX_INTEGER, `${where}.height`),
     historyRoot: hex("history_root"),
     indexRoot: hex("index_root"),
     network: toHex(hex("network")),
     nextValidators: toHex(hex("next_validators")),
-    recordsCount: form.integer(form.member(object, "records_count", where), 0, MAX_INTEGER, `${where}.records_count`),
+    recordsCount: form.readInteger(form.member(object, "records_count", where), 0, MAX_INTEGER, `${where}.records_count`),
     recordsRoot: hex("records_root"),
-    time: form.time(form.member(object, "time", where), `${where}.time`),
+    time: form.readTime(form.member(object, "time", where), `${where}.time`),
     validators: toHex(hex("validators")),
   };
 }
@@ -83,30 +83,30 @@ export function readGenesis(value: Json, where: string): Genesis {
   const keys = ["clock", "created", "form", "name", "nonce", "profile", "validators"];
   const object = form.exactObject(value, keys, where);
   const field = (key: string): Json => form.member(object, key, where);
-  form.constant(field("form"), ["sealroad-genesis.1"], `${where}.form`);
-  form.hex(field("nonce"), 16, `${where}.nonce`);
-  const name = form.text(field("name"), `${where}.name`);
+  form.readConstant(field("form"), ["sealroad-genesis.1"], `${where}.form`);
+  form.readHex(field("nonce"), 16, `${where}.nonce`);
+  const name = form.readText(field("name"), `${where}.name`);
   const length = [...name].length;
   ensure(length >= 1 && length <= 100, "range", `${where}.name`);
   return {
     network: toHex(hash(canonicalBytes(object))),
-    clock: form.constant(field("clock"), ["system", "simulated"], `${where}.clock`),
-    created: form.time(field("created"), `${where}.created`),
+    clock: form.readConstant(field("clock"), ["system", "simulated"], `${where}.clock`),
+    created: form.readTime(field("created"), `${where}.created`),
     name,
-    profile: form.constant(field("profile"), ["solo", "alliance"], `${where}.profile`),
+    profile: form.readConstant(field("profile"), ["solo", "alliance"], `${where}.profile`),
     ...readValidatorSet(field("validators"), `${where}.validators`),
   };
 }
 
 /** Reads a validator set. */
 export function readValidatorSet(value: Json, where: string): ValidatorSet {
-  const validators = form.array(value, 1, 100, where).map((one, i) => {
+  const validators = form.readArray(value, 1, 100, where).map((one, i) => {
     const path = `${where}[${i}]`;
     const object = form.exactObject(one, ["key", "party", "weight"], path);
     return {
-      key: form.key(form.member(object, "key", path), `${path}.key`),
-      party: form.key(form.member(object, "party", path), `${path}.party`),
-      weight: form.integer(form.member(object, "weight", path), 1, 1_000_000, `${path}.weight`),
+      key: form.readKey(form.member(object, "key", path), `${path}.key`),
+      party: form.readKey(form.member(object, "party", path), `${path}.party`),
+      weight: form.readInteger(form.member(object, "weight", path), 1, 1_000_000, `${path}.weight`),
     };
   });
   form.ensureAscending(
@@ -120,7 +120,7 @@ export function readValidatorSet(value: Json, where: string): ValidatorSet {
 export function readAnchor(bytes: Uint8Array): Genesis {
   ensure(bytes.length <= MAX_ANCHOR_BYTES, "size", "anchor");
   const object = form.exactObject(parseCanonical(bytes, MAX_DEPTH), ["form", "genesis"], "anchor");
-  form.constant(form.member(object, "form", "anchor"), ["sealroad-anchor.1"], "anchor.form");
+  form.readConstant(form.member(object, "form", "anchor"), ["sealroad-anchor.1"], "anchor.form");
   return readGenesis(form.member(object, "genesis", "anchor"), "anchor.genesis");
 }
 
@@ -136,12 +136,12 @@ export type CommitCertificate = {
 export function readCertificate(value: Json, where: string): CommitCertificate {
   const object = form.exactObject(value, ["block", "height", "round", "signatures"], where);
   const field = (key: string): Json => form.member(object, key, where);
-  const signatures = form.array(field("signatures"), 1, MAX_INTEGER, `${where}.signatures`).map((one, i) => {
+  const signatures = form.readArray(field("signatures"), 1, MAX_INTEGER, `${where}.signatures`).map((one, i) => {
     const path = `${where}.signatures[${i}]`;
     const vote = form.exactObject(one, ["key", "signature"], path);
     return {
-      key: form.key(form.member(vote, "key", path), `${path}.key`),
-      signature: form.hex(form.member(vote, "signature", path), 64, `${path}.signature`),
+      key: form.readKey(form.member(vote, "key", path), `${path}.key`),
+      signature: form.readHex(form.member(vote, "signature", path), 64, `${path}.signature`),
     };
   });
   form.ensureAscending(
@@ -149,9 +149,9 @@ export function readCertificate(value: Json, where: string): CommitCertificate {
     `${where}.signatures`,
   );
   return {
-    block: toHex(form.hex32(field("block"), `${where}.block`)),
-    height: form.integer(field("height"), 1, MAX_INTEGER, `${where}.height`),
-    round: form.integer(field("round"), 0, 1_000_000, `${where}.round`),
+    block: toHex(form.readHex32(field("block"), `${where}.block`)),
+    height: form.readInteger(field("height"), 1, MAX_INTEGER, `${where}.height`),
+    round: form.readInteger(field("round"), 0, 1_000_000, `${where}.round`),
     signatures,
   };
 }

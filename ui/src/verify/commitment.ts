@@ -2,12 +2,12 @@
 
 import { hash, bytesEqual, toHex, utf8 } from "./bytes";
 import { canonicalBytes, depthOf, type Json } from "./canonical";
-import { array, ensureAscending, exactObject, hex32, member, textMatching } from "./schema";
+import { readArray, ensureAscending, exactObject, readHex32, member, textMatching } from "./schema";
 import { ensure } from "./refusal";
 
 const FIELD_NAME_PATTERN = /^[a-z0-9_.-]{1,60}$/;
-const DOMAIN = utf8("sealroad-commitment.1");
-const ZERO = Uint8Array.of(0);
+const COMMITMENT_DOMAIN = utf8("sealroad-commitment.1");
+const ZERO_BYTE = Uint8Array.of(0);
 /** Maximum nesting depth of an opened value. */
 const MAX_OPENING_DEPTH = 8;
 
@@ -24,11 +24,11 @@ export type Opening = {
 
 /** Reads a record's `commits`. */
 export function readCommitments(value: Json, where: string): readonly Commitment[] {
-  const found = array(value, 1, 32, where).map((one, i) => {
+  const found = readArray(value, 1, 32, where).map((one, i) => {
     const path = `${where}[${i}]`;
     const object = exactObject(one, ["hash", "name"], path);
     return {
-      hash: hex32(member(object, "hash", path), `${path}.hash`),
+      hash: readHex32(member(object, "hash", path), `${path}.hash`),
       name: textMatching(member(object, "name", path), FIELD_NAME_PATTERN, `${path}.name`),
     };
   });
@@ -41,7 +41,7 @@ export function readCommitments(value: Json, where: string): readonly Commitment
 
 /** Reads an evidence file's `openings`. */
 export function readOpenings(value: Json, where: string): readonly Opening[] {
-  const found = array(value, 0, Number.POSITIVE_INFINITY, where).map((one, i) => readOpening(one, `${where}[${i}]`));
+  const found = readArray(value, 0, Number.POSITIVE_INFINITY, where).map((one, i) => readOpening(one, `${where}[${i}]`));
   // All RecordIds have the same length, so comparing the concatenation compares the pair.
   ensureAscending(
     found.map((one) => one.record + one.name),
@@ -56,8 +56,8 @@ function readOpening(value: Json, where: string): Opening {
   ensure(depthOf(opened) <= MAX_OPENING_DEPTH, "depth", `${where}.value`);
   return {
     name: textMatching(member(object, "name", where), FIELD_NAME_PATTERN, `${where}.name`),
-    record: toHex(hex32(member(object, "record", where), `${where}.record`)),
-    salt: hex32(member(object, "salt", where), `${where}.salt`),
+    record: toHex(readHex32(member(object, "record", where), `${where}.record`)),
+    salt: readHex32(member(object, "salt", where), `${where}.salt`),
     value: opened,
   };
 }
@@ -70,7 +70,7 @@ export function commitmentHash(name: string, salt: Uint8Array, value: Json): Uin
       ["value", value],
     ]),
   );
-  return hash(DOMAIN, ZERO, salt, ZERO, content);
+  return hash(COMMITMENT_DOMAIN, ZERO_BYTE, salt, ZERO_BYTE, content);
 }
 
 /** Refuses an opening that matches no commitment of the record. */

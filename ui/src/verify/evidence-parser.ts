@@ -18,7 +18,7 @@ import { ensure } from "./refusal";
 import { readSetChanges, type SetChange } from "./set-change";
 
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER;
-const STATE_FORM = /^[a-z-]{2,20}\.[1-9][0-9]{0,2}$/;
+const STATE_FORM_PATTERN = /^[a-z-]{2,20}\.[1-9][0-9]{0,2}$/;
 /** Maximum size of an evidence file in bytes. */
 export const MAX_EVIDENCE_BYTES = 16_777_216;
 /** Maximum size of a state in bytes. */
@@ -75,11 +75,11 @@ export function readEvidence(bytes: Uint8Array): Evidence {
   const keys = ["about", "blocks", "commit", "form", "genesis", "head", "openings", "records", "subjects"];
   const object = form.exactObject(parseCanonical(bytes, MAX_EVIDENCE_DEPTH), keys, "file", ["sets"]);
   const field = (key: string): Json => form.member(object, key, "file");
-  const version = form.constant(field("form"), ["sealroad-evidence.1", "sealroad-evidence.2"], "form");
+  const version = form.readConstant(field("form"), ["sealroad-evidence.1", "sealroad-evidence.2"], "form");
   ensure(object.has("sets") === (version === "sealroad-evidence.2"), "members", "file.sets");
   ensure(depthOf(field("commit")) <= MAX_DEPTH, "depth", "commit");
   return {
-    about: form.subject(field("about"), "about"),
+    about: form.readSubjectId(field("about"), "about"),
     blocks: readBlocks(field("blocks")),
     commit: readCertificate(field("commit"), "commit"),
     genesis: readGenesis(field("genesis"), "genesis"),
@@ -93,26 +93,26 @@ export function readEvidence(bytes: Uint8Array): Evidence {
 
 function readBlocks(value: Json): readonly EvidenceBlock[] {
   let previous = 0;
-  return form.array(value, 0, MAX_INTEGER, "blocks").map((one, i) => {
+  return form.readArray(value, 0, MAX_INTEGER, "blocks").map((one, i) => {
     const where = `blocks[${i}]`;
     const object = form.exactObject(one, ["header", "path"], where);
     const header = readHeader(form.member(object, "header", where), `${where}.header`);
     ensure(header.height > previous, "order", where);
     previous = header.height;
-    return { header, path: form.hashes(form.member(object, "path", where), MAX_INTEGER, `${where}.path`) };
+    return { header, path: form.readHashes(form.member(object, "path", where), MAX_INTEGER, `${where}.path`) };
   });
 }
 
 function readRecords(value: Json): readonly EvidenceRecord[] {
   let height = 0;
   let index = -1;
-  return form.array(value, 0, MAX_INTEGER, "records").map((one, i) => {
+  return form.readArray(value, 0, MAX_INTEGER, "records").map((one, i) => {
     const where = `records[${i}]`;
     const object = form.exactObject(one, ["height", "index", "path", "record"], where);
     const entry = {
-      height: form.integer(form.member(object, "height", where), 1, MAX_INTEGER, `${where}.height`),
-      index: form.integer(form.member(object, "index", where), 0, MAX_INTEGER, `${where}.index`),
-      path: form.hashes(form.member(object, "path", where), MAX_INTEGER, `${where}.path`),
+      height: form.readInteger(form.member(object, "height", where), 1, MAX_INTEGER, `${where}.height`),
+      index: form.readInteger(form.member(object, "index", where), 0, MAX_INTEGER, `${where}.index`),
+      path: form.readHashes(form.member(object, "path", where), MAX_INTEGER, `${where}.path`),
       record: readRecord(form.member(object, "record", where), `${where}.record`),
     };
     ensure(entry.height > height || (entry.height === height && entry.index > index), "order", where);
@@ -123,7 +123,7 @@ function readRecords(value: Json): readonly EvidenceRecord[] {
 }
 
 function readSubjects(value: Json): readonly EvidenceSubject[] {
-  const found = form.array(value, 0, MAX_INTEGER, "subjects").map((one, i) => readSubject(one, `subjects[${i}]`));
+  const found = form.readArray(value, 0, MAX_INTEGER, "subjects").map((one, i) => readSubject(one, `subjects[${i}]`));
   form.ensureAscending(
     found.map((one) => one.subject),
     "subjects",
@@ -139,7 +139,7 @@ function readSubject(value: Json, where: string): EvidenceSubject {
   ensure((indexed === null) === (state === null), "presence", where);
   ensure(indexed === null || proof.leaf === null, "presence", `${where}.proof.leaf`);
   return {
-    subject: form.subject(form.member(object, "subject", where), `${where}.subject`),
+    subject: form.readSubjectId(form.member(object, "subject", where), `${where}.subject`),
     proof,
     present: indexed === null ? null : readIndexedState(indexed, state, where),
   };
@@ -148,21 +148,21 @@ function readSubject(value: Json, where: string): EvidenceSubject {
 function readIndexedState(value: Json, state: Json, where: string): IndexedState {
   const object = form.exactObject(value, ["changed", "count", "records", "state", "turn"], `${where}.value`);
   const field = (key: string): Json => form.member(object, key, `${where}.value`);
-  form.integer(field("turn"), 0, MAX_INTEGER, `${where}.value.turn`);
+  form.readInteger(field("turn"), 0, MAX_INTEGER, `${where}.value.turn`);
   const stateObject = form.anyObject(state, `${where}.state`);
   return {
-    changed: form.integer(field("changed"), 0, MAX_INTEGER, `${where}.value.changed`),
-    count: form.integer(field("count"), 1, MAX_INTEGER, `${where}.value.count`),
-    records: form.hex32(field("records"), `${where}.value.records`),
-    stateHash: form.hex32(field("state"), `${where}.value.state`),
+    changed: form.readInteger(field("changed"), 0, MAX_INTEGER, `${where}.value.changed`),
+    count: form.readInteger(field("count"), 1, MAX_INTEGER, `${where}.value.count`),
+    records: form.readHex32(field("records"), `${where}.value.records`),
+    stateHash: form.readHex32(field("state"), `${where}.value.state`),
     bytes: canonicalBytes(object),
     state: stateObject,
-    stateBytes: stateBytes(stateObject, `${where}.state`),
+    stateBytes: encodeState(stateObject, `${where}.state`),
     links: readLinks(stateObject, `${where}.state`),
   };
 }
 
-function stateBytes(state: JsonObject, where: string): Uint8Array {
+function encodeState(state: JsonObject, where: string): Uint8Array {
   const bytes = canonicalBytes(state);
   ensure(bytes.length <= MAX_STATE_BYTES, "size", where);
   ensure(depthOf(state) <= MAX_DEPTH, "depth", where);
@@ -170,20 +170,20 @@ function stateBytes(state: JsonObject, where: string): Uint8Array {
 }
 
 function readLinks(state: JsonObject, where: string): readonly string[] {
-  form.textMatching(form.member(state, "form", where), STATE_FORM, `${where}.form`);
-  return form.subjects(form.member(state, "links", where), 0, 128, `${where}.links`);
+  form.textMatching(form.member(state, "form", where), STATE_FORM_PATTERN, `${where}.form`);
+  return form.readSubjectIds(form.member(state, "links", where), 0, 128, `${where}.links`);
 }
 
 function readIndexProof(value: Json, where: string): IndexProof {
   const object = form.exactObject(value, ["leaf", "siblings"], where);
-  const siblings = form.hashes(form.member(object, "siblings", where), 256, `${where}.siblings`);
+  const siblings = form.readHashes(form.member(object, "siblings", where), 256, `${where}.siblings`);
   const leaf = form.member(object, "leaf", where);
   if (leaf === null) return { leaf: null, siblings };
   const other = form.exactObject(leaf, ["key", "value"], `${where}.leaf`);
   return {
     leaf: {
-      key: form.hex32(form.member(other, "key", `${where}.leaf`), `${where}.leaf.key`),
-      value: form.hex32(form.member(other, "value", `${where}.leaf`), `${where}.leaf.value`),
+      key: form.readHex32(form.member(other, "key", `${where}.leaf`), `${where}.leaf.key`),
+      value: form.readHex32(form.member(other, "value", `${where}.leaf`), `${where}.leaf.value`),
     },
     siblings,
   };

@@ -3,13 +3,13 @@
 import { CHECKS, type VerifyOptions } from "./checks";
 import { MAX_EVIDENCE_BYTES, type Evidence, readEvidence, recordsOf } from "./evidence-parser";
 import { Refusal } from "./refusal";
-import { setAt } from "./set-change";
+import { validatorSetAt } from "./set-change";
 
 /** The verifier's verdict: protocol, section 10. */
 export type Verdict = "accepted" | "consistent" | "refused" | "unreadable";
 
 /** The limits of what a valid file proves, in the protocol's order. */
-export type NotProved =
+export type ProofLimitation =
   | "signed-is-not-true"
   | "network-unknown"
   | "order-and-time-own-word"
@@ -32,7 +32,7 @@ export type Report = {
   readonly as_of: { readonly height: number; readonly time: string } | null;
   readonly first_failed: string | null;
   readonly checks: readonly CheckReport[];
-  readonly not_proved: readonly NotProved[];
+  readonly not_proved: readonly ProofLimitation[];
 };
 
 /** The report together with the parsed evidence and the refusal, for display. */
@@ -49,7 +49,7 @@ export const FIRST_CHECK = "canonical bytes";
 /** Exit code of each verdict. */
 export const EXIT_CODES: Readonly<Record<Verdict, number>> = { accepted: 0, refused: 1, unreadable: 2, consistent: 3 };
 
-const UNREADABLE: Report = {
+const UNREADABLE_REPORT: Report = {
   verdict: "unreadable",
   network: null,
   as_of: null,
@@ -60,7 +60,7 @@ const UNREADABLE: Report = {
 
 /** The result for a file that cannot be read at all. */
 export function unreadableResult(): VerificationResult {
-  return { report: UNREADABLE, evidence: null, refusal: null };
+  return { report: UNREADABLE_REPORT, evidence: null, refusal: null };
 }
 
 /** Runs the checks of section 10 in their order and stops at the first that fails. */
@@ -88,10 +88,10 @@ function runChecks(evidence: Evidence, options: VerifyOptions, checks: CheckRepo
   const report: Report = {
     verdict: isKnown ? "accepted" : "consistent",
     network: isKnown ? evidence.genesis.name : null,
-    as_of: asOf(evidence),
+    as_of: headPosition(evidence),
     first_failed: null,
     checks,
-    not_proved: notProved(evidence, isKnown),
+    not_proved: listLimitations(evidence, isKnown),
   };
   return { report, evidence, refusal: null };
 }
@@ -122,7 +122,7 @@ function refusedResult(checks: readonly CheckReport[], evidence: Evidence | null
   const report: Report = {
     verdict: "refused",
     network: null,
-    as_of: evidence !== null && isCertified ? asOf(evidence) : null,
+    as_of: evidence !== null && isCertified ? headPosition(evidence) : null,
     first_failed: checks.at(-1)?.name ?? null,
     checks,
     not_proved: [],
@@ -130,7 +130,7 @@ function refusedResult(checks: readonly CheckReport[], evidence: Evidence | null
   return { report, evidence, refusal };
 }
 
-function asOf({ head }: Evidence): { height: number; time: string } {
+function headPosition({ head }: Evidence): { height: number; time: string } {
   return { height: head.height, time: head.time };
 }
 
@@ -146,7 +146,7 @@ export type Certification = {
 
 /** The certification figures for display. */
 export function certificationOf({ commit, genesis, head, sets }: Evidence): Certification {
-  const { validators } = setAt(genesis, sets, head.height);
+  const { validators } = validatorSetAt(genesis, sets, head.height);
   return { votes: commit.signatures.length, validators: validators.length, changes: sets.length };
 }
 
@@ -155,13 +155,13 @@ function isSelfCertified(evidence: Evidence): boolean {
   const about = recordsOf(evidence, evidence.about);
   const authors = new Set(about.map((one) => one.record.party));
   return about.some(({ height }) =>
-    setAt(evidence.genesis, evidence.sets, height).validators.every((one) => authors.has(one.party)),
+    validatorSetAt(evidence.genesis, evidence.sets, height).validators.every((one) => authors.has(one.party)),
   );
 }
 
-function notProved(evidence: Evidence, isKnown: boolean): readonly NotProved[] {
+function listLimitations(evidence: Evidence, isKnown: boolean): readonly ProofLimitation[] {
   const isAbsent = recordsOf(evidence, evidence.about).length === 0;
-  const applies: readonly (readonly [NotProved, boolean])[] = [
+  const applies: readonly (readonly [ProofLimitation, boolean])[] = [
     ["signed-is-not-true", true],
     ["network-unknown", !isKnown],
     ["order-and-time-own-word", isSelfCertified(evidence)],

@@ -30,7 +30,7 @@ export function isIndexed(key: Uint8Array, value: Uint8Array | null, proof: Inde
   if (node === null) return false;
   const depth = proof.siblings.length;
   for (const [j, sibling] of proof.siblings.entries()) {
-    node = bit(key, depth - j - 1) === 0 ? hash(NODE_DOMAIN, node, sibling) : hash(NODE_DOMAIN, sibling, node);
+    node = bitAt(key, depth - j - 1) === 0 ? hash(NODE_DOMAIN, node, sibling) : hash(NODE_DOMAIN, sibling, node);
   }
   return bytesEqual(node, root);
 }
@@ -40,11 +40,11 @@ function exclusionStartHash(key: Uint8Array, proof: IndexProof): Uint8Array | nu
   const other = proof.leaf;
   if (other === null) return PLACEHOLDER_HASH;
   if (bytesEqual(other.key, key)) return null;
-  for (let i = 0; i < proof.siblings.length; i++) if (bit(other.key, i) !== bit(key, i)) return null;
+  for (let i = 0; i < proof.siblings.length; i++) if (bitAt(other.key, i) !== bitAt(key, i)) return null;
   return hash(LEAF_DOMAIN, other.key, other.value);
 }
 
 /** Bit `i` of the key, most significant bit of the first byte first. */
-function bit(key: Uint8Array, i: number): number {
+function bitAt(key: Uint8Array, i: number): number {
   return ((key[i >> 3] ?? 0) >> (7 - (i & 7))) & 1;
 }

@@ -3,8 +3,8 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { ensure } from "./refusal";
 
-const ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-const DIGITS = new Map([...ALPHABET].map((letter, value) => [letter, value] as const));
+const BASE58_ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+const BASE58_DIGITS = new Map([...BASE58_ALPHABET].map((letter, value) => [letter, value] as const));
 /** The cache is cleared at this size, so that a file of forged keys cannot grow it without bound. */
 const MAX_CACHED_KEYS = 4096;
 /** Maps a did:key to its 32 bytes, or to null if invalid. The subgroup check costs as much as verifying a signature. */
@@ -16,7 +16,7 @@ export function fromBase58(text: string, length: number): Uint8Array | null {
   if (text.length > Math.ceil(length * 1.38)) return null;
   const bytes = new Uint8Array(length);
   for (const letter of text) {
-    let carry = DIGITS.get(letter);
+    let carry = BASE58_DIGITS.get(letter);
     if (carry === undefined) return null;
     for (let i = length - 1; i >= 0; i--) {
       carry += 58 * (bytes[i] ?? 0);

@@ -55,7 +55,7 @@ export function readCheckpoint(bytes: Uint8Array): TrustedState {
   const members = ["commit", "form", "genesis", "header", "validators"];
   const object = form.exactObject(parseCanonical(bytes, MAX_DEPTH), members, "checkpoint");
   const field = (key: string): Json => form.member(object, key, "checkpoint");
-  form.constant(field("form"), ["sealroad-checkpoint.1"], "form");
+  form.readConstant(field("form"), ["sealroad-checkpoint.1"], "form");
   const genesis = readGenesis(field("genesis"), "genesis");
   const header = readHeader(field("header"), "header");
   const set = readValidatorSet(field("validators"), "validators");
@@ -68,7 +68,7 @@ export function readCheckpoint(bytes: Uint8Array): TrustedState {
 /** Reads a step: `{change}`, of `commit`, `header` and `validators`, or `{commit, header}`. */
 export function readStep(value: Json): LightStep {
   const object = form.anyObject(value, "step");
-  return object.has("change") ? readChange(object) : readNewest(object);
+  return object.has("change") ? readChange(object) : readHeadStep(object);
 }
 
 function readChange(step: JsonObject): LightStep {
@@ -78,7 +78,7 @@ function readChange(step: JsonObject): LightStep {
   return { ...readHeaderAndCommit(object), next };
 }
 
-function readNewest(step: JsonObject): LightStep {
+function readHeadStep(step: JsonObject): LightStep {
   return { ...readHeaderAndCommit(form.exactObject(step, ["commit", "header"], "step")), next: null };
 }
 
@@ -96,7 +96,7 @@ function readHeaderAndCommit(object: JsonObject): Pick<LightStep, "header" | "co
 export function applyStep(trust: TrustedState, step: LightStep, now: number): TrustedState {
   const { header, commit, next } = step;
   ensure(header.network === trust.network, "other-network", "header");
-  if (trust.newest !== null) checkForward(trust.newest, step);
+  if (trust.newest !== null) checkHeaderAdvances(trust.newest, step);
   ensure(header.time > trust.asOf, "not-later", "header");
   ensure(Date.parse(header.time) <= now + MAX_CLOCK_DRIFT_MS, "ahead-of-clock", "header");
   ensure(now - Date.parse(trust.asOf) <= TRUSTING_PERIOD_MS, "trust-expired", "trusted header");
@@ -112,7 +112,7 @@ export function applyStep(trust: TrustedState, step: LightStep, now: number): Tr
 }
 
 /** Refuses a header that is not above the trusted one. */
-function checkForward({ header: trusted, by }: NonNullable<TrustedState["newest"]>, { header, commit }: LightStep): void {
+function checkHeaderAdvances({ header: trusted, by }: NonNullable<TrustedState["newest"]>, { header, commit }: LightStep): void {
   if (header.height === trusted.height && toHex(header.id) !== toHex(trusted.id)) {
     // An uncertified header is no evidence of a fork and must not halt a node.
     ensure(!isCertified(commit, header, by), "fork", "header");

@@ -31,7 +31,7 @@ function authorises(entry: Json, record: LedgerRecord, height: number, time: str
   if (!(until === null || (typeof until === "string" && isTime(until) && time <= until))) return false;
   const kinds = entry.get("kinds") ?? null;
   if (!isArray(kinds) || !kinds.every((kind) => typeof kind === "string")) return false;
-  return kinds.some((kind) => covers(kind, record.kind));
+  return kinds.some((kind) => coversKind(kind, record.kind));
 }
 
 /** Whether a value is an integer of 0 or more. */
@@ -39,7 +39,7 @@ function isCount(value: Json): value is number {
   return typeof value === "number" && value >= 0;
 }
 
-function covers(mandated: string, kind: string): boolean {
+function coversKind(mandated: string, kind: string): boolean {
   const [system, name] = kind.split(".");
   return mandated === "*" || mandated === `${system}.${name}` || mandated === `${system}.*`;
 }

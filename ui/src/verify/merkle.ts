@@ -3,8 +3,8 @@
 import { hash, bytesEqual } from "./bytes";
 import { ensure } from "./refusal";
 
-const LEAF = Uint8Array.of(0);
-const NODE = Uint8Array.of(1);
+const LEAF_PREFIX = Uint8Array.of(0);
+const NODE_PREFIX = Uint8Array.of(1);
 
 /** Proof of a record's position in its block: protocol, section 4. */
 export type InclusionProof = {
@@ -15,12 +15,12 @@ export type InclusionProof = {
 
 /** The leaf hash, for both the records tree and the history tree. */
 export function leafHash(bytes: Uint8Array): Uint8Array {
-  return hash(LEAF, bytes);
+  return hash(LEAF_PREFIX, bytes);
 }
 
 /** The inner node hash, for both the records tree and the history tree. */
 export function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
-  return hash(NODE, left, right);
+  return hash(NODE_PREFIX, left, right);
 }
 
 /** Root over the leaf hashes of a block: an odd last hash is paired with itself. */

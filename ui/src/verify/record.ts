@@ -7,8 +7,8 @@ import * as form from "./schema";
 import { fromBase58, isSignedBy } from "./keys";
 import { ensure } from "./refusal";
 
-const KIND = /^[a-z-]{2,24}\.[a-z-]{2,40}\.[1-9][0-9]{0,2}$/;
-const MEMBERS = [
+const KIND_PATTERN = /^[a-z-]{2,24}\.[a-z-]{2,40}\.[1-9][0-9]{0,2}$/;
+const RECORD_MEMBERS = [
   "body",
   "claimed",
   "kind",
@@ -52,17 +52,17 @@ export type LedgerRecord = {
 
 /** Reads a record as specified in section 3. */
 export function readRecord(value: Json, where: string): LedgerRecord {
-  const object = form.exactObject(value, MEMBERS, where, ["commits"]);
+  const object = form.exactObject(value, RECORD_MEMBERS, where, ["commits"]);
   const leaf = canonicalBytes(object);
   ensure(leaf.length <= MAX_RECORD_BYTES, "size", where);
   ensure(depthOf(object) <= MAX_DEPTH, "depth", where);
   const field = (key: string): Json => form.member(object, key, where);
-  const claimed = form.time(field("claimed"), `${where}.claimed`);
-  checkUntil(claimed, form.time(field("until"), `${where}.until`), `${where}.until`);
-  form.hex(field("nonce"), 16, `${where}.nonce`);
-  const subjects = form.subjects(field("subjects"), 1, 64, `${where}.subjects`);
-  checkReads(field("reads"), subjects, `${where}.reads`);
-  checkSeen(field("seen"), subjects, `${where}.seen`);
+  const claimed = form.readTime(field("claimed"), `${where}.claimed`);
+  checkValidityPeriod(claimed, form.readTime(field("until"), `${where}.until`), `${where}.until`);
+  form.readHex(field("nonce"), 16, `${where}.nonce`);
+  const subjects = form.readSubjectIds(field("subjects"), 1, 64, `${where}.subjects`);
+  checkReadSubjects(field("reads"), subjects, `${where}.reads`);
+  checkSeenTurns(field("seen"), subjects, `${where}.seen`);
   const commits = object.get("commits");
   const proof = readProof(field("proof"), `${where}.proof`);
   const idBytes = hash(canonicalBytes(omitMember(object, "proof")));
@@ -72,10 +72,10 @@ export function readRecord(value: Json, where: string): LedgerRecord {
     body: form.anyObject(field("body"), `${where}.body`),
     claimed,
     commits: commits === undefined ? [] : readCommitments(commits, `${where}.commits`),
-    kind: form.textMatching(field("kind"), KIND, `${where}.kind`),
-    network: toHex(form.hex32(field("network"), `${where}.network`)),
-    party: form.key(field("party"), `${where}.party`),
-    refers: readRefers(field("refers"), `${where}.refers`),
+    kind: form.textMatching(field("kind"), KIND_PATTERN, `${where}.kind`),
+    network: toHex(form.readHex32(field("network"), `${where}.network`)),
+    party: form.readKey(field("party"), `${where}.party`),
+    refers: readReferencedIds(field("refers"), `${where}.refers`),
     subjects,
     signer: proof.signer,
     signature: proof.signature,
@@ -84,25 +84,25 @@ export function readRecord(value: Json, where: string): LedgerRecord {
   };
 }
 
-function readRefers(value: Json, where: string): readonly string[] {
-  const refers = form.hashes(value, 64, where).map(toHex);
+function readReferencedIds(value: Json, where: string): readonly string[] {
+  const refers = form.readHashes(value, 64, where).map(toHex);
   form.ensureAscending(refers, where);
   return refers;
 }
 
-function checkUntil(claimed: string, until: string, where: string): void {
+function checkValidityPeriod(claimed: string, until: string, where: string): void {
   const length = Date.parse(until) - Date.parse(claimed);
   ensure(length > 0 && length <= MAX_VALIDITY_MS, "range", where);
 }
 
-function checkReads(value: Json, written: readonly string[], where: string): void {
-  for (const read of form.subjects(value, 0, 64, where)) ensure(!written.includes(read), "order", where);
+function checkReadSubjects(value: Json, written: readonly string[], where: string): void {
+  for (const read of form.readSubjectIds(value, 0, 64, where)) ensure(!written.includes(read), "order", where);
 }
 
-function checkSeen(value: Json, written: readonly string[], where: string): void {
+function checkSeenTurns(value: Json, written: readonly string[], where: string): void {
   for (const [subject, turn] of form.anyObject(value, where)) {
     ensure(written.includes(subject), "subject", where);
-    form.integer(turn, 0, Number.MAX_SAFE_INTEGER, where);
+    form.readInteger(turn, 0, Number.MAX_SAFE_INTEGER, where);
   }
 }
 
@@ -111,13 +111,13 @@ type Proof = { readonly signer: string; readonly signature: Uint8Array; readonly
 function readProof(value: Json, where: string): Proof {
   const object = form.exactObject(value, PROOF_MEMBERS, where);
   const field = (key: string): Json => form.member(object, key, where);
-  form.constant(field("type"), ["DataIntegrityProof"], `${where}.type`);
-  form.constant(field("cryptosuite"), ["eddsa-jcs-2022"], `${where}.cryptosuite`);
-  form.constant(field("proofPurpose"), ["assertionMethod"], `${where}.proofPurpose`);
-  const method = form.text(field("verificationMethod"), `${where}.verificationMethod`);
-  const signer = form.key(method.split("#", 1)[0] ?? "", `${where}.verificationMethod`);
+  form.readConstant(field("type"), ["DataIntegrityProof"], `${where}.type`);
+  form.readConstant(field("cryptosuite"), ["eddsa-jcs-2022"], `${where}.cryptosuite`);
+  form.readConstant(field("proofPurpose"), ["assertionMethod"], `${where}.proofPurpose`);
+  const method = form.readText(field("verificationMethod"), `${where}.verificationMethod`);
+  const signer = form.readKey(method.split("#", 1)[0] ?? "", `${where}.verificationMethod`);
   ensure(method === `${signer}#${signer.slice("did:key:".length)}`, "form", `${where}.verificationMethod`);
-  const value58 = form.text(field("proofValue"), `${where}.proofValue`);
+  const value58 = form.readText(field("proofValue"), `${where}.proofValue`);
   const signature = value58.startsWith("z") ? fromBase58(value58.slice(1), 64) : null;
   ensure(signature !== null, "form", `${where}.proofValue`);
   return { signer, signature, hash: hash(canonicalBytes(omitMember(object, "proofValue"))) };

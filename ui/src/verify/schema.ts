@@ -7,7 +7,7 @@ import { ensure } from "./refusal";
 
 const OWNED_SUBJECT = /^[a-z][a-z-]{1,19}:(did:key:z6Mk[1-9A-HJ-NP-Za-km-z]{44}):[A-Za-z0-9._~%/-]+$/;
 const PUBLIC_SUBJECT = /^(?:gs1|container|tracking|alliance):[A-Za-z0-9._~%/-]+$/;
-const TIME = /^([2-9][0-9]{3})-([0-9]{2})-([0-9]{2})T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]\.[0-9]{3}Z$/;
+const TIME_PATTERN = /^([2-9][0-9]{3})-([0-9]{2})-([0-9]{2})T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]\.[0-9]{3}Z$/;
 
 /** Reads a required member. */
 export function member(object: JsonObject, key: string, where: string): Json {
@@ -36,67 +36,67 @@ export function anyObject(value: Json, where: string): JsonObject {
 }
 
 /** Reads an array of `min` to `max` elements. */
-export function array(value: Json, min: number, max: number, where: string): readonly Json[] {
+export function readArray(value: Json, min: number, max: number, where: string): readonly Json[] {
   ensure(isArray(value), "type", where);
   ensure(value.length >= min && value.length <= max, "range", where);
   return value;
 }
 
 /** Reads a string. */
-export function text(value: Json, where: string): string {
+export function readText(value: Json, where: string): string {
   ensure(typeof value === "string", "type", where);
   return value;
 }
 
 /** Reads a string that matches a pattern. */
 export function textMatching(value: Json, pattern: RegExp, where: string): string {
-  const found = text(value, where);
+  const found = readText(value, where);
   ensure(pattern.test(found), "form", where);
   return found;
 }
 
 /** Reads one of the allowed strings. */
-export function constant<T extends string>(value: Json, allowed: readonly T[], where: string): T {
-  const found = text(value, where);
+export function readConstant<T extends string>(value: Json, allowed: readonly T[], where: string): T {
+  const found = readText(value, where);
   const known = allowed.find((one) => one === found);
   ensure(known !== undefined, "form", where);
   return known;
 }
 
 /** Reads an integer of the given range. */
-export function integer(value: Json, min: number, max: number, where: string): number {
+export function readInteger(value: Json, min: number, max: number, where: string): number {
   ensure(typeof value === "number", "type", where);
   ensure(value >= min && value <= max, "range", where);
   return value;
 }
 
 /** Reads lower-case hex of exactly `length` bytes. */
-export function hex(value: Json, length: number, where: string): Uint8Array {
-  const bytes = fromHex(text(value, where), length);
+export function readHex(value: Json, length: number, where: string): Uint8Array {
+  const bytes = fromHex(readText(value, where), length);
   ensure(bytes !== null, "hex", where);
   return bytes;
 }
 
 /** Reads hex32. */
-export function hex32(value: Json, where: string): Uint8Array {
-  return hex(value, 32, where);
+export function readHex32(value: Json, where: string): Uint8Array {
+  return readHex(value, 32, where);
 }
 
 /** Reads an array of hex32. */
-export function hashes(value: Json, max: number, where: string): readonly Uint8Array[] {
-  return array(value, 0, max, where).map((one, i) => hex32(one, `${where}[${i}]`));
+export function readHashes(value: Json, max: number, where: string): readonly Uint8Array[] {
+  return readArray(value, 0, max, where).map((one, i) => readHex32(one, `${where}[${i}]`));
 }
 
 /** Reads a did:key, point checks included. */
-export function key(value: Json, where: string): string {
-  const did = text(value, where);
+export function readKey(value: Json, where: string): string {
+  const did = readText(value, where);
   checkKey(did, where);
   return did;
 }
 
 /** Reads a subject (protocol, section 2), the point checks of its party included. */
-export function subject(value: Json, where: string): string {
-  const found = text(value, where);
+export function readSubjectId(value: Json, where: string): string {
+  const found = readText(value, where);
   ensure(found.length >= 3 && found.length <= 200, "subject", where);
   if (PUBLIC_SUBJECT.test(found)) return found;
   const party = OWNED_SUBJECT.exec(found)?.[1];
@@ -106,22 +106,22 @@ export function subject(value: Json, where: string): string {
 }
 
 /** Reads a sorted array of distinct subjects. */
-export function subjects(value: Json, min: number, max: number, where: string): readonly string[] {
-  const found = array(value, min, max, where).map((one, i) => subject(one, `${where}[${i}]`));
+export function readSubjectIds(value: Json, min: number, max: number, where: string): readonly string[] {
+  const found = readArray(value, min, max, where).map((one, i) => readSubjectId(one, `${where}[${i}]`));
   ensureAscending(found, where);
   return found;
 }
 
 /** Reads a time. */
-export function time(value: Json, where: string): string {
-  const found = text(value, where);
+export function readTime(value: Json, where: string): string {
+  const found = readText(value, where);
   ensure(isTime(found), "time", where);
   return found;
 }
 
 /** Whether a string is a valid time (protocol, section 2): an existing day in the years 2000–9999. */
 export function isTime(found: string): boolean {
-  const parts = TIME.exec(found);
+  const parts = TIME_PATTERN.exec(found);
   if (parts === null) return false;
   const [year = 0, month = 0, day = 0] = parts.slice(1).map(Number);
   return month >= 1 && month <= 12 && day >= 1 && day <= daysInMonth(year, month);

@@ -25,7 +25,7 @@ export type SetChange = {
 /** Reads an evidence file's `sets`: at least one entry, strictly ascending by height, each a real change. */
 export function readSetChanges(value: Json, where: string): readonly SetChange[] {
   let previous = 0;
-  return form.array(value, 1, Number.MAX_SAFE_INTEGER, where).map((one, i) => {
+  return form.readArray(value, 1, Number.MAX_SAFE_INTEGER, where).map((one, i) => {
     const change = readSetChange(one, `${where}[${i}]`);
     ensure(change.header.height > previous, "order", `${where}[${i}]`);
     previous = change.header.height;
@@ -72,10 +72,10 @@ export function checkNamedSet(
   { height, validators }: Header,
   where: string,
 ): void {
-  ensure(validators === setAt(genesis, changes, height).validatorsHash, "validator-set", where);
+  ensure(validators === validatorSetAt(genesis, changes, height).validatorsHash, "validator-set", where);
 }
 
 /** The set that certifies the block of a height: the genesis's, or that of the last change below it. */
-export function setAt(genesis: Genesis, changes: readonly SetChange[], height: number): ValidatorSet {
+export function validatorSetAt(genesis: Genesis, changes: readonly SetChange[], height: number): ValidatorSet {
   return changes.findLast((one) => one.header.height < height)?.next ?? genesis;
 }

@@ -6,7 +6,7 @@
  * package `@unicode/unicode-15.1.0`. Pairs in base 36: how many code points are skipped since the last
  * range, then how many follow the first one of this range.
  */
-const ASSIGNED = `
+const PACKED_ASSIGNED_RANGES = `
 0 on 2 5 4 6 1 0 1 j 1 b0 1 11 2 1d 2 2 1 1i 8 q 4 5 b 7h 1 1n 2 2s e 1m 2 1c 2 e 1 r 2 0 1 a 5 u 1 1 6 6j 1
 7 2 1 2 l 1 6 1 0 3 3 2 8 2 1 2 3 8 0 4 1 1 4 2 o 2 2 1 5 4 1 2 l 1 6 1 1 1 1 1 1 2 0 1 4 4 1 2 2 3 0 7 3 1
 0 7 g a 2 1 8 1 2 1 l 1 6 1 1 1 4 2 9 1 2 1 2 2 0 f 3 2 b 7 6 1 2 1 7 2 1 2 l 1 6 1 1 1 4 2 8 2 1 2 2 7 2 4
@@ -38,7 +38,7 @@ c 3 3a 4 2m 6 b 4 0 f b 4 1j 8 9 6 13 8 t 2 1 26 9f c d 2 c 3 8 7 19 1 6 8 d 4 8
 37d 6 65 2 4g1 e 5rk f h9 1wi f1 15u 3t6 5 38f f975 0 u 2n 3k 6n 1e6o 1ekd 2 1ekd
 `;
 
-const { firsts, lasts } = decodeRanges(ASSIGNED);
+const { firsts, lasts } = decodeRanges(PACKED_ASSIGNED_RANGES);
 
 function decodeRanges(packed: string): { firsts: Uint32Array; lasts: Uint32Array } {
   const steps = packed.trim().split(/\s+/);
@@ -73,7 +73,7 @@ export function isAssigned(point: number): boolean {
 }
 
 /** Assigned but forbidden in strings: control, surrogate, private use, directional and invisible characters. */
-const FORBIDDEN: readonly (readonly [number, number])[] = [
+const FORBIDDEN_RANGES: readonly (readonly [number, number])[] = [
   [0x0000, 0x001f],
   [0x007f, 0x009f],
   [0x061c, 0x061c],
@@ -92,7 +92,7 @@ const FORBIDDEN: readonly (readonly [number, number])[] = [
 
 /** Whether a protocol string may contain the code point. */
 export function isPermitted(point: number): boolean {
-  for (const [first, last] of FORBIDDEN) {
+  for (const [first, last] of FORBIDDEN_RANGES) {
     if (point < first) break;
     if (point <= last) return false;
   }

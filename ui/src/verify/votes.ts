@@ -8,12 +8,12 @@ import { ensure, Refusal, type RefusalCode } from "./refusal";
 
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER;
 const MAX_ROUND = 1_000_000;
-const MEMBERS = ["block", "height", "key", "round", "signature"];
-const KINDS = ["precommit", "prevote"] as const;
+const VOTE_MEMBERS = ["block", "height", "key", "round", "signature"];
+const VOTE_KINDS = ["precommit", "prevote"] as const;
 
 /** A vote or proposal with the bytes its key signed: protocol, section 6. */
 export type SignedVote = {
-  readonly kind: (typeof KINDS)[number] | "proposal";
+  readonly kind: (typeof VOTE_KINDS)[number] | "proposal";
   readonly height: number;
   readonly key: string;
   readonly round: number;
@@ -39,7 +39,7 @@ export function doubleVoteError(network: string, document: Json): RefusalCode | 
 
 function checkDoubleVote(network: string, document: Json): void {
   const object = form.exactObject(document, ["first", "form", "second"], "document");
-  form.constant(form.member(object, "form", "document"), ["sealroad-double-vote.1"], "form");
+  form.readConstant(form.member(object, "form", "document"), ["sealroad-double-vote.1"], "form");
   const first = readVote(form.member(object, "first", "document"), network, "first");
   const second = readVote(form.member(object, "second", "document"), network, "second");
   const isSameStep = first.height === second.height && first.round === second.round && first.kind === second.kind;
@@ -55,15 +55,15 @@ function checkDoubleVote(network: string, document: Json): void {
  */
 export function readVote(value: Json, network: string, where: string): SignedVote {
   const isProposal = !form.anyObject(value, where).has("kind");
-  const object = form.exactObject(value, [...MEMBERS, isProposal ? "proof_round" : "kind"], where);
+  const object = form.exactObject(value, [...VOTE_MEMBERS, isProposal ? "proof_round" : "kind"], where);
   const field = (member: string): Json => form.member(object, member, where);
-  const round = form.integer(field("round"), 0, MAX_ROUND, where);
-  const kind = isProposal ? "proposal" : form.constant(field("kind"), KINDS, where);
+  const round = form.readInteger(field("round"), 0, MAX_ROUND, where);
+  const kind = isProposal ? "proposal" : form.readConstant(field("kind"), VOTE_KINDS, where);
   // A vote may be for nil; a proposal may not.
-  if (isProposal || field("block") !== null) form.hex32(field("block"), where);
-  if (isProposal && field("proof_round") !== null) form.integer(field("proof_round"), 0, round - 1, where);
-  const height = form.integer(field("height"), 1, MAX_INTEGER, where);
-  const key = form.key(field("key"), where);
+  if (isProposal || field("block") !== null) form.readHex32(field("block"), where);
+  if (isProposal && field("proof_round") !== null) form.readInteger(field("proof_round"), 0, round - 1, where);
+  const height = form.readInteger(field("height"), 1, MAX_INTEGER, where);
+  const key = form.readKey(field("key"), where);
   const members: [string, Json][] = [
     ["block", field("block")],
     ["domain", `sealroad-${kind}.1`],
@@ -73,6 +73,6 @@ export function readVote(value: Json, network: string, where: string): SignedVot
   ];
   if (isProposal) members.push(["proof_round", field("proof_round")]);
   const bytes = canonicalBytes(new Map(members));
-  const isSigned = isSignedBy(key, form.hex(field("signature"), 64, where), bytes);
+  const isSigned = isSignedBy(key, form.readHex(field("signature"), 64, where), bytes);
   return { kind, height, key, round, signed: toHex(bytes), isSigned };
 }

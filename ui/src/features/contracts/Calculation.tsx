@@ -8,7 +8,7 @@ import { useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { RecordLink } from "../../shared/RecordBody";
 
-export function Calculation({
+export function PenaltyCalculation({
   evaluation,
   share,
   value,

@@ -4,7 +4,7 @@ import { Radio } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { ContractView, JsonValue } from "../../api/generated";
 import { Hint } from "../../components/Blocks";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import type { CustomField, CustomFieldProps, Field, FormContext, FormValues } from "../../shared/form/spec";
 import { joinParts, useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
@@ -23,13 +23,13 @@ export function actionsOfKind(kind: string, from: FormContext): ClauseAction[] {
   return view ? availableActions(view, from.me).filter((step) => step.kind === kind) : [];
 }
 
-const SHARE: Field = { path: "share", type: "share" };
+const SHARE_FIELD: Field = { path: "share", type: "share" };
 
 /** Shows the typed share as money, since people negotiate amounts. */
 export function ShareAmount(props: { values: FormValues; from: FormContext }) {
   const { f } = useLocale();
   const value = useOrderValue(contractViewOf(props.from)?.order ?? "");
-  const { share } = assemble([SHARE], props.values).body;
+  const { share } = assembleBody([SHARE_FIELD], props.values).body;
   if (!value || typeof share !== "number") return null;
   return (
     <p data-testid="worth">

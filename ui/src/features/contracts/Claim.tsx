@@ -6,7 +6,7 @@ import { useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
-import { Calculation } from "./Calculation";
+import { PenaltyCalculation } from "./Calculation";
 
 /** Formats a share, with its amount if the contract's value is known. */
 export function useShareFormatter(value: Money | null): (share: number) => string {
@@ -53,7 +53,7 @@ function SettlementOffer({
   );
 }
 
-export function Claim({
+export function ClaimPanel({
   clause,
   claim,
   value,
@@ -89,7 +89,7 @@ export function Claim({
         </p>
       ))}
       <SettlementOffer claim={claim} names={names} amount={amount} />
-      <Calculation evaluation={claim.reckoned} share={claim.reckoned.outcome.share} value={value} />
+      <PenaltyCalculation evaluation={claim.reckoned} share={claim.reckoned.outcome.share} value={value} />
     </div>
   );
 }

@@ -9,17 +9,17 @@ import type { SubjectNames } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { type ClauseAction, isAwaited } from "./actions";
-import { Calculation } from "./Calculation";
-import { Claim, useShareFormatter } from "./Claim";
+import { PenaltyCalculation } from "./Calculation";
+import { ClaimPanel, useShareFormatter } from "./Claim";
 
 /** The maximum share that a clause can yield. */
-function capOf({ clause }: ClauseView): number {
+function maxShareOf({ clause }: ClauseView): number {
   const owes = clause.owes;
   if ("once" in owes) return owes.once.share;
   return "per-day" in owes ? owes["per-day"].cap : owes["in-proportion"].cap;
 }
 
-function stateOf(clause: ClauseView): string | null {
+function clauseState(clause: ClauseView): string | null {
   if (clause.claim) return clause.claim.stage === "disputed" ? "disputed" : `claim-${clause.claim.stage}`;
   if (clause.met > 0) return "claim-met";
   return clause.now.outcome.share > 0 ? "running-up" : null;
@@ -27,7 +27,7 @@ function stateOf(clause: ClauseView): string | null {
 
 function AccrualGauge({ clause, amount }: { clause: ClauseView; amount(share: number): string }) {
   const { t, f } = useLocale();
-  const cap = capOf(clause);
+  const cap = maxShareOf(clause);
   const { share, grows } = clause.now.outcome;
   const values = { share: amount(share), cap: f.share(cap) };
   // A deposit is a fixed sum, so no cap is shown.
@@ -65,7 +65,7 @@ export interface ClauseProps {
 export function ClauseItem({ clause, index: place, value, contract, bound, names, steps }: ClauseProps) {
   const { t, f } = useLocale();
   const amount = useShareFormatter(value);
-  const state = bound ? stateOf(clause) : null;
+  const state = bound ? clauseState(clause) : null;
   const { now, without } = clause;
   // An unconditional payment shows no gauge before it is due.
   const showGauge = now.outcome.share > 0 || !("due" in clause.clause.when);
@@ -82,9 +82,9 @@ export function ClauseItem({ clause, index: place, value, contract, bound, names
       {without && (
         <Paragraph data-testid="without">{t("contracts.without", { share: amount(without.outcome.share) })}</Paragraph>
       )}
-      {clause.claim && <Claim clause={clause} claim={clause.claim} names={names} value={value} />}
+      {clause.claim && <ClaimPanel clause={clause} claim={clause.claim} names={names} value={value} />}
       {!clause.claim && bound && now.lines.length > 0 && (
-        <Calculation evaluation={now} share={now.outcome.share} value={value} />
+        <PenaltyCalculation evaluation={now} share={now.outcome.share} value={value} />
       )}
       <WhenUnlocked>
         {steps.length > 0 && (

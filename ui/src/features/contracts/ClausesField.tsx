@@ -13,8 +13,8 @@ import type { CustomFieldProps } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
 import { useSession } from "../../shared/session";
 import { ClauseText } from "./ClauseText";
-import { type ClauseDraft, clauseOf, draftFromTemplate, fieldsOf, problemsOf } from "./clauses";
-import { Deposit } from "./Deposit";
+import { buildClause, type ClauseDraft, clauseFields, clauseProblems, draftFromTemplate } from "./clauses";
+import { DepositProposer } from "./Deposit";
 
 /** Clause types that may occur more than once, such as two certificates or two payments. */
 const REPEATABLE_CLAUSES = ["failed", "uncertified", "due"];
@@ -45,7 +45,7 @@ function ClauseParameters({ row, path, detail, problems, set }: ClauseRowProps) 
     <>
       <Fields
         kind={`contracts.${row.owes === "per-day" ? row.owes : row.when}`}
-        fields={fieldsOf(row)}
+        fields={clauseFields(row)}
         values={row.values}
         prefix={`${path}.`}
         problems={problems}
@@ -54,7 +54,7 @@ function ClauseParameters({ row, path, detail, problems, set }: ClauseRowProps) 
         set={(next) => set({ ...row, values: next })}
       />
       {row.when === "due" && detail && (
-        <Deposit
+        <DepositProposer
           order={detail}
           side={row.values.debtor === "seller" ? "seller" : "buyer"}
           onApply={(share) => set({ ...row, values: { ...row.values, share } })}
@@ -87,7 +87,7 @@ function ClauseRow(props: ClauseRowProps) {
           </IconButton>
         )}
       </div>
-      {detail?.view.type === "order" && <ClauseText order={detail.row.subject} clause={clauseOf(row).clause} />}
+      {detail?.view.type === "order" && <ClauseText order={detail.row.subject} clause={buildClause(row).clause} />}
       {row.chosen && <ClauseParameters {...props} />}
     </li>
   );
@@ -117,7 +117,7 @@ export function ClausesField({ detail, path, problems, value, set, label }: Cust
               row={row}
               path={at}
               detail={detail}
-              problems={place === null ? [] : problemsOf(problems, path, place)}
+              problems={place === null ? [] : clauseProblems(problems, path, place)}
               set={(next) => put(n, next)}
               duplicate={() => put(n, row, { ...row, values: { ...row.values } })}
             />

@@ -4,9 +4,9 @@ import { useState } from "react";
 import type { Detail, PartyRef } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Hint, Link, Paragraph, SecondaryButton, UnfoldButton } from "../../components/Blocks";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
-import { fill } from "../../shared/form/fill";
+import { toFormValues } from "../../shared/form/fill";
 import type { Field, FormValues } from "../../shared/form/spec";
 import { idOf, useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
@@ -14,7 +14,7 @@ import { orderValue } from "../../shared/orderValue";
 import { viewOf } from "../../shared/payload";
 import { routeUrl } from "../../shared/route";
 
-const SHARE: Field = { path: "share", type: "share" };
+const SHARE_FIELD: Field = { path: "share", type: "share" };
 const INPUT_FIELDS: Field[] = ["cost", "discount", "survival", "detection"].map((path) => ({ path, type: "share" }));
 
 /** The credit score of a new firm. */
@@ -34,7 +34,7 @@ const defaultInputs = (score: number) => ({
 });
 
 /** The credit score of the party that must perform. */
-function useScore(who: PartyRef, side: "buyer" | "seller") {
+function useCreditScore(who: PartyRef, side: "buyer" | "seller") {
   const party = "party" in who ? who.party : "";
   const credit = useCall({ call: "credit", about: party }, { enabled: party !== "" });
   const report = credit.data?.report;
@@ -44,8 +44,8 @@ function useScore(who: PartyRef, side: "buyer" | "seller") {
   };
 }
 
-function useProposal(values: FormValues, known: boolean) {
-  const { body, problems } = assemble(INPUT_FIELDS, values);
+function useDepositProposal(values: FormValues, known: boolean) {
+  const { body, problems } = assembleBody(INPUT_FIELDS, values);
   // The core takes rates and probabilities in millionths.
   const millionths = (name: string) => Number(body[name] ?? 0) * 100;
   const trade = {
@@ -61,7 +61,7 @@ function useProposal(values: FormValues, known: boolean) {
   return { problems, proposal: page.data?.proposal };
 }
 
-export function Deposit({
+export function DepositProposer({
   order,
   side,
   onApply,
@@ -75,9 +75,9 @@ export function Deposit({
   const [open, setOpen] = useState(false);
   const view = viewOf(order, "order");
   const who = view?.[side] ?? { party: "" };
-  const { score, known } = useScore(who, side);
-  const values = { ...fill(INPUT_FIELDS, defaultInputs(score)), ...typed };
-  const { problems, proposal } = useProposal(values, known);
+  const { score, known } = useCreditScore(who, side);
+  const values = { ...toFormValues(INPUT_FIELDS, defaultInputs(score)), ...typed };
+  const { problems, proposal } = useDepositProposal(values, known);
   const value = orderValue(order);
   const share = Math.min(proposal?.deposit ?? 0, FULL_VALUE);
   const amount = value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "";
@@ -92,7 +92,7 @@ export function Deposit({
           {share > 0 && (
             <SecondaryButton
               size="xs"
-              onClick={() => onApply(fill([SHARE], { share }).share)}
+              onClick={() => onApply(toFormValues([SHARE_FIELD], { share }).share)}
               data-testid="deposit-take"
             >
               {t("contracts.deposit-take")}

@@ -8,8 +8,8 @@ import { OrderTabs } from "../../shared/PageTabs";
 import { navigate } from "../../shared/route";
 import { ContractsDetail } from "./Detail";
 
-const PATH = ["orders", "contracts"];
-const CHIPS = ["all", "offered", "binding", "claimed", "disputed", "declined", "cancelled"] as const;
+const LIST_PATH = ["orders", "contracts"];
+const STATUS_FILTERS = ["all", "offered", "binding", "claimed", "disputed", "declined", "cancelled"] as const;
 const COLUMNS: readonly ColumnName[] = ["number", "other", "status", "place", "due", "at", "owner"];
 
 export function ContractsPage() {
@@ -20,8 +20,8 @@ export function ContractsPage() {
       <OrderTabs tab="contracts" />
       <SubjectList
         table="contracts"
-        path={PATH}
-        chips={CHIPS}
+        path={LIST_PATH}
+        chips={STATUS_FILTERS}
         columns={COLUMNS}
         empty={t("contracts.empty")}
         emptyAction={<Button onClick={() => navigate(["orders"])}>{t("contracts.orders")}</Button>}

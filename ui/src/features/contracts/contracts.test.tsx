@@ -3,14 +3,14 @@
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { Call, ClauseTemplate, ClauseView, ContractStage, Detail } from "../../api/generated";
-import { ME, READY } from "../../test/mock-core";
+import { ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import {
   CLAIM,
   CONTRACT,
-  claim,
+  claimView,
   contractDetail,
-  evaluation,
+  explainedOutcome,
   lateClause,
   ORDER,
   orderDetail,
@@ -24,14 +24,14 @@ type OpenCall = Extract<Call, { call: "open" }>;
 function openContract(clauses: ClauseView[], { open = true, as = ME, stage = "binding" as ContractStage } = {}) {
   const contract = contractDetail(clauses, { stage });
   const answer = ({ subject }: OpenCall): Detail => (subject === ORDER ? orderDetail(open) : contract);
-  return renderApp({ ...READY, party: as }, `#/subject/${encodeURIComponent(CONTRACT)}`, { open: answer });
+  return renderApp({ ...READY_SESSION, party: as }, `#/subject/${encodeURIComponent(CONTRACT)}`, { open: answer });
 }
 
 const findFirstClause = () => screen.findByTestId("clause-0");
 
 describe("contract page", () => {
   it("shows the accrued penalty as money and offers a claim", async () => {
-    const now = evaluation(250, { claim_as_of: "2026-11-20T03:00:00.000Z" });
+    const now = explainedOutcome(250, { claim_as_of: "2026-11-20T03:00:00.000Z" });
     const transport = openContract([lateClause({ now })]);
     const clause = within(await findFirstClause());
     expect(await clause.findByText("2.5% (EUR 250.00) of at most 5%")).toBeTruthy();
@@ -56,7 +56,7 @@ describe("contract page", () => {
   });
 
   it("lets the debtor dispute a claim and shows the corrected amount", async () => {
-    const openClaim = claim({ claimed: 350 });
+    const openClaim = claimView({ claimed: 350 });
     openContract([lateClause({ claim: openClaim })], { as: SELLER });
     const clause = within(await findFirstClause());
     expect(await clause.findByText(/The claim was 3.5% \(EUR 350.00\).*2.5% \(EUR 250.00\) remains/)).toBeTruthy();
@@ -67,7 +67,7 @@ describe("contract page", () => {
 
   it("shows a settlement offer that the other party can accept", async () => {
     const offer = { record: SETTLEMENT, by: SELLER, share: 100 };
-    const transport = openContract([lateClause({ claim: claim({ stage: "disputed", reason: "beyond", offer }) })]);
+    const transport = openContract([lateClause({ claim: claimView({ stage: "disputed", reason: "beyond", offer }) })]);
     const clause = within(await findFirstClause());
     expect(await clause.findByText("Disputed")).toBeTruthy();
     expect(await clause.findByText("1% (EUR 100.00)")).toBeTruthy();
@@ -79,14 +79,14 @@ describe("contract page", () => {
   });
 
   it("converts an offered percentage to money", async () => {
-    openContract([lateClause({ claim: claim({ stage: "disputed" }) })]);
+    openContract([lateClause({ claim: claimView({ stage: "disputed" }) })]);
     fireEvent.click(within(await findFirstClause()).getByTestId("step-contracts.settlement-offered"));
     fireEvent.change(await screen.findByTestId("field-share"), { target: { value: "0.5" } });
     expect(await screen.findByTestId("worth")).toHaveTextContent("0.5% = EUR 50.00");
   });
 
   it("shows no amounts or actions before the contract binds", async () => {
-    openContract([lateClause({ claim: claim() })], { stage: "offered" });
+    openContract([lateClause({ claim: claimView() })], { stage: "offered" });
     const clause = within(await findFirstClause());
     expect(clause.queryByRole("meter")).toBeNull();
     expect(clause.queryAllByRole("button", { name: /Confirm|Offer/ })).toEqual([]);
@@ -95,7 +95,7 @@ describe("contract page", () => {
   it("has no violations when fully populated (axe)", async () => {
     const offer = { record: SETTLEMENT, by: SELLER, share: 100 };
     const earlier = [{ record: CLAIM, as_of: "2026-11-10T00:00:00.000Z", share: 50 }];
-    openContract([lateClause({ claim: claim({ offer }), earlier, without: evaluation(400) }), lateClause()]);
+    openContract([lateClause({ claim: claimView({ offer }), earlier, without: explainedOutcome(400) }), lateClause()]);
     expect(await screen.findByText(/CIETAC/)).toBeTruthy();
     fireEvent.click(within(await findFirstClause()).getByRole("button", { name: "Calculation" }));
     expect(await axeViolations()).toEqual([]);
@@ -127,7 +127,7 @@ const depositProposal = () => {
 function openOfferForm() {
   const score = { score: { score: 200 } };
   const credit = () => ({ report: { buyer: score, merchant: score }, missing: 0, answer: null });
-  return renderApp(READY, `#/form/contracts.offered?about=${encodeURIComponent(ORDER)}`, {
+  return renderApp(READY_SESSION, `#/form/contracts.offered?about=${encodeURIComponent(ORDER)}`, {
     open: () => orderDetail(),
     "contract-templates": () => TEMPLATES,
     "contract-clause": clauseText,

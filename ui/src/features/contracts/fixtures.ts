@@ -31,7 +31,7 @@ const partyRow = (id: string, name: string, country: string): Row => ({
 });
 const NAMES = { [ME]: partyRow(ME, "Rhein Home", "DE"), [SELLER]: partyRow(SELLER, "Jilin Textiles", "CN") };
 
-export function evaluation(share: number, overrides: Partial<ExplainedOutcome> = {}): ExplainedOutcome {
+export function explainedOutcome(share: number, overrides: Partial<ExplainedOutcome> = {}): ExplainedOutcome {
   const steps = [{ by: { at: DELIVER_BY } }, { days: { started: 5, free: 0 } }];
   return {
     outcome: { share, grows: false, steps, records: [ENTRY.id] },
@@ -41,7 +41,7 @@ export function evaluation(share: number, overrides: Partial<ExplainedOutcome> =
   };
 }
 
-export const claim = (overrides: Partial<ContractClaimView> = {}): ContractClaimView => ({
+export const claimView = (overrides: Partial<ContractClaimView> = {}): ContractClaimView => ({
   record: CLAIM,
   claimed: 250,
   share: 250,
@@ -50,7 +50,7 @@ export const claim = (overrides: Partial<ContractClaimView> = {}): ContractClaim
   until: "2099-01-01T00:00:00.000Z",
   reason: null,
   offer: null,
-  reckoned: evaluation(250),
+  reckoned: explainedOutcome(250),
   ...overrides,
 });
 
@@ -59,7 +59,7 @@ export const lateClause = (overrides: Partial<ClauseView> = {}): ClauseView => (
   title: { en: "Late delivery", zh: "逾期交货", de: "Verspätete Lieferung" },
   text: inAllLanguages("If the goods have not all arrived, the seller owes 0.5% for each started day."),
   debtor: SELLER,
-  now: evaluation(250),
+  now: explainedOutcome(250),
   without: null,
   claim: null,
   earlier: [],
@@ -67,7 +67,7 @@ export const lateClause = (overrides: Partial<ClauseView> = {}): ClauseView => (
   ...overrides,
 });
 
-const order: OrderView = {
+const orderView: OrderView = {
   subject: ORDER,
   number: "PO-7",
   owner: ME,
@@ -107,7 +107,7 @@ const order: OrderView = {
 export const orderDetail = (pricesDisclosed = true): Detail => ({
   ...lotDetail(ORDER),
   row: { ...lotRow(0), subject: ORDER, type: "order", number: "PO-7", status: "agreed" },
-  view: { type: "order", ...order },
+  view: { type: "order", ...orderView },
   timeline: [
     pricesDisclosed
       ? { ...ENTRY, private: { prices: { currency: "EUR", freight: 100_00, lines: [9_900_00] } } }

@@ -3,7 +3,7 @@
 
 import type { Clause, JsonValue, OrderView, PartyRef, Prices } from "../../api/generated";
 import { NUMBER } from "../../shared/form/commonFields";
-import { NOTE } from "../../shared/form/notes";
+import { NOTE_FIELD } from "../../shared/form/notes";
 import type { Form, FormContext } from "../../shared/form/spec";
 import { isProportional, orderPrices, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
@@ -20,7 +20,7 @@ const LIST_PATH = ["orders", "contracts"];
 const contractRef = (from: FormContext): Body => ({ contract: contractViewOf(from)?.subject });
 
 /** The usual arbitration forum for each governing law. */
-const FORUMS: Record<string, string> = {
+const ARBITRATION_FORUMS: Record<string, string> = {
   AT: "Vienna International Arbitral Centre (VIAC)",
   CH: "Swiss Arbitration Centre",
   CN: "中国国际经济贸易仲裁委员会 China International Economic and Trade Arbitration Commission (CIETAC)",
@@ -68,12 +68,12 @@ const offerContractForm: Form = {
     { path: "law", type: "country" },
     { path: "forum", type: "text", wide: true },
   ],
-  private: [NOTE],
+  private: [NOTE_FIELD],
   start: ({ detail }) => {
     const order = viewOf(detail, "order");
     // By default the seller's law applies (Regulation (EC) No 593/2008, Article 4).
     const law = detail?.names[partyIdOf(order?.seller) ?? ""]?.country ?? undefined;
-    return { number: order?.number, dispute_days: "14", law, forum: FORUMS[law ?? ""] };
+    return { number: order?.number, dispute_days: "14", law, forum: ARBITRATION_FORUMS[law ?? ""] };
   },
   fixed({ detail }, values) {
     if (detail?.view.type !== "order") return {};
@@ -114,7 +114,7 @@ function targetedForm(kind: string, path: string, more: Partial<Form> = {}): For
   };
 }
 
-const claimed = targetedForm("contracts.claimed", "clause", {
+const claimForm = targetedForm("contracts.claimed", "clause", {
   fixed: (from, values) => {
     const clause = contractViewOf(from)?.clauses[Number(values.clause)];
     const more = clause && claimableEvaluation(clause);
@@ -122,17 +122,17 @@ const claimed = targetedForm("contracts.claimed", "clause", {
   },
 });
 
-const shown = targetedForm("contracts.shown", "clause", {
+const showCertificatesForm = targetedForm("contracts.shown", "clause", {
   fields: [{ path: "certificates", type: "subjects", from: ["certificates"] }],
 });
 
-const REASONS = ["facts", "beyond", "creditor", "other"];
-const disputed = targetedForm("contracts.disputed", "claim", {
-  fields: [{ path: "reason", type: "select", options: REASONS }],
-  private: [NOTE],
+const DISPUTE_REASONS = ["facts", "beyond", "creditor", "other"];
+const disputeForm = targetedForm("contracts.disputed", "claim", {
+  fields: [{ path: "reason", type: "select", options: DISPUTE_REASONS }],
+  private: [NOTE_FIELD],
 });
 
-const settlement = targetedForm("contracts.settlement-offered", "claim", {
+const settlementOfferForm = targetedForm("contracts.settlement-offered", "claim", {
   fields: [{ path: "share", type: "share" }],
   Extra: ShareAmount,
 });
@@ -141,10 +141,10 @@ export const forms: Form[] = [
   offerContractForm,
   acceptContractForm,
   declineContractForm,
-  claimed,
-  shown,
-  disputed,
-  settlement,
+  claimForm,
+  showCertificatesForm,
+  disputeForm,
+  settlementOfferForm,
   targetedForm("contracts.settlement-accepted", "offer"),
   targetedForm("contracts.met", "clause"),
 ];

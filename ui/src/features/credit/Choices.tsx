@@ -13,9 +13,9 @@ import type { CustomFieldProps, FormContext } from "../../shared/form/spec";
 import { nameOf, useLocale } from "../../shared/format";
 import { viewOf } from "../../shared/payload";
 import { invoiceAmountOf, useContract, useInvoiceShareFormatter } from "./amounts";
-import type { Callable } from "./forms";
+import type { CallableShare } from "./forms";
 
-interface Option {
+interface ChoiceOption {
   value: string;
   label: string;
   description?: string;
@@ -30,7 +30,7 @@ function RadioChoice({
   options,
   emptyText,
   children,
-}: CustomFieldProps & { options: Option[]; emptyText?: string; children?: ReactNode }) {
+}: CustomFieldProps & { options: ChoiceOption[]; emptyText?: string; children?: ReactNode }) {
   const { t } = useLocale();
   const problem = problems[0];
   const chosen = value === undefined || value === null ? null : String(value);
@@ -123,7 +123,7 @@ export function Offers(props: CustomFieldProps) {
 }
 
 /** The amount callable per clause: due, undisputed, not yet met or called, and within the cap. */
-function useCallable(view: GuaranteeView | null): Array<Callable & { title: string }> {
+function useCallableClauses(view: GuaranteeView | null): Array<CallableShare & { title: string }> {
   const { f } = useLocale();
   const contract = useContract(view?.contract);
   if (!view || !contract) return [];
@@ -138,8 +138,8 @@ function useCallable(view: GuaranteeView | null): Array<Callable & { title: stri
 export function Claims(props: CustomFieldProps) {
   const { t, f } = useLocale();
   const view = viewOf(props.detail, "guarantee");
-  const all = useCallable(view);
-  const selected = props.value as Callable | undefined;
+  const all = useCallableClauses(view);
+  const selected = props.value as CallableShare | undefined;
   const options = all.map((one) => ({
     value: String(one.clause),
     label: `${one.clause + 1}. ${one.title}`,

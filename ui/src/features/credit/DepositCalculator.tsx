@@ -12,29 +12,29 @@ type InputName = "worth" | CurveParameter;
 type Inputs = Record<InputName, number>;
 
 /** Range and step of each slider. */
-const RANGES: Record<InputName, { from: number; to: number; step: number }> = {
+const SLIDER_RANGES: Record<InputName, { from: number; to: number; step: number }> = {
   worth: { from: 1, to: 10, step: 0.1 },
   cost: { from: 0, to: 10, step: 0.1 },
   discount: { from: 1, to: 150, step: 1 },
   survival: { from: 1, to: 100, step: 1 },
   detection: { from: 10, to: 100, step: 1 },
 };
-const INPUT_NAMES = Object.keys(RANGES) as InputName[];
+const INPUT_NAMES = Object.keys(SLIDER_RANGES) as InputName[];
 /** The symbols that the founding paper uses. */
 const SYMBOLS: Record<InputName, string> = { worth: "U", cost: "C", discount: "δ", survival: "q", detection: "p" };
 /** Defaults: a trade worth three that costs two, with half of all breaches detected. */
 const DEFAULT_INPUTS: Inputs = { worth: 3, cost: 2, discount: 10, survival: 90, detection: 50 };
 /** The core uses integers; these are its scale factors for one unit and for one percent. */
-const UNIT = 1_000;
-const PERCENT = 10_000;
+const UNIT_SCALE = 1_000;
+const PERCENT_SCALE = 10_000;
 
 const toCoreUnits = (name: InputName, value: number): number =>
-  Math.round(value * (name === "worth" || name === "cost" ? UNIT : PERCENT));
+  Math.round(value * (name === "worth" || name === "cost" ? UNIT_SCALE : PERCENT_SCALE));
 
 function useDepositModel(numbers: Inputs, dragged: CurveParameter) {
   const all = INPUT_NAMES.map((name) => [name, toCoreUnits(name, numbers[name])]);
   const trade = Object.fromEntries(all) as Record<InputName, number>;
-  const { from, to } = RANGES[dragged];
+  const { from, to } = SLIDER_RANGES[dragged];
   return useCall(
     { call: "promise", trade, dragged, from: toCoreUnits(dragged, from), to: toCoreUnits(dragged, to) },
     { keepPrevious: true },
@@ -52,7 +52,7 @@ interface SliderProps {
 
 function Slider({ name, value, set }: SliderProps) {
   const { t, f } = useLocale();
-  const { from, to, step } = RANGES[name];
+  const { from, to, step } = SLIDER_RANGES[name];
   const id = useId();
   return (
     <div className="sr-slider">
@@ -79,8 +79,11 @@ function Slider({ name, value, set }: SliderProps) {
   );
 }
 
-const BOX = { width: 640, height: 280, left: 64, right: 12, top: 12, bottom: 40 };
-const INNER = { width: BOX.width - BOX.left - BOX.right, height: BOX.height - BOX.top - BOX.bottom };
+const CHART_BOX = { width: 640, height: 280, left: 64, right: 12, top: 12, bottom: 40 };
+const PLOT_AREA = {
+  width: CHART_BOX.width - CHART_BOX.left - CHART_BOX.right,
+  height: CHART_BOX.height - CHART_BOX.top - CHART_BOX.bottom,
+};
 
 /** Rounds up to a round number for the top of the axis. */
 function axisMaximum(value: number): number {
@@ -99,21 +102,21 @@ interface ChartProps {
 /**
  * Plots the deposit against the last changed input. The chart is draggable; the sliders are its keyboard equivalent.
  */
-function Chart({ curve, dragged, value, deposit, set }: ChartProps) {
+function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
   const { t, f } = useLocale();
-  const { from, to, step } = RANGES[dragged];
-  const top = axisMaximum(Math.max(...curve.map((point) => point.deposit)) / UNIT);
-  const x = (at: number) => BOX.left + ((at - from) / (to - from)) * INNER.width;
-  const y = (amount: number) => BOX.top + (1 - amount / top) * INNER.height;
-  const scale = dragged === "cost" ? UNIT : PERCENT;
+  const { from, to, step } = SLIDER_RANGES[dragged];
+  const top = axisMaximum(Math.max(...curve.map((point) => point.deposit)) / UNIT_SCALE);
+  const x = (at: number) => CHART_BOX.left + ((at - from) / (to - from)) * PLOT_AREA.width;
+  const y = (amount: number) => CHART_BOX.top + (1 - amount / top) * PLOT_AREA.height;
+  const scale = dragged === "cost" ? UNIT_SCALE : PERCENT_SCALE;
   const line = curve
-    .map((point) => `${x(point.at / scale).toFixed(1)},${y(point.deposit / UNIT).toFixed(1)}`)
+    .map((point) => `${x(point.at / scale).toFixed(1)},${y(point.deposit / UNIT_SCALE).toFixed(1)}`)
     .join(" ");
   const end = x((curve.at(-1)?.at ?? 0) / scale).toFixed(1);
   const drag = (event: PointerEvent<SVGSVGElement>) => {
     if (event.buttons !== 1) return;
     const box = event.currentTarget.getBoundingClientRect();
-    const part = (((event.clientX - box.left) / box.width) * BOX.width - BOX.left) / INNER.width;
+    const part = (((event.clientX - box.left) / box.width) * CHART_BOX.width - CHART_BOX.left) / PLOT_AREA.width;
     const at = from + Math.min(1, Math.max(0, part)) * (to - from);
     set(Math.round(at / step) * step);
   };
@@ -124,7 +127,7 @@ function Chart({ curve, dragged, value, deposit, set }: ChartProps) {
   });
   return (
     <svg
-      viewBox={`0 0 ${BOX.width} ${BOX.height}`}
+      viewBox={`0 0 ${CHART_BOX.width} ${CHART_BOX.height}`}
       className="sr-promise-chart"
       role="img"
       aria-label={label}
@@ -132,37 +135,54 @@ function Chart({ curve, dragged, value, deposit, set }: ChartProps) {
       onPointerMove={drag}
       data-testid="promise-chart"
     >
-      <polygon points={`${line} ${end},${BOX.top} ${x(from)},${BOX.top}`} className="sr-promise-honoured" />
+      <polygon points={`${line} ${end},${CHART_BOX.top} ${x(from)},${CHART_BOX.top}`} className="sr-promise-honoured" />
       {[0, top / 2, top].map((amount) => (
         <g key={amount}>
-          <line x1={BOX.left} x2={BOX.width - BOX.right} y1={y(amount)} y2={y(amount)} className="sr-promise-grid" />
-          <text x={BOX.left - 8} y={y(amount) + 4} textAnchor="end">
+          <line
+            x1={CHART_BOX.left}
+            x2={CHART_BOX.width - CHART_BOX.right}
+            y1={y(amount)}
+            y2={y(amount)}
+            className="sr-promise-grid"
+          />
+          <text x={CHART_BOX.left - 8} y={y(amount) + 4} textAnchor="end">
             {f.number(amount)}
           </text>
         </g>
       ))}
       {[from, (from + to) / 2, to].map((at, n) => (
-        <text key={at} x={x(at)} y={BOX.height - 22} textAnchor={(["start", "middle", "end"] as const)[n]}>
+        <text key={at} x={x(at)} y={CHART_BOX.height - 22} textAnchor={(["start", "middle", "end"] as const)[n]}>
           {formatInput(dragged, at, f)}
         </text>
       ))}
-      <text x={BOX.left + INNER.width / 2} y={BOX.height - 5} textAnchor="middle" className="sr-promise-axis">
+      <text
+        x={CHART_BOX.left + PLOT_AREA.width / 2}
+        y={CHART_BOX.height - 5}
+        textAnchor="middle"
+        className="sr-promise-axis"
+      >
         {t(`promise.${dragged}`)}
       </text>
       <polyline points={line} className="sr-promise-line" />
-      <line x1={x(value)} x2={x(value)} y1={BOX.top} y2={BOX.top + INNER.height} className="sr-promise-here" />
+      <line
+        x1={x(value)}
+        x2={x(value)}
+        y1={CHART_BOX.top}
+        y2={CHART_BOX.top + PLOT_AREA.height}
+        className="sr-promise-here"
+      />
       <circle cx={x(value)} cy={y(Math.min(deposit, top))} r="6" className="sr-promise-dot" />
     </svg>
   );
 }
 
 /** The result, as a headline and an explanation. */
-function Outcome(props: { page: DepositModelPage; worth: number }) {
+function DepositOutcome(props: { page: DepositModelPage; worth: number }) {
   const { t, f } = useLocale();
   const { proposal } = props.page;
   // The core returns the first integer above the required deposit. Round up, since less would not deter a breach.
   const needed = proposal.deposit - 1;
-  const deposit = Math.ceil(needed / (UNIT / 100)) / 100;
+  const deposit = Math.ceil(needed / (UNIT_SCALE / 100)) / 100;
   const share = f.share(Math.ceil((needed * 1_000) / toCoreUnits("worth", props.worth)) * 10);
   const below = proposal.threshold > 0;
   return (
@@ -196,7 +216,7 @@ export function DepositCalculator() {
       <ErrorBanner error={page.error} />
       {page.data ? (
         <>
-          <Outcome page={page.data} worth={numbers.worth} />
+          <DepositOutcome page={page.data} worth={numbers.worth} />
           <div className="sr-promise-both">
             <div className="sr-sliders">
               {INPUT_NAMES.map((name) => (
@@ -205,11 +225,11 @@ export function DepositCalculator() {
             </div>
             <figure>
               <figcaption className="sr-soft">{t("promise.axis")}</figcaption>
-              <Chart
+              <DepositChart
                 curve={page.data.curve}
                 dragged={drawn.current}
                 value={numbers[drawn.current]}
-                deposit={page.data.proposal.deposit / UNIT}
+                deposit={page.data.proposal.deposit / UNIT_SCALE}
                 set={(value) => set(drawn.current, value)}
               />
             </figure>

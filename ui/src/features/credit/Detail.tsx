@@ -6,9 +6,9 @@ import { Actions } from "../../shared/Actions";
 import { useLocale } from "../../shared/format";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { TimelineSection } from "../../shared/Timeline";
-import { Finance } from "./Finance";
-import { Guarantee } from "./Guarantee";
-import { Inquiry } from "./Inquiry";
+import { FinanceDetail } from "./Finance";
+import { GuaranteeDetail } from "./Guarantee";
+import { InquiryDetail } from "./Inquiry";
 import { InquiryList } from "./OwnFile";
 
 /** The public part of a firm's credit file. The score is disclosed only with the firm's consent. */
@@ -39,11 +39,11 @@ function DetailByType(props: DetailProps) {
     case "credit":
       return <CreditFile {...props} view={view} />;
     case "inquiry":
-      return <Inquiry {...props} view={view} />;
+      return <InquiryDetail {...props} view={view} />;
     case "guarantee":
-      return <Guarantee {...props} view={view} />;
+      return <GuaranteeDetail {...props} view={view} />;
     case "finance":
-      return <Finance {...props} view={view} />;
+      return <FinanceDetail {...props} view={view} />;
     default:
       return null;
   }

@@ -65,7 +65,7 @@ function OfferCard({ offer, detail, taken }: { offer: FinanceOfferView; detail: 
   );
 }
 
-export function Finance({ detail, view }: DetailProps & { view: FinanceView }) {
+export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceView }) {
   const { t, f } = useLocale();
   const amount = invoiceAmountOf(detail);
   const requested = view.stage === "asked";

@@ -63,7 +63,7 @@ function GuaranteeCalls({ view }: { view: GuaranteeView }) {
   );
 }
 
-export function Guarantee({ detail, view }: DetailProps & { view: GuaranteeView }) {
+export function GuaranteeDetail({ detail, view }: DetailProps & { view: GuaranteeView }) {
   const { t, f } = useLocale();
   const { names } = detail;
   const name = (party: string) => f.local(names[party]?.name);

@@ -41,7 +41,7 @@ type Props = DetailProps & { view: InquiryView };
 const reportOf = ({ detail, view }: Props): unknown =>
   detail.timeline.find((entry) => entry.id === view.report)?.private?.report;
 
-function Report(props: Props) {
+function InquiryReport(props: Props) {
   const { t } = useLocale();
   const me = useSession().party ?? "";
   const { view } = props;
@@ -61,7 +61,7 @@ function Report(props: Props) {
   );
 }
 
-export function Inquiry(props: Props) {
+export function InquiryDetail(props: Props) {
   const { t, f } = useLocale();
   const { detail, view } = props;
   const { names } = detail;
@@ -96,7 +96,7 @@ export function Inquiry(props: Props) {
           ]}
         />
       </DetailTop>
-      <Report {...props} />
+      <InquiryReport {...props} />
     </>
   );
 }

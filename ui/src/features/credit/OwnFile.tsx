@@ -69,15 +69,15 @@ export function InquiryList(props: { file: CreditFileView; names: SubjectNames }
   );
 }
 
-const asFile = (detail: Detail | undefined) => viewOf(detail, "credit");
+const creditViewOf = (detail: Detail | undefined) => viewOf(detail, "credit");
 
-export function OwnFile() {
+export function OwnCreditFile() {
   const { t } = useLocale();
   const me = useSession().party ?? "";
   const credit = useCall({ call: "credit", about: me }, { keepPrevious: true });
   // The file does not exist before the first order or inquiry.
   const detail = useSubject(`credit:${me}:self`);
-  const file = asFile(detail.data);
+  const file = creditViewOf(detail.data);
   if (!credit.isSuccess) return <QueryStatus query={credit} lines={8} />;
   return (
     <div data-testid="own-file">

@@ -10,13 +10,13 @@ import { navigate } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { DepositCalculator } from "./DepositCalculator";
 import { CreditDetail } from "./Detail";
-import { OwnFile } from "./OwnFile";
+import { OwnCreditFile } from "./OwnFile";
 
-const LISTS = ["inquiries", "guarantees", "finance"] as const;
-type ListName = (typeof LISTS)[number];
-const TABS = ["file", ...LISTS, "promise"] as const;
+const LIST_TABS = ["inquiries", "guarantees", "finance"] as const;
+type ListName = (typeof LIST_TABS)[number];
+const TABS = ["file", ...LIST_TABS, "promise"] as const;
 
-const CHIPS: Record<ListName, readonly string[]> = {
+const STATUS_FILTERS: Record<ListName, readonly string[]> = {
   inquiries: ["all", "asked", "consented"],
   guarantees: ["all", "offered", "standing"],
   finance: ["all", "asked", "drawn"],
@@ -46,7 +46,7 @@ function CreditList({ list }: { list: ListName }) {
     <SubjectList
       table={list}
       path={path}
-      chips={CHIPS[list]}
+      chips={STATUS_FILTERS[list]}
       columns={COLUMNS}
       empty={t(`credit.empty-${list}`)}
       Detail={CreditDetail}
@@ -57,7 +57,7 @@ function CreditList({ list }: { list: ListName }) {
 export function CreditPage(props: { tab: string }) {
   const { t } = useTranslation();
   const tab = TABS.find((name) => name === props.tab) ?? "file";
-  const list = LISTS.find((name) => name === tab);
+  const list = LIST_TABS.find((name) => name === tab);
   const open = (next: string) => navigate(next === "file" ? ["credit"] : ["credit", next]);
   return (
     <div className={list ? "sr-page sr-page-list" : "sr-page"}>
@@ -65,7 +65,7 @@ export function CreditPage(props: { tab: string }) {
         <NewButton list={list} />
       </PageHead>
       <PageTabs tabs={TABS} tab={tab} labelPrefix="credit.tabs" open={open} />
-      {tab === "file" && <OwnFile />}
+      {tab === "file" && <OwnCreditFile />}
       {list && <CreditList key={list} list={list} />}
       {tab === "promise" && <DepositCalculator />}
     </div>

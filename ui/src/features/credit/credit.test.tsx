@@ -14,18 +14,18 @@ import type {
   TimelineEntry,
   View,
 } from "../../api/generated";
-import { ENTRY, lotDetail, lotRow, ME, READY } from "../../test/mock-core";
+import { ENTRY, lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBa";
-const OTHER = "did:key:z6MkotherOtherOtherOtherOtherOtherOtherOtherOther";
+const OTHER_PARTY = "did:key:z6MkotherOtherOtherOtherOtherOtherOtherOtherOther";
 const RECORD = "cd".repeat(32);
-const fresh = { ...READY, time: new Date().toISOString() };
-const LATER = new Date(Date.now() + 86_400_000 * 30).toISOString();
-const page = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
-const form = (kind: string, about: string) => `#/form/${kind}?about=${encodeURIComponent(about)}`;
+const freshSession = { ...READY_SESSION, time: new Date().toISOString() };
+const NEXT_MONTH = new Date(Date.now() + 86_400_000 * 30).toISOString();
+const subjectUrl = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
+const formUrl = (kind: string, about: string) => `#/form/${kind}?about=${encodeURIComponent(about)}`;
 
-function role(side: "seller" | "buyer", parts: CreditPart[]): CreditRole {
+function creditRole(side: "seller" | "buyer", parts: CreditPart[]): CreditRole {
   const score = parts.reduce((sum, part) => sum + part.points, 0);
   return {
     score: { score, model: "score-1", as_of: 7, side, faults: 0, parts },
@@ -43,15 +43,23 @@ function role(side: "seller" | "buyer", parts: CreditPart[]): CreditRole {
   };
 }
 
-const part = (points: number, en: string, records: string[] = []): CreditPart => ({ points, reason: { en }, records });
-const BASE_SCORE = part(200, "Where every firm begins");
-const PAGE: CreditPage = {
+const scorePart = (points: number, en: string, records: string[] = []): CreditPart => ({
+  points,
+  reason: { en },
+  records,
+});
+const BASE_SCORE = scorePart(200, "Where every firm begins");
+const CREDIT_PAGE: CreditPage = {
   report: {
     party: ME,
     height: 7,
     time: ENTRY.claimed,
-    merchant: role("seller", [BASE_SCORE, part(300, "Delivered in time: 9", [RECORD]), part(-40, "Late: 1", [RECORD])]),
-    buyer: role("buyer", [BASE_SCORE]),
+    merchant: creditRole("seller", [
+      BASE_SCORE,
+      scorePart(300, "Delivered in time: 9", [RECORD]),
+      scorePart(-40, "Late: 1", [RECORD]),
+    ]),
+    buyer: creditRole("buyer", [BASE_SCORE]),
     overall: "seller",
   },
   missing: 0,
@@ -59,7 +67,7 @@ const PAGE: CreditPage = {
 };
 
 /** Builds the detail of a credit subject. */
-function detail(subject: string, view: View, more: Partial<TimelineEntry> = {}): Detail {
+function creditDetail(subject: string, view: View, more: Partial<TimelineEntry> = {}): Detail {
   const partyRow = (party: string, en: string) => ({
     ...lotRow(0),
     subject: `party:${party}:self`,
@@ -72,7 +80,7 @@ function detail(subject: string, view: View, more: Partial<TimelineEntry> = {}):
     view,
     names: {
       [ME]: partyRow(ME, "Jilin Textiles"),
-      [OTHER]: partyRow(OTHER, "Rheinbett"),
+      [OTHER_PARTY]: partyRow(OTHER_PARTY, "Rheinbett"),
       [BANK]: partyRow(BANK, "Silk Bank"),
     },
     timeline: [{ ...ENTRY, ...more }],
@@ -80,8 +88,8 @@ function detail(subject: string, view: View, more: Partial<TimelineEntry> = {}):
   };
 }
 
-const INQUIRY = `inquiry:${OTHER}:7`;
-const inquiry = (by: string, about: string, report: string | null): View => ({
+const INQUIRY = `inquiry:${OTHER_PARTY}:7`;
+const inquiryView = (by: string, about: string, report: string | null): View => ({
   type: "inquiry",
   subject: INQUIRY,
   number: "7",
@@ -90,7 +98,7 @@ const inquiry = (by: string, about: string, report: string | null): View => ({
   purpose: "trade",
   stage: report ? "consented" : "asked",
   asked: ENTRY.claimed,
-  until: LATER,
+  until: NEXT_MONTH,
   over: false,
   answered: report ? ENTRY.claimed : null,
   report,
@@ -111,16 +119,16 @@ describe("own credit file", () => {
     party: ME,
     settled: 9,
     since: ENTRY.claimed,
-    inquiries: [inquiry(BANK, ME, null)].flatMap((view) => (view.type === "inquiry" ? [view] : [])),
+    inquiries: [inquiryView(BANK, ME, null)].flatMap((view) => (view.type === "inquiry" ? [view] : [])),
   };
 
   it("shows both scores, their reasons, inquiries and dispute links", async () => {
     const user = userEvent.setup();
     const order = { ...lotRow(0), type: "order", subject: `order:${ME}:1` };
     const payload = { kind: "marketplace.accepted.1", body: {} } as unknown as TimelineEntry["payload"];
-    renderApp(fresh, "#/credit", {
-      credit: () => PAGE,
-      open: () => detail(file.subject, file),
+    renderApp(freshSession, "#/credit", {
+      credit: () => CREDIT_PAGE,
+      open: () => creditDetail(file.subject, file),
       record: () => ({ entry: { ...ENTRY, payload }, text: "{}", subjects: [order], proof: [], documents: [] }),
     });
     const seller = within(await screen.findByTestId("score-merchant"));
@@ -128,7 +136,7 @@ describe("own credit file", () => {
     expect(within(screen.getByTestId("score-buyer")).getByText("200")).toBeVisible();
     expect(seller.queryByTestId("dispute")).toBeNull();
     await user.click(seller.getByRole("button", { name: /Late: 1/ }));
-    expect(await seller.findByTestId("dispute")).toHaveAttribute("href", page(order.subject));
+    expect(await seller.findByTestId("dispute")).toHaveAttribute("href", subjectUrl(order.subject));
     expect(await screen.findByTestId("asked")).toHaveTextContent(/Silk Bank.*Before an order or a contract/);
     expect(screen.getByTestId("advice")).toHaveTextContent(
       "Deliver the 2 open orders. On-time delivery counts in your favour.",
@@ -139,7 +147,9 @@ describe("own credit file", () => {
 
   it("shows the newest 30 records of a long history first", async () => {
     const many = Array.from({ length: 33 }, (_, n) => ({ ...ENTRY, id: `${n}`.padStart(64, "0"), party: `${n}` }));
-    renderApp(fresh, page(file.subject), { open: () => ({ ...detail(file.subject, file), timeline: many }) });
+    renderApp(freshSession, subjectUrl(file.subject), {
+      open: () => ({ ...creditDetail(file.subject, file), timeline: many }),
+    });
     const shown = () => screen.getByTestId("timeline").children.length;
     const older = await screen.findByRole("button", { name: "3 more records" });
     expect(shown()).toBe(30);
@@ -151,7 +161,7 @@ describe("own credit file", () => {
     const none = () => {
       throw { code: "unknown-subject", field: null, values: {}, retry: false };
     };
-    renderApp(fresh, "#/credit", { credit: () => ({ ...PAGE, missing: 3 }), open: none });
+    renderApp(freshSession, "#/credit", { credit: () => ({ ...CREDIT_PAGE, missing: 3 }), open: none });
     expect(await screen.findByTestId("missing")).toHaveTextContent(
       "3 credit files of other companies are not on this computer",
     );
@@ -161,13 +171,13 @@ describe("own credit file", () => {
 
 describe("credit inquiry", () => {
   const own = {
-    credit: () => PAGE,
-    open: () => detail(INQUIRY, inquiry(OTHER, ME, null), { height: 41 }),
+    credit: () => CREDIT_PAGE,
+    open: () => creditDetail(INQUIRY, inquiryView(OTHER_PARTY, ME, null), { height: 41 }),
   };
 
   it("is answered with the report as of the inquiry's block", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, form("credit.answered", INQUIRY), own);
+    const transport = renderApp(freshSession, formUrl("credit.answered", INQUIRY), own);
     await user.click(await screen.findByRole("radio", { name: "Send our credit report" }));
     expect(await screen.findByTestId("credit-report")).toHaveTextContent("Delivered in time: 9");
     expect(requestsOf(transport, "credit").at(-1)?.about).toBe(INQUIRY);
@@ -177,7 +187,7 @@ describe("credit inquiry", () => {
 
   it("can be refused without sending a report", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, form("credit.answered", INQUIRY), own);
+    const transport = renderApp(freshSession, formUrl("credit.answered", INQUIRY), own);
     await user.click(await screen.findByRole("radio", { name: "Refuse" }));
     expect(screen.queryByTestId("credit-report")).toBeNull();
     expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: false });
@@ -189,17 +199,19 @@ describe("credit inquiry", () => {
     ["other-block", "not as of the block of your inquiry"],
     ["unsure", "It cannot be checked yet"],
   ] as const)("shows whether the report matches the records: %s", async (answer, text) => {
-    const view = inquiry(ME, OTHER, RECORD);
-    renderApp(fresh, page(INQUIRY), {
-      credit: () => ({ ...PAGE, answer }),
-      open: () => detail(INQUIRY, view, { id: RECORD, private: { report: PAGE.report } }),
+    const view = inquiryView(ME, OTHER_PARTY, RECORD);
+    renderApp(freshSession, subjectUrl(INQUIRY), {
+      credit: () => ({ ...CREDIT_PAGE, answer }),
+      open: () => creditDetail(INQUIRY, view, { id: RECORD, private: { report: CREDIT_PAGE.report } }),
     });
     expect(await screen.findByTestId(`report-${answer}`)).toHaveTextContent(text);
     expect(screen.getAllByTestId("credit-report").length).toBeGreaterThan(0);
   });
 
   it("shows that the report has not arrived yet", async () => {
-    renderApp(fresh, page(INQUIRY), { open: () => detail(INQUIRY, inquiry(ME, OTHER, RECORD), { id: RECORD }) });
+    renderApp(freshSession, subjectUrl(INQUIRY), {
+      open: () => creditDetail(INQUIRY, inquiryView(ME, OTHER_PARTY, RECORD), { id: RECORD }),
+    });
     expect(await screen.findByTestId("report")).toHaveTextContent("has not arrived");
   });
 });
@@ -212,14 +224,14 @@ const financeView: View = {
   number: "7",
   seller: ME,
   invoice: INVOICE,
-  payer: { party: OTHER },
-  due: LATER,
+  payer: { party: OTHER_PARTY },
+  due: NEXT_MONTH,
   received: true,
   paid: false,
   stage: "asked",
   obstacle: null,
   lenders: [BANK],
-  offers: [{ record: RECORD, lender: BANK, advance: 8_000, fee: 150, until: LATER, over: false }],
+  offers: [{ record: RECORD, lender: BANK, advance: 8_000, fee: 150, until: NEXT_MONTH, over: false }],
   arrears: 0,
 };
 
@@ -228,7 +240,9 @@ describe("invoice financing", () => {
   const amount = { amount: 4_500_000, currency: "EUR" };
 
   it("shows the invoice's status and each offer's amounts", async () => {
-    renderApp(fresh, page(FINANCE), { open: () => detail(FINANCE, financeView, { payload, private: { amount } }) });
+    renderApp(freshSession, subjectUrl(FINANCE), {
+      open: () => creditDetail(FINANCE, financeView, { payload, private: { amount } }),
+    });
     expect(await screen.findByTestId(`offer-${BANK}`)).toHaveTextContent(
       /80% \(EUR.36,000\.00\).*1\.5% \(EUR.675\.00\)/,
     );
@@ -238,8 +252,8 @@ describe("invoice financing", () => {
 
   it("accepts one lender's offer together with the invoice", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, form("credit.finance-accepted", FINANCE), {
-      open: () => detail(FINANCE, financeView, { payload }),
+    const transport = renderApp(freshSession, formUrl("credit.finance-accepted", FINANCE), {
+      open: () => creditDetail(FINANCE, financeView, { payload }),
     });
     await user.click(await screen.findByRole("radio", { name: /Silk Bank/ }));
     const body = { finance: FINANCE, invoice: INVOICE, offer: RECORD, lender: BANK };
@@ -255,30 +269,32 @@ describe("guarantee", () => {
     subject: GUARANTEE,
     number: "7",
     guarantor: BANK,
-    debtor: OTHER,
+    debtor: OTHER_PARTY,
     creditor: ME,
     contract: CONTRACT,
     stage: "standing",
-    until: LATER,
+    until: NEXT_MONTH,
     over: false,
     cap: 1_000,
     left: 700,
     calls: [{ record: RECORD, clause: 0, share: 300, upto: 300, open: 300 }],
   };
-  const clause = { title: { en: "Late" }, debtor: OTHER, met: 100, claim: { stage: "due", share: 900 } };
+  const clause = { title: { en: "Late" }, debtor: OTHER_PARTY, met: 100, claim: { stage: "due", share: 900 } };
   const contract = { type: "contract", clauses: [clause] } as unknown as View;
   const open = (request: Call) =>
-    request.call === "open" && request.subject === CONTRACT ? detail(CONTRACT, contract) : detail(GUARANTEE, view);
+    request.call === "open" && request.subject === CONTRACT
+      ? creditDetail(CONTRACT, contract)
+      : creditDetail(GUARANTEE, view);
 
   it("shows the called and remaining amounts", async () => {
-    renderApp(fresh, page(GUARANTEE), { open });
+    renderApp(freshSession, subjectUrl(GUARANTEE), { open });
     expect(await screen.findByTestId("cap")).toHaveTextContent("Limit 10%Called 3%Remaining 7%");
     expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Payable");
   });
 
   it("calls the outstanding amount within the cap", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, form("credit.guarantee-called", GUARANTEE), { open });
+    const transport = renderApp(freshSession, formUrl("credit.guarantee-called", GUARANTEE), { open });
     // 9% is due and 3% was already called, which leaves 6%, within the remaining cap of 7%. 1% is met.
     await user.click(await screen.findByRole("radio", { name: /1\. Late/ }));
     expect(await reviewedBody(transport)).toEqual({ guarantee: GUARANTEE, clause: 0, met: 100, share: 600 });
@@ -295,7 +311,7 @@ describe("deposit calculator", () => {
   };
 
   it("recalculates the deposit when an input changes", async () => {
-    const transport = renderApp(fresh, "#/credit/promise", { promise });
+    const transport = renderApp(freshSession, "#/credit/promise", { promise });
     expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(/No deposit is needed.*Because\..*28%/);
     fireEvent.change(screen.getByTestId("slider-discount"), { target: { value: "100" } });
     await waitFor(() =>

@@ -5,17 +5,17 @@ import type { JsonValue } from "../../api/generated";
 import { dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
 import {
+  asStandalone,
   type CustomField,
   type CustomFieldProps,
   customField,
   type Form,
   type FormContext,
-  standalone,
 } from "../../shared/form/spec";
 import { viewOf } from "../../shared/payload";
 
 /** The share that can be called on a guarantee for a clause, beyond the part already met. */
-export interface Callable {
+export interface CallableShare {
   clause: number;
   met: number;
   share: number;
@@ -30,23 +30,23 @@ const stringField = (Draw: ComponentType<CustomFieldProps>): CustomField => ({
   parse: (value) => (typeof value === "string" ? { value } : {}),
   fill: (value) => value,
 });
-const OFFER = stringField(lazyField("Offers"));
-const SIDE = stringField(lazyField("Sides"));
-const ANSWER: CustomField = {
+const OFFER_FIELD = stringField(lazyField("Offers"));
+const SIDE_FIELD = stringField(lazyField("Sides"));
+const ANSWER_FIELD: CustomField = {
   Input: lazyField("Answer"),
   parse: (value) => (value === undefined ? {} : { value: value === "yes" }),
   fill: (value) => (value ? "yes" : "no"),
 };
-const CLAIM: CustomField = {
+const CLAIM_FIELD: CustomField = {
   Input: lazyField("Claims"),
-  parse: (value) => (value ? { value: (value as Callable).clause } : {}),
+  parse: (value) => (value ? { value: (value as CallableShare).clause } : {}),
   fill: (value: JsonValue) => ({ clause: value }),
 };
 
 /** The default number of a record: the current time. */
 const defaultNumber = localMinuteDigits;
 
-const subject = (from: FormContext): string | undefined => from.detail?.row.subject;
+const subjectOf = (from: FormContext): string | undefined => from.detail?.row.subject;
 const contractOf = (from: FormContext) => viewOf(from.detail, "contract");
 
 /** The party whose page the form was opened from. */
@@ -70,10 +70,10 @@ const inquiryForm: Form = {
 const answerInquiryForm: Form = {
   kind: "credit.answered",
   home: ["credit", "inquiries"],
-  fields: [customField("consent", ANSWER)],
+  fields: [customField("consent", ANSWER_FIELD)],
   // The report is as of the inquiry's block, which the requester knows, so a more favourable one cannot be chosen.
   fixed: (from, values) => ({
-    inquiry: subject(from),
+    inquiry: subjectOf(from),
     as_of: values.consent === "yes" ? (from.detail?.timeline[0]?.height ?? undefined) : undefined,
   }),
 };
@@ -82,13 +82,13 @@ const readReportForm: Form = {
   kind: "credit.read",
   home: ["credit", "inquiries"],
   fields: [],
-  fixed: (from) => ({ inquiry: subject(from) }),
+  fixed: (from) => ({ inquiry: subjectOf(from) }),
 };
 
 const offerGuaranteeForm: Form = {
   kind: "credit.guarantee-offered",
   home: ["credit", "guarantees"],
-  fields: [customField("debtor", SIDE), { path: "cap", type: "share" }, UNTIL, NUMBER],
+  fields: [customField("debtor", SIDE_FIELD), { path: "cap", type: "share" }, UNTIL, NUMBER],
   start: (from) => ({ number: defaultNumber(), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
   fixed: (from, values) => {
     const contract = contractOf(from);
@@ -97,14 +97,14 @@ const offerGuaranteeForm: Form = {
   },
 };
 
-const guarantee = (from: FormContext) => ({ guarantee: subject(from) });
+const guaranteeReference = (from: FormContext) => ({ guarantee: subjectOf(from) });
 
 const acceptGuaranteeForm: Form = {
   kind: "credit.guarantee-accepted",
   home: ["credit", "guarantees"],
   fields: [],
   fixed: (from) => ({
-    ...guarantee(from),
+    ...guaranteeReference(from),
     contract: viewOf(from.detail, "guarantee")?.contract,
   }),
 };
@@ -112,10 +112,10 @@ const acceptGuaranteeForm: Form = {
 const callGuaranteeForm: Form = {
   kind: "credit.guarantee-called",
   home: ["credit", "guarantees"],
-  fields: [customField("clause", CLAIM)],
+  fields: [customField("clause", CLAIM_FIELD)],
   fixed: (from, values) => {
-    const chosen = values.clause as Partial<Callable> | undefined;
-    return { ...guarantee(from), met: chosen?.met, share: chosen?.share };
+    const chosen = values.clause as Partial<CallableShare> | undefined;
+    return { ...guaranteeReference(from), met: chosen?.met, share: chosen?.share };
   },
 };
 
@@ -123,7 +123,7 @@ const releaseGuaranteeForm: Form = {
   kind: "credit.guarantee-released",
   home: ["credit", "guarantees"],
   fields: [],
-  fixed: guarantee,
+  fixed: guaranteeReference,
 };
 
 const requestFinanceForm: Form = {
@@ -132,29 +132,29 @@ const requestFinanceForm: Form = {
   fields: [{ path: "invoice", type: "subject", from: ["invoices"] }, NUMBER, { path: "lenders", type: "parties" }],
   start: (from) => ({
     number: defaultNumber(),
-    invoice: from.detail?.view.type === "invoice" ? subject(from) : undefined,
+    invoice: from.detail?.view.type === "invoice" ? subjectOf(from) : undefined,
   }),
 };
 
-const finance = (from: FormContext) => ({ finance: subject(from) });
+const financeReference = (from: FormContext) => ({ finance: subjectOf(from) });
 
 const offerFinanceForm: Form = {
   kind: "credit.finance-offered",
   home: ["credit", "finance"],
   fields: [{ path: "advance", type: "share" }, { path: "fee", type: "share" }, UNTIL],
   start: () => ({ until: dateInputInDays(7) }),
-  fixed: finance,
+  fixed: financeReference,
   Extra: lazy(async () => ({ default: (await import("./Choices")).InvoiceAmount })),
 };
 
 const acceptFinanceForm: Form = {
   kind: "credit.finance-accepted",
   home: ["credit", "finance"],
-  fields: [customField("offer", OFFER)],
+  fields: [customField("offer", OFFER_FIELD)],
   fixed: (from, values) => {
     const view = viewOf(from.detail, "finance");
     const offer = view?.offers.find((one) => one.record === values.offer);
-    return { ...finance(from), invoice: view?.invoice, lender: offer?.lender };
+    return { ...financeReference(from), invoice: view?.invoice, lender: offer?.lender };
   },
 };
 
@@ -164,20 +164,25 @@ const paymentForm = (kind: string): Form => ({
   home: ["credit", "finance"],
   fields: [AT],
   start: () => ({ at: nowInput() }),
-  fixed: finance,
+  fixed: financeReference,
 });
 
-const endFinanceForm: Form = { kind: "credit.finance-ended", home: ["credit", "finance"], fields: [], fixed: finance };
+const endFinanceForm: Form = {
+  kind: "credit.finance-ended",
+  home: ["credit", "finance"],
+  fields: [],
+  fixed: financeReference,
+};
 
 export const forms: Form[] = [
-  standalone(inquiryForm),
+  asStandalone(inquiryForm),
   answerInquiryForm,
   readReportForm,
   offerGuaranteeForm,
   acceptGuaranteeForm,
   callGuaranteeForm,
   releaseGuaranteeForm,
-  standalone(requestFinanceForm),
+  asStandalone(requestFinanceForm),
   offerFinanceForm,
   acceptFinanceForm,
   paymentForm("credit.finance-drawn"),

@@ -1,11 +1,11 @@
 // Test fixtures: one body for each record kind of this feature.
 
 import {
-  AT,
   B,
   type Bodies,
   C,
   CONTRACT,
+  EVENT_TIME,
   FINANCE,
   GUARANTEE,
   HASH,
@@ -33,7 +33,7 @@ export const CREDIT_BODIES = {
   "credit.finance-asked.1": { number: "K1", invoice: INVOICE, lenders: [C] },
   "credit.finance-offered.1": { finance: FINANCE, advance: 8_000, fee: 150, until: TIME },
   "credit.finance-accepted.1": { finance: FINANCE, invoice: INVOICE, offer: HASH, lender: C },
-  "credit.finance-drawn.1": { finance: FINANCE, at: AT },
-  "credit.finance-repaid.1": { finance: FINANCE, at: AT },
+  "credit.finance-drawn.1": { finance: FINANCE, at: EVENT_TIME },
+  "credit.finance-repaid.1": { finance: FINANCE, at: EVENT_TIME },
   "credit.finance-ended.1": { finance: FINANCE },
 } satisfies Partial<Bodies>;

@@ -6,7 +6,7 @@ import { joinParts, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
 import { formatTariffCode, TariffCode } from "../../shared/Tariff";
-import { translateCitation, useCellName, useHours } from "./names";
+import { translateCitation, useCellName, useFormatHours } from "./names";
 
 /** The goods as currently declared. */
 export function DeclaredLines({
@@ -51,7 +51,7 @@ export function DeclaredLines({
   );
 }
 
-function Version({ version, names }: { version: FilingVersionView; names: SubjectNames }) {
+function FilingVersion({ version, names }: { version: FilingVersionView; names: SubjectNames }) {
   const { t, f } = useLocale();
   const name = useCellName();
   const text = (path: string, value: string | null) => {
@@ -75,7 +75,7 @@ function Version({ version, names }: { version: FilingVersionView; names: Subjec
   );
 }
 
-export function Versions(props: { view: FilingView; names: SubjectNames }) {
+export function AmendmentList(props: { view: FilingView; names: SubjectNames }) {
   const { t } = useLocale();
   const later = props.view.versions.slice(1).reverse();
   if (!later.length) return null;
@@ -83,7 +83,7 @@ export function Versions(props: { view: FilingView; names: SubjectNames }) {
     <Section title={t("customs.versions")} id="versions">
       <PlainList>
         {later.map((version) => (
-          <Version key={version.record} version={version} names={props.names} />
+          <FilingVersion key={version.record} version={version} names={props.names} />
         ))}
       </PlainList>
     </Section>
@@ -97,7 +97,7 @@ export function CaseStatus({ view }: { view: FilingView }) {
   // A decision may be appealed after it was superseded.
   const appealed = view.decisions.findLast((one) => one.appeal);
   const openRequests = view.requests.filter((request) => request.open);
-  const hours = useHours();
+  const hours = useFormatHours();
   return (
     <Facts
       items={[
@@ -157,7 +157,7 @@ export function Certificates(props: { file: CaseFile }) {
 }
 
 /** Each production step back to the raw material, linked to its record. */
-export function Origins(props: { file: CaseFile }) {
+export function OriginSteps(props: { file: CaseFile }) {
   const { t, f } = useLocale();
   const { origins, names } = props.file;
   if (!origins.length) return null;

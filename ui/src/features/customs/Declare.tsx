@@ -15,7 +15,7 @@ import { navigate } from "../../shared/route";
 import { translateCitation, useCellName } from "./names";
 
 const EU_REGIMES: Regime[] = ["eu-h7", "eu-h1"];
-const BUYERS: ExportBuyer[] = ["business", "consumer", "warehouse"];
+const BUYER_TYPES: ExportBuyer[] = ["business", "consumer", "warehouse"];
 
 interface RegimeOptionProps {
   title: string;
@@ -88,7 +88,7 @@ function ChinaExportRegimes({ draft, choose }: RegimeListProps) {
       <div className="sr-line sr-way-choice">
         <Select
           label={t("customs.buyer")}
-          data={BUYERS.map((value) => ({ value, label: t(`customs.buyers.${value}`) }))}
+          data={BUYER_TYPES.map((value) => ({ value, label: t(`customs.buyers.${value}`) }))}
           value={buyer}
           allowDeselect={false}
           onChange={(value) => setBuyer((value as ExportBuyer | null) ?? buyer)}
@@ -162,7 +162,7 @@ function RegimeChooser({ shipment }: { shipment: string }) {
   );
 }
 
-export function Declare({ shipment }: { shipment: string | null }) {
+export function StartDeclaration({ shipment }: { shipment: string | null }) {
   const { t } = useLocale();
   return (
     <div className="sr-declare">

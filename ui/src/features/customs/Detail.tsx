@@ -14,16 +14,16 @@ import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { TimelineSection } from "../../shared/Timeline";
-import { CaseStatus, Certificates, DeclaredLines, Origins, Versions } from "./Case";
+import { AmendmentList, CaseStatus, Certificates, DeclaredLines, OriginSteps } from "./Case";
 import { DecisionButtons } from "./Decide";
 import { DocumentComparison } from "./DocumentComparison";
 import { CustomsFiles } from "./Files";
 import { AgreedAspects, RiskFindings } from "./Findings";
-import { Landed } from "./Landed";
+import { LandedCostPanel } from "./Landed";
 import { ValuationSteps } from "./Valuation";
 
 /** The declared values, if they were disclosed to us. */
-function valuesOf(detail: Detail, view: FilingView): Prices | undefined {
+function declaredValues(detail: Detail, view: FilingView): Prices | undefined {
   const newest = view.versions.at(-1)?.record;
   const entry = detail.timeline.find((one) => one.id === newest);
   return entry?.private?.values as Prices | undefined;
@@ -53,8 +53,8 @@ function GoodsBackground({ file }: { file: CaseFile }) {
   return (
     <>
       <Certificates file={file} />
-      <Origins file={file} />
-      {file.landed && <Landed cost={file.landed} documents={file.papers} choices={{ rates: {} }} />}
+      <OriginSteps file={file} />
+      {file.landed && <LandedCostPanel cost={file.landed} documents={file.papers} choices={{ rates: {} }} />}
     </>
   );
 }
@@ -92,14 +92,14 @@ export function CustomsDetail({ detail }: DetailProps) {
       <QueryStatus query={caseQuery} />
       {one && <RiskSections customsCase={one} />}
       <Section title={t("fields.lines")} id="customs-lines">
-        <DeclaredLines view={view} values={valuesOf(detail, view)} names={names} />
+        <DeclaredLines view={view} values={declaredValues(detail, view)} names={names} />
       </Section>
       {one?.file?.valuation && (
         <Section title={t("fields.valuation")} id="customs-valuation">
           <ValuationSteps valuation={one.file.valuation} />
         </Section>
       )}
-      <Versions view={view} names={names} />
+      <AmendmentList view={view} names={names} />
       {one?.file && <GoodsBackground file={one.file} />}
       {view.owner === party && <CustomsFiles view={view} />}
       <TimelineSection detail={detail} />

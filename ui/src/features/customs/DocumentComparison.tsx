@@ -8,9 +8,9 @@ import { type Formats, useLocale } from "../../shared/format";
 import { minorDigits } from "../../shared/money";
 import { SubjectLink } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
-import { documentKindOf, recordAt, type TradeDocumentKind, valueAt } from "./cells";
+import { documentKindOf, recordForCell, type TradeDocumentKind, valueAt } from "./cells";
 
-const COLUMNS = [
+const DOCUMENT_KINDS = [
   "orders",
   "payments",
   "waybill",
@@ -19,8 +19,8 @@ const COLUMNS = [
 ] as const satisfies readonly TradeDocumentKind[];
 
 /** The document kinds that are present. */
-const columnsOf = (documents: Papers): TradeDocumentKind[] =>
-  COLUMNS.filter((kind) => Object.keys(documents[kind] ?? {}).length > 0);
+const presentDocumentKinds = (documents: Papers): TradeDocumentKind[] =>
+  DOCUMENT_KINDS.filter((kind) => Object.keys(documents[kind] ?? {}).length > 0);
 
 /** The compared values, with their path in each document; `*` matches every document of that kind. */
 const DOCUMENT_ROWS: Array<[string, string[]]> = [
@@ -88,7 +88,7 @@ function CompareRow({ label, documents, cells, marked }: CompareRowProps) {
   return (
     <tr>
       <th scope="row">{label}</th>
-      {columnsOf(documents).map((kind) => (
+      {presentDocumentKinds(documents).map((kind) => (
         <td key={kind}>
           {filled
             .filter(({ cell }) => documentKindOf(cell) === kind)
@@ -109,8 +109,8 @@ function HeaderRow({ documents }: { documents: Papers }) {
   return (
     <tr>
       <td />
-      {columnsOf(documents).map((kind) => {
-        const record = recordAt(documents, `${kind}.0`);
+      {presentDocumentKinds(documents).map((kind) => {
+        const record = recordForCell(documents, `${kind}.0`);
         const label = t(`customs.papers.${kind}`);
         return (
           <th key={kind} scope="col">
@@ -151,7 +151,7 @@ export function DocumentComparison({ file, findings }: { file: CaseFile; finding
           {documents.declaration?.lines.map((line, n) => (
             <tbody key={n}>
               <tr>
-                <th scope="rowgroup" colSpan={columnsOf(documents).length + 1}>
+                <th scope="rowgroup" colSpan={presentDocumentKinds(documents).length + 1}>
                   {t("customs.line", { number: n + 1 })} ·{" "}
                   {line.item ? <SubjectLink id={line.item} names={names} /> : line.description}
                 </th>

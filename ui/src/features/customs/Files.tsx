@@ -12,9 +12,9 @@ import { FormFoot, Hint, SecondaryButton, Section } from "../../components/Block
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { ExportResult } from "../../shared/ExportDialog";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import { Fields, problemAt } from "../../shared/form/Fields";
-import { fill } from "../../shared/form/fill";
+import { toFormValues } from "../../shared/form/fill";
 import type { Field } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
 import { useSession } from "../../shared/session";
@@ -110,7 +110,7 @@ function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExpo
   const { party } = useSession();
   const name = useCellName();
   const { particulars } = initial;
-  const [values, setValues] = useState(() => fill(FIELDS, particulars as unknown as Body));
+  const [values, setValues] = useState(() => toFormValues(FIELDS, particulars as unknown as Body));
   const [models, setModels] = useState(particulars.models);
   const [units, setUnits] = useState(() => formatUnitFactors(particulars.units ?? []));
   const [parseProblems, setParseProblems] = useState<UserError[]>([]);
@@ -124,7 +124,10 @@ function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExpo
     const result = parseUnitFactors(units);
     setParseProblems(result.problems);
     if (result.problems.length) return exportMutation.reset();
-    const entered = { ...toParticulars(assemble(FIELDS, values).body, models, particulars.at), units: result.units };
+    const entered = {
+      ...toParticulars(assembleBody(FIELDS, values).body, models, particulars.at),
+      units: result.units,
+    };
     exportMutation.mutate({ call: "ceb-export", filing: view.subject, particulars: entered });
   };
   return (

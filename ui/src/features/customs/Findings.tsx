@@ -7,7 +7,7 @@ import { Hint, Link, SoftParagraph } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
 import { useLocale } from "../../shared/format";
 import { recordUrl, subjectUrl } from "../../shared/route";
-import { documentKindOf, recordAt } from "./cells";
+import { documentKindOf, recordForCell } from "./cells";
 import { useCellName } from "./names";
 
 const LEVEL_STYLES: Record<FindingLevel, [Tone, Icon]> = {
@@ -32,7 +32,7 @@ export function LevelChip({ level, count }: { level: FindingLevel; count?: numbe
 export function FindingText({ finding, documents }: { finding: CaseFinding; documents: Papers | undefined }) {
   const { t, f } = useLocale();
   const name = useCellName();
-  const record = documents && finding.against && recordAt(documents, finding.against);
+  const record = documents && finding.against && recordForCell(documents, finding.against);
   return (
     <>
       {finding.check === "form" && <strong>{t("customs.for-export", { field: name(finding.field) })} </strong>}
@@ -60,7 +60,7 @@ export function FieldFinding(props: { finding: CaseFinding; documents: Papers | 
   );
 }
 
-function Weight({ points, total }: { points: number; total: number }) {
+function RiskWeight({ points, total }: { points: number; total: number }) {
   const { t } = useLocale();
   return (
     <span className="sr-weight" title={t("customs.points", { count: points })}>
@@ -92,7 +92,7 @@ export function RiskFindings(props: { customsCase: CustomsCase }) {
     <ul className="sr-plain sr-reasons" data-testid="reasons">
       {findings.map((one, n) => (
         <li key={n}>
-          <Weight points={one.points} total={points} />
+          <RiskWeight points={one.points} total={points} />
           <LevelChip level={one.level} />
           <span>
             <FindingText finding={one} documents={file?.papers} />
@@ -101,7 +101,7 @@ export function RiskFindings(props: { customsCase: CustomsCase }) {
       ))}
       {holds.map((one) => (
         <li key={one.record} data-testid="held-before">
-          <Weight points={one.points} total={points} />
+          <RiskWeight points={one.points} total={points} />
           <Chip tone={one.points ? "late" : "draft"} icon={IconEye}>
             {t("customs.held-before")}
           </Chip>

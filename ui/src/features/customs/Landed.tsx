@@ -45,7 +45,7 @@ function ChargeRow({ charge, hasRateField }: { charge: Charge; hasRateField: boo
   );
 }
 
-interface LandedProps {
+interface LandedCostProps {
   cost: LandedCost | null;
   documents: Papers | undefined;
   choices: LandedCostOptions;
@@ -54,7 +54,7 @@ interface LandedProps {
 }
 
 /** Inputs for recalculating the landed cost. */
-function LandingInputs(props: LandedProps & { set(choices: LandedCostOptions): void }) {
+function LandingInputs(props: LandedCostProps & { set(choices: LandedCostOptions): void }) {
   const { t, f } = useLocale();
   const { choices, set, documents } = props;
   const declared = documents?.declaration;
@@ -87,7 +87,7 @@ function LandingInputs(props: LandedProps & { set(choices: LandedCostOptions): v
   );
 }
 
-function DutyRate({ choices, set, code }: LandedProps & { set(choices: LandedCostOptions): void; code: string }) {
+function DutyRate({ choices, set, code }: LandedCostProps & { set(choices: LandedCostOptions): void; code: string }) {
   const { t } = useLocale();
   const read = (text: string) => {
     const { [code]: _before, ...rates } = choices.rates;
@@ -149,7 +149,7 @@ function CostTable({
 }
 
 /** The editable variant is part of a long form, so it shows the total and collapses the breakdown. */
-export function Landed(props: LandedProps) {
+export function LandedCostPanel(props: LandedCostProps) {
   const { t, f } = useLocale();
   const { cost, set } = props;
   const destination = props.documents?.declaration?.destination;

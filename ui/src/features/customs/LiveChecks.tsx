@@ -11,10 +11,10 @@ import { type FieldHints, FieldHintsContext, type FormLayoutProps } from "../../
 import type { Body } from "../../shared/payload";
 import { viewOf } from "../../shared/payload";
 import { recordUrl } from "../../shared/route";
-import { fieldOf, valueAt } from "./cells";
+import { fieldForCell, valueAt } from "./cells";
 import { AgreedAspects, FieldFinding, FindingText, LEVELS, LevelChip } from "./Findings";
-import { Landed } from "./Landed";
-import { CheckedContext } from "./Valuation";
+import { LandedCostPanel } from "./Landed";
+import { LiveCheckContext } from "./Valuation";
 
 /** The form's current content for checking; null until the shipment is known. */
 function useCheckInput(
@@ -64,7 +64,7 @@ function useFieldAnnotations(
   { body, privateBody: privateFields }: FormLayoutProps,
 ): FieldHints {
   return useMemo(() => {
-    const found = (customsCase?.findings ?? []).map((finding) => ({ finding, at: fieldOf(finding.field) }));
+    const found = (customsCase?.findings ?? []).map((finding) => ({ finding, at: fieldForCell(finding.field) }));
     return {
       hasWarning(path) {
         const group = path.slice(0, path.lastIndexOf("."));
@@ -72,7 +72,7 @@ function useFieldAnnotations(
       },
       render(path) {
         // The values of all lines are one field with one source.
-        const cell = ledgerDraft?.cells.find((cell) => fieldOf(cell.cell) === path);
+        const cell = ledgerDraft?.cells.find((cell) => fieldForCell(cell.cell) === path);
         const was = valueAt(ledgerDraft?.body, path) ?? valueAt(ledgerDraft?.private, path);
         const same = JSON.stringify(was) === JSON.stringify(valueAt({ ...body, ...privateFields }, path));
         const here = found.filter(({ at }) => at === path);
@@ -100,12 +100,12 @@ export function LiveChecks(props: FormLayoutProps) {
   const customsCase = checkQuery.data?.[0];
   const ledgerDraft = useLedgerDraft(debouncedInput?.shipment, props.body);
   const annotations = useFieldAnnotations(ledgerDraft, customsCase, props);
-  const others = customsCase?.findings.filter((finding) => fieldOf(finding.field) === null) ?? [];
+  const others = customsCase?.findings.filter((finding) => fieldForCell(finding.field) === null) ?? [];
   return (
     <>
-      <CheckedContext.Provider value={customsCase?.file ?? null}>
+      <LiveCheckContext.Provider value={customsCase?.file ?? null}>
         <FieldHintsContext.Provider value={annotations}>{props.children}</FieldHintsContext.Provider>
-      </CheckedContext.Provider>
+      </LiveCheckContext.Provider>
       {customsCase && (
         <Section title={t("customs.look")} id="customs-look">
           <div className="sr-line">
@@ -126,7 +126,7 @@ export function LiveChecks(props: FormLayoutProps) {
         </Section>
       )}
       {customsCase && (
-        <Landed
+        <LandedCostPanel
           cost={customsCase.file?.landed ?? null}
           documents={customsCase.file?.papers}
           choices={landing}

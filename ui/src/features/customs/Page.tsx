@@ -9,16 +9,16 @@ import { PageTabs } from "../../shared/PageTabs";
 import { navigate, useRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
-import { Declare } from "./Declare";
+import { StartDeclaration } from "./Declare";
 import { CustomsDetail } from "./Detail";
 import { Worklist } from "./Worklist";
 
 const TABS = ["filings", "desk"] as const;
-const CHIPS = ["all", "waiting", "requested", "inspected", "held", "released", "refused"] as const;
+const STATUS_FILTERS = ["all", "waiting", "requested", "inspected", "held", "released", "refused"] as const;
 const COLUMNS: readonly ColumnName[] = ["number", "name", "status", "code", "due", "quantity", "place", "at"];
-const PATH = ["customs", "filings"];
+const LIST_PATH = ["customs", "filings"];
 
-function NewFiling() {
+function NewFilingButton() {
   const { t } = useTranslation();
   return (
     <WhenUnlocked>
@@ -29,19 +29,19 @@ function NewFiling() {
   );
 }
 
-function Filings() {
+function FilingList() {
   const { t } = useTranslation();
   const { party } = useSession();
   return (
     <SubjectList
       table="filings"
-      path={PATH}
+      path={LIST_PATH}
       only={{ by: party ?? undefined }}
       narrowed={false}
-      chips={CHIPS}
+      chips={STATUS_FILTERS}
       columns={COLUMNS}
       empty={t("customs.empty")}
-      emptyAction={<NewFiling />}
+      emptyAction={<NewFilingButton />}
       Detail={CustomsDetail}
     />
   );
@@ -56,7 +56,7 @@ export function CustomsPage(props: { tab: string }) {
     return (
       <PageFrame layout="narrow" data-testid="declare">
         <PageHead title={t("actions.customs.filed")} subtitle={t("customs.declare-why")} />
-        <Declare shipment={query.get("shipment")} />
+        <StartDeclaration shipment={query.get("shipment")} />
       </PageFrame>
     );
   // An authority starts on its queue.
@@ -66,11 +66,11 @@ export function CustomsPage(props: { tab: string }) {
   const tab = TABS.find((name) => name === props.tab) ?? defaultTab;
   return (
     <PageFrame layout="list">
-      <PageHead title={t("customs.title")}>{tab === "filings" && <NewFiling />}</PageHead>
+      <PageHead title={t("customs.title")}>{tab === "filings" && <NewFilingButton />}</PageHead>
       {(authority || tab === "desk") && (
         <PageTabs tabs={TABS} tab={tab} labelPrefix="customs.tabs" open={(next) => navigate(["customs", next])} />
       )}
-      {tab === "filings" ? <Filings /> : <Worklist />}
+      {tab === "filings" ? <FilingList /> : <Worklist />}
     </PageFrame>
   );
 }

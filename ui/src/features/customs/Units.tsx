@@ -7,7 +7,7 @@ import { Hint, PlainList } from "../../components/Blocks";
 import { problemAt } from "../../shared/form/Fields";
 import { useLocale } from "../../shared/format";
 import { formatTariffCode } from "../../shared/Tariff";
-import { digitsOf, formatDecimalInput, parseDecimalInput } from "./amounts";
+import { formatDecimalInput, parseDecimalInput, parseDigits } from "./amounts";
 
 const UNIT_SLOTS = ["first", "second"] as const;
 const MASS_UNITS = ["KGM", "GRM", "TNE"];
@@ -100,7 +100,7 @@ export function StatutoryUnitFields({ view, productUnits, reply, problems, set }
   const current = JSON.stringify(parseUnitFactors(productUnits).units) === JSON.stringify(reply.particulars.units);
   const name = (code?: string) => f.local(reply.known_units.find((unit) => unit.code === code)?.name) || code;
   const quantities = reply.measures.map((measures) =>
-    measures.map(({ quantity = "0", unit }) => `${f.digits(digitsOf(quantity))} ${name(unit)}`).join(" · "),
+    measures.map(({ quantity = "0", unit }) => `${f.digits(parseDigits(quantity))} ${name(unit)}`).join(" · "),
   );
   return (
     <fieldset className="sr-list-field sr-above">

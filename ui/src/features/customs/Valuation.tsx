@@ -8,20 +8,20 @@ import { Facts, Hint } from "../../components/Blocks";
 import { INCOTERMS } from "../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
-import { digitsOf, formatDecimalInput, moneyOf, parseDecimalInput } from "./amounts";
+import { formatDecimalInput, parseDecimalInput, parseDigits, parseMoney } from "./amounts";
 
 /** The private field `valuation`; in the form its amounts are the typed text. */
-interface Terms {
+interface ValuationTerms {
   incoterm?: string;
   costs?: Record<string, string>;
 }
 
 /** The result of the live check, which lists the costs that the Incoterm requires. */
-export const CheckedContext = createContext<CaseFile | null>(null);
+export const LiveCheckContext = createContext<CaseFile | null>(null);
 
 export function ValuationSteps({ valuation }: { valuation: Valuation }) {
   const { t, f } = useLocale();
-  const money = (amount: string) => f.money(moneyOf(amount, valuation.currency));
+  const money = (amount: string) => f.money(parseMoney(amount, valuation.currency));
   const row = (id: string, label: string, text: string) => (
     <tr key={id} data-testid={`step-${id}`}>
       <th scope="row">{label}</th>
@@ -70,8 +70,8 @@ function visibleCosts(valuation: Valuation | null | undefined, typed: Record<str
 
 function TermsField({ label, path, value, problems, set }: CustomFieldProps) {
   const { t } = useLocale();
-  const file = useContext(CheckedContext);
-  const terms = (value ?? {}) as Terms;
+  const file = useContext(LiveCheckContext);
+  const terms = (value ?? {}) as ValuationTerms;
   const typed = terms.costs ?? {};
   const valuation = file?.valuation;
   const costs = visibleCosts(valuation, typed);
@@ -114,7 +114,7 @@ function TermsField({ label, path, value, problems, set }: CustomFieldProps) {
 }
 
 function parseTerms(value: unknown, path: string): ParsedField {
-  const { incoterm, costs: typed = {} } = (value ?? {}) as Terms;
+  const { incoterm, costs: typed = {} } = (value ?? {}) as ValuationTerms;
   const costs: Record<string, JsonValue> = {};
   const inner: UserError[] = [];
   for (const [cost, text] of Object.entries(typed)) {
@@ -129,21 +129,21 @@ function parseTerms(value: unknown, path: string): ParsedField {
 
 /** Private fields are not validated by validators, so their members are untrusted. */
 const costsOf = (value: JsonValue): Array<[string, string]> =>
-  Object.entries((value as Terms).costs ?? {}).map(([cost, amount]) => [cost, String(amount)]);
+  Object.entries((value as ValuationTerms).costs ?? {}).map(([cost, amount]) => [cost, String(amount)]);
 
 export const valuationField: CustomField = {
   Input: TermsField,
   parse: parseTerms,
   fill: (value) => ({
-    incoterm: (value as Terms).incoterm,
+    incoterm: (value as ValuationTerms).incoterm,
     costs: Object.fromEntries(costsOf(value).map(([cost, amount]) => [cost, formatDecimalInput(amount)])),
   }),
   Display({ value }) {
     const { t, f } = useLocale();
     const costs = costsOf(value).map(([cost, amount]): [string, string] => [
       t(`customs.costs.${cost}`, cost),
-      /^\d+(\.\d+)?$/.test(amount) ? f.digits(digitsOf(amount)) : amount,
+      /^\d+(\.\d+)?$/.test(amount) ? f.digits(parseDigits(amount)) : amount,
     ]);
-    return <Facts items={[[t("fields.incoterm"), String((value as Terms).incoterm ?? "")], ...costs]} />;
+    return <Facts items={[[t("fields.incoterm"), String((value as ValuationTerms).incoterm ?? "")], ...costs]} />;
   },
 };

@@ -2,17 +2,17 @@
 
 import type { CustomsCase } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, Link, Soft, Subline, TableHead } from "../../components/Blocks";
+import { EmptyState, Link, Soft, Subline, TableHead } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 import { LEVELS, LevelChip } from "./Findings";
-import { useHours } from "./names";
+import { useFormatHours } from "./names";
 
 function CaseRow(props: { customsCase: CustomsCase }) {
   const { t, f } = useLocale();
-  const hours = useHours();
+  const hours = useFormatHours();
   const { row, clock, appeals, findings, holds, points } = props.customsCase;
   if (!row) return null;
   const topFinding = findings[0];
@@ -56,7 +56,7 @@ export function Worklist() {
   const { t } = useLocale();
   const cases = useCall({ call: "customs-check", typed: null, filing: null });
   if (!cases.isSuccess) return <QueryStatus query={cases} lines={8} />;
-  if (!cases.data.length) return <Empty>{t("customs.desk-empty")}</Empty>;
+  if (!cases.data.length) return <EmptyState>{t("customs.desk-empty")}</EmptyState>;
   return (
     <div className="sr-trade-scroll">
       <table className="sr-worklist" data-testid="worklist">

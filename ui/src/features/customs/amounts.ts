@@ -15,7 +15,7 @@ export function parseDecimalInput(text: string | undefined): ParsedField {
 }
 
 /** Digits and scale of a decimal string, padded to `minScale` decimals. */
-export function digitsOf(text: string, minScale = 0): { value: number; scale: number } {
+export function parseDigits(text: string, minScale = 0): { value: number; scale: number } {
   const [whole = "", part = ""] = text.split(".");
   const decimals = part.padEnd(minScale, "0");
   return { value: Number(whole + decimals), scale: decimals.length };
@@ -23,11 +23,11 @@ export function digitsOf(text: string, minScale = 0): { value: number; scale: nu
 
 /** Formats a decimal string for editing in the UI language. */
 export function formatDecimalInput(text: string): string {
-  const { value, scale } = digitsOf(text);
+  const { value, scale } = parseDigits(text);
   return decimalToInput(value, scale);
 }
 
-export const moneyOf = (text: string, currency: string) => ({
-  amount: digitsOf(text, minorDigits(currency)).value,
+export const parseMoney = (text: string, currency: string) => ({
+  amount: parseDigits(text, minorDigits(currency)).value,
   currency,
 });

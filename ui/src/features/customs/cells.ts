@@ -19,7 +19,7 @@ const PERSON_CELLS = ["exporter", "consignee", "consumer", "ioss", "euro"];
 const EDITABLE_CELLS = ["regime", "transport_document", "packages", "gross", "lines"];
 
 /** The form field of a cell; null for cells of other documents and for derived values. */
-export function fieldOf(cell: string): string | null {
+export function fieldForCell(cell: string): string | null {
   const [kind, head = "", at, name] = cell.split(".");
   if (kind !== "declaration") return null;
   if (head === "incoterm" || head === "costs") return "valuation";
@@ -35,7 +35,7 @@ export type TradeDocumentKind = keyof Papers;
 export const documentKindOf = (cell: string): TradeDocumentKind => cell.split(".")[0] as TradeDocumentKind;
 
 /** The record that a cell comes from. */
-export function recordAt(documents: Papers, cell: string): string | undefined {
+export function recordForCell(documents: Papers, cell: string): string | undefined {
   const [, at] = cell.split(".");
   const source = documents[documentKindOf(cell)];
   return Array.isArray(source) ? source[Number(at) || 0]?.record : source?.record;

@@ -3,7 +3,7 @@
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { Call, CustomsCase } from "../../api/generated";
-import { ME, READY } from "../../test/mock-core";
+import { ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import {
   cebExport,
@@ -26,7 +26,7 @@ function mockCheck({ typed }: CheckCall): CustomsCase[] {
 }
 
 const openDeclarePage = () =>
-  renderApp(READY, `#/customs/declare?shipment=${encodeURIComponent(SHIPMENT)}`, {
+  renderApp(READY_SESSION, `#/customs/declare?shipment=${encodeURIComponent(SHIPMENT)}`, {
     "filing-draft": ({ regime }) => filingDraft(regime ?? undefined),
     "customs-check": mockCheck,
   });
@@ -63,7 +63,7 @@ describe("declaring a shipment", () => {
   });
 
   it("shows known values as text and flagged values as fields", async () => {
-    renderApp(READY, `#/customs/declare?shipment=${encodeURIComponent(SHIPMENT)}`, {
+    renderApp(READY_SESSION, `#/customs/declare?shipment=${encodeURIComponent(SHIPMENT)}`, {
       "filing-draft": ({ regime }) => filingDraft(regime ?? undefined),
       "customs-check": () => [customsCase()],
     });
@@ -108,10 +108,10 @@ describe("declaring a shipment", () => {
   });
 });
 
-const OFFICER = { ...READY, party: OFFICE };
+const OFFICER_SESSION = { ...READY_SESSION, party: OFFICE };
 
 /** Opens the case page. The declarant sees it but cannot decide. */
-function openCase({ as = OFFICER, regime = "eu-h1" as "eu-h1" | "cn9710", more = {} } = {}) {
+function openCase({ as = OFFICER_SESSION, regime = "eu-h1" as "eu-h1" | "cn9710", more = {} } = {}) {
   return renderApp(as, `#/subject/${encodeURIComponent(FILING)}`, {
     open: () => filingDetail(regime),
     "customs-check": () => [customsCase()],
@@ -122,7 +122,7 @@ function openCase({ as = OFFICER, regime = "eu-h1" as "eu-h1" | "cn9710", more =
 describe("officer's queue", () => {
   it("lists cases with their most severe finding", async () => {
     const cases = { "customs-check": () => [customsCase()] };
-    renderApp(OFFICER, "#/customs/desk", cases);
+    renderApp(OFFICER_SESSION, "#/customs/desk", cases);
     const line = within(await screen.findByTestId(`case-${FILING}`));
     expect(line.getByText("33")).toBeTruthy();
     expect(line.getByText(/441 kg were packed/)).toBeTruthy();
@@ -132,14 +132,14 @@ describe("officer's queue", () => {
 
   it("shows an appeal and its grounds while goods are held", async () => {
     const held = { ...customsCase(), appeals: [{ en: "The code is right." }] };
-    renderApp(OFFICER, "#/customs/desk", { "customs-check": () => [held] });
+    renderApp(OFFICER_SESSION, "#/customs/desk", { "customs-check": () => [held] });
     const line = within(await screen.findByTestId(`case-${FILING}`));
     expect(line.getByText("Answer the appeal")).toBeTruthy();
     expect(line.getByText("The code is right.")).toBeTruthy();
   });
 
   it("shows the empty state", async () => {
-    renderApp(OFFICER, "#/customs/desk", { "customs-check": () => [] });
+    renderApp(OFFICER_SESSION, "#/customs/desk", { "customs-check": () => [] });
     expect(await screen.findByText(/No cases await/)).toBeTruthy();
   });
 
@@ -191,7 +191,7 @@ describe("officer's queue", () => {
 describe("messages for China's customs", () => {
   it("request statutory units and, where needed, a conversion factor", async () => {
     const transport = openCase({
-      as: { ...READY, party: ME },
+      as: { ...READY_SESSION, party: ME },
       regime: "cn9710",
       more: { "ceb-export": () => cebExport("") },
     });
@@ -222,7 +222,7 @@ describe("messages for China's customs", () => {
       saved.push(this.download);
     };
     const answer = ({ particulars }: Extract<Call, { call: "ceb-export" }>) => cebExport(particulars?.port ?? "");
-    openCase({ as: { ...READY, party: ME }, regime: "cn9710", more: { "ceb-export": answer } });
+    openCase({ as: { ...READY_SESSION, party: ME }, regime: "cn9710", more: { "ceb-export": answer } });
     fireEvent.click(await screen.findByTestId("ceb-open"));
     const sheet = within(await screen.findByTestId("ceb"));
     expect(sheet.queryByText("Customs require this field. Fill it in."), "nothing was tried yet").toBeNull();

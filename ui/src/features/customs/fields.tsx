@@ -13,7 +13,7 @@ import { MemberValue } from "../../shared/RecordBody";
 
 export const filingViewOf = (from: Pick<FormContext, "detail">): FilingView | null => viewOf(from.detail, "filing");
 
-const asIs = (value: unknown): ParsedField =>
+const parseUnchanged = (value: unknown): ParsedField =>
   value === undefined || value === null ? {} : { value: value as JsonValue };
 
 /** A read-only field for a derived value. */
@@ -33,7 +33,7 @@ export const readOnlyField: CustomField = {
       </Input.Wrapper>
     );
   },
-  parse: asIs,
+  parse: parseUnchanged,
   fill: (value) => value,
 };
 
@@ -87,7 +87,7 @@ export const authorityField: CustomField = {
       />
     );
   },
-  parse: asIs,
+  parse: parseUnchanged,
   fill: (value) => value,
 };
 
@@ -112,11 +112,11 @@ export const procedureCodesField: CustomField = {
   fill: (value) => (Array.isArray(value) ? value.join(", ") : ""),
 };
 
-interface Option {
+interface RecordOption {
   record: string;
   text: LocalText;
 }
-type OptionSource = (view: FilingView | null) => Option[];
+type OptionSource = (view: FilingView | null) => RecordOption[];
 
 function RecordChoices(props: CustomFieldProps & { getOptions: OptionSource }) {
   const { t, f } = useLocale();
@@ -145,7 +145,7 @@ function RecordChoices(props: CustomFieldProps & { getOptions: OptionSource }) {
 export function recordChoiceField(getOptions: OptionSource): CustomField {
   return {
     Input: (props) => <RecordChoices {...props} getOptions={getOptions} />,
-    parse: asIs,
+    parse: parseUnchanged,
     fill: (value) => value,
   };
 }

@@ -19,7 +19,7 @@ const PRODUCT = `product:${ME}:P`;
 const DECLARATION_RECORD = "de".repeat(32);
 export const PACKING_RECORD = "ac".repeat(32);
 const inAllLanguages = (text: string) => ({ en: text, zh: text, de: text });
-const at = (time: string) => ({ time, zone: "+01:00" });
+const eventTime = (time: string) => ({ time, zone: "+01:00" });
 
 const declaration = (regime: Regime) => ({
   regime,
@@ -42,13 +42,13 @@ const declaration = (regime: Regime) => ({
   ],
   rules: "eu-2026-11-01",
 });
-const VALUES = { currency: "EUR", freight: 386_40, lines: [4_061_20] };
+const DECLARED_VALUES = { currency: "EUR", freight: 386_40, lines: [4_061_20] };
 const PERSONS = { exporter: { name: "Jilin Textiles" }, consignee: { name: "Rhein Home" }, consumer: false };
 
 export const filingDraft = (regime: Regime = "eu-h1"): FilingDraft => ({
   regime,
   body: { number: "S-7-h1", shipment: SHIPMENT, declaration: declaration(regime) },
-  private: { values: VALUES, persons: PERSONS },
+  private: { values: DECLARED_VALUES, persons: PERSONS },
   cells: [{ cell: "declaration.lines.0.tariff", code: "18 09", record: PACKING_RECORD }],
   missing: ["declaration.lines.0.manufacturer"],
   ways: [{ sale: { buyer: "business", online: true }, ways: [] }],
@@ -106,11 +106,17 @@ const TRADE_DOCUMENTS: Papers = {
   earlier: [],
 };
 
-const row = (overrides = {}) => ({ ...lotRow(0), subject: FILING, type: "filing", number: "S-7-h1", ...overrides });
+const filingRow = (overrides = {}) => ({
+  ...lotRow(0),
+  subject: FILING,
+  type: "filing",
+  number: "S-7-h1",
+  ...overrides,
+});
 
 /** A customs case with the given findings. */
 export const customsCase = (findings = [GROSS_MASS_FINDING, VAGUE_DESCRIPTION_FINDING]): CustomsCase => ({
-  row: row({ status: "waiting" }),
+  row: filingRow({ status: "waiting" }),
   clock: { since: "2026-11-19T06:00:00.000Z", waited: 180, held: 0 },
   appeals: [],
   findings,
@@ -122,7 +128,7 @@ export const customsCase = (findings = [GROSS_MASS_FINDING, VAGUE_DESCRIPTION_FI
       record: "6e".repeat(32),
       decision: "hold",
       reason: inAllLanguages("The invoice was missing."),
-      at: at("2026-10-02T08:00:00.000Z"),
+      at: eventTime("2026-10-02T08:00:00.000Z"),
     },
   ],
   points: findings.reduce((sum, one) => sum + one.points, 10),
@@ -166,7 +172,7 @@ export const customsCase = (findings = [GROSS_MASS_FINDING, VAGUE_DESCRIPTION_FI
         lot: `lot:${ME}:L-0`,
         record: PACKING_RECORD,
         place: { name: "Jilin" },
-        at: at("2026-09-01T08:00:00.000Z"),
+        at: eventTime("2026-09-01T08:00:00.000Z"),
         origin: "CN",
       },
     ],
@@ -201,9 +207,9 @@ export function filingDetail(regime: Regime = "eu-h1"): Detail {
   };
   return {
     ...lotDetail(FILING),
-    row: row({ status: "waiting" }),
+    row: filingRow({ status: "waiting" }),
     view: { type: "filing", ...view },
-    timeline: [{ ...ENTRY, private: { values: VALUES } }],
+    timeline: [{ ...ENTRY, private: { values: DECLARED_VALUES } }],
     actions: [{ kind: "customs.decided", refused: null }],
   };
 }

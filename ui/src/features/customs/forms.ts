@@ -4,7 +4,7 @@ import type { JsonValue } from "../../api/generated";
 import { currentTime } from "../../shared/clock";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, QUANTITY, REASON, UNTIL } from "../../shared/form/commonFields";
-import { fill } from "../../shared/form/fill";
+import { toFormValues } from "../../shared/form/fill";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import { customField } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
@@ -25,9 +25,9 @@ import { valuationField } from "./Valuation";
 const LIST_PATH = ["customs"];
 const REGIMES = ["eu-h7", "eu-h1", "cn9610", "cn9710", "cn9810"];
 /** The usual deadline in days for answering an authority's request. */
-const ANSWER_DAYS = 14;
+const DEFAULT_ANSWER_DAYS = 14;
 
-const LINES: Field = {
+const LINES_FIELD: Field = {
   path: "lines",
   type: "list",
   minEntries: 1,
@@ -60,7 +60,7 @@ const declarationField = (chosen: Field[]): Field => ({
     { path: "packages", type: "count" },
     { path: "gross_grams", type: "grams" },
     { path: "rules", type: "custom", custom: readOnlyField, wide: false },
-    LINES,
+    LINES_FIELD,
   ],
 });
 
@@ -115,7 +115,7 @@ function currentValues(from: FormContext): FormValues {
   const body = { declaration: view.declaration as unknown as JsonValue };
   const newest = view.versions.at(-1)?.record;
   const privateFields = from.detail?.timeline.find((entry) => entry.id === newest)?.private ?? {};
-  return { ...fill(AMENDMENT_FIELDS, body), ...fill(PRIVATE_FIELDS, privateFields as Body, body) };
+  return { ...toFormValues(AMENDMENT_FIELDS, body), ...toFormValues(PRIVATE_FIELDS, privateFields as Body, body) };
 }
 
 const filingRef = (from: FormContext): Body => ({ filing: filingViewOf(from)?.subject });
@@ -143,7 +143,7 @@ const requestDocumentForm: Form = {
   fields: [{ path: "what", type: "local", wide: true }, UNTIL],
   start: () => {
     const { zone } = nowInput();
-    const last = new Date(currentTime().getTime() + ANSWER_DAYS * 86_400_000);
+    const last = new Date(currentTime().getTime() + DEFAULT_ANSWER_DAYS * 86_400_000);
     return { until: { text: formatTimeInput(last.toISOString(), zone).slice(0, 10), zone } };
   },
   fixed: filingRef,

@@ -3,7 +3,7 @@
 import { useTranslation } from "react-i18next";
 import type { LocalText } from "../../api/generated";
 import { joinParts, localText } from "../../shared/format";
-import { documentKindOf, fieldOf, MEMBER_NAMES } from "./cells";
+import { documentKindOf, fieldForCell, MEMBER_NAMES } from "./cells";
 import citations from "./citations.json";
 
 const CITATIONS = new Map<string, LocalText>(Object.entries(citations));
@@ -15,7 +15,7 @@ export const translateCitation = (source: string, language: string): string =>
   localText({ ...CITATIONS.get(source), en: source }, language);
 
 /** Formats a duration in whole hours. */
-export function useHours(): (minutes: number) => string {
+export function useFormatHours(): (minutes: number) => string {
   const { t } = useTranslation();
   return (minutes) =>
     minutes < 60 ? t("customs.short-while") : t("customs.hours", { count: Math.round(minutes / 60) });
@@ -37,7 +37,7 @@ export function useCellName(): (cell: string, short?: boolean) => string {
         detail && t([`fields.ceb.${detail}`, `fields.${detail}`]),
       );
     }
-    const parts = (fieldOf(cell) ?? cell).split(".");
+    const parts = (fieldForCell(cell) ?? cell).split(".");
     const name = parts.at(-1) ?? "";
     const label = t(
       [

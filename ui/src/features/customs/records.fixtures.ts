@@ -1,10 +1,10 @@
 // Test fixtures: one body for each record kind of this feature.
 
 import {
-  AT,
   type Bodies,
   C,
   CERTIFICATE,
+  EVENT_TIME,
   FILING,
   HASH,
   IDENTIFIERS,
@@ -53,7 +53,7 @@ export const CUSTOMS_BODIES = {
     reason: TEXT,
     at_fault: false,
     place: PLACE,
-    at: AT,
+    at: EVENT_TIME,
   },
   "customs.appealed.1": { filing: FILING, decision: HASH, grounds: TEXT },
   "customs.appeal-answered.1": { filing: FILING, appeal: HASH, decision: HASH, upheld: true, reason: TEXT },

@@ -8,7 +8,7 @@ import { useStepFocus } from "../../components/focus";
 import { shortId, useLocale } from "../../shared/format";
 import { type Invitation, readInvitation } from "./invitation";
 import { JoinExisting } from "./JoinExisting";
-import { SetUp } from "./SetUp";
+import { SetUpForm } from "./SetUp";
 
 function InvitationSummary({
   invitation,
@@ -125,7 +125,7 @@ function InvitationInput({ onRead, onBack }: { onRead(invitation: Invitation): v
   );
 }
 
-export function Join(props: { onBack(): void }) {
+export function JoinFlow(props: { onBack(): void }) {
   const [invitation, setInvitation] = useState<Invitation | null>(null);
   const [joinAs, setJoinAs] = useState<"new" | "known" | null>(null);
   const box = useStepFocus(joinAs ?? (invitation ? "read" : "given"));
@@ -141,7 +141,7 @@ export function Join(props: { onBack(): void }) {
           onBack={() => setInvitation(null)}
         />
       )}
-      {invitation && joinAs === "new" && <SetUp invitation={invitation} onBack={back} />}
+      {invitation && joinAs === "new" && <SetUpForm invitation={invitation} onBack={back} />}
       {invitation && joinAs === "known" && <JoinExisting invitation={invitation} onBack={back} />}
     </div>
   );

@@ -8,9 +8,9 @@ import { useCallMutation } from "../../api/hooks";
 import { Lead, UnfoldButton } from "../../components/Blocks";
 import { useStepFocus } from "../../components/focus";
 import { ErrorBanner } from "../../shared/CallStatus";
-import { Join } from "./Join";
-import { Restore } from "./Restore";
-import { SetUp, useEnterLedger } from "./SetUp";
+import { JoinFlow } from "./Join";
+import { RestoreForm } from "./Restore";
+import { SetUpForm, useEnterLedger } from "./SetUp";
 
 function LanguageChoice(props: { language: string; onChange(language: string): void }) {
   const { t } = useTranslation();
@@ -100,9 +100,9 @@ export function FirstRun(props: { language: string; onLanguage(language: string)
             onRestore={() => setStep("restore")}
           />
         )}
-        {step === "set-up" && <SetUp invitation={null} onBack={back} />}
-        {step === "join" && <Join onBack={back} />}
-        {step === "restore" && <Restore onBack={back} />}
+        {step === "set-up" && <SetUpForm invitation={null} onBack={back} />}
+        {step === "join" && <JoinFlow onBack={back} />}
+        {step === "restore" && <RestoreForm onBack={back} />}
       </div>
     </main>
   );

@@ -9,7 +9,7 @@ import { FormFoot, Lead, QuietButton, SubmitForm } from "../../components/Blocks
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useEnterLedger } from "./SetUp";
 
-export function Restore(props: { onBack(): void }) {
+export function RestoreForm(props: { onBack(): void }) {
   const { t } = useTranslation();
   const enter = useEnterLedger();
   const [folder, setFolder] = useState("");

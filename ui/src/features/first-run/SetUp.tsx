@@ -11,7 +11,7 @@ import { useCallMutation } from "../../api/hooks";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
 import type { Invitation } from "./invitation";
@@ -41,14 +41,14 @@ export function useEnterLedger(page = "#/") {
  * Collects the firm's profile and passphrase. With an invitation it joins that network; otherwise it creates a solo
  * ledger.
  */
-export function SetUp({ invitation, onBack }: { invitation: Invitation | null; onBack(): void }) {
+export function SetUpForm({ invitation, onBack }: { invitation: Invitation | null; onBack(): void }) {
   const { t } = useTranslation();
   const enter = useEnterLedger();
   const [values, setValues] = useState<FormValues>({ roles: ["exporter"] });
   const [secret, setSecret] = useInputState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"set-up">(enter);
-  const assembled = assemble(FIELDS, values);
+  const assembled = assembleBody(FIELDS, values);
   const short = secret.length < MIN_PASSPHRASE_LENGTH;
   const refused: UserError[] = mutation.error?.field
     ? [{ ...mutation.error, field: mutation.error.field.replace(/^profile\./, "") }]

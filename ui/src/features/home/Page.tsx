@@ -34,7 +34,7 @@ const ENTRY_STATES: Record<string, string> = {
   damage: "damage",
 };
 
-function pageOf(entry: HomeEntry): string | null {
+function entryUrl(entry: HomeEntry): string | null {
   if (entry.draft) return routeUrl(["draft", entry.draft]);
   const subject = entry.subject ?? entry.row?.subject;
   if (subject) return subjectUrl(subject);
@@ -85,7 +85,7 @@ function EntryItem({ entry }: { entry: HomeEntry }) {
   const { t, f } = useLocale();
   const typed = useDraftName();
   const sentence = useEntryText();
-  const page = pageOf(entry);
+  const page = entryUrl(entry);
   const state = ENTRY_STATES[entry.values.exception ?? entry.code];
   const inside = (
     <>

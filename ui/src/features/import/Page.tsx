@@ -18,11 +18,11 @@ import { ImportProgressPanel, resultListFor } from "./ProgressPanel";
 import { ReadOptions } from "./ReadOptions";
 import { useImport } from "./useImport";
 
-const KINDS = ["epcis", "shipments", "products"] as const;
+const IMPORT_KINDS = ["epcis", "shipments", "products"] as const;
 /** Errors for a valid file of another type than the selected one. */
 const WRONG_TYPE_ERRORS = ["is-events", "is-products", "is-shipments", "is-table"].map((what) => `import.${what}`);
 
-function Templates() {
+function TemplateDownloads() {
   const { t, i18n } = useTranslation();
   const template = useCallMutation<"import-template">((file) => saveFile(file.name, file.content));
   return (
@@ -61,7 +61,7 @@ function FilePicker({
         aria-label={t("import.kind")}
         value={as ?? "guess"}
         onChange={(v) => onTypeChange(v === "guess" ? null : v)}
-        data={["guess", ...KINDS].map((value) => ({ value, label: t(`import.kinds.${value}`) }))}
+        data={["guess", ...IMPORT_KINDS].map((value) => ({ value, label: t(`import.kinds.${value}`) }))}
       />
       <FileDrop
         id="import-drop"
@@ -72,7 +72,7 @@ function FilePicker({
       >
         <p className="sr-soft sr-drop-hint">{t(`import.hint.${as ?? "guess"}`)}</p>
       </FileDrop>
-      <Templates />
+      <TemplateDownloads />
     </>
   );
 }

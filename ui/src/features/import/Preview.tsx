@@ -9,7 +9,7 @@ import { MappingGrid } from "./Mapping";
 import { affectedRows, countCorrectedRows, ImportProblems } from "./Problems";
 import { ImportQuestions } from "./Questions";
 import { ImportNotes } from "./ReadOptions";
-import { Conflicts, equalRows, ImportValueTables } from "./Values";
+import { Conflicts, ImportValueTables, unchangedRows } from "./Values";
 
 /** Whether a question or a note already covers this problem. */
 const isCoveredByQuestion = (problem: RowProblem) =>
@@ -22,7 +22,7 @@ function RowCounts({ preview, correctedRows }: { preview: ImportPreview; correct
   const outcome: Array<[string, number]> = values
     ? (["new", "changed", "unchanged", "conflicts"] as const).map((name) => [
         name,
-        name === "unchanged" ? equalRows(values).count : values[name],
+        name === "unchanged" ? unchangedRows(values).count : values[name],
       ])
     : [["accepted", report.accepted]];
   const parts: Array<[string, number]> = [

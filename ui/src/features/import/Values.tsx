@@ -7,7 +7,7 @@ import { Paragraph, SecondaryButton, Section, SoftParagraph, TableHead } from ".
 import { useLocale } from "../../shared/format";
 import { useFormatValue } from "./useFormatValue";
 
-const EMPTY = "—";
+const EMPTY_CELL = "—";
 const MAX_PARTNERS_SHOWN = 500;
 
 /** Shows how many rows of a group are not listed. */
@@ -77,7 +77,7 @@ export function Conflicts({ values, onChoose }: { values: ImportValues; onChoose
               <Radio
                 size="xs"
                 name={`conflict-${row.row}-${change.field}`}
-                label={formatValue(value) || EMPTY}
+                label={formatValue(value) || EMPTY_CELL}
                 checked={change.applied === (side === 1)}
                 onChange={() => choose(change, side === 1)}
               />
@@ -95,7 +95,7 @@ function ChangedRows({ count, rows }: { rows: ImportRow[]; count: number }) {
   const line = (change: ImportChange) =>
     f.pair(
       t(`import.fields.${change.field}`),
-      `${formatValue(change.old) || EMPTY} → ${formatValue(change.new) || EMPTY}`,
+      `${formatValue(change.old) || EMPTY_CELL} → ${formatValue(change.new) || EMPTY_CELL}`,
     );
   return (
     <ValuesGrid
@@ -152,7 +152,7 @@ function NewPartners({ partners }: { partners: NonNullable<ImportValues["partner
 }
 
 /** Rows equal to the stored data. A row left unchanged because of a conflict is not counted. */
-export function equalRows(values: ImportValues): { shown: string[]; count: number } {
+export function unchangedRows(values: ImportValues): { shown: string[]; count: number } {
   const unchanged = values.rows.filter((row) => row.state === "unchanged");
   const shown = unchanged.filter((row) => !row.changes?.length).map((row) => row.id);
   return { shown, count: values.unchanged - (unchanged.length - shown.length) };
@@ -161,7 +161,7 @@ export function equalRows(values: ImportValues): { shown: string[]; count: numbe
 export function ImportValueTables({ values, fields }: { values: ImportValues; fields: ImportPreview["fields"] }) {
   const { t } = useLocale();
   const rows = (state: string) => values.rows.filter((row) => row.state === state);
-  const unchanged = equalRows(values);
+  const unchanged = unchangedRows(values);
   return (
     <>
       {values.partners?.length ? <NewPartners partners={values.partners} /> : null}

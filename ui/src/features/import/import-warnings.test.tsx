@@ -4,13 +4,13 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ImportOptions, ImportPreview, RowProblem } from "../../api/generated";
-import { READY } from "../../test/mock-core";
+import { READY_SESSION } from "../../test/mock-core";
 import { renderApp, requestsOf } from "../../test/render";
 
-const problems = (rows: number[], field: string, value: string, code: string, reason = ""): RowProblem[] =>
+const rowProblems = (rows: number[], field: string, value: string, code: string, reason = ""): RowProblem[] =>
   rows.map((row) => ({ row, id: `S-${row}`, field, value, code, reason }));
 
-const preview = (options: ImportOptions = {}): ImportPreview => ({
+const importPreview = (options: ImportOptions = {}): ImportPreview => ({
   import: "i1",
   as: "shipments",
   columns: ["ETA"],
@@ -29,10 +29,10 @@ const preview = (options: ImportOptions = {}): ImportPreview => ({
   report: {
     rows: 4,
     accepted: 3,
-    refused: problems([5], "number", "S-2", "shared.already-exists", "Row 2 has this number too."),
+    refused: rowProblems([5], "number", "S-2", "shared.already-exists", "Row 2 has this number too."),
     doubtful: [
-      ...problems([2, 3, 4], "eta", "soon", "import.not-a-date"),
-      ...problems([2, 3, 4], "mode", "", "import.mode-assumed"),
+      ...rowProblems([2, 3, 4], "eta", "soon", "import.not-a-date"),
+      ...rowProblems([2, 3, 4], "mode", "", "import.mode-assumed"),
     ],
     already_imported: null,
   },
@@ -40,7 +40,9 @@ const preview = (options: ImportOptions = {}): ImportPreview => ({
 
 async function openPreview() {
   const user = userEvent.setup();
-  const transport = renderApp(READY, "#/import", { "import-preview": (request) => preview(request.options) });
+  const transport = renderApp(READY_SESSION, "#/import", {
+    "import-preview": (request) => importPreview(request.options),
+  });
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "s.csv"));
   return { user, transport, button: await screen.findByTestId("import-start") };

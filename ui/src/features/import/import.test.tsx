@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ImportOptions, ImportPreview, ImportValue, RowProblem } from "../../api/generated";
-import { READY } from "../../test/mock-core";
+import { READY_SESSION } from "../../test/mock-core";
 import { renderApp, requestsOf } from "../../test/render";
 import { affectedRows } from "./Problems";
 
@@ -43,7 +43,7 @@ const PREVIEW: ImportPreview = {
 
 async function uploadFile(hash: string, preview: ImportPreview) {
   const user = userEvent.setup();
-  const transport = renderApp(READY, hash, { "import-preview": () => preview });
+  const transport = renderApp(READY_SESSION, hash, { "import-preview": () => preview });
   if (!hash.endsWith("import")) await user.click(await screen.findByTestId("import"));
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "p.csv"));
@@ -180,7 +180,7 @@ describe("import preview", () => {
 
   async function open(asks: boolean, accepted = 2) {
     const user = userEvent.setup();
-    const transport = renderApp(READY, "#/import", {
+    const transport = renderApp(READY_SESSION, "#/import", {
       "import-preview": (request) => preview(request.options, asks),
       "import-start": () => ({ state: "done", done: 2, of: 2, report: { ...report, accepted }, error: null }),
     });

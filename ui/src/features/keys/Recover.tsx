@@ -11,7 +11,7 @@ import { useCallMutation } from "../../api/hooks";
 import { Banner, FormFoot, PageFrame, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
 import { ReviewScreen } from "../../shared/ReviewScreen";
@@ -44,7 +44,7 @@ function useRecovery() {
   });
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"recover">(() => client.invalidateQueries({ queryKey: ["session"] }));
-  const assembled = assemble(SUSPECTED_SINCE_FIELDS, formInput.since);
+  const assembled = assembleBody(SUSPECTED_SINCE_FIELDS, formInput.since);
   const change = (next: Partial<RecoveryInput>) => {
     setFormInput({ ...formInput, ...next });
     mutation.reset();
@@ -73,10 +73,10 @@ function useRecovery() {
   };
 }
 
-type Recovery = ReturnType<typeof useRecovery>;
+type RecoveryState = ReturnType<typeof useRecovery>;
 
 /** Input for the passphrase of the new key file, shown when one will be created. */
-function NewPassphrase(props: { recovery: Recovery }) {
+function NewPassphrase(props: { recovery: RecoveryState }) {
   const { t } = useTranslation();
   const { formInput, submitted, mutation, change } = props.recovery;
   const tooShort = submitted && formInput.passphrase.length < MIN_PASSPHRASE_LENGTH;
@@ -94,7 +94,7 @@ function NewPassphrase(props: { recovery: Recovery }) {
   );
 }
 
-function RecoverForm({ recovery }: { recovery: Recovery }) {
+function RecoverForm({ recovery }: { recovery: RecoveryState }) {
   const { t } = useTranslation();
   const { locked } = useSession();
   const { formInput, submitted, mutation, problems, change, submit } = recovery;

@@ -7,10 +7,10 @@ import type { KeyLine } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { FormFoot, PageFrame, PageHead, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
-import { payload } from "../../shared/payload";
+import { buildPayload } from "../../shared/payload";
 import { ReviewScreen } from "../../shared/ReviewScreen";
 import { navigate } from "../../shared/route";
 
@@ -22,12 +22,12 @@ function RenewForm(props: { line: KeyLine }) {
   const [values, setValues] = useState<FormValues>({});
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"review">();
-  const assembled = assemble(EXPIRY_FIELDS, values);
+  const assembled = assembleBody(EXPIRY_FIELDS, values);
   const submit = () => {
     setSubmitted(true);
     if (assembled.problems.length) return;
     const granted = { key, label, holder, kinds, until: assembled.body.until };
-    mutation.mutate({ call: "review", payloads: [payload("parties.mandate-granted", granted)] });
+    mutation.mutate({ call: "review", payloads: [buildPayload("parties.mandate-granted", granted)] });
   };
   if (mutation.data) {
     return (

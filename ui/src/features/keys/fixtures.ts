@@ -2,10 +2,10 @@
 
 import type { KeyLine, KeysPage, KitLine } from "../../api/generated";
 
-const did = (letter: string) => `did:key:z6Mk${letter.repeat(44)}`;
+const didKey = (letter: string) => `did:key:z6Mk${letter.repeat(44)}`;
 
-export const CLERK: KeyLine = {
-  key: did("c"),
+export const CLERK_KEY: KeyLine = {
+  key: didKey("c"),
   fingerprint: "a1b2 c3d4 e5f6 0718",
   holder: "clerk",
   label: "Clerk 2",
@@ -21,9 +21,9 @@ export const CLERK: KeyLine = {
   here: false,
 };
 
-export const ROOT: KeyLine = {
-  ...CLERK,
-  key: did("r"),
+export const ROOT_KEY: KeyLine = {
+  ...CLERK_KEY,
+  key: didKey("r"),
   fingerprint: "0011 2233 4455 6677",
   holder: null,
   label: "",
@@ -32,8 +32,8 @@ export const ROOT: KeyLine = {
   here: true,
 };
 
-export const KIT: KitLine = {
-  key: did("k"),
+export const RECOVERY_KIT: KitLine = {
+  key: didKey("k"),
   fingerprint: "9f9e 8d8c 7b7a 6968",
   named: "2026-11-02T08:00:00.000Z",
   doubtful: false,
@@ -42,13 +42,13 @@ export const KIT: KitLine = {
   file: null,
 };
 
-export const KEYS: KeysPage = {
-  party: ROOT.key,
-  root: ROOT,
-  kit: KIT,
+export const KEYS_PAGE: KeysPage = {
+  party: ROOT_KEY.key,
+  root: ROOT_KEY,
+  kit: RECOVERY_KIT,
   new_kit: null,
-  keys: [CLERK],
-  ours: { key: ROOT.key, fingerprint: ROOT.fingerprint, standing: "root" },
+  keys: [CLERK_KEY],
+  ours: { key: ROOT_KEY.key, fingerprint: ROOT_KEY.fingerprint, standing: "root" },
   pending: [],
   folder: "/media/a/Downloads",
 };

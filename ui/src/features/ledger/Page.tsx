@@ -4,7 +4,7 @@ import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { BlockRow, LocalText, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, Link, Mono, PageHead, PlainList, SecondaryButton, Section, Soft } from "../../components/Blocks";
+import { EmptyState, Link, Mono, PageHead, PlainList, SecondaryButton, Section, Soft } from "../../components/Blocks";
 import { type Column, Table } from "../../components/Table";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../shared/CallStatus";
 import { parseInstant } from "../../shared/form/assemble";
@@ -57,7 +57,7 @@ function BlockTable({ selected, onSelect }: { selected: number | null; onSelect(
   const blocks = useCall({ call: "blocks", below, limit: 200 }, { keepPrevious: true });
   if (!blocks.isSuccess) return <QueryStatus query={blocks} />;
   const rows = blocks.data.blocks;
-  if (!rows.length) return <Empty>{t("ledger.no-blocks")}</Empty>;
+  if (!rows.length) return <EmptyState>{t("ledger.no-blocks")}</EmptyState>;
   const lowest = rows[rows.length - 1]?.height ?? 1;
   return (
     <>
@@ -230,7 +230,7 @@ function RecordList({ height, onShowAll }: { height: number | null; onShowAll():
       <RangeFields range={range} set={change} />
       <ErrorBanner error={records.error} />
       {records.isPending && <LoadingSkeleton />}
-      {records.data && total === 0 && <Empty>{t("ledger.no-records")}</Empty>}
+      {records.data && total === 0 && <EmptyState>{t("ledger.no-records")}</EmptyState>}
       <PlainList data-testid="records">
         {records.data?.records.map((entry) => (
           <RecordLine key={entry.id} entry={entry} />

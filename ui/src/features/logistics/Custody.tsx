@@ -3,7 +3,7 @@
 
 import { IconChevronRight } from "@tabler/icons-react";
 import type { PartyRef, ShipmentView } from "../../api/generated";
-import { Seal } from "../../components/Chip";
+import { SignatureSeal } from "../../components/Chip";
 import { ProofLink } from "../../shared/controls";
 import { idOf, nameOf, useLocale } from "../../shared/format";
 import type { SubjectNames } from "../../shared/RecordBody";
@@ -18,16 +18,16 @@ export function CustodyChain({ view, names }: { view: ShipmentView; names: Subje
         <li key={link.record} className={link.single_sourced ? "sr-unsure" : undefined}>
           {link.from ? (
             <span className="sr-custody-seals">
-              <Seal name={name(link.from)} set title={t("shipments.gave", { name: name(link.from) })} />
+              <SignatureSeal name={name(link.from)} set title={t("shipments.gave", { name: name(link.from) })} />
               <IconChevronRight size={14} aria-hidden="true" />
-              <Seal
+              <SignatureSeal
                 name={name(link.to)}
                 set={!link.single_sourced}
                 title={t(link.single_sourced ? "shipments.awaited" : "shipments.took", { name: name(link.to) })}
               />
             </span>
           ) : (
-            <Seal name={name(link.to)} set title={t("shipments.began", { name: name(link.to) })} />
+            <SignatureSeal name={name(link.to)} set title={t("shipments.began", { name: name(link.to) })} />
           )}
           <span className="sr-soft sr-custody-under">
             <span>
@@ -44,9 +44,13 @@ export function CustodyChain({ view, names }: { view: ShipmentView; names: Subje
       {view.offer && (
         <li className="sr-unsure" data-testid="offer-open">
           <span className="sr-custody-seals">
-            <Seal name={name(view.offer.from)} set title={t("shipments.gave", { name: name(view.offer.from) })} />
+            <SignatureSeal
+              name={name(view.offer.from)}
+              set
+              title={t("shipments.gave", { name: name(view.offer.from) })}
+            />
             <IconChevronRight size={14} aria-hidden="true" />
-            <Seal
+            <SignatureSeal
               name={t("shipments.awaits", { name: name(view.offer.to) })}
               set={false}
               title={t("shipments.awaited", { name: name(view.offer.to) })}

@@ -15,7 +15,7 @@ import {
 import { Actions } from "../../shared/Actions";
 import { ProofLink } from "../../shared/controls";
 import { idOf, joinParts, useLocale } from "../../shared/format";
-import { useZone } from "../../shared/LocalTime";
+import { useTimeZone } from "../../shared/LocalTime";
 import { bodyOf } from "../../shared/payload";
 import { RecallBanners } from "../../shared/Recalls";
 import { PartyLink, type SubjectNames } from "../../shared/RecordBody";
@@ -23,7 +23,7 @@ import { routeUrl } from "../../shared/route";
 import { RowStates, StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { shipmentField } from "../../shared/shipmentFields";
-import { samePlace } from "../../shared/stops";
+import { isSamePlace } from "../../shared/stops";
 import { TimelineSection } from "../../shared/Timeline";
 import { asDateOnly } from "../../shared/zones";
 import { CustodyChain } from "./Custody";
@@ -33,7 +33,7 @@ import { RouteMap, RouteStrip } from "./Route";
 
 function ExceptionBanner({ exception, place }: { exception: ExceptionView; place: Place | undefined }) {
   const { t, f } = useLocale();
-  const zone = useZone(place);
+  const zone = useTimeZone(place);
   const marks = exception.packages.length > 0 && t("shipments.marked", { marks: exception.packages.join(", ") });
   return (
     <Banner tone="late" id="exception-banner" title={t(`values.code.${exception.code}`)}>
@@ -51,7 +51,7 @@ const HOUR_MS = 3_600_000;
 function DeliverySummary({ move, due }: { move: MovementView; due: string | null }) {
   const { t, f } = useLocale();
   const hours = due === null ? null : (new Date(due).getTime() - new Date(move.at.time).getTime()) / HOUR_MS;
-  const zone = useZone(move.place);
+  const zone = useTimeZone(move.place);
   const onTheDay = due !== null && asDateOnly(due) !== null && hours !== null && hours >= 0 && hours < 24;
   const hoursOff = onTheDay ? 0 : Math.floor(Math.abs(hours ?? 0));
   const direction = (hours ?? 0) < 0 ? "late" : "early";
@@ -116,7 +116,7 @@ function ShipmentFacts({
   const { t, f } = useLocale();
   const { plan } = view;
   const cargo = plan?.cargo;
-  const zone = useZone(view.legs.at(-1)?.to);
+  const zone = useTimeZone(view.legs.at(-1)?.to);
   const imported = (name: string) => shipmentField(timeline, name);
   return (
     <Facts
@@ -149,7 +149,7 @@ function ShipmentFacts({
 
 function isAtDestination(view: ShipmentView): boolean {
   const [last, move] = [view.legs.at(-1)?.to, view.movements.at(-1)];
-  return last !== undefined && move?.event === "arrived" && samePlace(last, move.place);
+  return last !== undefined && move?.event === "arrived" && isSamePlace(last, move.place);
 }
 
 /**

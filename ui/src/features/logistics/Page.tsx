@@ -9,7 +9,7 @@ import { WhenUnlocked } from "../../shared/Unlock";
 import { ShipmentDetail } from "./Detail";
 
 const STAGES = ["planned", "packed", "under-way", "at-place", "delivered"];
-const CHIPS = ["active", ...STAGES, "late", "exception", "discrepancy", "cancelled"];
+const STATUS_FILTERS = ["active", ...STAGES, "late", "exception", "discrepancy", "cancelled"];
 const COLUMNS: readonly ColumnName[] = [
   "number",
   "name",
@@ -40,7 +40,7 @@ export function ShipmentsPage() {
       <SubjectList
         table="shipments"
         path={["shipments"]}
-        chips={CHIPS}
+        chips={STATUS_FILTERS}
         columns={COLUMNS}
         empty={t("shipments.empty")}
         emptyAction={<CreateFirstButton kind={PLAN_KIND} />}

@@ -6,7 +6,7 @@ import type { Mode, MovementView, ShipmentView } from "../../api/generated";
 import { SoftParagraph } from "../../components/Blocks";
 import { type MapLine, type MapPoint, WorldMap } from "../../components/WorldMap";
 import { type Formats, useLocale } from "../../shared/format";
-import { useLocate, useZone } from "../../shared/LocalTime";
+import { useLocate, useTimeZone } from "../../shared/LocalTime";
 import { lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../shared/stops";
 
 const MODE_ICONS: Record<Mode, Icon> = {
@@ -23,7 +23,7 @@ function StopTimes({ f, stop, actual }: { f: Formats; stop: Stop; actual: boolea
   const late = arrived && stop.arrives && new Date(arrived.at.time) > new Date(stop.arrives);
   // Planned and actual times use one time zone so they can be compared: the place's, otherwise that of the reported
   // movement.
-  const local = useZone(stop.place);
+  const local = useTimeZone(stop.place);
   const zone = local ? undefined : (arrived ?? departed ?? delivered)?.at.zone;
   const planned = (time: string | null | undefined) => (time && zone ? f.when({ time, zone }) : f.zoned(time, local));
   const label = (what: string, move?: MovementView) =>

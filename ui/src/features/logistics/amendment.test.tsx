@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { Detail, Payload } from "../../api/generated";
 import { FORMS } from "../../app/features";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import type { FormContext, FormValues } from "../../shared/form/spec";
 
 const PLACE = { name: "Xi'an", locode: "CNXIA" };
@@ -25,7 +25,7 @@ function amendedBody(change: (details: FormValues) => FormValues, newest: object
   const from: FormContext = { detail: { amendment } as Detail, me: "did:key:zA" };
   const start = form?.start?.(from) ?? {};
   const values = { ...start, details: change(start.details as FormValues) };
-  const assembled = assemble(form?.fields ?? [], values);
+  const assembled = assembleBody(form?.fields ?? [], values);
   expect(assembled.problems).toEqual([]);
   const later = { ...from, detail: { amendment: { ...amendment, body: newest } } as Detail };
   return { ...assembled.body, ...form?.fixed?.(later, values) };

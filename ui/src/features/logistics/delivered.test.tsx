@@ -4,24 +4,24 @@ import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, MovementView, Payload, ShipmentView, TimelineEntry } from "../../api/generated";
-import { lotDetail, lotRow, ME, READY } from "../../test/mock-core";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { renderApp } from "../../test/render";
 import * as M from "../orders/fixtures";
 
 const SUBJECT = `shipment:${ME}:S-1`;
 const PLACE = { name: "Duisburg", country: "DE", locode: "DEDUI" };
-const AT = { time: "2026-11-15T11:00:00.000Z", zone: "+01:00" };
+const EVENT_TIME = { time: "2026-11-15T11:00:00.000Z", zone: "+01:00" };
 const DESTINATION_TIME = /15 Nov.*12:00 \(\+01:00\)/;
 
 function shipmentDetail(): Detail {
   const lot = lotDetail(SUBJECT);
   const [firstEntry] = lot.timeline as [TimelineEntry];
-  const body = { shipment: SUBJECT, place: PLACE, at: AT, packages: 1 };
+  const body = { shipment: SUBJECT, place: PLACE, at: EVENT_TIME, packages: 1 };
   const move: MovementView = {
     record: firstEntry.id,
     event: "delivered",
     place: PLACE,
-    at: AT,
+    at: EVENT_TIME,
     mode: null,
     conveyance: null,
     author: ME,
@@ -50,7 +50,7 @@ function shipmentDetail(): Detail {
       offer: null,
       packages: [],
       filings: [],
-      exceptions: [{ record: "cd".repeat(32), code: "delay", packages: [], note: "snow", at: AT, author: ME }],
+      exceptions: [{ record: "cd".repeat(32), code: "delay", packages: [], note: "snow", at: EVENT_TIME, author: ME }],
     },
     timeline: [{ ...firstEntry, payload: { kind: "logistics.delivered.1", body } }],
     actions: [],
@@ -66,7 +66,7 @@ describe("a shipment for a consignee without the app", () => {
     const kinds = ["departed", "delivered", "handover-offered", "exception-raised"];
     const actions = kinds.map((kind) => ({ kind: `logistics.${kind}`, refused: null }));
     const open = () => ({ ...page, actions, view: { ...view, stage: "at-place", movements, consignee } });
-    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
     return (await screen.findAllByTestId(/^action-logistics/)).map((button) => button.dataset.testid);
   }
 
@@ -83,7 +83,7 @@ describe("a shipment for a consignee without the app", () => {
 
 describe("a delivered shipment", () => {
   it("shows the delivery in local time without warnings", async () => {
-    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const line = await screen.findByTestId("delivered-line");
     expect(line).toHaveTextContent(/Delivered 15 Nov.*12:00 \(\+01:00\) in Duisburg · 3 days early/);
     expect(screen.getByTestId("route-strip")).toHaveTextContent(DESTINATION_TIME);
@@ -102,7 +102,7 @@ describe("a delivered shipment", () => {
     const shown = shipmentDetail();
     shown.row.recalled = false;
     if (shown.view.type === "shipment") change(shown, shown.view);
-    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => shown });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => shown });
   };
 
   it("is not green when packages are missing or damage is reported", async () => {
@@ -110,7 +110,14 @@ describe("a delivered shipment", () => {
       row.quantity = { value: 40, scale: 0, unit: "H87" };
       row.discrepancy = { missing: 2, shortage: true, damage: true };
       row.exceptions = 1;
-      view.exceptions.push({ record: "ef".repeat(32), code: "damage", packages: [], note: "wet", at: AT, author: ME });
+      view.exceptions.push({
+        record: "ef".repeat(32),
+        code: "damage",
+        packages: [],
+        note: "wet",
+        at: EVENT_TIME,
+        author: ME,
+      });
     });
     expect(await screen.findByTestId("shortage-banner")).toHaveTextContent("Only 38 of 40 packages");
     expect(screen.getByTestId("exception-banner")).toHaveTextContent("wet");
@@ -138,7 +145,7 @@ describe("a delivered shipment", () => {
         timeline: [{ ...firstEntry, claimed: "2026-11-10T11:00:00.000Z", witnessed: "2026-11-15T12:00:00.000Z" }],
       };
     };
-    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: far });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: far });
     const entry = await screen.findByTestId("entry-logistics.delivered");
     expect(within(entry).getByTestId("clock-gap")).toHaveTextContent("signed 5 days before the validators recorded it");
   });
@@ -150,8 +157,8 @@ describe("the packages of a shipment", () => {
     const [firstEntry] = shown.timeline as [TimelineEntry];
     const planned = { kind: "logistics.shipment-planned.1", body: { number: "S-1", orders: [M.ORDER] } } as Payload;
     const shipment = { ...shown, timeline: [{ ...firstEntry, payload: planned }] };
-    const sold = M.order({ buyer: { party: M.SELLER }, seller: { party: ME } });
-    renderApp(READY, `#/form/logistics.packed?about=${encodeURIComponent(SUBJECT)}`, {
+    const sold = M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME } });
+    renderApp(READY_SESSION, `#/form/logistics.packed?about=${encodeURIComponent(SUBJECT)}`, {
       open: ({ subject }) => (subject === M.ORDER ? sold : shipment),
     });
     // All covers are received or in transit, and 96 of 100 towels.
@@ -166,7 +173,7 @@ describe("the packages of a shipment", () => {
     if (shown.view.type === "shipment")
       shown.view.packages = ["P-1", "P-2"].map((mark) => ({ mark, kind: "CT", contents: [] }));
     const search = () => ({ rows: [], read_as: "words", exact: null });
-    renderApp(READY, `#/scan?shipment=${encodeURIComponent(SUBJECT)}`, { open: () => shown, search });
+    renderApp(READY_SESSION, `#/scan?shipment=${encodeURIComponent(SUBJECT)}`, { open: () => shown, search });
     expect(await screen.findByTestId("scan-missing")).toHaveTextContent("Not scanned yet: P-1 · P-2");
     const field = screen.getByTestId("scan-field");
     await user.type(field, "P-1{Enter}");
@@ -183,7 +190,9 @@ describe("repeated timeline entries", () => {
     const shown = shipmentDetail();
     const [firstEntry] = shown.timeline as [TimelineEntry];
     const many = ["1", "2", "3", "4"].map((id) => ({ ...firstEntry, id: id.repeat(64) }));
-    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => ({ ...shown, timeline: many }) });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+      open: () => ({ ...shown, timeline: many }),
+    });
     const line = await screen.findByTestId("alike-logistics.delivered");
     expect(line).toHaveTextContent("Delivered × 4");
     expect(screen.queryAllByTestId("entry-logistics.delivered")).toEqual([]);

@@ -5,16 +5,16 @@ import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput, toTimeInput } from "../../shared/form/assemble";
 import { AT, NUMBER, QUANTITY, REASON } from "../../shared/form/commonFields";
 import { decimalToInput, subtractQuantity } from "../../shared/form/numbers";
-import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
+import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../shared/form/spec";
 import { idOf } from "../../shared/format";
 import { bodyOf, kindOf, viewOf } from "../../shared/payload";
 import type { RouteTarget } from "../../shared/route";
 import { shipmentField } from "../../shared/shipmentFields";
 
 const LIST_PATH = ["shipments"];
-const PLACE: Field = { path: "place", type: "place" };
-const MODE: Field = { path: "mode", type: "select", options: ["rail", "truck", "vessel", "barge", "air"] };
-const PACKAGES: Field = { path: "packages", type: "count" };
+const PLACE_FIELD: Field = { path: "place", type: "place" };
+const MODE_FIELD: Field = { path: "mode", type: "select", options: ["rail", "truck", "vessel", "barge", "air"] };
+const PACKAGES_FIELD: Field = { path: "packages", type: "count" };
 
 const shipmentOf = (from: FormContext) => viewOf(from.detail, "shipment");
 const shipmentRef = (from: FormContext) => ({ shipment: shipmentOf(from)?.subject });
@@ -133,7 +133,11 @@ const planForm: Form = {
       path: "cargo",
       type: "group",
       optional: true,
-      fields: [{ path: "description", type: "text" }, PACKAGES, { path: "gross_grams", type: "grams", optional: true }],
+      fields: [
+        { path: "description", type: "text" },
+        PACKAGES_FIELD,
+        { path: "gross_grams", type: "grams", optional: true },
+      ],
     },
   ],
   start: (from) => ({
@@ -167,7 +171,7 @@ const packForm: Form = {
         },
       ],
     },
-    PLACE,
+    PLACE_FIELD,
     AT,
   ],
   relatedSubject: onlyOrder,
@@ -184,9 +188,9 @@ const departureForm: Form = {
   home: LIST_PATH,
   routine: true,
   fields: [
-    PLACE,
+    PLACE_FIELD,
     AT,
-    MODE,
+    MODE_FIELD,
     { path: "conveyance", type: "text", optional: true },
     { path: "seals", type: "texts", optional: true },
   ],
@@ -204,7 +208,7 @@ const arrivalForm: Form = {
   kind: "logistics.arrived",
   home: LIST_PATH,
   routine: true,
-  fields: [PLACE, AT, MODE],
+  fields: [PLACE_FIELD, AT, MODE_FIELD],
   start: (from) => {
     const leg = nextLeg(shipmentOf(from));
     return { place: leg?.to, at: nowInput(), mode: leg?.mode ?? "rail" };
@@ -215,7 +219,7 @@ const arrivalForm: Form = {
 const deliveryForm: Form = {
   kind: "logistics.delivered",
   home: LIST_PATH,
-  fields: [PLACE, AT, PACKAGES],
+  fields: [PLACE_FIELD, AT, PACKAGES_FIELD],
   start: (from) => ({ place: shipmentOf(from)?.legs.at(-1)?.to, at: nowInput(), packages: packageCountText(from) }),
   fixed: shipmentRef,
 };
@@ -226,8 +230,8 @@ const handoverOfferForm: Form = {
   documents: true,
   fields: [
     { path: "to", type: "who", withKey: true },
-    PACKAGES,
-    PLACE,
+    PACKAGES_FIELD,
+    PLACE_FIELD,
     AT,
     { path: "condition", type: "text", optional: true, wide: true },
   ],
@@ -239,7 +243,7 @@ const handoverAcceptForm: Form = {
   kind: "logistics.handover-accepted",
   home: LIST_PATH,
   documents: true,
-  fields: [PACKAGES, AT, { path: "remark", type: "text", optional: true, wide: true }],
+  fields: [PACKAGES_FIELD, AT, { path: "remark", type: "text", optional: true, wide: true }],
   start: (from) => ({ at: nowInput(), packages: String(shipmentOf(from)?.offer?.packages ?? "") }),
   fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
 };
@@ -255,7 +259,7 @@ const handoverEndForm: Form = {
 const custodyForm: Form = {
   kind: "logistics.custody-stated",
   home: LIST_PATH,
-  fields: [{ path: "from", type: "who" }, { path: "to", type: "who" }, PLACE, AT, PACKAGES],
+  fields: [{ path: "from", type: "who" }, { path: "to", type: "who" }, PLACE_FIELD, AT, PACKAGES_FIELD],
   start: (from) => {
     const holder = shipmentOf(from)?.holder;
     const id = holder && ("party" in holder ? holder.party : holder.partner);
@@ -270,7 +274,7 @@ const raiseExceptionForm: Form = {
   fields: [
     { path: "code", type: "select", options: ["delay", "damage", "shortage", "seal", "temperature", "held", "other"] },
     { path: "packages", type: "texts", optional: true },
-    PLACE,
+    PLACE_FIELD,
     AT,
     { path: "expected", type: "time", optional: true, endOfDay: true },
     { path: "note", type: "long" },
@@ -296,7 +300,7 @@ const correctionForm: Form = {
   fields: [
     { path: "record", type: "record", candidates: correctableRecords },
     { path: "reason", type: "select", options: ["incorrect-entry", "did-not-occur", "remeasured"] },
-    { ...PLACE, optional: true },
+    { ...PLACE_FIELD, optional: true },
     { ...AT, optional: true },
     { path: "note", type: "long" },
   ],
@@ -313,7 +317,7 @@ const confirmationForm: Form = {
 };
 
 export const forms: Form[] = [
-  standalone(planForm),
+  asStandalone(planForm),
   amendmentForm(planForm, "logistics.shipment-amended"),
   packForm,
   departureForm,

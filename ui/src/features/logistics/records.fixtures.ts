@@ -1,6 +1,19 @@
 // Test fixtures: one body for each record kind of this feature.
 
-import { AT, B, type Bodies, C, HASH, LOT, M, ORDER, PLACE, QUANTITY, SHIPMENT, TIME } from "../../test/record-values";
+import {
+  B,
+  type Bodies,
+  C,
+  EVENT_TIME,
+  HASH,
+  LOT,
+  M,
+  ORDER,
+  PLACE,
+  QUANTITY,
+  SHIPMENT,
+  TIME,
+} from "../../test/record-values";
 
 export const LOGISTICS_BODIES = {
   "logistics.shipment-amended.1": {
@@ -29,20 +42,26 @@ export const LOGISTICS_BODIES = {
     shipment: SHIPMENT,
     packages: [{ mark: "1", kind: "CT", contents: [{ subject: LOT, quantity: QUANTITY }], gross_grams: 12_000 }],
     place: PLACE,
-    at: AT,
+    at: EVENT_TIME,
   },
-  "logistics.departed.1": { shipment: SHIPMENT, place: PLACE, at: AT, mode: "rail", seals: ["HB 1"] },
-  "logistics.arrived.1": { shipment: SHIPMENT, place: PLACE, at: AT, mode: "rail" },
-  "logistics.delivered.1": { shipment: SHIPMENT, place: PLACE, at: AT, packages: 3 },
-  "logistics.handover-offered.1": { shipment: SHIPMENT, to: { party: C }, place: PLACE, at: AT, packages: 3 },
-  "logistics.handover-accepted.1": { shipment: SHIPMENT, offer: HASH, at: AT, packages: 3, remark: "One is wet" },
+  "logistics.departed.1": { shipment: SHIPMENT, place: PLACE, at: EVENT_TIME, mode: "rail", seals: ["HB 1"] },
+  "logistics.arrived.1": { shipment: SHIPMENT, place: PLACE, at: EVENT_TIME, mode: "rail" },
+  "logistics.delivered.1": { shipment: SHIPMENT, place: PLACE, at: EVENT_TIME, packages: 3 },
+  "logistics.handover-offered.1": { shipment: SHIPMENT, to: { party: C }, place: PLACE, at: EVENT_TIME, packages: 3 },
+  "logistics.handover-accepted.1": {
+    shipment: SHIPMENT,
+    offer: HASH,
+    at: EVENT_TIME,
+    packages: 3,
+    remark: "One is wet",
+  },
   "logistics.handover-ended.1": { shipment: SHIPMENT, offer: HASH, reason: "Wrong gate" },
   "logistics.custody-stated.1": {
     shipment: SHIPMENT,
     from: { party: M },
     to: { party: C },
     place: PLACE,
-    at: AT,
+    at: EVENT_TIME,
     packages: 3,
   },
   "logistics.exception-raised.1": {
@@ -50,7 +69,7 @@ export const LOGISTICS_BODIES = {
     code: "delay",
     packages: ["1"],
     place: PLACE,
-    at: AT,
+    at: EVENT_TIME,
     note: "Snow",
     expected: TIME,
   },

@@ -5,8 +5,8 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, Payload, TimelineEntry } from "../../api/generated";
 import type { FormContext } from "../../shared/form/spec";
-import { lateness } from "../../shared/State";
-import { lotDetail, lotRow, ME, READY } from "../../test/mock-core";
+import { latenessOf } from "../../shared/State";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { renderApp } from "../../test/render";
 import { forms } from "./forms";
 
@@ -46,7 +46,7 @@ function shipmentDetail(): Detail {
 
 describe("an imported shipment", () => {
   it("shows the latest value of each private field with its unit", async () => {
-    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const top = (await screen.findByTestId(`detail-${SUBJECT}`)).querySelector(".sr-detail-top");
     expect(top).toHaveTextContent(/Seal number\s*SL456\s*Booking number\s*BK-7/);
     const entry = screen.getByTestId("entry-logistics.shipment-planned");
@@ -62,7 +62,7 @@ describe("an imported shipment", () => {
   });
 
   it("is late without an agreed date only once its ETA is past", () => {
-    expect(lateness({ ...ROW, expected: "2020-01-01T00:00:00.000Z" })).toBe("late");
-    expect(lateness({ ...ROW, expected: "2090-01-01T00:00:00.000Z" })).toBeNull();
+    expect(latenessOf({ ...ROW, expected: "2020-01-01T00:00:00.000Z" })).toBe("late");
+    expect(latenessOf({ ...ROW, expected: "2090-01-01T00:00:00.000Z" })).toBeNull();
   });
 });

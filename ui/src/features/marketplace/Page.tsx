@@ -17,7 +17,7 @@ import { ListingFilters } from "./Filters";
 
 const TABS = ["listings", "certificates"] as const;
 type Tab = (typeof TABS)[number];
-const CHIPS: Record<Tab, readonly string[]> = {
+const STATUS_FILTERS: Record<Tab, readonly string[]> = {
   listings: ["on-offer", "recalled", "ended", "all"],
   certificates: ["all", "expired", "revoked"],
 };
@@ -61,7 +61,7 @@ function MarketList({ tab }: { tab: Tab }) {
     <SubjectList
       table={tab}
       path={["market", tab]}
-      chips={CHIPS[tab]}
+      chips={STATUS_FILTERS[tab]}
       only={only}
       tools={tools}
       columns={COLUMNS[tab]}

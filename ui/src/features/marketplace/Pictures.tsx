@@ -10,7 +10,7 @@ import { call } from "../../api/host";
 import { Fieldset } from "../../components/Blocks";
 import { base64Of } from "../../components/FileDrop";
 import { RemoveButton } from "../../shared/controls";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import { problemAt } from "../../shared/form/Fields";
 import { LocalTextField } from "../../shared/form/pickers";
 import type { CustomField, CustomFieldProps, Field } from "../../shared/form/spec";
@@ -145,7 +145,7 @@ export const picturesField: CustomField = {
   Input: PicturesInput,
   parse(value, path) {
     const entries = (value ?? []) as Picture[];
-    const assembled = entries.map((picture, n) => assemble(CAPTION_FIELDS, { ...picture }, `${path}.${n}.`));
+    const assembled = entries.map((picture, n) => assembleBody(CAPTION_FIELDS, { ...picture }, `${path}.${n}.`));
     return {
       value: assembled.map((one, n) => ({ hash: entries[n]?.hash, ...one.body })) as unknown as JsonValue,
       inner: assembled.flatMap((one) => one.problems),

@@ -3,14 +3,14 @@
 import type { Certified, ClaimAbout, JsonValue, LocalText } from "../../api/generated";
 import { nowInput } from "../../shared/form/assemble";
 import { NUMBER, REASON } from "../../shared/form/commonFields";
-import { fill } from "../../shared/form/fill";
+import { toFormValues } from "../../shared/form/fill";
 import {
+  asStandalone,
   customField,
   type Field,
   type Form,
   type FormContext,
   type FormValues,
-  standalone,
 } from "../../shared/form/spec";
 import { type Body, bodyOf, kindOf, viewOf } from "../../shared/payload";
 import { documentField } from "./CertificateDocument";
@@ -104,7 +104,7 @@ const changeListingForm: Form = {
   fields: [PAGE_FIELD],
   start: (from) =>
     from.detail?.view.type === "listing"
-      ? fill([PAGE_FIELD], { page: from.detail.view.page as unknown as JsonValue })
+      ? toFormValues([PAGE_FIELD], { page: from.detail.view.page as unknown as JsonValue })
       : {},
   fixed: (from) => ({ listing: subjectOf(from, "listing") }),
 };
@@ -179,10 +179,10 @@ const replyForm: Form = {
 };
 
 export const forms: Form[] = [
-  standalone(listingForm),
+  asStandalone(listingForm),
   changeListingForm,
   endListingForm,
-  standalone(certificateForm),
+  asStandalone(certificateForm),
   revokeCertificateForm,
   reviewForm,
   replyForm,

@@ -3,7 +3,7 @@
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { CertificateView, Detail, JsonValue, ListingView, Page, TimelineEntry, View } from "../../api/generated";
-import { ENTRY, lotDetail, ME, READY } from "../../test/mock-core";
+import { ENTRY, lotDetail, ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import { OPERATORS } from "../network/fixtures";
 import * as shrink from "./shrink";
@@ -17,7 +17,7 @@ const PRODUCT = `product:${ME}:MUG`;
 const CERTIFICATE = `certificate:${LAB}:C%2F1`;
 const HASH = "cd".repeat(32);
 
-const PAGE: Page = {
+const LISTING_PAGE: Page = {
   origin: "VN",
   brand: "Steppe",
   text: { en: "Holds half a litre." },
@@ -33,7 +33,7 @@ const PAGE: Page = {
   ],
 };
 const NO_BACKING = { by: [], against: [], standard: null, until: null, lots: [] };
-const VIEW: ListingView = {
+const LISTING_VIEW: ListingView = {
   subject: LISTING,
   number: "MUG",
   product: PRODUCT,
@@ -45,7 +45,7 @@ const VIEW: ListingView = {
   seller: ME,
   on_offer: true,
   recalled: false,
-  page: PAGE,
+  page: LISTING_PAGE,
   claims: [
     { ...NO_BACKING, standing: "expired", by: [LAB], standard: "EN 1388", until: "2026-10-01T00:00:00.000Z" },
     { ...NO_BACKING, standing: "unbacked" },
@@ -82,23 +82,23 @@ const CERTIFICATE_VIEW: CertificateView = {
   document: "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824",
 };
 
-function detail(view: View, more: Partial<Detail> = {}): Detail {
+function marketDetail(view: View, more: Partial<Detail> = {}): Detail {
   const subject = "subject" in view ? view.subject : LISTING;
   const lot = lotDetail(subject);
   const row = {
     ...lot.row,
     type: view.type,
     number: "MUG",
-    name: VIEW.name,
+    name: LISTING_VIEW.name,
     status: "on-offer",
     single_sourced: false,
   };
   return { ...lot, row, view, actions: [], timeline: [], ...more };
 }
-const page = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
-const form = (kind: string, about: string) => `#/form/marketplace.${kind}?about=${encodeURIComponent(about)}`;
-const listing = detail({ type: "listing", ...VIEW });
-const pictures = { picture: () => ({ address: null }) };
+const subjectUrl = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
+const formUrl = (kind: string, about: string) => `#/form/marketplace.${kind}?about=${encodeURIComponent(about)}`;
+const listingDetail = marketDetail({ type: "listing", ...LISTING_VIEW });
+const pictureOverrides = { picture: () => ({ address: null }) };
 
 const fillField = async (path: string, value: string) =>
   fireEvent.change(await screen.findByTestId(`field-${path}`), { target: { value } });
@@ -112,7 +112,7 @@ async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<Js
 
 describe("listing page", () => {
   it("shows each claim's backing and missing legal information", async () => {
-    renderApp(READY, page(LISTING), { open: () => listing, ...pictures });
+    renderApp(READY_SESSION, subjectUrl(LISTING), { open: () => listingDetail, ...pictureOverrides });
     const expired = within(await screen.findByTestId("claim-expired"));
     expect(expired.getByText("The certificate has expired")).toBeVisible();
     expect(expired.getByText("No lead")).toBeVisible();
@@ -126,11 +126,11 @@ describe("listing page", () => {
   });
 
   it("shows available pictures and placeholders for missing ones", async () => {
-    const two = [...PAGE.pictures, { hash: "ef".repeat(32), shows: { en: "Its bottom" } }];
-    const view: View = { type: "listing", ...VIEW, page: { ...PAGE, pictures: two } };
+    const two = [...LISTING_PAGE.pictures, { hash: "ef".repeat(32), shows: { en: "Its bottom" } }];
+    const view: View = { type: "listing", ...LISTING_VIEW, page: { ...LISTING_PAGE, pictures: two } };
     const address = "data:image/png;base64,AA==";
-    const transport = renderApp(READY, page(LISTING), {
-      open: () => detail(view),
+    const transport = renderApp(READY_SESSION, subjectUrl(LISTING), {
+      open: () => marketDetail(view),
       picture: ({ hash }) => ({ address: hash === HASH ? address : null }),
     });
     expect(await screen.findByRole("img", { name: "A blue mug" })).toHaveAttribute("src", address);
@@ -142,7 +142,7 @@ describe("listing page", () => {
 
 describe("listing search", () => {
   it("defaults to active listings and applies the chosen filters", async () => {
-    const transport = renderApp(READY, "#/market");
+    const transport = renderApp(READY_SESSION, "#/market");
     const last = () => requestsOf(transport, "list").at(-1);
     const choose = async (filter: string, option: RegExp) => {
       fireEvent.click(await screen.findByTestId(filter));
@@ -158,7 +158,7 @@ describe("listing search", () => {
   });
 
   it("has no violations (axe)", async () => {
-    renderApp(READY, "#/market/certificates", { list: () => ({ rows: [], total: 0, chips: { all: 0 } }) });
+    renderApp(READY_SESSION, "#/market/certificates", { list: () => ({ rows: [], total: 0, chips: { all: 0 } }) });
     await screen.findByText(/No certificates yet/);
     expect(await axeViolations()).toEqual([]);
   });
@@ -166,10 +166,13 @@ describe("listing search", () => {
 
 describe("listing forms", () => {
   it("prefills a change with the whole current page", async () => {
-    const transport = renderApp(READY, form("listing-changed", LISTING), { open: () => listing, ...pictures });
+    const transport = renderApp(READY_SESSION, formUrl("listing-changed", LISTING), {
+      open: () => listingDetail,
+      ...pictureOverrides,
+    });
     await screen.findByDisplayValue("Steppe");
     expect(await axeViolations()).toEqual([]);
-    expect(await reviewedBody(transport)).toEqual({ listing: LISTING, page: PAGE });
+    expect(await reviewedBody(transport)).toEqual({ listing: LISTING, page: LISTING_PAGE });
   });
 
   it("suggests certified claims and stores pictures by hash", async () => {
@@ -179,10 +182,10 @@ describe("listing forms", () => {
       party: LAB,
       payload: { kind: "marketplace.certified.1", body },
     } as unknown as TimelineEntry;
-    const product = detail({ type: "product", subject: PRODUCT } as View, { timeline: [entry] });
-    const transport = renderApp(READY, form("listed", PRODUCT), {
+    const product = marketDetail({ type: "product", subject: PRODUCT } as View, { timeline: [entry] });
+    const transport = renderApp(READY_SESSION, formUrl("listed", PRODUCT), {
       open: () => product,
-      ...pictures,
+      ...pictureOverrides,
       "picture-keep": () => ({ hash: HASH }),
     });
     fireEvent.click(await screen.findByTestId("field-page.origin"));
@@ -196,7 +199,7 @@ describe("listing forms", () => {
       page: {
         origin: "VN",
         materials: [],
-        pictures: PAGE.pictures,
+        pictures: LISTING_PAGE.pictures,
         identifiers: {},
         claims: [{ about: "safety", text, evidence: CERTIFICATE }],
       },
@@ -205,7 +208,7 @@ describe("listing forms", () => {
   });
 
   it("prefills the certificate's holder and hashes its document", async () => {
-    const transport = renderApp(READY, form("certified", LISTING), { open: () => listing });
+    const transport = renderApp(READY_SESSION, formUrl("certified", LISTING), { open: () => listingDetail });
     await fillField("standard", "EN 1388");
     await fillField("number", "C/1");
     await fillField("valid_until", "2027-12-31");
@@ -222,7 +225,9 @@ describe("listing forms", () => {
 
 describe("a certificate", () => {
   it("checks a file against its document hash", async () => {
-    renderApp(READY, page(CERTIFICATE), { open: () => detail({ type: "certificate", ...CERTIFICATE_VIEW }) });
+    renderApp(READY_SESSION, subjectUrl(CERTIFICATE), {
+      open: () => marketDetail({ type: "certificate", ...CERTIFICATE_VIEW }),
+    });
     const input = await screen.findByTestId("compare-file");
     const compare = (content: string) =>
       fireEvent.change(input, { target: { files: [new File([content], `${content}.pdf`)] } });

@@ -15,7 +15,7 @@ import {
 } from "../../test/record-values";
 
 const OPERATOR = { name: "Jilin Textiles", address: "1 Mill Road", country: "CN", contact: "jilin.example" };
-const PAGE: Bodies["marketplace.listed.1"]["page"] = {
+const LISTING_PAGE: Bodies["marketplace.listed.1"]["page"] = {
   text: TEXT,
   brand: "Snow",
   brand_owner: "Jilin Textiles",
@@ -31,8 +31,8 @@ const PAGE: Bodies["marketplace.listed.1"]["page"] = {
 };
 
 export const MARKETPLACE_BODIES = {
-  "marketplace.listed.1": { product: PRODUCT, page: PAGE },
-  "marketplace.listing-changed.1": { listing: LISTING, page: PAGE },
+  "marketplace.listed.1": { product: PRODUCT, page: LISTING_PAGE },
+  "marketplace.listing-changed.1": { listing: LISTING, page: LISTING_PAGE },
   "marketplace.listing-ended.1": { listing: LISTING },
   "marketplace.certified.1": {
     number: "Z1",

@@ -8,7 +8,7 @@ import type { MigrationLine, MigrationPreview, MigrationResult } from "../../api
 import { useCallMutation } from "../../api/hooks";
 import {
   Banner,
-  Empty,
+  EmptyState,
   FormFoot,
   PageFrame,
   PageHead,
@@ -75,7 +75,7 @@ function GoodsSelection({
     for (const subject of subjects) include ? next.delete(subject) : next.add(subject);
     setExcluded(next);
   };
-  if (!page.lines.length) return <Empty>{t("bring.nothing")}</Empty>;
+  if (!page.lines.length) return <EmptyState>{t("bring.nothing")}</EmptyState>;
   return (
     <Section title={t("bring.goods", { name: page.network })} id="bring-goods">
       <NetworkTable>

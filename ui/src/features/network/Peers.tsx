@@ -30,7 +30,7 @@ function PeerRow({ peer }: { peer: PeerLine }) {
 type RefusalCounts = { [key in string]?: number };
 
 /** One line per kind of refusal: which side refused, the peer, the reason and the count. */
-function useRefusals(page: NetworkPage): string[] {
+function useRefusalLines(page: NetworkPage): string[] {
   const { t, f } = useLocale();
   const lines = (counts: RefusalCounts, key: string, name: string) =>
     Object.entries(counts).map(([code, times = 0]) => {
@@ -51,7 +51,7 @@ function useRefusals(page: NetworkPage): string[] {
 
 export function PeersSection({ page }: { page: NetworkPage }) {
   const { t } = useLocale();
-  const refusals = useRefusals(page);
+  const refusals = useRefusalLines(page);
   return (
     <>
       <Section title={t("network.peers")} id="peers">

@@ -19,31 +19,31 @@ const PEER_NAME = { en: "Duisburg Port Logistics", zh: "杜伊斯堡港物流", 
 const ZONE = "+01:00";
 
 /** Builds a well-formed record id. */
-const id = (digits: string) => digits.repeat(32);
-export const OFFER = id("a1");
-export const SIGNED = id("a2");
-export const SHARED = id("a3");
-export const AGREED = id("a4");
-export const ANSWER = id("a5");
-export const REFUSED_BY_PEER = id("a6");
-export const DELIVERY = id("a7");
-export const PEER_CONFLICTING = id("b1");
-export const OWN_CONFLICTING = id("b2");
-export const REJECTED_ID = id("c1");
-export const REPLACEMENT_ID = id("c2");
+const recordId = (digits: string) => digits.repeat(32);
+export const OFFER = recordId("a1");
+export const SIGNED_RECORD = recordId("a2");
+export const SHARED_RECORD = recordId("a3");
+export const AGREED_RECORD = recordId("a4");
+export const ANSWER = recordId("a5");
+export const REFUSED_BY_PEER = recordId("a6");
+export const DELIVERY = recordId("a7");
+export const PEER_CONFLICTING = recordId("b1");
+export const OWN_CONFLICTING = recordId("b2");
+export const REJECTED_ID = recordId("c1");
+export const REPLACEMENT_ID = recordId("c2");
 export const CONTACT_CARD = `sealroad-desk:${"eyJhZGRyZXNzZXMiOlsiMTAuMC40LjExOjUyMzExIl0s".repeat(7)}`;
 
-const node = (n: number) => `did:key:z6Mk${"n".repeat(43)}${n}`;
-export const NODES = [node(1), node(2), node(3)] as const;
+const nodeKey = (n: number) => `did:key:z6Mk${"n".repeat(43)}${n}`;
+export const NODES = [nodeKey(1), nodeKey(2), nodeKey(3)] as const;
 
-const shipment = (number: string) => `shipment:${OWN_PARTY}:${number}`;
+const shipmentSubject = (number: string) => `shipment:${OWN_PARTY}:${number}`;
 const place = { name: "Duisburg Intermodal Terminal", country: "DE", locode: "DEDUI" };
-const at = (time: string) => ({ time, zone: ZONE });
+const eventTime = (time: string) => ({ time, zone: ZONE });
 
 /** A shipment row. If the ledger does not know the shipment, only its number is set. */
-function row(number: string, known: boolean): Row {
+function shipmentRow(number: string, known: boolean): Row {
   return {
-    subject: shipment(number),
+    subject: shipmentSubject(number),
     type: "shipment",
     number,
     name: known ? { en: "Xi'an – Duisburg", zh: "西安 – 杜伊斯堡", de: "Xi'an – Duisburg" } : {},
@@ -63,9 +63,15 @@ function row(number: string, known: boolean): Row {
   };
 }
 
-const offered = (number: string, to: string, packages = 40): Payload => ({
+const handoverOffer = (number: string, to: string, packages = 40): Payload => ({
   kind: "logistics.handover-offered.1",
-  body: { shipment: shipment(number), to: { party: to }, place, at: at("2026-11-20T09:30:00.000Z"), packages },
+  body: {
+    shipment: shipmentSubject(number),
+    to: { party: to },
+    place,
+    at: eventTime("2026-11-20T09:30:00.000Z"),
+    packages,
+  },
 });
 
 function pendingLine(
@@ -80,7 +86,7 @@ function pendingLine(
     held_by: [],
     to_answer: false,
     to_confirm: null,
-    subject: row("JL-0117", true),
+    subject: shipmentRow("JL-0117", true),
     not_kept: null,
     documents: [],
     ...overrides,
@@ -132,7 +138,7 @@ export const DOCUMENTS: DocumentLine[] = [
     failed: { code: "documents.no-way", field: null, values: {}, retry: false },
   }),
   documentLine({
-    record: SHARED,
+    record: SHARED_RECORD,
     place: "document.1",
     name: "CMR 0117.pdf",
     author: OWN_NAME,
@@ -140,7 +146,7 @@ export const DOCUMENTS: DocumentLine[] = [
     fetched_by: [PEER_NAME],
   }),
   documentLine({
-    record: AGREED,
+    record: AGREED_RECORD,
     place: "document.1",
     name: "CMR 0098.pdf",
     author: OWN_NAME,
@@ -156,88 +162,105 @@ const userError = (code: string, values: Record<string, string> = {}): UserError
   retry: false,
 });
 
-export const WAITING: PendingRecordLine[] = [
+export const PENDING_LINES: PendingRecordLine[] = [
   pendingLine({
     id: OFFER,
-    payload: offered("DU-0042", OWN_PARTY),
+    payload: handoverOffer("DU-0042", OWN_PARTY),
     party: PEER_PARTY,
     name: PEER_NAME,
     mine: false,
     progress: "shared",
     to_answer: true,
-    subject: row("DU-0042", false),
+    subject: shipmentRow("DU-0042", false),
     documents: DOCUMENTS.filter((one) => one.record === OFFER),
   }),
   pendingLine({
-    id: SIGNED,
+    id: SIGNED_RECORD,
     payload: {
       kind: "logistics.arrived.1",
-      body: { shipment: shipment("JL-0117"), place, at: at("2026-11-20T08:05:00.000Z"), mode: "rail" },
+      body: { shipment: shipmentSubject("JL-0117"), place, at: eventTime("2026-11-20T08:05:00.000Z"), mode: "rail" },
     },
   }),
-  pendingLine({ id: SHARED, payload: offered("JL-0117", PEER_PARTY), progress: "shared", held_by: [PEER_NAME] }),
   pendingLine({
-    id: AGREED,
-    payload: offered("JL-0098", PEER_PARTY, 12),
+    id: SHARED_RECORD,
+    payload: handoverOffer("JL-0117", PEER_PARTY),
+    progress: "shared",
+    held_by: [PEER_NAME],
+  }),
+  pendingLine({
+    id: AGREED_RECORD,
+    payload: handoverOffer("JL-0098", PEER_PARTY, 12),
     progress: "agreed",
     held_by: [PEER_NAME],
-    subject: row("JL-0098", true),
+    subject: shipmentRow("JL-0098", true),
   }),
   pendingLine({
     id: ANSWER,
     payload: {
       kind: "logistics.handover-accepted.1",
-      body: { shipment: shipment("JL-0098"), offer: AGREED, packages: 12, at: at("2026-11-20T09:48:00.000Z") },
+      body: {
+        shipment: shipmentSubject("JL-0098"),
+        offer: AGREED_RECORD,
+        packages: 12,
+        at: eventTime("2026-11-20T09:48:00.000Z"),
+      },
     },
     party: PEER_PARTY,
     name: PEER_NAME,
     mine: false,
     progress: "agreed",
-    subject: row("JL-0098", true),
+    subject: shipmentRow("JL-0098", true),
   }),
   pendingLine({
     id: REFUSED_BY_PEER,
-    payload: offered("JL-0101", PEER_PARTY, 8),
-    subject: row("JL-0101", true),
+    payload: handoverOffer("JL-0101", PEER_PARTY, 8),
+    subject: shipmentRow("JL-0101", true),
     not_kept: userError("logistics.offer-open"),
   }),
 ];
 
 /** A delivery recorded by another firm that awaits our confirmation. */
-export const DELIVERED = pendingLine({
+export const PENDING_DELIVERY = pendingLine({
   id: DELIVERY,
   payload: {
     kind: "logistics.delivered.1",
-    body: { shipment: shipment("DU-0042"), place, at: at("2026-11-20T09:30:00.000Z"), packages: 40 },
+    body: { shipment: shipmentSubject("DU-0042"), place, at: eventTime("2026-11-20T09:30:00.000Z"), packages: 40 },
   },
   party: PEER_PARTY,
   name: PEER_NAME,
   mine: false,
   progress: "shared",
   to_answer: true,
-  to_confirm: { kind: "logistics.confirmed.1", body: { shipment: shipment("DU-0042"), record: DELIVERY } },
-  subject: row("DU-0042", false),
+  to_confirm: { kind: "logistics.confirmed.1", body: { shipment: shipmentSubject("DU-0042"), record: DELIVERY } },
+  subject: shipmentRow("DU-0042", false),
 });
 
-const departed = (time: string, conveyance: string): Payload => ({
+const departurePayload = (time: string, conveyance: string): Payload => ({
   kind: "logistics.departed.1",
-  body: { shipment: shipment("JL-0120"), place, at: at(time), mode: "rail", conveyance, seals: ["HB 4471", "HB 4472"] },
+  body: {
+    shipment: shipmentSubject("JL-0120"),
+    place,
+    at: eventTime(time),
+    mode: "rail",
+    conveyance,
+    seals: ["HB 4471", "HB 4472"],
+  },
 });
 
 export const CONFLICT = {
   ours: pendingLine({
     id: OWN_CONFLICTING,
-    payload: departed("2026-11-20T10:10:00.000Z", "TRAIN 75041"),
-    subject: row("JL-0120", true),
+    payload: departurePayload("2026-11-20T10:10:00.000Z", "TRAIN 75041"),
+    subject: shipmentRow("JL-0120", true),
   }),
   theirs: pendingLine({
     id: PEER_CONFLICTING,
-    payload: departed("2026-11-20T11:40:00.000Z", "TRAIN 75043"),
+    payload: departurePayload("2026-11-20T11:40:00.000Z", "TRAIN 75043"),
     party: PEER_PARTY,
     name: PEER_NAME,
     mine: false,
     progress: "shared",
-    subject: row("JL-0120", true),
+    subject: shipmentRow("JL-0120", true),
   }),
 };
 
@@ -245,10 +268,15 @@ export const REJECTED_LINE: RejectedRecordLine = {
   id: REJECTED_ID,
   payload: {
     kind: "logistics.handover-accepted.1",
-    body: { shipment: shipment("JL-0077"), offer: id("d1"), packages: 20, at: at("2026-11-19T16:20:00.000Z") },
+    body: {
+      shipment: shipmentSubject("JL-0077"),
+      offer: recordId("d1"),
+      packages: 20,
+      at: eventTime("2026-11-19T16:20:00.000Z"),
+    },
   },
-  subject: row("JL-0077", true),
-  why: userError("shared.stale", { subject: shipment("JL-0077"), turn: "9" }),
+  subject: shipmentRow("JL-0077", true),
+  why: userError("shared.stale", { subject: shipmentSubject("JL-0077"), turn: "9" }),
   at: "2026-11-20T02:50:00.000Z",
   instead: REPLACEMENT_ID,
 };
@@ -280,7 +308,7 @@ export const EXCHANGE_PAGE: DirectExchangeOverview = {
       failed: "net.unreachable",
     }),
   ],
-  waiting: WAITING,
+  waiting: PENDING_LINES,
   choices: [CONFLICT],
   aside: [REJECTED_LINE],
   documents: DOCUMENTS,

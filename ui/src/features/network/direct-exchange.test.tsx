@@ -5,14 +5,14 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { DirectExchangeOverview } from "../../api/generated";
 import { i18next } from "../../app/i18n";
-import { READY } from "../../test/mock-core";
+import { READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import * as M from "./direct-exchange.fixtures";
-import { ALLIANCE, OPERATORS, SOLO } from "./fixtures";
+import { ALLIANCE_PAGE, OPERATORS, SOLO_PAGE } from "./fixtures";
 
-const PAGE = "#/network/desks";
+const PAGE_URL = "#/network/desks";
 const ME = OPERATORS[0];
-const fresh = { ...READY, party: ME, time: new Date().toISOString() };
+const freshSession = { ...READY_SESSION, party: ME, time: new Date().toISOString() };
 const withPage = (more: Partial<DirectExchangeOverview>) => ({ desks: () => ({ ...M.EMPTY_EXCHANGE_PAGE, ...more }) });
 const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
   requestsOf(transport, "review").at(-1)?.payloads[0];
@@ -22,20 +22,20 @@ const throwUnknownSubject = () => {
 
 describe("pending records", () => {
   it.each([
-    [M.SIGNED, "signed", "Signed", "Only on this computer so far."],
-    [M.SHARED, "shared", "Received by partner", "Duisburg Port Logistics: received and checked."],
-    [M.AGREED, "agreed", "Agreed", "Both sides have signed. Not final until it is recorded."],
+    [M.SIGNED_RECORD, "signed", "Signed", "Only on this computer so far."],
+    [M.SHARED_RECORD, "shared", "Received by partner", "Duisburg Port Logistics: received and checked."],
+    [M.AGREED_RECORD, "agreed", "Agreed", "Both sides have signed. Not final until it is recorded."],
     [M.ANSWER, "agreed", "Agreed", "Signed by Duisburg Port Logistics"],
     [M.OFFER, "received", "Received", "Received from Duisburg Port Logistics and checked here."],
   ])("shows the progress of a record: %s", async (id, state, label, sentence) => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const card = await screen.findByTestId(`waiting-${id}`);
     expect(within(card).getByTestId(`state-${state}`)).toHaveTextContent(label);
     expect(card).toHaveTextContent(sentence);
   });
 
   it("shows the peer's refusal only on the refused record", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const card = await screen.findByTestId(`waiting-${M.REFUSED_BY_PEER}`);
     expect(within(card).getByTestId("not-kept")).toHaveTextContent(
       "refused it: A handover is pending. Wait for the response, or withdraw it.",
@@ -45,26 +45,29 @@ describe("pending records", () => {
 
   it("expands a record's details and links to it", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE);
-    const card = await screen.findByTestId(`waiting-${M.SHARED}`);
+    renderApp(freshSession, PAGE_URL);
+    const card = await screen.findByTestId(`waiting-${M.SHARED_RECORD}`);
     expect(card).not.toHaveTextContent("Number of packages");
     await user.click(within(card).getByRole("button", { name: "Details" }));
     expect(card).toHaveTextContent(/Number of packages\s*40/);
-    expect(within(card).getByRole("link", { name: "See the record" })).toHaveAttribute("href", `#/record/${M.SHARED}`);
+    expect(within(card).getByRole("link", { name: "See the record" })).toHaveAttribute(
+      "href",
+      `#/record/${M.SHARED_RECORD}`,
+    );
   });
 
   it("refetches on a session event", async () => {
-    let waiting = M.WAITING;
-    const transport = renderApp(fresh, PAGE, { desks: () => ({ ...M.EXCHANGE_PAGE, waiting }) });
-    await screen.findByTestId(`waiting-${M.SIGNED}`);
-    waiting = waiting.map((line) => (line.id === M.SIGNED ? { ...line, progress: "agreed" as const } : line));
+    let waiting = M.PENDING_LINES;
+    const transport = renderApp(freshSession, PAGE_URL, { desks: () => ({ ...M.EXCHANGE_PAGE, waiting }) });
+    await screen.findByTestId(`waiting-${M.SIGNED_RECORD}`);
+    waiting = waiting.map((line) => (line.id === M.SIGNED_RECORD ? { ...line, progress: "agreed" as const } : line));
     transport.emit({ event: "session" });
-    const card = screen.getByTestId(`waiting-${M.SIGNED}`);
+    const card = screen.getByTestId(`waiting-${M.SIGNED_RECORD}`);
     await waitFor(() => expect(within(card).getByTestId("state-agreed")).toBeVisible());
   });
 
   it("shows the empty state", async () => {
-    renderApp(fresh, PAGE, withPage({}));
+    renderApp(freshSession, PAGE_URL, withPage({}));
     expect(await screen.findByTestId("desk-waiting")).toHaveTextContent("Nothing pending");
     expect(screen.getByTestId("desktops")).toHaveTextContent("No connections yet.");
     for (const part of ["desk-offers", "desk-choices", "desk-aside"]) expect(screen.queryByTestId(part)).toBeNull();
@@ -74,7 +77,7 @@ describe("pending records", () => {
 describe("an offer from a peer", () => {
   it("can be accepted before the ledger has the shipment", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
     const offer = within(await screen.findByTestId("desk-offers"));
     // There is no link to a shipment that the ledger does not know.
     expect(offer.queryByRole("link", { name: /DU-0042/ })).toBeNull();
@@ -99,7 +102,7 @@ describe("an offer from a peer", () => {
 
   it("can be declined, and the draft retains the offer", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
     await user.click(await screen.findByTestId(`desk-decline-${M.OFFER}`));
     await user.type(await screen.findByTestId("field-reason"), "Seal broken.");
     const body = { shipment: `shipment:${ME}:DU-0042`, offer: M.OFFER };
@@ -108,8 +111,8 @@ describe("an offer from a peer", () => {
     );
     const form = requestsOf(transport, "save-draft").at(-1)?.form ?? null;
     cleanup();
-    const draft = { id: "d1", kind: "logistics.handover-ended", form, changed: fresh.time };
-    const later = renderApp(fresh, "#/draft/d1", { open: throwUnknownSubject, drafts: () => [draft] });
+    const draft = { id: "d1", kind: "logistics.handover-ended", form, changed: freshSession.time };
+    const later = renderApp(freshSession, "#/draft/d1", { open: throwUnknownSubject, drafts: () => [draft] });
     expect(await screen.findByTestId("field-reason")).toHaveValue("Seal broken.");
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
@@ -121,7 +124,7 @@ describe("an offer from a peer", () => {
 
   it("can be answered by keyboard", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
     const accept = await screen.findByRole("button", { name: "Accept: Shipment DU-0042" });
     for (let n = 0; n < 60 && document.activeElement !== accept; n += 1) await user.tab();
     expect(accept).toHaveFocus();
@@ -131,11 +134,11 @@ describe("an offer from a peer", () => {
 });
 
 describe("a record entered by another firm on our behalf", () => {
-  const overrides = { ...withPage({ waiting: [M.DELIVERED] }), open: throwUnknownSubject };
+  const overrides = { ...withPage({ waiting: [M.PENDING_DELIVERY] }), open: throwUnknownSubject };
 
   it("can be confirmed before the ledger has it", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, overrides);
+    const transport = renderApp(freshSession, PAGE_URL, overrides);
     const offer = within(await screen.findByTestId("desk-offers"));
     expect(offer.queryByTestId(`desk-accept-${M.DELIVERY}`)).toBeNull();
     await user.click(offer.getByRole("button", { name: "Confirm: Shipment DU-0042" }));
@@ -143,14 +146,14 @@ describe("a record entered by another firm on our behalf", () => {
     expect(screen.getByTestId("field-record")).toBeVisible();
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
-    expect(reviewedPayload(transport)).toEqual(M.DELIVERED.to_confirm);
+    expect(reviewedPayload(transport)).toEqual(M.PENDING_DELIVERY.to_confirm);
     await user.click(screen.getByTestId("sign"));
     expect(await screen.findByTestId("desks-page")).toBeVisible();
   });
 
   it("can be answered with an exception", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE, overrides);
+    renderApp(freshSession, PAGE_URL, overrides);
     await user.click(await screen.findByTestId(`desk-report-${M.DELIVERY}`));
     expect(await screen.findByTestId("form-logistics.exception-raised")).toBeVisible();
     expect(screen.getByTestId("form-about")).toHaveTextContent("DU-0042");
@@ -159,7 +162,7 @@ describe("a record entered by another firm on our behalf", () => {
 
 describe("conflicting records", () => {
   it("are compared side by side with only differences marked", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const choice = within(await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`));
     const conveyance = choice.getByTestId("pair-conveyance");
     expect(conveyance).toHaveTextContent("differs");
@@ -174,7 +177,7 @@ describe("conflicting records", () => {
     ["keep-ours", false, "Yours stays."],
   ])("are resolved by %s, with a confirmation", async (button, theirs, message) => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { "desk-choose": () => M.EMPTY_EXCHANGE_PAGE });
+    const transport = renderApp(freshSession, PAGE_URL, { "desk-choose": () => M.EMPTY_EXCHANGE_PAGE });
     await user.click(await screen.findByTestId(`${button}-${M.PEER_CONFLICTING}`));
     expect(await screen.findByTestId("chosen")).toHaveTextContent(message);
     expect(requestsOf(transport, "desk-choose")).toEqual([{ call: "desk-choose", rival: M.PEER_CONFLICTING, theirs }]);
@@ -183,7 +186,7 @@ describe("conflicting records", () => {
 
   it("report an error if already resolved", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE, {
+    renderApp(freshSession, PAGE_URL, {
       "desk-choose": () => {
         throw { code: "desk.settled", field: null, values: {}, retry: false };
       },
@@ -193,8 +196,8 @@ describe("conflicting records", () => {
   });
 
   it("mark differing kinds and one-sided fields", async () => {
-    const theirs = { ...M.CONFLICT.theirs, payload: (M.WAITING[1] as (typeof M.WAITING)[0]).payload };
-    renderApp(fresh, PAGE, withPage({ choices: [{ ...M.CONFLICT, theirs }] }));
+    const theirs = { ...M.CONFLICT.theirs, payload: (M.PENDING_LINES[1] as (typeof M.PENDING_LINES)[0]).payload };
+    renderApp(freshSession, PAGE_URL, withPage({ choices: [{ ...M.CONFLICT, theirs }] }));
     const choice = within(await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`));
     expect(choice.getByTestId("pair-kind")).toHaveTextContent("differs");
     expect(choice.getByTestId("pair-conveyance")).toHaveTextContent("not specified");
@@ -203,7 +206,7 @@ describe("conflicting records", () => {
 
 describe("a rejected record", () => {
   it("shows the reason and links to its replacement", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const card = await screen.findByTestId(`aside-${M.REJECTED_ID}`);
     expect(card).toHaveTextContent("This was changed after you opened it.");
     expect(within(card).getByTestId(`instead-${M.REJECTED_ID}`)).toHaveAttribute(
@@ -214,7 +217,7 @@ describe("a rejected record", () => {
 
   it("is dismissed only after its copy is signed", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
     await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
     await screen.findByTestId("form-logistics.handover-accepted");
     await user.click(screen.getByTestId("review"));
@@ -237,7 +240,7 @@ describe("a rejected record", () => {
 
   it("remains if re-signing fails", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, {
+    const transport = renderApp(freshSession, PAGE_URL, {
       open: throwUnknownSubject,
       sign: () => {
         throw { code: "review-gone", field: null, values: {}, retry: false };
@@ -253,7 +256,7 @@ describe("a rejected record", () => {
 
   it("is dismissed with its draft, after a warning", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject, "discard-draft": () => ({}) });
+    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject, "discard-draft": () => ({}) });
     await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
     await user.type(await screen.findByTestId("field-remark"), "x");
     await user.click(await screen.findByTestId("discard"));
@@ -269,7 +272,7 @@ describe("a rejected record", () => {
 
   it("is dismissed only after confirmation", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { "aside-done": () => M.EMPTY_EXCHANGE_PAGE });
+    const transport = renderApp(freshSession, PAGE_URL, { "aside-done": () => M.EMPTY_EXCHANGE_PAGE });
     await user.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
     expect(screen.getByTestId(`aside-${M.REJECTED_ID}`)).toHaveTextContent("will no longer be shown");
     await user.click(screen.getByRole("button", { name: "No, keep it" }));
@@ -283,7 +286,7 @@ describe("a rejected record", () => {
 
 describe("contacts", () => {
   it("are listed with last contact time and last error", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const [near, silent, far] = M.NODES;
     const first = await screen.findByTestId(`desk-${near}`);
     expect(first).toHaveTextContent("4 seconds ago");
@@ -301,7 +304,7 @@ describe("contacts", () => {
       ...(M.EXCHANGE_PAGE.desks[2] as (typeof M.EXCHANGE_PAGE.desks)[0]),
       failed: "exchange.stranger",
     };
-    renderApp(fresh, PAGE, withPage({ desks: [unknownPeer] }));
+    renderApp(freshSession, PAGE_URL, withPage({ desks: [unknownPeer] }));
     expect(await screen.findByTestId(`desk-${unknownPeer.node}`)).toHaveTextContent(
       "The other computer has not added this connection.",
     );
@@ -309,7 +312,7 @@ describe("contacts", () => {
 
   it("are added by a pasted or scanned card", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, {
+    const transport = renderApp(freshSession, PAGE_URL, {
       desks: () => M.EMPTY_EXCHANGE_PAGE,
       "desk-meet": () => ({ ...M.EMPTY_EXCHANGE_PAGE, desks: [M.EXCHANGE_PAGE.desks[0]] }),
     });
@@ -325,7 +328,7 @@ describe("contacts", () => {
 
   it("are not added from invalid text, which stays in the field", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE, {
+    renderApp(freshSession, PAGE_URL, {
       "desk-meet": () => {
         throw { code: "desk.bad-card", field: "card", values: {}, retry: false };
       },
@@ -337,7 +340,7 @@ describe("contacts", () => {
 
   it("are removed only after confirmation", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE);
+    const transport = renderApp(freshSession, PAGE_URL);
     await user.click(await screen.findByRole("button", { name: "Remove Xi'an Rail Terminal" }));
     expect(requestsOf(transport, "desk-forget")).toEqual([]);
     await user.click(screen.getByTestId(`forget-sure-${M.NODES[2]}`));
@@ -348,7 +351,7 @@ describe("contacts", () => {
 
   it("get our card by copy or QR code", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     expect(await screen.findByTestId("own-card")).toHaveTextContent(M.CONTACT_CARD);
     await user.click(screen.getByTestId("own-card-copy"));
     expect(await navigator.clipboard.readText()).toBe(M.CONTACT_CARD);
@@ -360,7 +363,7 @@ describe("contacts", () => {
 describe("listening for peers", () => {
   it("starts on a given or free port and rejects invalid ones", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, withPage({}));
+    const transport = renderApp(freshSession, PAGE_URL, withPage({}));
     transport.overrides["desk-listen"] = () => M.EMPTY_EXCHANGE_PAGE;
     const port = await screen.findByTestId("listen-port");
     await user.type(port, "70000{Enter}");
@@ -375,7 +378,9 @@ describe("listening for peers", () => {
 
   it("shows the address and can be stopped", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { "desk-listen": () => ({ ...M.EXCHANGE_PAGE, listening: null }) });
+    const transport = renderApp(freshSession, PAGE_URL, {
+      "desk-listen": () => ({ ...M.EXCHANGE_PAGE, listening: null }),
+    });
     expect(await screen.findByTestId("listening")).toHaveTextContent("10.0.4.11:52311");
     await user.click(screen.getByTestId("listen-stop"));
     await waitFor(() => expect(screen.getByTestId("listening")).toHaveTextContent("Outgoing connections only."));
@@ -384,7 +389,7 @@ describe("listening for peers", () => {
 
   it("explains why a port is unavailable", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE, {
+    renderApp(freshSession, PAGE_URL, {
       ...withPage({}),
       "desk-listen": () => {
         const values = { value: "80", what: "permission denied" };
@@ -406,7 +411,7 @@ describe("links to the page", () => {
   ])("lead from Home: %s, %i", async (code, count, message, at) => {
     const user = userEvent.setup();
     const entry = { code, subject: null, row: null, draft: null, time: null, values: { count: `${count}` }, names: {} };
-    renderApp(fresh, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
+    renderApp(freshSession, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
     const line = await screen.findByTestId(`home-${code}`);
     expect(line).toHaveTextContent(message);
     await user.click(within(line).getByRole("link"));
@@ -416,7 +421,7 @@ describe("links to the page", () => {
 
   it("lead from the network page, with a shortcut and a count", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, "#/network", { network: () => ALLIANCE });
+    renderApp(freshSession, "#/network", { network: () => ALLIANCE_PAGE });
     await waitFor(() => expect(screen.getByTestId("desks-open")).toHaveTextContent("3 open tasks"));
     await user.keyboard("d");
     expect(await screen.findByTestId("desks-page")).toBeVisible();
@@ -424,11 +429,11 @@ describe("links to the page", () => {
   });
 
   it("are hidden on a solo ledger", async () => {
-    renderApp({ ...fresh, validators: [1, 1], shared: false }, "#/network", { network: () => SOLO });
+    renderApp({ ...freshSession, validators: [1, 1], shared: false }, "#/network", { network: () => SOLO_PAGE });
     await screen.findByTestId("alone");
     expect(screen.queryByTestId("desks-open")).toBeNull();
     cleanup();
-    renderApp({ ...fresh, validators: [1, 1], shared: false }, PAGE, withPage({ card: null }));
+    renderApp({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, withPage({ card: null }));
     expect(await screen.findByText(/This is a single-company ledger/)).toBeVisible();
     expect(screen.queryByTestId("desktops")).toBeNull();
   });
@@ -436,18 +441,20 @@ describe("links to the page", () => {
 
 describe("accessibility of the direct exchange page (axe)", () => {
   it.each(["en", "zh", "de"])("has no violations in %s", async (language) => {
-    renderApp({ ...fresh, language }, PAGE, { settings: () => ({ language, scheme: "light", sounds: false }) });
+    renderApp({ ...freshSession, language }, PAGE_URL, {
+      settings: () => ({ language, scheme: "light", sounds: false }),
+    });
     await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`);
     await waitFor(() => expect(i18next.language).toBe(language));
     expect(await axeViolations()).toEqual([]);
   });
 
   it("has no violations when empty, confirming or showing a QR code", async () => {
-    renderApp(fresh, PAGE, withPage({}));
+    renderApp(freshSession, PAGE_URL, withPage({}));
     fireEvent.click(await screen.findByTestId("own-card-qr"));
     expect(await axeViolations()).toEqual([]);
     cleanup();
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     fireEvent.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
     fireEvent.click(screen.getByTestId(`forget-${M.NODES[0]}`));
     expect(await axeViolations()).toEqual([]);

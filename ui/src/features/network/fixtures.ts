@@ -3,11 +3,11 @@
 import type { MigrationPreview, NetworkPage, PeerLine, ValidatorLine } from "../../api/generated";
 
 /** Builds a well-formed did:key that ends in the digit `n`. */
-const did = (letter: string, n: number) => `did:key:z6Mk${letter.repeat(43)}${n}`;
+const didKey = (letter: string, n: number) => `did:key:z6Mk${letter.repeat(43)}${n}`;
 
-export const OPERATORS = [did("a", 1), did("b", 2), did("c", 3), did("d", 4)] as const;
-export const VOTE_KEYS = [did("e", 1), did("f", 2), did("g", 3), did("h", 4)] as const;
-export const NEWCOMER = did("k", 5);
+export const OPERATORS = [didKey("a", 1), didKey("b", 2), didKey("c", 3), didKey("d", 4)] as const;
+export const VOTE_KEYS = [didKey("e", 1), didKey("f", 2), didKey("g", 3), didKey("h", 4)] as const;
+export const NEWCOMER = didKey("k", 5);
 export const PROPOSAL = "be".repeat(32);
 export const OFFENCE = "0f".repeat(32);
 
@@ -18,7 +18,7 @@ const NAMES = [
   { en: "Rhein Customs Brokers", zh: "莱茵报关行", de: "Rhein Zollagentur" },
 ];
 
-const validator = (n: number): ValidatorLine => ({
+const validatorLine = (n: number): ValidatorLine => ({
   name: NAMES[n] ?? {},
   party: OPERATORS[n] ?? "",
   key: VOTE_KEYS[n] ?? "",
@@ -29,8 +29,8 @@ const validator = (n: number): ValidatorLine => ({
   offences: n === 3 ? [{ kind: "precommit", height: 48_002, round: 1, record: OFFENCE }] : [],
 });
 
-const peer = (n: number): PeerLine => ({
-  key: did("m", n + 1),
+const peerLine = (n: number): PeerLine => ({
+  key: didKey("m", n + 1),
   name: NAMES[n]?.en ?? null,
   addresses: [`10.0.4.${n + 11}:4747`],
   seen: [2, 14, 420][n - 1] ?? null,
@@ -41,7 +41,7 @@ const peer = (n: number): PeerLine => ({
   refused_by_them: n === 3 ? { "net.unreachable": 31, "net.of-tomorrow": 2 } : {},
 });
 
-export const ALLIANCE: NetworkPage = {
+export const ALLIANCE_PAGE: NetworkPage = {
   profile: "alliance",
   name: "Changchun–Duisburg lane",
   network: "5e".repeat(32),
@@ -49,11 +49,11 @@ export const ALLIANCE: NetworkPage = {
   time: "2026-11-20T03:01:00.000Z",
   age: 3,
   party: OPERATORS[0],
-  node: did("m", 1),
+  node: didKey("m", 1),
   listen: "10.0.4.10:4747",
   operator: true,
   seated: true,
-  validators: [0, 1, 2, 3].map(validator),
+  validators: [0, 1, 2, 3].map(validatorLine),
   removed: [],
   quorum: { weight: 3, of: 4, needed: 3 },
   pending: null,
@@ -72,7 +72,7 @@ export const ALLIANCE: NetworkPage = {
     },
   ],
   members: [
-    { party: did("p", 6), name: { en: "Wolle & Faden GmbH" }, standing: "admitted", votes: [] },
+    { party: didKey("p", 6), name: { en: "Wolle & Faden GmbH" }, standing: "admitted", votes: [] },
     {
       party: NEWCOMER,
       name: {},
@@ -80,7 +80,7 @@ export const ALLIANCE: NetworkPage = {
       votes: [{ party: OPERATORS[1], standing: "admitted", reason: "Our forwarder in Łódź." }],
     },
   ],
-  peers: [1, 2, 3].map(peer),
+  peers: [1, 2, 3].map(peerLine),
   faults: { "net.no-certificate": 3 },
   unsent: 4,
   halted: null,
@@ -89,13 +89,13 @@ export const ALLIANCE: NetworkPage = {
   rules: { current: 2, newest: 2, approved: true, can_approve: false, approving_weight: null },
 };
 
-export const SOLO: NetworkPage = {
-  ...ALLIANCE,
+export const SOLO_PAGE: NetworkPage = {
+  ...ALLIANCE_PAGE,
   profile: "solo",
   name: "Jilin Textiles",
   node: null,
   listen: null,
-  validators: [{ ...validator(0), agreed: true }],
+  validators: [{ ...validatorLine(0), agreed: true }],
   quorum: { weight: 1, of: 1, needed: 1 },
   proposals: [],
   members: [],
@@ -111,7 +111,7 @@ export const INVITATION = {
     clock: "system",
     created: "2026-10-01T08:00:00.000Z",
     form: "sealroad-genesis.1",
-    name: ALLIANCE.name,
+    name: ALLIANCE_PAGE.name,
     nonce: "00".repeat(16),
     profile: "alliance",
     validators: [0, 1, 2, 3].map((n) => ({ key: VOTE_KEYS[n], party: OPERATORS[n], weight: 1 })),
@@ -120,7 +120,7 @@ export const INVITATION = {
     form: "sealroad-seat.1",
     addresses: [`10.0.4.${n + 11}:4747`],
     name: NAMES[n]?.en ?? "",
-    node: did("m", n + 1),
+    node: didKey("m", n + 1),
     party: OPERATORS[n],
     vote: VOTE_KEYS[n],
   })),

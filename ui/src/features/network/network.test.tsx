@@ -4,20 +4,20 @@ import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/re
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { shortId } from "../../shared/format";
-import { FIRST_RUN, READY } from "../../test/mock-core";
+import { FIRST_RUN_SESSION, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
-import { ALLIANCE, INVITATION, NEWCOMER, OFFENCE, OPERATORS, PROPOSAL, SOLO, VOTE_KEYS } from "./fixtures";
+import { ALLIANCE_PAGE, INVITATION, NEWCOMER, OFFENCE, OPERATORS, PROPOSAL, SOLO_PAGE, VOTE_KEYS } from "./fixtures";
 
-const PAGE = "#/network";
-const fresh = { ...READY, time: new Date().toISOString() };
+const PAGE_URL = "#/network";
+const freshSession = { ...READY_SESSION, time: new Date().toISOString() };
 /** Three validators signed the latest block; `reached` of them are reachable now. */
 const withReachable = (reached: number) => ({
-  validators: ALLIANCE.validators.map((v, n) => ({ ...v, reached: n < reached })),
+  validators: ALLIANCE_PAGE.validators.map((v, n) => ({ ...v, reached: n < reached })),
 });
 
 describe("network page", () => {
   it("lists validators, their agreement and recorded double votes", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const first = await screen.findByTestId(`validator-${VOTE_KEYS[0]}`);
     expect(first).toHaveTextContent("Jilin Textiles (us)");
     expect(within(first).getByTestId("state-agrees")).toHaveTextContent("Agrees");
@@ -32,15 +32,17 @@ describe("network page", () => {
     [3, "3 of 4 validators can be reached, and all of these are needed."],
     [2, "Nothing new is being recorded: 2 of 4 validators can be reached, 3 needed."],
   ])("shows the fault tolerance margin with %i reachable validators", async (reached, message) => {
-    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, ...withReachable(reached) }) });
+    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(reached) }) });
     expect(await screen.findByTestId("margin")).toHaveTextContent(message);
     expect(screen.queryAllByTestId("state-unreached")).toHaveLength(4 - reached);
   });
 
   it("still shows the double votes of a removed validator", async () => {
-    const [offender] = ALLIANCE.validators.slice(-1);
+    const [offender] = ALLIANCE_PAGE.validators.slice(-1);
     const removed = offender ? [{ ...offender, weight: 0, agreed: false, reached: false }] : [];
-    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, validators: ALLIANCE.validators.slice(0, -1), removed }) });
+    renderApp(freshSession, PAGE_URL, {
+      network: () => ({ ...ALLIANCE_PAGE, validators: ALLIANCE_PAGE.validators.slice(0, -1), removed }),
+    });
     const row = await screen.findByTestId(`validator-${VOTE_KEYS[3]}`);
     expect(within(row).getByTestId("state-voted-out")).toHaveTextContent("Voted out");
     expect(within(row).getByTestId("offence")).toHaveAttribute("href", `#/record/${OFFENCE}`);
@@ -48,12 +50,12 @@ describe("network page", () => {
   });
 
   it("shows the age of a stale latest block", async () => {
-    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, ...withReachable(4), age: 420 }) });
+    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(4), age: 420 }) });
     expect(await screen.findByTestId("old")).toHaveTextContent("The newest block known here is 7 minutes old.");
   });
 
   it("lists refusals by peer and shows unknown codes verbatim", async () => {
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     const lines = within(await screen.findByTestId("refusals")).getAllByRole("listitem");
     expect(lines.map((line) => line.textContent)).toEqual([
       "We refused Rhein Customs Brokers once: sent a forged certificate of a block",
@@ -66,7 +68,9 @@ describe("network page", () => {
 
   it("shows followed subjects and sync progress", async () => {
     const following = { subjects: 12, waiting: 3, good_until: "2026-12-20T08:00:00.000Z" };
-    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, following, catching_up: ALLIANCE.height + 5 }) });
+    renderApp(freshSession, PAGE_URL, {
+      network: () => ({ ...ALLIANCE_PAGE, following, catching_up: ALLIANCE_PAGE.height + 5 }),
+    });
     expect(await screen.findByTestId("network-kept")).toHaveTextContent("12 objects with all their records");
     expect(screen.getByTestId("network-kept")).toHaveTextContent("3 still being fetched");
     expect(screen.getByTestId("network-catching-up")).toHaveTextContent("of 48,125");
@@ -77,11 +81,11 @@ describe("network page", () => {
     ["fork", { halted: "halt.fork", fork: "block 7" }],
   ])("accepts a new invitation when halted: %s", async (id, stopped) => {
     const taken: string[] = [];
-    renderApp(fresh, PAGE, {
-      network: () => ({ ...ALLIANCE, ...stopped }),
+    renderApp(freshSession, PAGE_URL, {
+      network: () => ({ ...ALLIANCE_PAGE, ...stopped }),
       trust: (call: { invitation: string }) => {
         taken.push(atob(call.invitation));
-        return ALLIANCE;
+        return ALLIANCE_PAGE;
       },
     });
     const drop = await screen.findByTestId(id);
@@ -92,13 +96,13 @@ describe("network page", () => {
   });
 
   it("warns of a fork", async () => {
-    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, fork: "block 7" }) });
+    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, fork: "block 7" }) });
     expect(await screen.findByTestId("fork")).toHaveTextContent("block 7");
     expect(screen.queryByTestId("suspended")).toBeNull();
   });
 
   it("hides governance actions from non-operators", async () => {
-    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, operator: false }) });
+    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, operator: false }) });
     await screen.findByTestId("members");
     for (const id of ["propose", "member-new", `admit-${NEWCOMER}`, `approve-${PROPOSAL}`])
       expect(screen.queryByTestId(id)).toBeNull();
@@ -106,7 +110,7 @@ describe("network page", () => {
   });
 
   it("explains a solo ledger", async () => {
-    renderApp({ ...fresh, validators: [1, 1], shared: false }, PAGE, { network: () => SOLO });
+    renderApp({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, { network: () => SOLO_PAGE });
     expect(await screen.findByTestId("alone")).toHaveTextContent("you alone decide what is recorded");
     expect(screen.getByTestId("alone")).toHaveTextContent("start Sealroad with another folder");
     expect(screen.queryByTestId("margin")).toBeNull();
@@ -119,7 +123,7 @@ describe("operator forms", () => {
 
   it("admit a waiting firm with a reason", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE);
+    const transport = renderApp(freshSession, PAGE_URL);
     await user.click(await screen.findByTestId(`admit-${NEWCOMER}`));
     expect(await screen.findByTestId("field-party")).toHaveValue(NEWCOMER);
     expect(screen.getByTestId("member-whom")).toHaveTextContent("more than a third of the weight admits");
@@ -134,7 +138,7 @@ describe("operator forms", () => {
 
   it("vote on a proposal that is described in text", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE);
+    const transport = renderApp(freshSession, PAGE_URL);
     await user.click(await screen.findByTestId(`reject-${PROPOSAL}`));
     expect(await screen.findByTestId("field-proposal")).toHaveTextContent(
       `Rhein Customs Brokers no longer validates with key ${shortId(VOTE_KEYS[3])}`,
@@ -151,7 +155,7 @@ describe("operator forms", () => {
 
   it("propose from a validator's row and show errors per line", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE);
+    const transport = renderApp(freshSession, PAGE_URL);
     transport.overrides.check = () => ({
       problems: [{ code: "alliance.validator-party", field: "changes.1.key", values: {}, retry: false }],
     });
@@ -179,7 +183,7 @@ describe("operator forms", () => {
 
   it("save a draft and read a validator file", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, "#/form/alliance.validators-proposed");
+    const transport = renderApp(freshSession, "#/form/alliance.validators-proposed");
     const descriptor = INVITATION.seats[2];
     await screen.findByTestId("field-changes.0.key");
     const field = document.querySelector('input[type="file"]') as HTMLInputElement;
@@ -211,7 +215,7 @@ describe("invitation", () => {
     const saved: string[] = [];
     URL.createObjectURL = () => "blob:invitation";
     URL.revokeObjectURL = (address) => void saved.push(address);
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     await screen.findByTestId("invite-open");
     await user.keyboard("i");
     expect(await screen.findByTestId("qr")).toBeVisible();
@@ -226,13 +230,13 @@ describe("invitation", () => {
 
   it("shows the network and its validators before joining", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(FIRST_RUN);
-    const joined = { ...fresh, party: NEWCOMER, party_view: null };
+    const transport = renderApp(FIRST_RUN_SESSION);
+    const joined = { ...freshSession, party: NEWCOMER, party_view: null };
     transport.overrides["set-up"] = () => {
       transport.session = joined;
       return joined;
     };
-    transport.overrides.network = () => ({ ...ALLIANCE, party: NEWCOMER, operator: false });
+    transport.overrides.network = () => ({ ...ALLIANCE_PAGE, party: NEWCOMER, operator: false });
     await user.click(await screen.findByTestId("first-run-join"));
     await user.upload(await drop(), invitationFile("{}"));
     expect(await screen.findByTestId("no-invitation")).toHaveTextContent("invitation.json is not an invitation");
@@ -257,7 +261,7 @@ describe("invitation", () => {
 
   it("can be pasted as text", async () => {
     const user = userEvent.setup();
-    renderApp(FIRST_RUN);
+    renderApp(FIRST_RUN_SESSION);
     await user.click(await screen.findByTestId("first-run-join"));
     await user.click(await screen.findByTestId("join-text"));
     await user.paste("sealroad-desk:e30");
@@ -270,7 +274,7 @@ describe("invitation", () => {
   });
 
   it("shows no admission banner to an admitted firm", async () => {
-    renderApp({ ...fresh, party_view: null });
+    renderApp({ ...freshSession, party_view: null });
     await screen.findByTestId("app");
     await waitFor(() => expect(screen.getByTestId("status-asof").title).toContain("validators"));
     expect(screen.queryByTestId("admission")).toBeNull();
@@ -279,15 +283,15 @@ describe("invitation", () => {
 
 describe("status line in an alliance", () => {
   it("marks a stale block and links to the network page", async () => {
-    renderApp({ ...READY, validators: [4, 4], time: new Date(Date.now() - 300_000).toISOString() });
+    renderApp({ ...READY_SESSION, validators: [4, 4], time: new Date(Date.now() - 300_000).toISOString() });
     const line = await screen.findByTestId("status-asof");
     expect(line).toHaveAttribute("data-status", "old");
     expect(line).toHaveTextContent("latest block 5 minutes ago");
-    expect(screen.getByTestId("status-validators")).toHaveAttribute("href", PAGE);
+    expect(screen.getByTestId("status-validators")).toHaveAttribute("href", PAGE_URL);
   });
 
   it("warns when too few validators agree", async () => {
-    renderApp({ ...fresh, validators: [2, 4] });
+    renderApp({ ...freshSession, validators: [2, 4] });
     expect(await screen.findByTestId("status-validators")).toHaveTextContent(
       "Nothing new is being recorded: 2 of 4 validators",
     );
@@ -295,9 +299,9 @@ describe("status line in an alliance", () => {
 });
 
 describe("palette in an alliance", () => {
-  const hits = async (session: typeof fresh, operator: boolean) => {
+  const hits = async (session: typeof freshSession, operator: boolean) => {
     const user = userEvent.setup();
-    renderApp(session, "#/", { network: () => ({ ...ALLIANCE, operator }) });
+    renderApp(session, "#/", { network: () => ({ ...ALLIANCE_PAGE, operator }) });
     await screen.findByTestId("app");
     await user.keyboard("{Control>}k{/Control}");
     await screen.findByTestId("hit-network");
@@ -305,13 +309,13 @@ describe("palette in an alliance", () => {
   };
 
   it("offers commands by role: operator, member or solo", async () => {
-    const operators = await hits(fresh, true);
+    const operators = await hits(freshSession, true);
     await waitFor(() => expect(operators()).toHaveLength(3));
     cleanup();
-    const members = await hits(fresh, false);
+    const members = await hits(freshSession, false);
     expect(members()).toEqual(["hit-invite"]);
     cleanup();
-    const alone = await hits({ ...fresh, validators: [1, 1], shared: false }, true);
+    const alone = await hits({ ...freshSession, validators: [1, 1], shared: false }, true);
     expect(alone()).toEqual([]);
   });
 });
@@ -337,8 +341,8 @@ describe("mandate expiry", () => {
       mandate("revoked", DAY, 7),
       mandate("ever", null),
     ];
-    const view = READY.party_view;
-    renderApp({ ...fresh, party_view: view && { ...view, mandates } }, "#/settings");
+    const view = READY_SESSION.party_view;
+    renderApp({ ...freshSession, party_view: view && { ...view, mandates } }, "#/settings");
     const warnings = await screen.findAllByTestId("key-ends");
     expect(warnings.map((w) => w.textContent)).toEqual([expect.stringContaining("“soon” may sign until")]);
     expect(warnings[0]).toHaveTextContent("in 12 days");
@@ -348,20 +352,20 @@ describe("mandate expiry", () => {
 
 describe("accessibility of the network (axe)", () => {
   const pages: Array<[string, string, string]> = [
-    ["the page", PAGE, "members"],
+    ["the page", PAGE_URL, "members"],
     ["a vote on a member", "#/form/alliance.member-voted", "field-party"],
     ["a proposal", "#/form/alliance.validators-proposed", "field-changes.0.key"],
-    ["an invitation", `${PAGE}?invite=1`, "qr"],
+    ["an invitation", `${PAGE_URL}?invite=1`, "qr"],
   ];
   it.each(pages)("%s has no violations", async (_, hash, ready) => {
-    renderApp(fresh, hash);
+    renderApp(freshSession, hash);
     await screen.findByTestId(ready);
     expect(await axeViolations()).toEqual([]);
   });
 
   it("the proposal vote form has no violations", async () => {
     const user = userEvent.setup();
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     await user.click(await screen.findByTestId(`approve-${PROPOSAL}`));
     await screen.findByTestId("approve-yes");
     expect(await axeViolations()).toEqual([]);
@@ -372,18 +376,20 @@ describe("a newer rule set", () => {
   const rules = { current: 1, newest: 2, approved: false, can_approve: true, approving_weight: 1 };
 
   it("shows approval progress and lets an operator approve", async () => {
-    const transport = renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, rules }) });
+    const transport = renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, rules }) });
     expect(await screen.findByTestId("upgrade")).toHaveTextContent("Approved so far: weight 1, of 3 needed.");
     await userEvent.click(screen.getByRole("button", { name: "Back up and approve rule set 2" }));
     await waitFor(() => expect(requestsOf(transport, "approve-rules")).toHaveLength(1));
   });
 
   it("cannot be approved by members and is hidden once active", async () => {
-    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, rules: { ...rules, can_approve: false } }) });
+    renderApp(freshSession, PAGE_URL, {
+      network: () => ({ ...ALLIANCE_PAGE, rules: { ...rules, can_approve: false } }),
+    });
     await screen.findByTestId("upgrade");
     expect(screen.queryByTestId("approve-rules")).toBeNull();
     cleanup();
-    renderApp(fresh, PAGE);
+    renderApp(freshSession, PAGE_URL);
     await screen.findByTestId("margin");
     expect(screen.queryByTestId("upgrade")).toBeNull();
   });

@@ -3,19 +3,19 @@
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import { READY } from "../../test/mock-core";
+import { READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
-import { ALLIANCE, SOLO } from "./fixtures";
+import { ALLIANCE_PAGE, SOLO_PAGE } from "./fixtures";
 
-const PAGE = "#/network";
-const fresh = { ...READY, time: new Date().toISOString() };
-const MEMBER = { ...ALLIANCE, operator: false, seated: false, listen: null };
-const soloSession = { ...fresh, validators: [1, 1] as [number, number], shared: false };
+const PAGE_URL = "#/network";
+const freshSession = { ...READY_SESSION, time: new Date().toISOString() };
+const MEMBER_PAGE = { ...ALLIANCE_PAGE, operator: false, seated: false, listen: null };
+const soloSession = { ...freshSession, validators: [1, 1] as [number, number], shared: false };
 
 describe("solo ledger", () => {
   it("becomes an alliance after a warning and a valid address", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(soloSession, PAGE, { network: () => SOLO });
+    const transport = renderApp(soloSession, PAGE_URL, { network: () => SOLO_PAGE });
     await user.click(await screen.findByTestId("open-ledger"));
     const form = screen.getByTestId("open-form");
     expect(form).toHaveTextContent("Only companies that you admit can write.");
@@ -28,9 +28,9 @@ describe("solo ledger", () => {
     await user.type(screen.getByTestId("field-address"), "here{Enter}");
     expect(await screen.findByText(/not an address like/)).toBeVisible();
     transport.overrides["open-to-others"] = () => {
-      transport.session = fresh;
-      transport.overrides.network = () => ALLIANCE;
-      return ALLIANCE;
+      transport.session = freshSession;
+      transport.overrides.network = () => ALLIANCE_PAGE;
+      return ALLIANCE_PAGE;
     };
     await user.clear(screen.getByTestId("field-address"));
     await user.type(screen.getByTestId("field-address"), "ledger.example:4747{Enter}");
@@ -46,7 +46,7 @@ describe("solo ledger", () => {
     ["locked", { locked: true }],
     ["the sample company's", { sample: true }],
   ])("cannot be opened to others while it is %s", async (_, sessionOverrides) => {
-    renderApp({ ...soloSession, ...sessionOverrides }, PAGE, { network: () => SOLO });
+    renderApp({ ...soloSession, ...sessionOverrides }, PAGE_URL, { network: () => SOLO_PAGE });
     expect(await screen.findByTestId("alone")).toBeVisible();
     expect(screen.queryByTestId("open-ledger")).toBeNull();
   });
@@ -58,7 +58,7 @@ describe("running a validator", () => {
     const saved: string[] = [];
     URL.createObjectURL = () => "blob:seat";
     URL.revokeObjectURL = (address) => void saved.push(address);
-    const transport = renderApp(fresh, PAGE, { network: () => MEMBER });
+    const transport = renderApp(freshSession, PAGE_URL, { network: () => MEMBER_PAGE });
     await user.click(await screen.findByTestId("keep-open"));
     expect(screen.getByTestId("field-name")).toHaveValue("Jilin Textiles");
     await user.type(screen.getByTestId("field-address"), "jilin.example:4747");
@@ -73,7 +73,7 @@ describe("running a validator", () => {
 
   it("lets an unreachable validator enter another address", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, listen: null }) });
+    const transport = renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, listen: null }) });
     expect(await screen.findByTestId("unreached")).toHaveTextContent("another program");
     expect(screen.queryByTestId("keep")).toBeNull();
     await user.click(screen.getByTestId("keep-open"));
@@ -83,10 +83,10 @@ describe("running a validator", () => {
   });
 
   it.each([
-    ["a desktop that was stopped", { ...MEMBER, halted: "halt.fork" }],
-    ["the desktop of a firm that validates elsewhere", { ...ALLIANCE, seated: false, listen: null }],
+    ["a desktop that was stopped", { ...MEMBER_PAGE, halted: "halt.fork" }],
+    ["the desktop of a firm that validates elsewhere", { ...ALLIANCE_PAGE, seated: false, listen: null }],
   ])("is not offered to %s", async (_, page) => {
-    renderApp(fresh, PAGE, { network: () => page });
+    renderApp(freshSession, PAGE_URL, { network: () => page });
     expect(await screen.findByTestId("invite-open")).toBeVisible();
     expect(screen.queryByTestId("keep-open")).toBeNull();
     expect(screen.queryByTestId("unreached")).toBeNull();

@@ -9,7 +9,7 @@ import { joinParts, useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { orderValue } from "../../shared/orderValue";
 import { SubjectLink } from "../../shared/RecordBody";
-import { lateness, RowStates, StateChip } from "../../shared/State";
+import { latenessOf, RowStates, StateChip } from "../../shared/State";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { privateField } from "./prefill";
 
@@ -27,7 +27,7 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
     <li data-testid={`sent-${row?.number ?? shipment.subject}`}>
       <SubjectLink id={shipment.subject} names={detail.names} />
       {row && <RowStates row={row} />}
-      {shipment.late && !(row && lateness(row) === "late") && <StateChip state="late" id="shipment-late" />}
+      {shipment.late && !(row && latenessOf(row) === "late") && <StateChip state="late" id="shipment-late" />}
       <Soft>
         {shipment.arrived
           ? t("orders.there-since", { time: f.zoned(shipment.arrived) })

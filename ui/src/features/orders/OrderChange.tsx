@@ -5,20 +5,20 @@ import { Radio, SegmentedControl } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { Change, Detail, JsonValue, Line, Money, OrderView, Prices } from "../../api/generated";
 import { Fieldset, Paragraph, TableHead } from "../../components/Blocks";
-import { assemble } from "../../shared/form/assemble";
+import { assembleBody } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
-import { fill } from "../../shared/form/fill";
+import { toFormValues } from "../../shared/form/fill";
 import type { CustomField, CustomFieldProps, Field, FormValues, ParsedField } from "../../shared/form/spec";
 import { joinParts, useLocale } from "../../shared/format";
 import { totalPrice } from "../../shared/PrivateFields";
 import type { Body } from "../../shared/payload";
 import { SubjectLink } from "../../shared/RecordBody";
-import { DELIVERY, LINES } from "./fields";
+import { DELIVERY_FIELD, LINES_FIELD } from "./fields";
 import { orderOf, pricesOf, privateField } from "./prefill";
 import { useFormatDelivery } from "./Terms";
 
 const CHANGE_KINDS = ["lines", "delivery", "cancel"] as const;
-const FIELDS_BY_KIND: Record<string, Field[]> = { lines: [LINES], delivery: [DELIVERY], cancel: [] };
+const FIELDS_BY_KIND: Record<string, Field[]> = { lines: [LINES_FIELD], delivery: [DELIVERY_FIELD], cancel: [] };
 
 /** The change field's value: the selected kind of change and the input for each kind. */
 interface ChangeInput {
@@ -30,7 +30,7 @@ interface ChangeInput {
 export function initialChange(view: OrderView): ChangeInput {
   const lines = view.lines.map((line) => ({ product: line.product, quantity: line.ordered, share: line.share }));
   const current = { lines, delivery: view.delivery } as unknown as Body;
-  return { which: "lines", values: fill([LINES, DELIVERY], current) };
+  return { which: "lines", values: toFormValues([LINES_FIELD, DELIVERY_FIELD], current) };
 }
 
 export const changeField: CustomField = {
@@ -61,7 +61,7 @@ export const changeField: CustomField = {
   parse(value, path): ParsedField {
     const input = value as ChangeInput | undefined;
     if (!input) return {};
-    const assembled = assemble(FIELDS_BY_KIND[input.which] ?? [], input.values, `${path}.`);
+    const assembled = assembleBody(FIELDS_BY_KIND[input.which] ?? [], input.values, `${path}.`);
     return {
       value: (input.which === "cancel" ? { cancel: {} } : assembled.body) as JsonValue,
       inner: assembled.problems,
@@ -69,7 +69,7 @@ export const changeField: CustomField = {
   },
   fill(value): ChangeInput {
     const which = CHANGE_KINDS.find((one) => one in (value as object)) ?? "lines";
-    return { which, values: fill(FIELDS_BY_KIND[which] ?? [], value as Body) };
+    return { which, values: toFormValues(FIELDS_BY_KIND[which] ?? [], value as Body) };
   },
 };
 

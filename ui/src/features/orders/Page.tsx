@@ -8,11 +8,11 @@ import { OrderTabs } from "../../shared/PageTabs";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { OrdersDetail } from "./Detail";
 
-const CHIPS = {
+const STATUS_FILTERS = {
   orders: ["all", "enquired", "quoted", "ordered", "agreed", "received", "late"],
   invoices: ["all", "open", "owed", "disputed", "reported", "settled", "late"],
 } as const;
-const COLUMNS: Record<keyof typeof CHIPS, readonly ColumnName[]> = {
+const COLUMNS: Record<keyof typeof STATUS_FILTERS, readonly ColumnName[]> = {
   orders: ["number", "name", "status", "other", "quantity", "place", "due", "at"],
   invoices: ["number", "other", "status", "due", "at", "owner"],
 };
@@ -36,7 +36,7 @@ export function OrdersPage(props: { tab: string }) {
         key={tab}
         table={tab}
         path={path}
-        chips={CHIPS[tab]}
+        chips={STATUS_FILTERS[tab]}
         columns={COLUMNS[tab]}
         empty={t(`orders.empty-${tab}`)}
         emptyAction={tab === "orders" && <CreateFirstButton kind={PRIMARY_KIND} />}

@@ -3,14 +3,14 @@
 import { INCOTERMS, PRODUCT_WITH_UNIT, QUANTITY } from "../../shared/form/commonFields";
 import type { Field } from "../../shared/form/spec";
 
-export const LINES: Field = {
+export const LINES_FIELD: Field = {
   path: "lines",
   type: "list",
   minEntries: 1,
   fields: [PRODUCT_WITH_UNIT, QUANTITY],
 };
 
-export const DELIVERY: Field = {
+export const DELIVERY_FIELD: Field = {
   path: "delivery",
   type: "group",
   fields: [
@@ -20,7 +20,7 @@ export const DELIVERY: Field = {
   ],
 };
 
-export const PERIODS: Field = {
+export const PERIODS_FIELD: Field = {
   path: "periods",
   type: "group",
   fields: [
@@ -29,4 +29,4 @@ export const PERIODS: Field = {
   ],
 };
 
-export const PRICES: Field = { path: "prices", type: "prices" };
+export const PRICES_FIELD: Field = { path: "prices", type: "prices" };

@@ -8,8 +8,8 @@ export const ORDER = `order:${ME}:PO-1`;
 export const INVOICE = `invoice:${SELLER}:R-1`;
 export const [COVER, TOWEL] = [`product:${SELLER}:COVER`, `product:${SELLER}:TOWEL`];
 export const [FIRST, SECOND] = [`shipment:${SELLER}:S-1`, `shipment:${SELLER}:S-2`];
-export const id = (n: number): string => n.toString(16).padStart(2, "0").repeat(32);
-const hash = id(0xfe);
+export const recordId = (n: number): string => n.toString(16).padStart(2, "0").repeat(32);
+const hash = recordId(0xfe);
 
 export const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
 export const DELIVERY = {
@@ -18,7 +18,7 @@ export const DELIVERY = {
   by: "2026-12-18T22:59:00.000Z",
 };
 
-const line = (product: string, ordered: number, received: number, rejected = 0) => ({
+const orderLine = (product: string, ordered: number, received: number, rejected = 0) => ({
   product,
   ordered: pieces(ordered),
   share: null,
@@ -43,7 +43,7 @@ const NAMES: Detail["names"] = {
   [INVOICE]: namedRow(INVOICE, "invoice", "Jilin Textiles", "owed"),
 };
 
-export function entry(
+export function timelineEntry(
   record: string,
   kind: string,
   body: unknown,
@@ -52,20 +52,20 @@ export function entry(
   return { ...ENTRY, id: record, payload: { kind: `${kind}.1`, body } as Payload, ...overrides };
 }
 
-const QUOTED = entry(
-  id(1),
+const QUOTATION_ENTRY = timelineEntry(
+  recordId(1),
   "marketplace.quoted",
   { order: ORDER, lines: [], delivery: DELIVERY, until: DELIVERY.by },
   { private: { prices: { currency: "EUR", freight: 8_000, lines: [200_000, 50_000] } }, committed: { prices: hash } },
 );
 
-export const INVOICED: InvoiceView = {
+export const INVOICE_VIEW: InvoiceView = {
   subject: INVOICE,
   number: "R-1",
   seller: SELLER,
   buyer: { party: ME },
   order: ORDER,
-  record: id(2),
+  record: recordId(2),
   made: "2026-11-19T06:31:00.000Z",
   due: "2026-12-19T22:59:00.000Z",
   standing: "owed",
@@ -76,15 +76,15 @@ export const INVOICED: InvoiceView = {
   payments: [],
 };
 
-const AMOUNT = entry(
-  id(2),
+const INVOICE_ENTRY = timelineEntry(
+  recordId(2),
   "marketplace.invoiced",
-  { number: "R-1", order: ORDER, due: INVOICED.due },
+  { number: "R-1", order: ORDER, due: INVOICE_VIEW.due },
   { private: { amount: { amount: 100_000, currency: "EUR" } }, committed: { amount: hash } },
 );
 
 /** An order that we placed. The first of two shipments was received and counted; the second has arrived. */
-export function order(overrides: Partial<OrderView> = {}, rest: Partial<Detail> = {}): Detail {
+export function orderDetail(overrides: Partial<OrderView> = {}, rest: Partial<Detail> = {}): Detail {
   const view: OrderView = {
     subject: ORDER,
     number: "PO-1",
@@ -93,15 +93,15 @@ export function order(overrides: Partial<OrderView> = {}, rest: Partial<Detail> 
     seller: { party: SELLER },
     single_sourced: false,
     stage: "agreed",
-    lines: [line(COVER, 20, 10, 1), line(TOWEL, 100, 0)],
+    lines: [orderLine(COVER, 20, 10, 1), orderLine(TOWEL, 100, 0)],
     complete: false,
     by: DELIVERY.by,
     delivery: DELIVERY,
     late: false,
     in_vain: false,
     periods: { payment: 30, withdrawal: 0 },
-    prices: id(1),
-    offer: id(3),
+    prices: recordId(1),
+    offer: recordId(3),
     until: null,
     over: false,
     change: null,
@@ -126,7 +126,7 @@ export function order(overrides: Partial<OrderView> = {}, rest: Partial<Detail> 
     ],
     withdrawal_until: null,
     returns: [],
-    invoices: [INVOICED],
+    invoices: [INVOICE_VIEW],
     ...overrides,
   };
   const row = { ...namedRow(ORDER, "order", "Duvet cover", view.stage), due: view.by };
@@ -135,21 +135,21 @@ export function order(overrides: Partial<OrderView> = {}, rest: Partial<Detail> 
     row,
     names: NAMES,
     view: { type: "order", ...view },
-    timeline: [QUOTED, AMOUNT],
+    timeline: [QUOTATION_ENTRY, INVOICE_ENTRY],
     actions: [],
     ...rest,
   };
 }
 
-export function invoice(overrides: Partial<InvoiceView> = {}, rest: Partial<Detail> = {}): Detail {
-  const view = { ...INVOICED, ...overrides };
+export function invoiceDetail(overrides: Partial<InvoiceView> = {}, rest: Partial<Detail> = {}): Detail {
+  const view = { ...INVOICE_VIEW, ...overrides };
   const row = { ...namedRow(INVOICE, "invoice", "Jilin Textiles", view.standing), due: view.due };
   return {
     ...lotDetail(INVOICE),
     row,
     names: NAMES,
     view: { type: "invoice", ...view },
-    timeline: [AMOUNT],
+    timeline: [INVOICE_ENTRY],
     actions: [],
     ...rest,
   };

@@ -4,20 +4,20 @@
 import type { Change, Prices, Quantity } from "../../api/generated";
 import { assemblePrivate, dateInputInDays, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
-import { fill } from "../../shared/form/fill";
-import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
+import { toFormValues } from "../../shared/form/fill";
+import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../shared/form/notes";
 import {
+  asStandalone,
   customField,
   type Field,
   type Form,
   type FormContext,
   type FormValues,
-  standalone,
 } from "../../shared/form/spec";
 import { isProportional, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
 import { viewOf } from "../../shared/payload";
-import { DELIVERY, LINES, PERIODS, PRICES } from "./fields";
+import { DELIVERY_FIELD, LINES_FIELD, PERIODS_FIELD, PRICES_FIELD } from "./fields";
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
 import { answerField, changeField, initialAnswer, initialChange } from "./OrderChange";
 import { fieldCommitment, generateNumber, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./prefill";
@@ -57,23 +57,23 @@ function currentTerms(from: FormContext): Body {
 const enquiryForm: Form = {
   kind: "marketplace.enquired",
   home: LIST_PATH,
-  fields: [{ path: "seller", type: "party" }, NUMBER, LINES, DELIVERY],
-  private: [NOTE],
+  fields: [{ path: "seller", type: "party" }, NUMBER, LINES_FIELD, DELIVERY_FIELD],
+  private: [NOTE_FIELD],
   start: newOrderValues,
 };
 
 const quotationForm: Form = {
   kind: "marketplace.quoted",
   home: LIST_PATH,
-  fields: [LINES, DELIVERY, PERIODS, UNTIL],
-  private: [PRICES, NOTE],
+  fields: [LINES_FIELD, DELIVERY_FIELD, PERIODS_FIELD, UNTIL],
+  private: [PRICES_FIELD, NOTE_FIELD],
   start(from) {
     const terms = currentTerms(from);
     const prices = pricesOf(from.detail, orderOf(from)) as unknown as Body | undefined;
     return {
       periods: { payment: "30", withdrawal: "0" },
-      ...fill([LINES, DELIVERY, PERIODS], terms),
-      ...(prices && fill([PRICES], { prices } as Body, terms)),
+      ...toFormValues([LINES_FIELD, DELIVERY_FIELD, PERIODS_FIELD], terms),
+      ...(prices && toFormValues([PRICES_FIELD], { prices } as Body, terms)),
       until: dateInputInDays(14),
     };
   },
@@ -88,10 +88,12 @@ const orderForm: Form = {
   kind: "marketplace.ordered",
   home: LIST_PATH,
   fields: [
-    ...[{ path: "seller", type: "party" } satisfies Field, NUMBER, LINES, DELIVERY, PERIODS].map(hiddenIfQuoted),
+    ...[{ path: "seller", type: "party" } satisfies Field, NUMBER, LINES_FIELD, DELIVERY_FIELD, PERIODS_FIELD].map(
+      hiddenIfQuoted,
+    ),
     { path: "until", type: "time", optional: true, endOfDay: true },
   ],
-  private: [hiddenIfQuoted(PRICES), NOTE],
+  private: [hiddenIfQuoted(PRICES_FIELD), NOTE_FIELD],
   start: (from) => (isQuoted(from) ? {} : newOrderValues(from)),
   fixed(from) {
     const view = orderOf(from);
@@ -118,15 +120,22 @@ const declineForm: Form = {
   kind: "marketplace.declined",
   home: LIST_PATH,
   fields: [],
-  private: [NOTE],
+  private: [NOTE_FIELD],
   fixed: orderRef,
 };
 
 const enterOrderForm: Form = {
   kind: "marketplace.order-entered",
   home: LIST_PATH,
-  fields: [{ path: "buyer", type: "who" }, { path: "seller", type: "who" }, NUMBER, LINES, DELIVERY, PERIODS],
-  private: [{ ...PRICES, optional: true }, PRINTED_NOTE],
+  fields: [
+    { path: "buyer", type: "who" },
+    { path: "seller", type: "who" },
+    NUMBER,
+    LINES_FIELD,
+    DELIVERY_FIELD,
+    PERIODS_FIELD,
+  ],
+  private: [{ ...PRICES_FIELD, optional: true }, PRINTED_NOTE_FIELD],
   start(from) {
     const partner = viewOf(from.detail, "partner")?.subject;
     return { ...newOrderValues(from), buyer: partner, seller: from.me };
@@ -154,7 +163,7 @@ const offerChangeForm: Form = {
   kind: "marketplace.change-offered",
   home: LIST_PATH,
   fields: [customField("change", changeField)],
-  private: [{ ...PRICES, priced: (body) => (body.change as Body | undefined)?.lines }, NOTE],
+  private: [{ ...PRICES_FIELD, priced: (body) => (body.change as Body | undefined)?.lines }, NOTE_FIELD],
   relatedSubject: (detail) => orderOf({ detail })?.contract,
   start(from) {
     const view = orderOf(from);
@@ -165,14 +174,14 @@ const offerChangeForm: Form = {
     return {
       change: initialChange(view),
       weighs,
-      ...(prices && fill([PRICES], { prices } as Body, currentTerms(from))),
+      ...(prices && toFormValues([PRICES_FIELD], { prices } as Body, currentTerms(from))),
     };
   },
   // If the contract calculates by the value of goods, the new lines must carry their share of it.
   fixed(from, values) {
     const next = changeField.parse(values.change, "change").value as unknown as Change | undefined;
     if (!values.weighs || !next || !("lines" in next)) return orderRef(from);
-    const prices = assemblePrivate([PRICES], values, next as unknown as Body).body.prices as unknown as Prices;
+    const prices = assemblePrivate([PRICES_FIELD], values, next as unknown as Body).body.prices as unknown as Prices;
     return { ...orderRef(from), change: { lines: withValueShares(next.lines, prices) } } as unknown as Body;
   },
 };
@@ -224,7 +233,7 @@ const receiptForm: Form = {
   kind: "marketplace.received",
   home: LIST_PATH,
   fields: [customField("lines", receiptField), AT],
-  private: [NOTE],
+  private: [NOTE_FIELD],
   start: (from) => ({ lines: initialReceipt(from), at: nowInput() }),
   fixed(from, values) {
     const quantities = values.lines as LineQuantities;
@@ -233,9 +242,9 @@ const receiptForm: Form = {
 };
 
 export const forms: Form[] = [
-  standalone(enquiryForm),
+  asStandalone(enquiryForm),
   quotationForm,
-  standalone(orderForm),
+  asStandalone(orderForm),
   acceptForm,
   declineForm,
   enterOrderForm,

@@ -6,14 +6,14 @@ import { describe, expect, it } from "vitest";
 import type { Call, Detail, OrderView } from "../../api/generated";
 import { utcOffset } from "../../shared/zones";
 import type { MockTransport } from "../../test/mock-core";
-import { ME, READY } from "../../test/mock-core";
+import { ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import { CONTRACT, contractDetail, lateClause } from "../contracts/fixtures";
 import * as M from "./fixtures";
 
-const allowed = (...kinds: string[]) => kinds.map((kind) => ({ kind, refused: null }));
-const page = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
-const form = (kind: string, about = M.ORDER) => `#/form/marketplace.${kind}?about=${encodeURIComponent(about)}`;
+const allowedActions = (...kinds: string[]) => kinds.map((kind) => ({ kind, refused: null }));
+const subjectUrl = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
+const formUrl = (kind: string, about = M.ORDER) => `#/form/marketplace.${kind}?about=${encodeURIComponent(about)}`;
 const withDetail = (detail: Detail) => ({ open: () => detail });
 
 /** Opens the review and returns the public body and the private fields to be signed. */
@@ -33,8 +33,8 @@ describe("order page", () => {
       { kind: "marketplace.payment-confirmed", by: { party: M.SELLER }, to: { party: ME }, until: null },
       { kind: "marketplace.received", by: { party: ME }, to: { party: M.SELLER }, until: null },
     ];
-    const actions = allowed("marketplace.change-offered", "marketplace.received");
-    renderApp(READY, page(M.ORDER), withDetail(M.order({}, { owed, actions })));
+    const actions = allowedActions("marketplace.change-offered", "marketplace.received");
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({}, { owed, actions })));
     const turn = await screen.findByTestId("turn");
     expect(turn.children[0]).toHaveTextContent("Action required: Record goods receipt");
     expect(turn.children[1]).toHaveTextContent("Waiting for Rhine Home: Confirm payment received");
@@ -47,13 +47,13 @@ describe("order page", () => {
     ["Withdraw", M.SELLER],
   ])("offers to %s depending on whose answer is pending", async (label, by) => {
     const owed = [{ kind: "marketplace.accepted", by: { party: by }, to: { party: ME }, until: null }];
-    const actions = allowed("marketplace.declined");
-    renderApp(READY, page(M.ORDER), withDetail(M.order({ stage: "ordered" }, { owed, actions })));
+    const actions = allowedActions("marketplace.declined");
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({ stage: "ordered" }, { owed, actions })));
     expect(await screen.findByTestId("action-marketplace.declined")).toHaveTextContent(label);
   });
 
   it("totals ordered, in-transit and received quantities and prices", async () => {
-    renderApp(READY, page(M.ORDER), withDetail(M.order()));
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail()));
     const lines = within(await screen.findByTestId("order-lines"));
     const cells = (name: string) => {
       const row = lines.getByRole("row", { name: new RegExp(name) });
@@ -75,18 +75,18 @@ describe("order page", () => {
   });
 
   it("offers invoicing instead of shipping once all is packed", async () => {
-    const lines = (M.order().view as OrderView).lines.slice(0, 1);
+    const lines = (M.orderDetail().view as OrderView).lines.slice(0, 1);
     const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, invoices: [], lines };
-    const actions = allowed("logistics.shipment-planned", "marketplace.invoiced");
-    renderApp(READY, page(M.ORDER), withDetail(M.order(sold, { actions })));
+    const actions = allowedActions("logistics.shipment-planned", "marketplace.invoiced");
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail(sold, { actions })));
     expect(await screen.findByTestId("action-marketplace.invoiced")).toHaveAttribute("data-variant", "filled");
     expect(screen.queryByTestId("action-logistics.shipment-planned")).toBeNull();
   });
 
   it("compares a proposed change with the current order", async () => {
     const lines = [{ product: M.COVER, quantity: M.pieces(30) }];
-    const change = { record: M.id(9), by: M.SELLER, change: { lines } };
-    renderApp(READY, page(M.ORDER), withDetail(M.order({ change })));
+    const change = { record: M.recordId(9), by: M.SELLER, change: { lines } };
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({ change })));
     const compared = within(await screen.findByTestId("change-compared"));
     expect(compared.getByRole("row", { name: /Duvet cover/ })).toHaveTextContent(/20 pcs · EUR.2,000.00\s*30 pcs/);
     expect(compared.getByRole("row", { name: /Bath towel/ })).toHaveTextContent(/100 pcs · EUR.500.00\s*none/);
@@ -95,9 +95,9 @@ describe("order page", () => {
   });
 
   it("marks a directly exchanged agreement as not final", async () => {
-    const { timeline } = M.order();
+    const { timeline } = M.orderDetail();
     const waiting = timeline.map((entry) => ({ ...entry, height: null, witnessed: null, status: "signed" }));
-    renderApp(READY, page(M.ORDER), withDetail(M.order({}, { timeline: waiting })));
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({}, { timeline: waiting })));
     expect(await screen.findByTestId("not-final")).toBeVisible();
   });
 
@@ -106,7 +106,10 @@ describe("order page", () => {
     const file = { name: "order-confirmation-PO-1.pdf", content: btoa("%PDF"), path: null, size: 4 };
     URL.createObjectURL = () => "blob:x";
     URL.revokeObjectURL = () => undefined;
-    const transport = renderApp(READY, page(M.ORDER), { ...withDetail(M.order()), paper: () => file });
+    const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+      ...withDetail(M.orderDetail()),
+      paper: () => file,
+    });
     await user.click(await screen.findByTestId("papers"));
     await user.click(await screen.findByTestId("paper-language-zh"));
     await user.click(screen.getByTestId("paper-order-confirmation"));
@@ -119,8 +122,8 @@ describe("order page", () => {
 
 describe("prefilled forms:", () => {
   it("a quotation starts from the enquiry", async () => {
-    const asking = M.order({ stage: "enquired", prices: null, periods: null, shipments: [], invoices: [] });
-    const transport = renderApp(READY, form("quoted"), withDetail(asking));
+    const asking = M.orderDetail({ stage: "enquired", prices: null, periods: null, shipments: [], invoices: [] });
+    const transport = renderApp(READY_SESSION, formUrl("quoted"), withDetail(asking));
     const user = userEvent.setup();
     await user.type(await screen.findByTestId("field-prices.lines.0.whole"), "2100");
     await user.type(screen.getByTestId("field-prices.lines.1"), "5.10");
@@ -137,8 +140,8 @@ describe("prefilled forms:", () => {
   });
 
   it("an order copies its quotation", async () => {
-    const quoted = M.order({ stage: "quoted", shipments: [], invoices: [], until: M.DELIVERY.by });
-    const transport = renderApp(READY, form("ordered"), withDetail(quoted));
+    const quoted = M.orderDetail({ stage: "quoted", shipments: [], invoices: [], until: M.DELIVERY.by });
+    const transport = renderApp(READY_SESSION, formUrl("ordered"), withDetail(quoted));
     expect(await screen.findByTestId("order-terms")).toHaveTextContent("EUR 2,580.00");
     expect(screen.queryByTestId("field-number")).toBeNull();
     expect(screen.queryByTestId("field-prices")).toBeNull();
@@ -152,7 +155,7 @@ describe("prefilled forms:", () => {
       ],
       delivery: M.DELIVERY,
       periods: { payment: 30, withdrawal: 0 },
-      quotation: M.id(3),
+      quotation: M.recordId(3),
     });
     expect(own).toBeUndefined();
   });
@@ -160,9 +163,9 @@ describe("prefilled forms:", () => {
   it("a goods receipt starts from the shipment's contents", async () => {
     const user = userEvent.setup();
     const transport = renderApp(
-      READY,
-      page(M.ORDER),
-      withDetail(M.order({}, { actions: allowed("marketplace.received") })),
+      READY_SESSION,
+      subjectUrl(M.ORDER),
+      withDetail(M.orderDetail({}, { actions: allowedActions("marketplace.received") })),
     );
     await user.click(within(await screen.findByTestId("sent-S-2")).getByTestId("count"));
     const towels = await screen.findByTestId("field-lines.1.received");
@@ -182,9 +185,9 @@ describe("prefilled forms:", () => {
   it("a prepared goods receipt also shows the shipment's contents", async () => {
     const prefill = { shipment: M.SECOND, lines: [{ product: M.TOWEL, received: M.pieces(90) }] };
     const transport = renderApp(
-      READY,
-      `${form("received")}&said=${encodeURIComponent(JSON.stringify(prefill))}`,
-      withDetail(M.order()),
+      READY_SESSION,
+      `${formUrl("received")}&said=${encodeURIComponent(JSON.stringify(prefill))}`,
+      withDetail(M.orderDetail()),
     );
     expect(await screen.findByTestId("field-lines.1.received")).toHaveValue("90");
     expect(screen.getByTestId("field-lines")).toHaveTextContent("96 pcs");
@@ -194,9 +197,9 @@ describe("prefilled forms:", () => {
   it("a corrected receipt references the previous count", async () => {
     const user = userEvent.setup();
     const transport = renderApp(
-      READY,
-      page(M.ORDER),
-      withDetail(M.order({}, { actions: allowed("marketplace.received") })),
+      READY_SESSION,
+      subjectUrl(M.ORDER),
+      withDetail(M.orderDetail({}, { actions: allowedActions("marketplace.received") })),
     );
     await user.click(within(await screen.findByTestId("sent-S-1")).getByTestId("count"));
     const covers = await screen.findByTestId("field-lines.0.received");
@@ -212,7 +215,11 @@ describe("prefilled forms:", () => {
 
   it("an invoice covers accepted goods not yet invoiced", async () => {
     const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, owner: M.SELLER };
-    const transport = renderApp(READY, form("invoiced"), withDetail(M.order({ ...sold, invoices: [] })));
+    const transport = renderApp(
+      READY_SESSION,
+      formUrl("invoiced"),
+      withDetail(M.orderDetail({ ...sold, invoices: [] })),
+    );
     // 9 of 20 covers for 2,000.00, and the freight.
     expect(await screen.findByTestId("field-amount")).toHaveValue("980.00");
     const { body, own } = await reviewForm(transport);
@@ -230,9 +237,14 @@ describe("prefilled forms:", () => {
       lateClause({ debtor: seller, met: 500, clause: due("seller") }),
       lateClause({ debtor: seller, met: 300, clause: SHORTFALL_CLAUSE }),
     ];
-    const sold = M.order({ buyer: { party: buyer }, seller: { party: seller }, contract: CONTRACT, invoices: [] });
+    const sold = M.orderDetail({
+      buyer: { party: buyer },
+      seller: { party: seller },
+      contract: CONTRACT,
+      invoices: [],
+    });
     const contract = contractDetail(clauses, { buyer, seller });
-    renderApp(READY, form("invoiced"), { open: ({ subject }) => (subject === CONTRACT ? contract : sold) });
+    renderApp(READY_SESSION, formUrl("invoiced"), { open: ({ subject }) => (subject === CONTRACT ? contract : sold) });
     // 980.00 less 21% of the order's 2,580.00. The seller's deposit is not part of the price, and the shortfall was
     // never billed.
     expect(await screen.findByTestId("field-amount")).toHaveValue("438.20");
@@ -240,12 +252,19 @@ describe("prefilled forms:", () => {
 
   it("a refund is the chosen share of the goods' price", async () => {
     const lines = [{ product: M.TOWEL, quantity: M.pieces(10) }];
-    const back = { record: M.id(9), asked: M.DELIVERY.by, reason: "defect", lines, standing: "asked", refund: null };
+    const back = {
+      record: M.recordId(9),
+      asked: M.DELIVERY.by,
+      reason: "defect",
+      lines,
+      standing: "asked",
+      refund: null,
+    };
     const returns = [back] as OrderView["returns"];
     renderApp(
-      READY,
-      form("return-closed"),
-      withDetail(M.order({ buyer: { party: M.SELLER }, seller: { party: ME }, returns })),
+      READY_SESSION,
+      formUrl("return-closed"),
+      withDetail(M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME }, returns })),
     );
     expect(await screen.findByTestId("field-amount")).toHaveValue("50.00");
     fireEvent.change(screen.getByTestId("field-refund"), { target: { value: "40" } });
@@ -254,9 +273,9 @@ describe("prefilled forms:", () => {
 
   it("a shipment takes parties, place and date from its order", async () => {
     const transport = renderApp(
-      READY,
+      READY_SESSION,
       `#/form/logistics.shipment-planned?about=${encodeURIComponent(M.ORDER)}`,
-      withDetail(M.order()),
+      withDetail(M.orderDetail()),
     );
     const user = userEvent.setup();
     await user.type(await screen.findByTestId("field-number"), "S-3");
@@ -275,19 +294,23 @@ describe("prefilled forms:", () => {
 describe("accepting an order:", () => {
   const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, owner: M.SELLER };
   const ordered = (timeline?: Detail["timeline"]) =>
-    M.order({ ...sold, stage: "ordered", shipments: [], invoices: [] }, timeline && { timeline });
+    M.orderDetail({ ...sold, stage: "ordered", shipments: [], invoices: [] }, timeline && { timeline });
 
   it("the acceptance repeats the price commitment", async () => {
-    const transport = renderApp(READY, form("accepted"), withDetail(ordered()));
+    const transport = renderApp(READY_SESSION, formUrl("accepted"), withDetail(ordered()));
     expect(await screen.findByTestId("order-terms")).toHaveTextContent("Duvet cover");
-    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(3), prices: M.id(0xfe) });
+    expect((await reviewForm(transport)).body).toEqual({
+      order: M.ORDER,
+      offer: M.recordId(3),
+      prices: M.recordId(0xfe),
+    });
   });
 
   it("the delivery deadline is shown in the reader's zone", async () => {
     const { by } = M.DELIVERY;
     const delivers = { code: "consequence.order-delivers", values: { by }, names: { place: { en: "Duisburg" } } };
     const record = { text: "", subjects: [], documents: [], consequences: [delivers] };
-    const transport = renderApp(READY, form("accepted"), {
+    const transport = renderApp(READY_SESSION, formUrl("accepted"), {
       ...withDetail(ordered()),
       review: ({ payloads }) => ({
         review: "r1",
@@ -304,28 +327,40 @@ describe("accepting an order:", () => {
 
   it("undisclosed prices are flagged and still referenced", async () => {
     const closed = ordered().timeline.map((entry) => ({ ...entry, private: undefined, private_closed: ["prices"] }));
-    const transport = renderApp(READY, form("accepted"), withDetail(ordered(closed)));
+    const transport = renderApp(READY_SESSION, formUrl("accepted"), withDetail(ordered(closed)));
     expect(await screen.findByTestId("prices-closed")).toHaveTextContent("Rhine Home");
-    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(3), prices: M.id(0xfe) });
+    expect((await reviewForm(transport)).body).toEqual({
+      order: M.ORDER,
+      offer: M.recordId(3),
+      prices: M.recordId(0xfe),
+    });
   });
 });
 
 describe("answering a change", () => {
-  const change = { record: M.id(9), by: M.SELLER, change: { cancel: {} } } as const;
+  const change = { record: M.recordId(9), by: M.SELLER, change: { cancel: {} } } as const;
 
   it("requires a choice and repeats the agreed change", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY, form("change-answered"), withDetail(M.order({ change })));
+    const transport = renderApp(READY_SESSION, formUrl("change-answered"), withDetail(M.orderDetail({ change })));
     await user.click(await screen.findByTestId("review"));
     expect(requestsOf(transport, "review")).toHaveLength(0);
     await user.click(screen.getByTestId("agree"));
-    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(9), agreed: { cancel: {} } });
+    expect((await reviewForm(transport)).body).toEqual({
+      order: M.ORDER,
+      offer: M.recordId(9),
+      agreed: { cancel: {} },
+    });
   });
 
   it("withdraws our own proposal", async () => {
-    const transport = renderApp(READY, form("change-answered"), withDetail(M.order({ change: { ...change, by: ME } })));
+    const transport = renderApp(
+      READY_SESSION,
+      formUrl("change-answered"),
+      withDetail(M.orderDetail({ change: { ...change, by: ME } })),
+    );
     expect(await screen.findByText(/You withdraw your proposal/)).toBeVisible();
-    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(9) });
+    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.recordId(9) });
   });
 });
 
@@ -333,30 +368,34 @@ describe("invoice page", () => {
   it("answers with the commitment of the displayed amount", async () => {
     const user = userEvent.setup();
     const transport = renderApp(
-      READY,
-      form("invoice-answered", M.INVOICE),
-      withDetail(M.invoice({ standing: "open", owed: null })),
+      READY_SESSION,
+      formUrl("invoice-answered", M.INVOICE),
+      withDetail(M.invoiceDetail({ standing: "open", owed: null })),
     );
     expect(await screen.findByTestId("invoice-asked")).toHaveTextContent("EUR 1,000.00");
     await user.click(await screen.findByTestId("field-owed"));
     await user.click(await screen.findByRole("option", { name: "Yes, we accept it" }));
-    expect((await reviewForm(transport)).body).toEqual({ invoice: M.INVOICE, owed: true, amount: M.id(0xfe) });
+    expect((await reviewForm(transport)).body).toEqual({ invoice: M.INVOICE, owed: true, amount: M.recordId(0xfe) });
   });
 
   it("shows the amount, the balance and the lender to pay", async () => {
     const lender = "did:key:z6MkleLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLe";
-    const paid = { record: M.id(7), paid: { time: "2026-11-20T02:00:00.000Z", zone: "+08:00" }, came: null };
-    const payment = M.entry(
-      M.id(7),
+    const paid = { record: M.recordId(7), paid: { time: "2026-11-20T02:00:00.000Z", zone: "+08:00" }, came: null };
+    const payment = M.timelineEntry(
+      M.recordId(7),
       "marketplace.paid",
       { invoice: M.INVOICE },
       {
         private: { amount: { amount: 40_000, currency: "EUR" } },
       },
     );
-    const detail = M.invoice({ lender, payments: [paid] });
+    const detail = M.invoiceDetail({ lender, payments: [paid] });
     const names = { ...detail.names, [lender]: M.namedRow(`party:${lender}:self`, "party", "Harbour Bank") };
-    renderApp(READY, page(M.INVOICE), withDetail({ ...detail, names, timeline: [...detail.timeline, payment] }));
+    renderApp(
+      READY_SESSION,
+      subjectUrl(M.INVOICE),
+      withDetail({ ...detail, names, timeline: [...detail.timeline, payment] }),
+    );
     expect(await screen.findByTestId("invoice-amount")).toHaveTextContent(/1,000.00.*600.00 outstanding/);
     expect(screen.getByTestId("pledged")).toHaveTextContent("pay Harbour Bank, not the seller");
     await waitFor(() => expect(screen.getByTestId("payments")).toHaveTextContent("Not confirmed yet"));
@@ -366,8 +405,8 @@ describe("invoice page", () => {
 
 describe("lists", () => {
   it.each(["orders", "invoices"] as const)("of %s share a tab bar with the contracts", async (tab) => {
-    const row = tab === "orders" ? M.order().row : M.invoice().row;
-    const transport = renderApp(READY, tab === "orders" ? "#/orders" : "#/orders/invoices", {
+    const row = tab === "orders" ? M.orderDetail().row : M.invoiceDetail().row;
+    const transport = renderApp(READY_SESSION, tab === "orders" ? "#/orders" : "#/orders/invoices", {
       list: () => ({ rows: [row], total: 1, chips: { all: 1 } }),
     });
     expect(await screen.findByTestId(`row-${row.subject}`)).toBeVisible();

@@ -5,12 +5,12 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Payload } from "../../api/generated";
 import { bodyOf } from "../../shared/payload";
-import { ME, READY } from "../../test/mock-core";
+import { ME, READY_SESSION } from "../../test/mock-core";
 import { RECORDS } from "../../test/records";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 
-const QUOTED = RECORDS.find((record) => record.kind === "marketplace.order-entered.1") as Payload;
-const BODY = { ...bodyOf(QUOTED), seller: { party: ME } };
+const ENTERED_ORDER = RECORDS.find((record) => record.kind === "marketplace.order-entered.1") as Payload;
+const BODY = { ...bodyOf(ENTERED_ORDER), seller: { party: ME } };
 const PRICES = { currency: "EUR", freight: 0, lines: [120_500] };
 const READERS = [{ en: "Nordhaus", de: "Nordhaus" }];
 
@@ -20,7 +20,7 @@ const formUrl = (privateFields: object) =>
 describe("a form with prices", () => {
   it("sends them as private fields and saves them in the draft", async () => {
     const privateView = (fields: Record<string, unknown>) => ({ fields, readers: READERS, unknown: READERS });
-    const transport = renderApp(READY, formUrl({ prices: PRICES }), {
+    const transport = renderApp(READY_SESSION, formUrl({ prices: PRICES }), {
       check: ({ private: fields = {} }) => ({ problems: [], private: privateView(fields) }),
       review: ({ payloads, private: fields = [] }) => ({
         review: "r1",
@@ -59,7 +59,7 @@ describe("a form with prices", () => {
 
 describe("the notes of an order for a partner without a key", () => {
   it("are separate, and only the internal one is marked internal", async () => {
-    const transport = renderApp(READY, formUrl({ prices: PRICES }), {
+    const transport = renderApp(READY_SESSION, formUrl({ prices: PRICES }), {
       review: ({ payloads, private: [fields = {}] = [] }) => ({
         review: "r1",
         records: payloads.map((payload) => ({

@@ -1,9 +1,9 @@
 // Test fixtures: one body for each record kind of this feature.
 
 import {
-  AT,
   B,
   type Bodies,
+  EVENT_TIME,
   HASH,
   INVOICE,
   LINES,
@@ -47,12 +47,12 @@ export const ORDERS_BODIES = {
     shipment: SHIPMENT,
     lines: [{ product: PRODUCT, received: QUANTITY, rejected: QUANTITY }],
     instead: [{ product: PRODUCT, received: QUANTITY }],
-    at: AT,
+    at: EVENT_TIME,
   },
   "marketplace.invoiced.1": { number: "R1", order: ORDER, buyer: { party: B }, due: TIME },
   "marketplace.invoice-answered.1": { invoice: INVOICE, owed: true, amount: HASH },
-  "marketplace.paid.1": { invoice: INVOICE, at: AT },
-  "marketplace.payment-confirmed.1": { invoice: INVOICE, payment: HASH, whole: true, at: AT },
+  "marketplace.paid.1": { invoice: INVOICE, at: EVENT_TIME },
+  "marketplace.payment-confirmed.1": { invoice: INVOICE, payment: HASH, whole: true, at: EVENT_TIME },
   "marketplace.return-asked.1": {
     order: ORDER,
     lines: [{ product: PRODUCT, quantity: QUANTITY }],

@@ -2,9 +2,9 @@
 
 import type { Detail, Money, OrderView, ReturnView } from "../../api/generated";
 import { currentTime } from "../../shared/clock";
-import { assemble, dateInputInDays, formatTimeInput, nowInput } from "../../shared/form/assemble";
+import { assembleBody, dateInputInDays, formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER } from "../../shared/form/commonFields";
-import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
+import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../shared/form/notes";
 import { subtractQuantity } from "../../shared/form/numbers";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import { customField } from "../../shared/form/spec";
@@ -28,7 +28,7 @@ import { InvoiceFormLayout, ReturnFormLayout } from "./Terms";
 
 const ORDERS_PATH = ["orders"];
 const INVOICES_PATH = ["orders", "invoices"];
-const AMOUNT: Field = { path: "amount", type: "money" };
+const AMOUNT_FIELD: Field = { path: "amount", type: "money" };
 const YES_NO = { type: "yes-no", options: ["yes", "no"] } as const;
 const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject });
 const invoiceRef = (from: FormContext): Body => ({ invoice: invoiceOf(from)?.subject });
@@ -39,7 +39,7 @@ const invoiceForm: Form = {
   kind: "marketplace.invoiced",
   home: INVOICES_PATH,
   fields: [NUMBER, { path: "due", type: "time", endOfDay: true }],
-  private: [AMOUNT, PRINTED_NOTE],
+  private: [AMOUNT_FIELD, PRINTED_NOTE_FIELD],
   relatedSubject: (detail) => orderOf({ detail })?.contract,
   start(from) {
     const view = orderOf(from);
@@ -61,7 +61,7 @@ const answerInvoiceForm: Form = {
   kind: "marketplace.invoice-answered",
   home: INVOICES_PATH,
   fields: [{ path: "owed", ...YES_NO }],
-  private: [NOTE],
+  private: [NOTE_FIELD],
   fixed: (from) => ({ ...invoiceRef(from), amount: fieldCommitment(from, invoiceOf(from)?.record, "amount") }),
   Layout: InvoiceFormLayout,
 };
@@ -70,7 +70,7 @@ const paymentForm: Form = {
   kind: "marketplace.paid",
   home: INVOICES_PATH,
   fields: [AT],
-  private: [AMOUNT],
+  private: [AMOUNT_FIELD],
   start(from) {
     const view = invoiceOf(from);
     return { at: nowInput(), amount: moneyInput(view ? amountOutstanding(from.detail, view) : undefined) };
@@ -114,7 +114,7 @@ const requestReturnForm: Form = {
     { path: "reason", type: "select", options: ["withdrawal", "defect", "wrong", "description", "recall"] },
     customField("lines", returnField),
   ],
-  private: [NOTE],
+  private: [NOTE_FIELD],
   start(from) {
     const view = orderOf(from);
     // Prefill the rejected quantities; the user enters any others.
@@ -130,10 +130,10 @@ const requestReturnForm: Form = {
   fixed: orderRef,
 };
 
-const isOpen = (goodsReturn: ReturnView): boolean => ["asked", "agreed"].includes(goodsReturn.standing);
-const isRefund = (goodsReturn: ReturnView): boolean => ["reported", "unpaid"].includes(goodsReturn.standing);
+const isOpenReturn = (goodsReturn: ReturnView): boolean => ["asked", "agreed"].includes(goodsReturn.standing);
+const hasOpenRefund = (goodsReturn: ReturnView): boolean => ["reported", "unpaid"].includes(goodsReturn.standing);
 
-function returnOptions(detail: Detail, predicate = isOpen) {
+function returnOptions(detail: Detail, predicate = isOpenReturn) {
   const returns = viewOf(detail, "order")?.returns ?? [];
   return returns.filter(predicate).map((goodsReturn) => ({
     id: goodsReturn.record,
@@ -142,13 +142,13 @@ function returnOptions(detail: Detail, predicate = isOpen) {
   }));
 }
 /** The field that selects the return. It is hidden when there is exactly one. */
-const returnRequestField = (predicate = isOpen): Field => ({
+const returnRequestField = (predicate = isOpenReturn): Field => ({
   path: "request",
   type: "record",
   candidates: (detail) => returnOptions(detail, predicate),
   when: ({ detail }) => !detail || returnOptions(detail, predicate).length !== 1,
 });
-const firstReturnId = (from: FormContext, predicate = isOpen) =>
+const firstReturnId = (from: FormContext, predicate = isOpenReturn) =>
   from.detail ? returnOptions(from.detail, predicate)[0]?.id : undefined;
 const returnRef = (from: FormContext, values: FormValues): Body => ({
   ...orderRef(from),
@@ -167,19 +167,19 @@ const answerReturnForm: Form = {
     returnRequestField(),
     { path: "agreed", ...YES_NO, optionPrefix: "values.may-return", when: (from) => !isBuyer(from) },
   ],
-  private: [NOTE],
+  private: [NOTE_FIELD],
   start: (from) => ({ request: firstReturnId(from) }),
   fixed: (from, values) => ({ ...returnRef(from, values), ...(isBuyer(from) && { agreed: false }) }),
   Layout: ReturnFormLayout,
 };
 
-const REFUND: Field = { path: "refund", type: "share" };
+const REFUND_FIELD: Field = { path: "refund", type: "share" };
 
 /** The refund amount: the chosen share of the price of the returned goods. */
 function refundAmount(from: FormContext, values: FormValues): Money | undefined {
   const view = orderOf(from);
   const goodsReturn = view?.returns.find((one) => one.record === values.request);
-  const share = assemble([REFUND], values).body.refund;
+  const share = assembleBody([REFUND_FIELD], values).body.refund;
   const prices = pricesOf(from.detail, view);
   if (!view || !goodsReturn || !prices || typeof share !== "number") return undefined;
   const part = (line: OrderView["lines"][number]) => {
@@ -197,8 +197,12 @@ const withRefund = (from: FormContext, values: FormValues): FormValues => ({
 const closeReturnForm: Form = {
   kind: "marketplace.return-closed",
   home: ORDERS_PATH,
-  fields: [returnRequestField(), REFUND, { path: "shipment", type: "subject", from: ["shipments"], optional: true }],
-  private: [{ ...AMOUNT, optional: true }],
+  fields: [
+    returnRequestField(),
+    REFUND_FIELD,
+    { path: "shipment", type: "subject", from: ["shipments"], optional: true },
+  ],
+  private: [{ ...AMOUNT_FIELD, optional: true }],
   start: (from) => withRefund(from, { request: firstReturnId(from), refund: "100" }),
   deriveValues: (from, before, next) =>
     before.request === next.request && before.refund === next.refund ? next : withRefund(from, next),
@@ -209,9 +213,9 @@ const closeReturnForm: Form = {
 const answerRefundForm: Form = {
   kind: "marketplace.refund-answered",
   home: ORDERS_PATH,
-  fields: [returnRequestField(isRefund), { path: "came", ...YES_NO }],
-  private: [NOTE],
-  start: (from) => ({ request: firstReturnId(from, isRefund) }),
+  fields: [returnRequestField(hasOpenRefund), { path: "came", ...YES_NO }],
+  private: [NOTE_FIELD],
+  start: (from) => ({ request: firstReturnId(from, hasOpenRefund) }),
   fixed: returnRef,
   Layout: ReturnFormLayout,
 };

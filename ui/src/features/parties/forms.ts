@@ -3,14 +3,14 @@
 import type { Profile } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
 import { NUMBER, REASON } from "../../shared/form/commonFields";
-import { type Field, type Form, type FormContext, standalone } from "../../shared/form/spec";
+import { asStandalone, type Field, type Form, type FormContext } from "../../shared/form/spec";
 
-const SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
+const IDENTIFIER_SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
 const ROLES = ("manufacturer exporter buyer carrier forwarder warehouse inspector authority lender" as const).split(
   " ",
 );
 
-export const PROFILE: Field[] = [
+export const PROFILE_FIELDS: Field[] = [
   { path: "name", type: "local", abroad: true },
   { path: "country", type: "country" },
   { path: "address", type: "text", optional: true, wide: true },
@@ -19,7 +19,7 @@ export const PROFILE: Field[] = [
     path: "identifiers",
     type: "list",
     fields: [
-      { path: "scheme", type: "select", options: SCHEMES },
+      { path: "scheme", type: "select", options: IDENTIFIER_SCHEMES },
       { path: "value", type: "text" },
     ],
   },
@@ -34,7 +34,7 @@ const updateProfileForm: Form = {
   kind: "parties.updated",
   home: ["parties"],
   routine: true,
-  fields: [{ path: "profile", type: "group", fields: PROFILE }],
+  fields: [{ path: "profile", type: "group", fields: PROFILE_FIELDS }],
   start: (from) => ({ profile: profileOf(from) }),
 };
 
@@ -43,7 +43,7 @@ const partnerForm: Form = {
   home: ["parties"],
   routine: true,
   creates: "partner",
-  fields: [NUMBER, { path: "profile", type: "group", fields: PROFILE }],
+  fields: [NUMBER, { path: "profile", type: "group", fields: PROFILE_FIELDS }],
   start: () => ({ profile: { identifiers: [] } }),
 };
 
@@ -99,7 +99,7 @@ const recoveryKeyForm: Form = {
 
 export const forms: Form[] = [
   updateProfileForm,
-  standalone(partnerForm),
+  asStandalone(partnerForm),
   amendPartnerForm,
   linkPartnerForm,
   grantMandateForm,

@@ -8,7 +8,7 @@ import type { Row, SearchResults } from "../../api/generated";
 import { useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
 import { Digits, Link, SecondaryButton, Soft, SoftParagraph, SubmitForm } from "../../components/Blocks";
-import { isSeparator, SEPARATOR } from "../../components/scannerInput";
+import { GROUP_SEPARATOR, isSeparator } from "../../components/scannerInput";
 import { useLocale } from "../../shared/format";
 import { SubjectLink } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
@@ -189,7 +189,7 @@ export function ScanPage({
           placeholder={t("scan.field")}
           aria-label={t("scan.field")}
           onChange={setText}
-          onKeyDown={(e) => isSeparator(e) && setText(text + SEPARATOR)}
+          onKeyDown={(e) => isSeparator(e) && setText(text + GROUP_SEPARATOR)}
           // A click outside any control focuses the page, so move the focus back to the input.
           onBlur={({ relatedTarget: to }) =>
             (!to || to.id === "page") && requestAnimationFrame(() => field.current?.focus())

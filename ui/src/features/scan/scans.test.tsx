@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { RecallView, SearchResults } from "../../api/generated";
-import { lotRow, READY } from "../../test/mock-core";
+import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { renderApp, requestsOf } from "../../test/render";
 
 const RECALL: RecallView = {
@@ -14,14 +14,14 @@ const RECALL: RecallView = {
   instruction: { en: "Return it" },
   since: "",
 };
-const RECALLED: SearchResults = {
+const RECALLED_RESULTS: SearchResults = {
   rows: [lotRow(0)],
   read_as: "digital-link",
   exact: lotRow(0).subject,
   recalls: [RECALL],
 };
-const UNKNOWN: SearchResults = {
-  ...RECALLED,
+const UNKNOWN_SERIAL_RESULTS: SearchResults = {
+  ...RECALLED_RESULTS,
   exact: null,
   unknown: { type: "item", number: "SN9", product: "DV-100" },
 };
@@ -29,7 +29,7 @@ const UNKNOWN_SERIAL_MESSAGE = "Serial number SN9 of product DV-100 is not known
 
 describe("a scanned label", () => {
   it("of recalled goods shows the recall and keeps its separator", async () => {
-    const transport = renderApp(READY, "#/scan", { search: () => RECALLED });
+    const transport = renderApp(READY_SESSION, "#/scan", { search: () => RECALLED_RESULTS });
     await userEvent.type(await screen.findByTestId("scan-field"), "10L7{Control>}]{/Control}01{Enter}");
     expect(await screen.findByTestId("scan-recalled")).toHaveTextContent("Recalled");
     expect(screen.getByTestId("recall-banner")).toHaveTextContent("Return it");
@@ -37,7 +37,7 @@ describe("a scanned label", () => {
   });
 
   it("with an unknown serial number is not counted as its lot", async () => {
-    renderApp(READY, "#/scan", { search: () => UNKNOWN });
+    renderApp(READY_SESSION, "#/scan", { search: () => UNKNOWN_SERIAL_RESULTS });
     await userEvent.type(await screen.findByTestId("scan-field"), "x{Enter}");
     expect(await screen.findByTestId("scan-unknown")).toBeVisible();
     expect(screen.getByTestId("unknown-goods")).toHaveTextContent(UNKNOWN_SERIAL_MESSAGE);
@@ -45,7 +45,7 @@ describe("a scanned label", () => {
   });
 
   it("is reported as unknown in the palette", async () => {
-    renderApp(READY, "#/", { search: () => UNKNOWN });
+    renderApp(READY_SESSION, "#/", { search: () => UNKNOWN_SERIAL_RESULTS });
     await screen.findByTestId("app");
     await userEvent.keyboard("{Control>}k{/Control}");
     await userEvent.type(await screen.findByTestId("palette-field"), "x");
@@ -54,7 +54,10 @@ describe("a scanned label", () => {
 
   it("is reported as unknown on Verify, below its lot's recall", async () => {
     const error = { code: "unknown-serial", values: { value: "SN9", product: "DV-100", recalls: "1" } };
-    renderApp(READY, "#/verify", { search: () => UNKNOWN, "verify-code": () => Promise.reject(error) });
+    renderApp(READY_SESSION, "#/verify", {
+      search: () => UNKNOWN_SERIAL_RESULTS,
+      "verify-code": () => Promise.reject(error),
+    });
     await userEvent.type(await screen.findByTestId("verify-code"), "x{Enter}");
     expect(await screen.findByTestId("recall-banner")).toHaveTextContent("Dye");
     expect(screen.getByTestId("problem")).toHaveTextContent(UNKNOWN_SERIAL_MESSAGE);

@@ -3,26 +3,29 @@
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import { lotRow, READY } from "../../test/mock-core";
+import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { renderApp, requestsOf } from "../../test/render";
 
 const LOT = lotRow(0).subject;
-const ANCHOR = { call: "export", subject: null, record: null, as: "anchor" };
+const EXPORT_ANCHOR_CALL = { call: "export", subject: null, record: null, as: "anchor" };
 const overrides = { export: ({ as }: { as: string }) => ({ name: `${as}.json`, path: null, content: null, size: 1 }) };
 
 it("exports the anchor without a subject and evidence with one", async () => {
-  const transport = renderApp(READY, `#/subject/${encodeURIComponent(LOT)}`, overrides);
+  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, overrides);
   for (const as of ["anchor", "evidence"]) {
     await userEvent.click(await screen.findByTestId("export"));
     await userEvent.click(await screen.findByTestId(`export-${as}`));
     expect(await screen.findByText(new RegExp(`${as}\\.json`))).toBeVisible();
   }
-  expect(requestsOf(transport, "export")).toEqual([ANCHOR, { ...ANCHOR, subject: LOT, as: "evidence" }]);
+  expect(requestsOf(transport, "export")).toEqual([
+    EXPORT_ANCHOR_CALL,
+    { ...EXPORT_ANCHOR_CALL, subject: LOT, as: "evidence" },
+  ]);
 });
 
 it("exports the anchor from Settings", async () => {
-  const transport = renderApp(READY, "#/settings", overrides);
+  const transport = renderApp(READY_SESSION, "#/settings", overrides);
   await userEvent.click(await screen.findByTestId("save-anchor"));
   expect(await screen.findByTestId("exported")).toHaveTextContent("anchor.json");
-  expect(requestsOf(transport, "export")).toEqual([ANCHOR]);
+  expect(requestsOf(transport, "export")).toEqual([EXPORT_ANCHOR_CALL]);
 });

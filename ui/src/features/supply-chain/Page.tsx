@@ -12,8 +12,8 @@ import { WhenUnlocked } from "../../shared/Unlock";
 import { GoodsDetail } from "./Detail";
 
 const TABS = ["products", "lots", "items"] as const;
-const CHIPS = ["all", "recalled", "single-sourced"];
-const PRODUCT_CHIPS = ["active", "recalled", "single-sourced", "archived"];
+const STATUS_FILTERS = ["all", "recalled", "single-sourced"];
+const PRODUCT_FILTERS = ["active", "recalled", "single-sourced", "archived"];
 const COLUMNS: Record<(typeof TABS)[number], readonly ColumnName[]> = {
   products: ["number", "name", "hs", "code", "status", "at", "owner"],
   lots: ["number", "name", "status", "quantity", "place", "at", "owner"],
@@ -42,7 +42,7 @@ export function GoodsPage(props: { tab: string }) {
         key={tab}
         table={tab satisfies Table}
         path={["goods", tab]}
-        chips={tab === "products" ? PRODUCT_CHIPS : CHIPS}
+        chips={tab === "products" ? PRODUCT_FILTERS : STATUS_FILTERS}
         columns={COLUMNS[tab]}
         // Sorted by number so that an edit does not move the row under the pointer.
         sort={tab === "products" ? "number" : undefined}

@@ -22,11 +22,11 @@ export function looksLikeRange(input: string): boolean {
   });
 }
 
-const textOf = (value: SerialInput): string => (typeof value === "object" ? value.confirmed : (value ?? ""));
+const serialText = (value: SerialInput): string => (typeof value === "object" ? value.confirmed : (value ?? ""));
 
 function SerialField({ value, problems, label, set, path }: CustomFieldProps) {
   const { t } = useTranslation();
-  const text = textOf(value as SerialInput);
+  const text = serialText(value as SerialInput);
   const [problem] = problems;
   return (
     <>
@@ -54,7 +54,7 @@ function SerialField({ value, problems, label, set, path }: CustomFieldProps) {
 export const serialNumberField: CustomField = {
   Input: SerialField,
   parse(value) {
-    const text = textOf(value as SerialInput).trim();
+    const text = serialText(value as SerialInput).trim();
     if (typeof value === "string" && looksLikeRange(text)) return { problem: "serial-range", values: { text } };
     return text ? { value: text } : {};
   },

@@ -3,12 +3,12 @@
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import { READY } from "../../test/mock-core";
+import { READY_SESSION } from "../../test/mock-core";
 import { renderApp, requestsOf } from "../../test/render";
 import { looksLikeRange } from "./SerialField";
 
 it("flags the quantity 1,000 as ambiguous", async () => {
-  renderApp(READY, "#/form/supply-chain.lot-made");
+  renderApp(READY_SESSION, "#/form/supply-chain.lot-made");
   await userEvent.type(await screen.findByTestId("field-quantity"), "1,000");
   expect(screen.getByText("“1,000” can be read in two ways. Please write 1000 or 1.")).toBeVisible();
 });
@@ -32,7 +32,7 @@ it("accepts a range-like serial number only after confirmation", async () => {
   const at = { time: "2026-11-19T06:31:00.000Z", zone: "+08:00" };
   const body = { lot: "lot:a:1", product: "product:a:1", place: { name: "Ningbo" }, at };
   const transport = renderApp(
-    READY,
+    READY_SESSION,
     `#/form/supply-chain.serial-made?said=${encodeURIComponent(JSON.stringify(body))}`,
   );
   const field = await screen.findByTestId("field-serial");

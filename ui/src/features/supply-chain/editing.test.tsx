@@ -5,32 +5,32 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Call, Detail, Payload, TimelineEntry } from "../../api/generated";
 import { diffVersions, previousVersions, titleKey } from "../../shared/versions";
-import { ENTRY, lotRow, ME, READY } from "../../test/mock-core";
+import { ENTRY, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 
 const SUBJECT = `product:${ME}:A-1`;
 const lamp = { number: "A-1", name: { en: "Lamp" }, unit: "H87", hs: "853952", tariff: "8539521000" };
-const defined = { kind: "supply-chain.product-defined.1", body: lamp } as Payload;
-const amended = (details: object, more = {}) =>
+const definitionPayload = { kind: "supply-chain.product-defined.1", body: lamp } as Payload;
+const amendmentPayload = (details: object, more = {}) =>
   ({
     kind: "supply-chain.product-amended.1",
     body: { revision: 1, lifecycle: "active", former_codes: [], details, ...more },
   }) as Payload;
-const entry = (payload: Payload, n: number): TimelineEntry => ({ ...ENTRY, id: String(n).repeat(64), payload });
+const timelineEntry = (payload: Payload, n: number): TimelineEntry => ({ ...ENTRY, id: String(n).repeat(64), payload });
 
-function product(history: Payload[] = [defined]): Detail {
+function productDetail(history: Payload[] = [definitionPayload]): Detail {
   return {
     row: { ...lotRow(0), subject: SUBJECT, type: "product", number: "A-1", name: lamp.name },
     view: { ...lamp, type: "product", subject: SUBJECT, owner: ME, net_grams: null, inspections: [], recalls: [] },
     names: {},
-    timeline: history.map(entry),
+    timeline: history.map(timelineEntry),
     actions: [{ kind: "supply-chain.product-amended", refused: null }],
     inherited_recalls: [],
-    amendment: amended(lamp),
+    amendment: amendmentPayload(lamp),
   } as unknown as Detail;
 }
 
-const PAGE = `#/subject/${encodeURIComponent(SUBJECT)}`;
+const PAGE_URL = `#/subject/${encodeURIComponent(SUBJECT)}`;
 const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
   requestsOf(transport, "review").at(-1)?.payloads[0];
 
@@ -44,20 +44,20 @@ it.each([
   ["9405 21 00 90", { hs: "940521", tariff: "9405210090" }],
   ["9405.21", { hs: "940521", tariff: undefined }],
 ])("saves the tariff code %s in one step without a draft", async (code, expected) => {
-  const transport = renderApp(READY, PAGE, { open: () => product() });
+  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail() });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   expect(await screen.findByTestId("field-details.hs")).toHaveValue("8539 52 10 00");
   await retype("field-details.hs", code);
   await userEvent.dblClick(screen.getByTestId("save"));
   await screen.findByTestId(`detail-${SUBJECT}`);
-  expect(reviewedPayload(transport)).toEqual(amended({ ...lamp, ...expected }));
+  expect(reviewedPayload(transport)).toEqual(amendmentPayload({ ...lamp, ...expected }));
   const order = transport.requests.map((one) => one.call).filter((name) => name === "sign" || name === "save-draft");
   expect(order.slice(order.indexOf("sign"))).toEqual(["sign"]);
 });
 
 it("stays in the form when saving fails", async () => {
   const sign = () => Promise.reject({ code: "locked", field: null, values: {}, retry: false });
-  const transport = renderApp(READY, PAGE, { open: () => product(), sign });
+  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail(), sign });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   await retype("field-details.name", "Desk lamp");
   await userEvent.click(screen.getByTestId("save"));
@@ -68,7 +68,7 @@ it("stays in the form when saving fails", async () => {
 });
 
 it("does not resave a discarded draft", async () => {
-  const transport = renderApp(READY, "#/form/supply-chain.product-defined", { "discard-draft": () => null });
+  const transport = renderApp(READY_SESSION, "#/form/supply-chain.product-defined", { "discard-draft": () => null });
   await userEvent.type(await screen.findByTestId("field-number"), "A");
   await userEvent.click(await screen.findByTestId("discard"));
   await userEvent.click(screen.getByTestId("discard-sure"));
@@ -78,19 +78,23 @@ it("does not resave a discarded draft", async () => {
 });
 
 it("archives a product without changing other fields", async () => {
-  const transport = renderApp(READY, PAGE, { open: () => product() });
+  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail() });
   await userEvent.click(await screen.findByTestId("action-more"));
   await userEvent.click(await screen.findByTestId("action-archived"));
   expect(await screen.findByTestId("save")).toHaveTextContent("Archive product");
   expect(screen.queryByTestId("field-details.name")).toBeNull();
   await userEvent.click(screen.getByTestId("save"));
-  await expect.poll(() => reviewedPayload(transport)).toEqual(amended(lamp, { lifecycle: "archived" }));
+  await expect.poll(() => reviewedPayload(transport)).toEqual(amendmentPayload(lamp, { lifecycle: "archived" }));
 });
 
 it("shows only the changed fields in the history", async () => {
   const renamed = { ...lamp, name: { en: "Desk lamp" } };
-  const history = [defined, amended(renamed), amended(renamed, { lifecycle: "archived", reason: "Sold out" })];
-  renderApp(READY, PAGE, { open: () => product(history) });
+  const history = [
+    definitionPayload,
+    amendmentPayload(renamed),
+    amendmentPayload(renamed, { lifecycle: "archived", reason: "Sold out" }),
+  ];
+  renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail(history) });
   const [archived, edited] = await screen.findAllByTestId("entry-supply-chain.product-amended");
   expect(archived).toHaveTextContent("Product archived");
   expect(within(archived as HTMLElement).getByTestId("changes")).toHaveTextContent(/^ReasonSold out$/);
@@ -100,20 +104,24 @@ it("shows only the changed fields in the history", async () => {
 
 it("compares versions by value and per subject", () => {
   const reordered = Object.fromEntries(Object.entries({ ...lamp, name: { zh: "灯", en: "Lamp" } }).reverse());
-  expect(diffVersions(amended({ ...lamp, name: { en: "Lamp", zh: "灯" } }), amended(reordered))).toEqual([]);
-  const other = { ...defined, body: { ...lamp, number: "A-2" } } as Payload;
-  expect([...previousVersions([defined, other, amended(lamp)].map(entry)).values()]).toEqual([defined]);
-  expect(titleKey(amended(lamp), amended(lamp, { lifecycle: "archived" }))).toBe(
+  expect(
+    diffVersions(amendmentPayload({ ...lamp, name: { en: "Lamp", zh: "灯" } }), amendmentPayload(reordered)),
+  ).toEqual([]);
+  const other = { ...definitionPayload, body: { ...lamp, number: "A-2" } } as Payload;
+  expect([...previousVersions([definitionPayload, other, amendmentPayload(lamp)].map(timelineEntry)).values()]).toEqual(
+    [definitionPayload],
+  );
+  expect(titleKey(amendmentPayload(lamp), amendmentPayload(lamp, { lifecycle: "archived" }))).toBe(
     "kinds.supply-chain.product-amended.active",
   );
 });
 
 const legs = [{ from: { name: "Xian" }, to: { name: "Duisburg" }, mode: "truck" }];
-const plan = (body: object) =>
+const planFormUrl = (body: object) =>
   `#/form/logistics.shipment-planned?said=${encodeURIComponent(JSON.stringify({ number: "S-1", legs, ...body }))}`;
 
 it("reroutes a shipment through a typed stop", async () => {
-  const transport = renderApp(READY, plan({ consignee: { party: ME } }));
+  const transport = renderApp(READY_SESSION, planFormUrl({ consignee: { party: ME } }));
   await userEvent.type(await screen.findByTestId("field-legs.via.place"), "Gate 7");
   await userEvent.click(screen.getByTestId("save"));
   const via = { name: "Gate 7" };
@@ -131,7 +139,7 @@ it("adds a consignee without leaving the shipment", async () => {
     problems: [],
     records: payloads.map((payload) => ({ payload, subjects: [{ subject: partner, type: "partner" }] })),
   });
-  const transport = renderApp(READY, plan({}), { review });
+  const transport = renderApp(READY_SESSION, planFormUrl({}), { review });
   await userEvent.type(await screen.findByTestId("field-consignee"), "Nordlicht");
   await userEvent.click(await screen.findByText("Add “Nordlicht” as a partner"));
   const dialog = within(await screen.findByTestId("new-partner"));

@@ -5,13 +5,13 @@ import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY, REASON } from "../../shared/form/commonFields";
 import { decimalToInput } from "../../shared/form/numbers";
-import { type Field, type Form, type FormContext, standalone } from "../../shared/form/spec";
+import { asStandalone, type Field, type Form, type FormContext } from "../../shared/form/spec";
 import { kindOf, viewOf } from "../../shared/payload";
 import { MassBalance } from "./MassBalance";
 import { serialNumberField } from "./SerialField";
 
-const PLACE: Field = { path: "place", type: "place" };
-const CERTIFICATE: Field[] = [
+const PLACE_FIELD: Field = { path: "place", type: "place" };
+const CERTIFICATE_FIELDS: Field[] = [
   { path: "standard", type: "text" },
   NUMBER,
   { path: "issuer", type: "text" },
@@ -25,7 +25,7 @@ const subjectPlace = (from: FormContext) => {
   const view = from.detail?.view;
   return view && "place" in view ? view.place : undefined;
 };
-const quantityText = (value: { value: number; scale: number; unit: string }) => ({
+const toQuantityInput = (value: { value: number; scale: number; unit: string }) => ({
   text: decimalToInput(value.value, value.scale),
   unit: value.unit,
 });
@@ -85,7 +85,7 @@ const lotForm: Form = {
     PRODUCT_WITH_UNIT,
     QUANTITY,
     { path: "origin", type: "country" },
-    PLACE,
+    PLACE_FIELD,
     AT,
     { path: "maker", type: "who", optional: true },
   ],
@@ -104,7 +104,7 @@ const serialForm: Form = {
     { path: "lot", type: "subject", from: ["lots"] },
     { path: "product", type: "subject", from: ["products"] },
     { path: "gtin", type: "text", optional: true },
-    PLACE,
+    PLACE_FIELD,
     AT,
   ],
   start: (from) => ({
@@ -136,7 +136,7 @@ const processingForm: Form = {
       minEntries: 1,
       fields: [NUMBER, PRODUCT_WITH_UNIT, QUANTITY, { path: "net_grams", type: "grams", optional: true }],
     },
-    PLACE,
+    PLACE_FIELD,
     AT,
     { path: "difference", type: "text", optional: true, wide: true },
   ],
@@ -144,7 +144,7 @@ const processingForm: Form = {
   start: (from) => {
     const view = lotOf(from);
     return {
-      inputs: [view ? { lot: view.subject, quantity: quantityText(view.left) } : {}],
+      inputs: [view ? { lot: view.subject, quantity: toQuantityInput(view.left) } : {}],
       outputs: [{}],
       place: subjectPlace(from),
       at: nowInput(),
@@ -158,12 +158,12 @@ const inspectionForm: Form = {
   fields: [
     { path: "about", type: "subject", from: ["lots", "items", "products"] },
     { path: "outcome", type: "select", options: ["passed", "failed", "conditional"] },
-    { ...PLACE, optional: true },
+    { ...PLACE_FIELD, optional: true },
     AT,
     { path: "inspector", type: "who", optional: true },
     { path: "contract", type: "subject", from: ["contracts"], optional: true },
     { path: "note", type: "long", optional: true },
-    { path: "certificate", type: "group", optional: true, fields: CERTIFICATE },
+    { path: "certificate", type: "group", optional: true, fields: CERTIFICATE_FIELDS },
   ],
   start: ({ detail }) => ({
     [detail?.view.type === "contract" ? "contract" : "about"]: detail?.row.subject,
@@ -178,7 +178,7 @@ const correctionForm: Form = {
     { path: "record", type: "record", candidates: correctableRecords },
     { path: "reason", type: "select", options: CORRECTION_REASONS },
     { path: "quantity", type: "quantity", optional: true },
-    { ...PLACE, optional: true },
+    { ...PLACE_FIELD, optional: true },
     { ...AT, optional: true },
     { path: "note", type: "long" },
   ],
@@ -224,14 +224,14 @@ const confirmationForm: Form = {
 };
 
 export const forms: Form[] = [
-  standalone(productForm),
+  asStandalone(productForm),
   amendProductForm,
-  standalone(lotForm),
-  standalone(serialForm),
-  standalone(processingForm),
-  standalone(inspectionForm),
+  asStandalone(lotForm),
+  asStandalone(serialForm),
+  asStandalone(processingForm),
+  asStandalone(inspectionForm),
   correctionForm,
-  standalone(recallForm),
+  asStandalone(recallForm),
   endRecallForm,
   confirmationForm,
 ];

@@ -5,24 +5,24 @@ import type { Detail, Place, ShipmentView, Trace } from "../../api/generated";
 import { lotDetail, lotRow } from "../../test/mock-core";
 import { traceGeometry } from "./traceGeometry";
 
-const place = (name: string, lat: number, lon: number): Place => ({
+const placeAt = (name: string, lat: number, lon: number): Place => ({
   name,
   point: { lat_e6: lat * 1e6, lon_e6: lon * 1e6 },
 });
 const [SPINNER, MILL, PORT, BORDER, END] = [
-  place("Spinner", 41.9, 126.4),
-  place("Mill", 43.8, 126.5),
-  place("Port", 43.9, 125.3),
-  place("Border", 52, 23.5),
-  place("End", 51.4, 6.7),
+  placeAt("Spinner", 41.9, 126.4),
+  placeAt("Mill", 43.8, 126.5),
+  placeAt("Port", 43.9, 125.3),
+  placeAt("Border", 52, 23.5),
+  placeAt("End", 51.4, 6.7),
 ];
 
-function lot(subject: string, at: Place): Detail {
+function lotMadeAt(subject: string, at: Place): Detail {
   const detail = lotDetail(subject);
   return { ...detail, view: { ...detail.view, place: at } as Detail["view"] };
 }
 
-function shipment(subject: string): Detail {
+function shipmentDetail(subject: string): Detail {
   const at = { time: "2026-11-19T06:31:00.000Z", zone: "+08:00" };
   const view: Partial<ShipmentView> = {
     legs: [
@@ -60,9 +60,9 @@ const TRACE: Trace = {
 
 describe("traceGeometry", () => {
   const details = new Map([
-    ["yarn", lot("yarn", SPINNER as Place)],
-    ["cover", lot("cover", MILL as Place)],
-    ["ship", shipment("ship")],
+    ["yarn", lotMadeAt("yarn", SPINNER as Place)],
+    ["cover", lotMadeAt("cover", MILL as Place)],
+    ["ship", shipmentDetail("ship")],
   ]);
   const geometry = traceGeometry(TRACE, details, "cover", (p) => p.name);
   const tone = (name: string) => geometry.points.find((p) => p.name === name)?.tone;
@@ -87,7 +87,7 @@ describe("traceGeometry", () => {
   });
 
   it("counts goods without coordinates", () => {
-    const nowhere = new Map([...details, ["cover", lot("cover", { name: "Somewhere" })]]);
+    const nowhere = new Map([...details, ["cover", lotMadeAt("cover", { name: "Somewhere" })]]);
     expect(traceGeometry(TRACE, nowhere, "cover", (p) => p.name).missing).toBe(1);
   });
 });

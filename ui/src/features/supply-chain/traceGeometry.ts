@@ -19,7 +19,7 @@ const TONE_PRIORITY: Record<Tone, number> = { unsure: 0, planned: 1, done: 2, no
 const pointKey = (at: { lat: number; lon: number }) => `${at.lat.toFixed(1)} ${at.lon.toFixed(1)}`;
 
 /** A subject's start and end: the place of manufacture for goods, the first and farthest stop for a shipment. */
-function endpoints(detail: Detail): { from: Place; to: Place } | null {
+function endpointsOf(detail: Detail): { from: Place; to: Place } | null {
   const { view } = detail;
   if (view.type === "lot" || view.type === "item") return { from: view.place, to: view.place };
   if (view.type !== "shipment") return null;
@@ -76,13 +76,13 @@ export function traceGeometry(
     }
   }
   for (const edge of trace.edges) {
-    const [a, b] = [details.get(edge.from), details.get(edge.to)].map((d) => d && endpoints(d));
+    const [a, b] = [details.get(edge.from), details.get(edge.to)].map((d) => d && endpointsOf(d));
     if (a && b) addLine(addPoint(a.to, "unsure"), addPoint(b.from, "unsure"), true, unsure.has(edge.from));
   }
-  const ends = details.get(self) && endpoints(details.get(self) as Detail);
+  const ends = details.get(self) && endpointsOf(details.get(self) as Detail);
   const successors = trace.edges.filter((e) => e.from === self).map((e) => details.get(e.to));
   const shipped = successors.find((d) => d?.view.type === "shipment");
-  const currentPlace = (shipped && endpoints(shipped)?.to) ?? ends?.to;
+  const currentPlace = (shipped && endpointsOf(shipped)?.to) ?? ends?.to;
   if (currentPlace) addPoint(currentPlace, "now");
   return { points: [...points.values()], lines: [...lines.values()], missing };
 }

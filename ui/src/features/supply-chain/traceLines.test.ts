@@ -6,8 +6,8 @@ import { lotRow } from "../../test/mock-core";
 import { traceLines } from "./traceLines";
 
 const pieces = (value: number, scale = 0) => ({ value, scale, unit: "H87" as const });
-const node = (subject: string, step: number) => ({ row: { ...lotRow(0), subject }, step });
-const edge = (from: string, to: string, value: number, scale = 0) => ({
+const traceNode = (subject: string, step: number) => ({ row: { ...lotRow(0), subject }, step });
+const traceEdge = (from: string, to: string, value: number, scale = 0) => ({
   from,
   to,
   quantity: pieces(value, scale),
@@ -18,10 +18,10 @@ describe("traceLines", () => {
   it("lists a shipment under each of its lots, with the total", () => {
     const lots = Array.from({ length: 12 }, (_, n) => `L${n}`);
     const trace: Trace = {
-      nodes: [node("fabric", 0), ...[...lots, "unshipped"].map((lot) => node(lot, 1)), node("S", 2)],
+      nodes: [traceNode("fabric", 0), ...[...lots, "unshipped"].map((lot) => traceNode(lot, 1)), traceNode("S", 2)],
       edges: [
-        ...[...lots, "unshipped"].map((lot) => edge("fabric", lot, 5)),
-        ...lots.map((lot) => edge(lot, "S", 1000)),
+        ...[...lots, "unshipped"].map((lot) => traceEdge("fabric", lot, 5)),
+        ...lots.map((lot) => traceEdge(lot, "S", 1000)),
       ],
       cut: false,
     };
@@ -36,8 +36,13 @@ describe("traceLines", () => {
 
   it("adds decimals exactly", () => {
     const trace: Trace = {
-      nodes: [node("S", 0), node("A", -1), node("B", -1), node("yarn", -2)],
-      edges: [edge("A", "S", 1), edge("B", "S", 1), edge("yarn", "A", 1, 1), edge("yarn", "B", 25, 2)],
+      nodes: [traceNode("S", 0), traceNode("A", -1), traceNode("B", -1), traceNode("yarn", -2)],
+      edges: [
+        traceEdge("A", "S", 1),
+        traceEdge("B", "S", 1),
+        traceEdge("yarn", "A", 1, 1),
+        traceEdge("yarn", "B", 25, 2),
+      ],
       cut: false,
     };
     expect(traceLines(trace, -1)[1]?.totals).toEqual([pieces(35, 2)]);

@@ -23,7 +23,7 @@ import {
   SubmitForm,
 } from "../../components/Blocks";
 import { base64Of, FileDrop } from "../../components/FileDrop";
-import { isSeparator, SEPARATOR } from "../../components/scannerInput";
+import { GROUP_SEPARATOR, isSeparator } from "../../components/scannerInput";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { nameOf, useLocale } from "../../shared/format";
 import { RecallBanners } from "../../shared/Recalls";
@@ -112,12 +112,12 @@ function CheckLine({
 }
 
 /** Only goods, their events and their shipments can be recalled. */
-const RECALLABLE = /^(product|lot|item|event|shipment):/;
+const RECALLABLE_SUBJECT = /^(product|lot|item|event|shipment):/;
 
 function VerdictBanner(props: { verdict: Verdict }) {
   const { t, f } = useLocale();
   const { report, name, maker, recalls, about } = props.verdict;
-  const noRecallKey = about && !RECALLABLE.test(about) ? "check.as-of" : "check.no-recall";
+  const noRecallKey = about && !RECALLABLE_SUBJECT.test(about) ? "check.as-of" : "check.no-recall";
   const known = report.verdict === "accepted" || report.verdict === "consistent";
   const failed = report.first_failed?.replaceAll(" ", "-");
   const parts = [
@@ -194,7 +194,7 @@ function VerificationResult({ verdict }: { verdict: Verdict }) {
       <RecallBanners own={verdict.recalls} inherited={[]} names={{}} />
       <VerdictBanner verdict={verdict} />
       {verdict.journey && <ShipmentSummary journey={verdict.journey} />}
-      {verdict.about && !RECALLABLE.test(verdict.about) && <SubjectSummary about={verdict.about} />}
+      {verdict.about && !RECALLABLE_SUBJECT.test(verdict.about) && <SubjectSummary about={verdict.about} />}
       {report.checks.length > 0 && (
         <Section title={t("check.checks")}>
           <ul className="sr-checks">
@@ -331,7 +331,7 @@ export function VerifyPage(props: { code: string | null }) {
             aria-label={t("check.code")}
             value={code}
             onChange={(e) => setCode(e.currentTarget.value)}
-            onKeyDown={(e) => isSeparator(e) && setCode(code + SEPARATOR)}
+            onKeyDown={(e) => isSeparator(e) && setCode(code + GROUP_SEPARATOR)}
             data-testid="verify-code"
             w={320}
           />

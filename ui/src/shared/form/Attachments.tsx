@@ -17,12 +17,12 @@ const MAX_FILE_BYTES = 47 * 1_048_576;
 const MAX_FILES = 8;
 
 type UploadState = { busy: string | null; problem: string | null; notice: string | null };
-const IDLE: UploadState = { busy: null, problem: null, notice: null };
+const IDLE_UPLOAD: UploadState = { busy: null, problem: null, notice: null };
 
 /** Uploads files in order and stops at the first failure. */
 function useAttachmentUpload(attachments: AttachedFile[], set: (next: AttachedFile[]) => void) {
   const { t } = useLocale();
-  const [uploadState, setUploadState] = useState<UploadState>(IDLE);
+  const [uploadState, setUploadState] = useState<UploadState>(IDLE_UPLOAD);
   const latest = useRef(attachments);
   latest.current = attachments;
   const update = (next: AttachedFile[]) => {
@@ -50,10 +50,10 @@ function useAttachmentUpload(attachments: AttachedFile[], set: (next: AttachedFi
   };
   const upload = async (files: File[]) => {
     for (const file of files) {
-      setUploadState({ ...IDLE, busy: file.name });
+      setUploadState({ ...IDLE_UPLOAD, busy: file.name });
       const problem = await uploadOne(file);
       setUploadState({
-        ...IDLE,
+        ...IDLE_UPLOAD,
         problem,
         notice: problem === null ? t("documents.attached", { name: file.name }) : null,
       });
@@ -62,7 +62,7 @@ function useAttachmentUpload(attachments: AttachedFile[], set: (next: AttachedFi
   };
   const detach = (removed: AttachedFile) => {
     update(latest.current.filter((attachment) => attachment.id !== removed.id));
-    setUploadState(IDLE);
+    setUploadState(IDLE_UPLOAD);
     // If this fails, the file is cleaned up after the next start.
     call({ call: "document-detach", id: removed.id }).catch(() => undefined);
   };

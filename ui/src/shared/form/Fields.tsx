@@ -9,7 +9,7 @@ import { useListEntryFocus } from "../../components/focus";
 import { FieldError, RemoveButton } from "../controls";
 import { joinParts, useLocale } from "../format";
 import { placeOfTime } from "../LocalTime";
-import { type Body, payload } from "../payload";
+import { type Body, buildPayload } from "../payload";
 import { RecordMember } from "../RecordBody";
 import { countryChoices } from "./countries";
 import { FoldedFields, useFolding } from "./Folding";
@@ -110,7 +110,7 @@ function RecordField({
   const candidates = detail && field.candidates ? field.candidates(detail, me) : [];
   if (typeof c.value === "string" && candidates.every((r) => r.id !== c.value)) {
     // A prefilled record id may not be in any timeline yet.
-    const prefilled = payload(kind, { [field.path]: c.value });
+    const prefilled = buildPayload(kind, { [field.path]: c.value });
     return (
       <Input.Wrapper label={c.label} labelElement="div" error={c.error} data-testid={`field-${c.path}`}>
         <div>

@@ -10,7 +10,7 @@ import { Facts } from "../../components/Blocks";
 import { useStepFocus } from "../../components/focus";
 import type { Body } from "../payload";
 import { MemberValue } from "../RecordBody";
-import { assemble } from "./assemble";
+import { assembleBody } from "./assemble";
 import { type FieldsProps, problemAt } from "./Fields";
 import { type Field, FieldHintsContext } from "./spec";
 
@@ -50,7 +50,7 @@ export function useFolding(props: FieldsProps): FoldingState {
   if (props.collapsible && !unfolded)
     for (const field of fields) {
       const path = `${prefix}${field.path}`;
-      const assembled = assemble([field], values, prefix);
+      const assembled = assembleBody([field], values, prefix);
       if (assembled.problems.length || problemAt(problems, path, true) || hasWarning(path))
         everOpen.current.add(field.path);
       if (!everOpen.current.has(field.path)) facts.push(...factsOf(field, assembled.body[field.path]));

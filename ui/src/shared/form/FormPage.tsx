@@ -13,18 +13,18 @@ import { useShortcuts } from "../../components/shortcuts";
 import { useActionLabel } from "../actionLabel";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../CallStatus";
 import { shortId, useLocale } from "../format";
-import { type Body, payload } from "../payload";
+import { type Body, buildPayload } from "../payload";
 import { RecordBody, RecordMember, useRecordMembers } from "../RecordBody";
 import { ReviewScreen } from "../ReviewScreen";
 import { parseRoute, type RouteTarget, replaceRoute } from "../route";
 import { useSession } from "../session";
 import { useSigning } from "../signing";
 import { AttachmentsField } from "./Attachments";
-import { assemble, assemblePrivate } from "./assemble";
+import { assembleBody, assemblePrivate } from "./assemble";
 import { type Draft, draftMetadata, type PrefillContext, type StoredDraft, useDraft } from "./draft";
 import { Fields, type FieldsProps } from "./Fields";
 import { FormFooter } from "./Footer";
-import { fill } from "./fill";
+import { toFormValues } from "./fill";
 import { PrivateFieldInputs } from "./PrivateFieldInputs";
 import { useRowLabel } from "./pickers";
 import { useRelatedSubject } from "./relatedSubject";
@@ -106,7 +106,7 @@ function parsePrefill({
     const body = JSON.parse(prefill) as Body;
     const privateBody = JSON.parse(privatePrefill ?? "{}") as Body;
     const { fields, private: privateFields = [] } = form;
-    const values = { ...fill(fields, body), ...fill(privateFields, privateBody, body) };
+    const values = { ...toFormValues(fields, body), ...toFormValues(privateFields, privateBody, body) };
     return { values, fixed: uncoveredMembers(fields, body), hidden: uncoveredMembers(privateFields, privateBody) };
   } catch {
     return null;
@@ -123,7 +123,7 @@ interface AssembledRecord {
   payload: Payload;
   private: Body;
 }
-const EMPTY_RECORD: AssembledRecord = { payload: payload("", {}), private: {} };
+const EMPTY_RECORD: AssembledRecord = { payload: buildPayload("", {}), private: {} };
 const NO_PROBLEMS: CheckResult = { problems: [] };
 
 /** Checks the record against the rules, debounced, once all input parses. */
@@ -193,12 +193,12 @@ function useSignWithoutReview(props: FormBodyProps, draft: Draft): (review: Revi
 /** Assembles the form's values into a record, which is null until all input parses. */
 function useAssembledRecord(form: Form, values: FormValues, start: FormContext, { fixed, hidden }: PrefillContext) {
   return useMemo(() => {
-    const result = assemble(form.fields, values);
+    const result = assembleBody(form.fields, values);
     const body = { ...result.body, ...form.fixed?.(start, values), ...fixed };
     const privatePart = assemblePrivate(form.private ?? [], values, body);
     const problems = [...result.problems, ...privatePart.problems];
     const privateBody = { ...privatePart.body, ...hidden };
-    const record = problems.length ? null : { payload: payload(form.kind, body), private: privateBody };
+    const record = problems.length ? null : { payload: buildPayload(form.kind, body), private: privateBody };
     return { body, privateBody, problems, record };
   }, [form, values, start, fixed, hidden]);
 }
@@ -340,7 +340,7 @@ function SubjectHeading({ row }: { row: Row }) {
 /** Shows the prefilled members instead when the subject is not on the ledger yet and cannot be loaded. */
 function PrefilledSubject(props: { kind: string; members: Body | undefined }) {
   const members = useRecordMembers();
-  const prefilled = payload(props.kind, props.members ?? {});
+  const prefilled = buildPayload(props.kind, props.members ?? {});
   const entries = Object.entries(props.members ?? {}).map(([name, value]): [string, ReactNode] => {
     const subject = typeof value === "string" && /^[a-z]+:did:key:/.test(value);
     return [

@@ -9,10 +9,10 @@ import { call } from "../../api/host";
 import { ErrorBanner } from "../CallStatus";
 import { Dialog } from "../controls";
 import { useLocale } from "../format";
-import { type Body, payload } from "../payload";
+import { type Body, buildPayload } from "../payload";
 import { FormsContext } from "../RecordBody";
 import { useSigning } from "../signing";
-import { assemble } from "./assemble";
+import { assembleBody } from "./assemble";
 import { Fields } from "./Fields";
 import { baseInputProps, type FieldControl } from "./pickers";
 import type { FormValues } from "./spec";
@@ -34,7 +34,10 @@ function NewPartnerForm(props: { values: FormValues; onAdded(partner: PartyOptio
   const [problems, setProblems] = useState<UserError[]>([]);
   const [busy, setBusy] = useState(false);
   const add = async (body: Body): Promise<UserError[]> => {
-    const { review, records, problems } = await call({ call: "review", payloads: [payload(ADD_PARTNER_KIND, body)] });
+    const { review, records, problems } = await call({
+      call: "review",
+      payloads: [buildPayload(ADD_PARTNER_KIND, body)],
+    });
     const partner = records[0]?.subjects.find((row) => row.type === "partner");
     if (problems.length > 0 || !partner) return problems;
     await signing.sign({ review, draft: null, kind: ADD_PARTNER_KIND, count: 1 });
@@ -42,7 +45,7 @@ function NewPartnerForm(props: { values: FormValues; onAdded(partner: PartyOptio
     return [];
   };
   const save = async () => {
-    const assembled = assemble(fields, values);
+    const assembled = assembleBody(fields, values);
     setBusy(true);
     setProblems(
       assembled.problems.length ? assembled.problems : await add(assembled.body).catch((error) => [asUserError(error)]),

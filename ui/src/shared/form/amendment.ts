@@ -4,8 +4,8 @@
 import type { JsonValue } from "../../api/generated";
 import type { Body } from "../payload";
 import { bodyOf } from "../payload";
-import { assemble } from "./assemble";
-import { fill } from "./fill";
+import { assembleBody } from "./assemble";
+import { toFormValues } from "./fill";
 import { type Field, type Form, type FormContext, type FormValues, membersOf } from "./spec";
 
 /** Fields that cannot be amended, because other records refer to them. */
@@ -18,7 +18,7 @@ const currentDetails = (from: FormContext): Body => (from.detail?.amendment ? bo
  * seconds of an untouched time, which the form does not show.
  */
 function applyEdits(fields: Field[], newest: Body, opened: FormValues, values: FormValues): Body {
-  const entered = assemble(fields, values).body;
+  const entered = assembleBody(fields, values).body;
   const merged = { ...newest };
   const changed = fields.filter(({ path }) => JSON.stringify(values[path]) !== JSON.stringify(opened[path]));
   for (const member of changed.flatMap(membersOf)) {
@@ -45,7 +45,7 @@ export function amendmentForm(createForm: Form, kind: string): Form {
     routine: true,
     step: (from) => newStatus(from) && `${kind}.${newStatus(from)}`,
     start: (from) => {
-      const opened = fill(fields, currentDetails(from));
+      const opened = toFormValues(fields, currentDetails(from));
       return { ...opened, opened };
     },
     fixed: (from, values) => {

@@ -3,8 +3,8 @@
 import i18next from "i18next";
 import { describe, expect, it } from "vitest";
 import type { Body } from "../payload";
-import { assemble, assemblePrivate, formatTimeInput, parseInstant } from "./assemble";
-import { fill } from "./fill";
+import { assembleBody, assemblePrivate, formatTimeInput, parseInstant } from "./assemble";
+import { toFormValues } from "./fill";
 import { decimalToInput, parseDecimal } from "./numbers";
 import type { Field } from "./spec";
 
@@ -37,7 +37,7 @@ describe("time input", () => {
       expect([text, decimalToInput(120_550, 2)]).toEqual(["03.11.2026 14:02", "1205,50"]);
       expect(parseInstant(text, "+08:00")).toBe("2026-11-03T06:02:00.000Z");
       const half: Field[] = [{ path: "share", type: "share" }];
-      expect(fill(half, { share: 150 })).toEqual({ share: "1,5" });
+      expect(toFormValues(half, { share: 150 })).toEqual({ share: "1,5" });
     } finally {
       i18next.language = before;
     }
@@ -75,7 +75,7 @@ describe("assemble", () => {
   ];
 
   it("omits empty fields and sorts selections", () => {
-    const result = assemble(fields, {
+    const result = assembleBody(fields, {
       number: " L-1 ",
       maker: "",
       net_grams: "0,25",
@@ -94,7 +94,7 @@ describe("assemble", () => {
   });
 
   it("reports the path of every nested error", () => {
-    const result = assemble(fields, {
+    const result = assembleBody(fields, {
       roles: ["exporter"],
       inputs: [{ quantity: { text: "many" } }],
       net_grams: "0.0001",
@@ -107,13 +107,13 @@ describe("assemble", () => {
   });
 
   it("normalises HS codes and passes other text through", () => {
-    const hs = (text: string) => assemble([{ path: "hs", type: "hs", optional: true }], { hs: text }).body.hs;
+    const hs = (text: string) => assembleBody([{ path: "hs", type: "hs", optional: true }], { hs: text }).body.hs;
     expect([hs("0902.10"), hs("6912 00"), hs(" 691200 "), hs("tea")]).toEqual(["090210", "691200", "691200", "tea"]);
   });
 
   it("builds connected legs from stops", () => {
     const [a, b, c] = ["A", "B", "C"].map((name) => ({ name }));
-    const result = assemble([{ path: "legs", type: "flow" }], {
+    const result = assembleBody([{ path: "legs", type: "flow" }], {
       legs: [{ place: a }, { place: b, mode: "rail" }, { place: c, mode: "truck" }],
     });
     expect(result.body.legs).toEqual([
@@ -133,7 +133,7 @@ describe("assemble", () => {
       at: { time: "2026-11-03T06:02:00.000Z", zone: "+08:00" },
       packages: 3,
     };
-    expect(assemble(testFields, fill(testFields, body)).body).toEqual(body);
+    expect(assembleBody(testFields, toFormValues(testFields, body)).body).toEqual(body);
   });
 
   it("round-trips every field type", () => {
@@ -179,12 +179,14 @@ describe("assemble", () => {
       packages: [{ mark: "1", contents: [{ quantity: { value: 7, scale: 0, unit: "H87" } }] }],
       contact: { name: "Li Wei" },
     };
-    expect(assemble(testFields, fill(testFields, body as unknown as Body))).toEqual({ body, problems: [] });
+    expect(assembleBody(testFields, toFormValues(testFields, body as unknown as Body))).toEqual({ body, problems: [] });
   });
 
   it("fills a mass without ambiguous trailing zeros", () => {
     const testFields: Field[] = [{ path: "gross_grams", type: "grams" }];
-    const filled = [253_000, 1_200_000, 7_250].map((gross_grams) => fill(testFields, { gross_grams }).gross_grams);
+    const filled = [253_000, 1_200_000, 7_250].map(
+      (gross_grams) => toFormValues(testFields, { gross_grams }).gross_grams,
+    );
     expect(filled).toEqual(["253", "1200", "7.25"]);
   });
 });
@@ -224,7 +226,7 @@ describe("private fields", () => {
       problems: [],
       body: { prices: { currency: "EUR", freight: 8_000, lines: [2_820, 9_990] } },
     });
-    const refilled = fill(PRICES, result.body, twoLines);
+    const refilled = toFormValues(PRICES, result.body, twoLines);
     expect(assemblePrivate(PRICES, refilled, twoLines)).toEqual(result);
   });
 
@@ -249,9 +251,9 @@ describe("private fields", () => {
       ["0.05", 5],
       ["100", 10_000],
     ] as const) {
-      expect(assemble(share, { share: text }).body).toEqual({ share: points });
-      expect(assemble(share, fill(share, { share: points })).body).toEqual({ share: points });
+      expect(assembleBody(share, { share: text }).body).toEqual({ share: points });
+      expect(assembleBody(share, toFormValues(share, { share: points })).body).toEqual({ share: points });
     }
-    expect(assemble(share, { share: "0.005" }).problems[0]?.code).toBe("not-a-share");
+    expect(assembleBody(share, { share: "0.005" }).problems[0]?.code).toBe("not-a-share");
   });
 });

@@ -10,7 +10,7 @@ import { ambiguousNumberError, parseAmount, parseDecimal, parseWholeNumber } fro
 import { parsePrices, pricedLines } from "./prices";
 import type { Field, FormValues, ParsedField } from "./spec";
 
-export interface Assembled {
+export interface AssembledBody {
   body: Body;
   problems: UserError[];
 }
@@ -160,7 +160,7 @@ function parseStringList(field: Field, value: unknown): ParsedField {
 
 function parseList(field: Field, value: unknown, path: string): ParsedField {
   const input = (value ?? []) as FormValues[];
-  const parts = input.map((entry, n) => assemble(field.fields ?? [], entry, `${path}.${n}.`));
+  const parts = input.map((entry, n) => assembleBody(field.fields ?? [], entry, `${path}.${n}.`));
   const inner = parts.flatMap((part) => part.problems);
   if (parts.length < (field.minEntries ?? 0)) return { problem: "required" };
   return { value: parts.map((part) => part.body) as JsonValue, inner };
@@ -168,7 +168,7 @@ function parseList(field: Field, value: unknown, path: string): ParsedField {
 
 function parseGroup(field: Field, value: unknown, path: string): ParsedField {
   if (field.optional && !value) return {};
-  const part = assemble(field.fields ?? [], (value ?? {}) as FormValues, `${path}.`);
+  const part = assembleBody(field.fields ?? [], (value ?? {}) as FormValues, `${path}.`);
   return { value: part.body as JsonValue, inner: part.problems };
 }
 
@@ -197,8 +197,8 @@ function parseRoute(value: unknown, path: string): ParsedField {
     const mode: Field = { path: "mode", type: "select" };
     const departs: Field = { path: "departs", type: "time", optional: true, endOfDay: true };
     const arrives: Field = { path: "arrives", type: "time", optional: true, endOfDay: true };
-    const from = assemble([{ path: "place", type: "place" }, departs], previous, `${path}.${n}.`);
-    const to = assemble([{ path: "place", type: "place" }, mode, arrives], stop, `${path}.${n + 1}.`);
+    const from = assembleBody([{ path: "place", type: "place" }, departs], previous, `${path}.${n}.`);
+    const to = assembleBody([{ path: "place", type: "place" }, mode, arrives], stop, `${path}.${n + 1}.`);
     inner.push(
       ...from.problems,
       ...(n === stops.length - 2 ? to.problems : to.problems.filter((p) => !p.field?.endsWith("place"))),
@@ -265,12 +265,12 @@ function parseField(field: Field, value: unknown, path: string): ParsedField {
 }
 
 /** Builds a record body from a form's values and collects the parse errors. */
-export function assemble(fields: Field[], values: FormValues, prefix = ""): Assembled {
+export function assembleBody(fields: Field[], values: FormValues, prefix = ""): AssembledBody {
   return collectFields(fields, prefix, (field, path) => parseField(field, values[field.path], path));
 }
 
 /** Builds the private fields that accompany `publicBody`, whose lines the prices refer to. */
-export function assemblePrivate(fields: Field[], values: FormValues, publicBody: Body): Assembled {
+export function assemblePrivate(fields: Field[], values: FormValues, publicBody: Body): AssembledBody {
   const lines = (field: Field) => (field.type === "prices" ? pricedLines(field, publicBody) : null);
   const applicable = fields.filter((field) => lines(field)?.length !== 0);
   return collectFields(applicable, "", (field, path) => {
@@ -279,7 +279,11 @@ export function assemblePrivate(fields: Field[], values: FormValues, publicBody:
   });
 }
 
-function collectFields(fields: Field[], prefix: string, parse: (field: Field, path: string) => ParsedField): Assembled {
+function collectFields(
+  fields: Field[],
+  prefix: string,
+  parse: (field: Field, path: string) => ParsedField,
+): AssembledBody {
   const body: Body = {};
   const problems: UserError[] = [];
   for (const field of fields) {

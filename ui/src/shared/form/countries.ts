@@ -3,7 +3,7 @@
 
 import type { Formats } from "../format";
 
-const CODES =
+const COUNTRY_CODES =
   "AE AF AG AI AL AM AO AQ AR AS AT AU AW AZ BA BB BD BE BF BG BH BI BJ BM BN BO BQ BR BS BT BW BY BZ CA CC CD " +
   "CF CG CH CI CK CL CM CN CO CR CU CV CX CY CZ DE DJ DK DM DO DZ EC EE EG EH ER ES ET FI FJ FK FM FO FR GA GB " +
   "GD GE GF GG GH GI GL GM GN GP GQ GR GS GT GU GW GY HK HM HN HR HT HU ID IE IL IM IN IQ IR IS IT JE JM JO JP " +
@@ -12,7 +12,7 @@ const CODES =
   "RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SN SO SR SS ST SV SY SZ TC TD TF TG TH TJ TK TL TM TN TO TR TT TV " +
   "TW TZ UA UG US UY UZ VC VE VG VI VN VU WF WS YE YT ZA ZM ZW";
 
-const COUNTRIES = CODES.split(" ");
+const COUNTRIES = COUNTRY_CODES.split(" ");
 
 /** Select options, sorted by name in the user's language. */
 export function countryChoices(f: Formats): Array<{ value: string; label: string }> {

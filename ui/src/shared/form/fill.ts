@@ -70,9 +70,9 @@ function fieldValue(field: Field, value: JsonValue): unknown {
     case "texts":
       return Array.isArray(value) ? value.join(", ") : "";
     case "list":
-      return (value as Body[]).map((entry) => fill(field.fields ?? [], entry));
+      return (value as Body[]).map((entry) => toFormValues(field.fields ?? [], entry));
     case "group":
-      return fill(field.fields ?? [], value as Body);
+      return toFormValues(field.fields ?? [], value as Body);
     case "flow":
       return legsToStops(value as unknown as Leg[]);
     default:
@@ -81,7 +81,7 @@ function fieldValue(field: Field, value: JsonValue): unknown {
 }
 
 /** The form values for the members present in `body`. Prices refer to the lines of `publicBody`. */
-export function fill(fields: Field[], body: Body, publicBody: Body = body): FormValues {
+export function toFormValues(fields: Field[], body: Body, publicBody: Body = body): FormValues {
   const values: FormValues = {};
   for (const field of fields) {
     const value = (field.nationalPath && body[field.nationalPath]) ?? body[field.path];

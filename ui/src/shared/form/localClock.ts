@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from "react";
 import { currentTime } from "../clock";
-import { useZone } from "../LocalTime";
+import { useTimeZone } from "../LocalTime";
 import { offsetAtWallTime, utcOffset } from "../zones";
 import { formatTimeInput, parseInstant } from "./assemble";
 import { parseDate } from "./dates";
@@ -18,7 +18,7 @@ export interface TimeInputState {
 
 export function useLocalClock(c: FieldControl): TimeInputState {
   const input = (c.value ?? {}) as { text?: string; zone?: string };
-  const timeZone = useZone(c.place);
+  const timeZone = useTimeZone(c.place);
   const [mode, setMode] = useState<"untouched" | "typed" | "chosen">("untouched");
   const zoneFor = (text: string) => {
     const date = parseDate(text);

@@ -2,13 +2,13 @@
 
 import i18next from "i18next";
 import { afterAll, describe, expect, it } from "vitest";
-import { assemble } from "./assemble";
-import { fill } from "./fill";
+import { assembleBody } from "./assemble";
+import { toFormValues } from "./fill";
 import type { Field } from "./spec";
 
-const QUANTITY: Field[] = [{ path: "quantity", type: "quantity" }];
-const MASS: Field[] = [{ path: "mass", type: "grams" }];
-const assemblePieces = (text: string) => assemble(QUANTITY, { quantity: { text, unit: "H87" } });
+const QUANTITY_FIELDS: Field[] = [{ path: "quantity", type: "quantity" }];
+const MASS_FIELDS: Field[] = [{ path: "mass", type: "grams" }];
+const assemblePieces = (text: string) => assembleBody(QUANTITY_FIELDS, { quantity: { text, unit: "H87" } });
 
 afterAll(() => i18next.changeLanguage("en"));
 
@@ -24,9 +24,9 @@ describe.each(["en", "zh", "de"])("quantity input in %s", (language) => {
     const problem = { code: "ambiguous-number", values: { text, large, small } };
     expect(assemblePieces(text)).toMatchObject({ problems: [{ ...problem, field: "quantity" }] });
     expect(assemblePieces(text).body).toEqual({});
-    expect(assemble(MASS, { mass: text }).problems).toMatchObject([problem]);
-    expect(assemble(MASS, { mass: large }).body).toEqual({ mass: Number(large) * 1000 });
-    expect(assemble(MASS, { mass: small }).body).toEqual({ mass: Number(large) });
+    expect(assembleBody(MASS_FIELDS, { mass: text }).problems).toMatchObject([problem]);
+    expect(assembleBody(MASS_FIELDS, { mass: large }).body).toEqual({ mass: Number(large) * 1000 });
+    expect(assembleBody(MASS_FIELDS, { mass: small }).body).toEqual({ mass: Number(large) });
   });
 
   it.each([
@@ -50,7 +50,7 @@ describe.each(["en", "zh", "de"])("quantity input in %s", (language) => {
   it("never flags a prefilled value as ambiguous", async () => {
     await i18next.changeLanguage(language);
     const body = { quantity: { value: 1125, scale: 3, unit: "KGM" }, mass: 253_125 };
-    const fields = [...QUANTITY, ...MASS];
-    expect(assemble(fields, fill(fields, body))).toEqual({ body, problems: [] });
+    const fields = [...QUANTITY_FIELDS, ...MASS_FIELDS];
+    expect(assembleBody(fields, toFormValues(fields, body))).toEqual({ body, problems: [] });
   });
 });

@@ -24,11 +24,11 @@ export function parseDecimal(text: string): { value: number; scale: number } | n
 }
 
 /** `1,250,000`: the same separator between groups of three, more than once. */
-const GROUPED = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
+const GROUPED_THOUSANDS = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
 /** `1,250`: either 1250 or 1.25, depending on the convention. */
-const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
+const AMBIGUOUS_SEPARATOR = /^[1-9]\d{0,2}[.,]\d{3}$/;
 /** With both separators, the first must delimit groups of three: `1.2,5` is a typo, not 12.5. */
-const MIXED = /^\d{1,3}(?:(?:,\d{3})+\.|(?:\.\d{3})+,)\d+$/;
+const MIXED_SEPARATORS = /^\d{1,3}(?:(?:,\d{3})+\.|(?:\.\d{3})+,)\d+$/;
 
 /**
  * Parses a typed amount. `1.000` is never resolved by the UI language: users paste from documents in the other
@@ -36,9 +36,9 @@ const MIXED = /^\d{1,3}(?:(?:,\d{3})+\.|(?:\.\d{3})+,)\d+$/;
  */
 export function parseAmount(text: string): { value: number; scale: number } | "ambiguous" | null {
   const stripped = text.replace(GROUP_SEPARATORS, "");
-  if (AMBIGUOUS.test(stripped)) return "ambiguous";
-  if (stripped.includes(",") && stripped.includes(".") && !MIXED.test(stripped)) return null;
-  return parseDecimal(GROUPED.test(stripped) ? stripped.replace(/[.,]/g, "") : stripped);
+  if (AMBIGUOUS_SEPARATOR.test(stripped)) return "ambiguous";
+  if (stripped.includes(",") && stripped.includes(".") && !MIXED_SEPARATORS.test(stripped)) return null;
+  return parseDecimal(GROUPED_THOUSANDS.test(stripped) ? stripped.replace(/[.,]/g, "") : stripped);
 }
 
 /** The error for an ambiguous number, with an unambiguous spelling of each reading. */
@@ -62,7 +62,7 @@ export function decimalToInput(value: number, scale: number): string {
   const mark = i18next.language === "de" ? "," : ".";
   const fraction = scale ? mark + digits.slice(-scale) : "";
   const text = digits.slice(0, digits.length - scale) + fraction;
-  return `${value < 0 ? "-" : ""}${text}${AMBIGUOUS.test(text) ? "0" : ""}`;
+  return `${value < 0 ? "-" : ""}${text}${AMBIGUOUS_SEPARATOR.test(text) ? "0" : ""}`;
 }
 
 /** Like `decimalToInput`, without trailing zeros. */

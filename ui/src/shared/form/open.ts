@@ -6,7 +6,7 @@ import type { Body } from "../payload";
 import { navigate, routeUrl } from "../route";
 
 /** The URL of a form, optionally about a subject. */
-export const formPage = (kind: string, about?: string): string => routeUrl(["form", kind], { about });
+export const formPageUrl = (kind: string, about?: string): string => routeUrl(["form", kind], { about });
 export const openForm = (kind: string, about?: string): void => navigate(["form", kind], { about });
 /** Opens a form prefilled with members of the body. */
 export const openPrefilled = (kind: string, body: Body, options: PrefillOptions = {}): void => {
@@ -19,7 +19,7 @@ export const openPrefilled = (kind: string, body: Body, options: PrefillOptions 
 };
 
 /** Opens the form that amends a subject, or only sets its status, and returns to the current page afterwards. */
-export const openEdit = (kind: string, about: string, lifecycle?: string): void =>
+export const openEditForm = (kind: string, about: string, lifecycle?: string): void =>
   navigate(["form", kind], { about, back: window.location.hash, said: lifecycle && JSON.stringify({ lifecycle }) });
 
 /** The record kind of a guided tour step, without its version. */

@@ -20,7 +20,7 @@ export interface FieldControl {
   place?: Place;
 }
 
-const ZONES = ["+08:00", "+07:00", "+06:00", "+05:00", "+04:00", "+03:00", "+02:00", "+01:00", "+00:00"];
+const UTC_OFFSETS = ["+08:00", "+07:00", "+06:00", "+05:00", "+04:00", "+03:00", "+02:00", "+01:00", "+00:00"];
 const UNITS = ["KGM", "GRM", "TNE", "H87", "MTR", "MTK", "MTQ", "LTR", "PR", "SET"];
 
 export const baseInputProps = (c: FieldControl) => ({
@@ -33,7 +33,7 @@ export const baseInputProps = (c: FieldControl) => ({
 export function DateTimeField(c: FieldControl) {
   const { t } = useLocale();
   const { text, zone, setText, setZone, setNow } = useLocalClock(c);
-  const zones = ZONES.includes(zone) ? ZONES : [zone, ...ZONES];
+  const zones = UTC_OFFSETS.includes(zone) ? UTC_OFFSETS : [zone, ...UTC_OFFSETS];
   return (
     <div className="sr-pair">
       <TextInput

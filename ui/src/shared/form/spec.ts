@@ -186,4 +186,4 @@ export interface Form {
 }
 
 /** Offers a form in the command palette. Forms derived from it, such as its amendment, are not affected. */
-export const standalone = (form: Form): Form => ({ ...form, standalone: "everyone" });
+export const asStandalone = (form: Form): Form => ({ ...form, standalone: "everyone" });

@@ -4,7 +4,7 @@ import type { Json } from "../canonical";
 import type { Evidence, IndexedState } from "../evidence-parser";
 import { partySubject } from "../schema";
 import type { LedgerRecord } from "../record";
-import { asLocalText, asText, get, type LocalText } from "./values";
+import { asLocalText, asText, valueAt, type LocalText } from "./values";
 
 /** A subject's display label. Lots and items take their product's name. */
 export type SubjectLabel = { readonly type: string; readonly number: string | null; readonly name: LocalText | null };
@@ -29,39 +29,39 @@ function numberOf(subject: string): string | null {
   }
 }
 
-function append<T>(lists: Map<string, T[]>, key: string, value: T): void {
+function appendToList<T>(lists: Map<string, T[]>, key: string, value: T): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [value]);
   else list.push(value);
 }
 
 export class EvidenceIndex {
-  private readonly present: ReadonlyMap<string, IndexedState | null>;
+  private readonly stateBySubject: ReadonlyMap<string, IndexedState | null>;
   private readonly byId = new Map<string, LedgerRecord>();
   private readonly bySubject = new Map<string, LedgerRecord[]>();
   private readonly corrections = new Map<string, LedgerRecord[]>();
   /** Maps a partner that confirmed with its own key to that party, which replaces it in the file. */
-  private readonly confirmedAs = new Map<string, string>();
+  private readonly partyByPartner = new Map<string, string>();
 
   constructor(evidence: Evidence) {
-    this.present = new Map(evidence.subjects.map((one) => [one.subject, one.present]));
+    this.stateBySubject = new Map(evidence.subjects.map((one) => [one.subject, one.present]));
     for (const { record } of evidence.records) {
       this.byId.set(record.id, record);
-      for (const subject of record.subjects) append(this.bySubject, subject, record);
+      for (const subject of record.subjects) appendToList(this.bySubject, subject, record);
       const kind = kindOf(record);
-      if (kind.endsWith(".corrected")) append(this.corrections, asText(get(record.body, "record")) ?? "", record);
-      const partner = asText(get(record.body, "partner"));
-      if (kind.endsWith(".confirmed") && partner !== null) this.confirmedAs.set(partner, record.party);
+      if (kind.endsWith(".corrected")) appendToList(this.corrections, asText(valueAt(record.body, "record")) ?? "", record);
+      const partner = asText(valueAt(record.body, "partner"));
+      if (kind.endsWith(".confirmed") && partner !== null) this.partyByPartner.set(partner, record.party);
     }
   }
 
   state(subject: string | undefined, ...path: readonly string[]): Json {
-    return get(this.present.get(subject ?? "")?.state, ...path);
+    return valueAt(this.stateBySubject.get(subject ?? "")?.state, ...path);
   }
 
   /** The subjects of these types that a subject links to. */
   links(subject: string, ...types: readonly string[]): readonly string[] {
-    return (this.present.get(subject)?.links ?? []).filter((link) => types.includes(typeOf(link)));
+    return (this.stateBySubject.get(subject)?.links ?? []).filter((link) => types.includes(typeOf(link)));
   }
 
   record(id: Json): LedgerRecord | undefined {
@@ -79,13 +79,13 @@ export class EvidenceIndex {
 
   /** Corrections of a record, oldest first. One record can make several lots, and each is corrected on its own. */
   correctionsOf(record: LedgerRecord, subject: string): readonly LedgerRecord[] {
-    return (this.corrections.get(record.id) ?? []).filter((one) => (get(one.body, "about") ?? subject) === subject);
+    return (this.corrections.get(record.id) ?? []).filter((one) => (valueAt(one.body, "about") ?? subject) === subject);
   }
 
   /** A member of a record's body, with the latest correction applied. */
   correctedMember(record: LedgerRecord, subject: string, name: string): Json {
     const last = this.correctionsOf(record, subject).findLast((one) => one.body.has(name));
-    return get((last ?? record).body, name);
+    return valueAt((last ?? record).body, name);
   }
 
   /** A party's name; null if the file does not contain it. */
@@ -95,15 +95,15 @@ export class EvidenceIndex {
 
   /** The name of `{party}` or `{partner}`. */
   companyName(reference: Json): LocalText | null {
-    const partner = asText(get(reference, "partner"));
-    if (partner === null) return this.partyName(asText(get(reference, "party")));
-    return asLocalText(this.state(partner, "name")) ?? this.partyName(this.confirmedAs.get(partner));
+    const partner = asText(valueAt(reference, "partner"));
+    if (partner === null) return this.partyName(asText(valueAt(reference, "party")));
+    return asLocalText(this.state(partner, "name")) ?? this.partyName(this.partyByPartner.get(partner));
   }
 
   label(subject: string): SubjectLabel {
     const type = typeOf(subject);
     const named = type === "lot" || type === "item" ? this.links(subject, "product")[0] : subject;
-    const serial = type === "item" ? asText(get(this.creatingRecord(subject)?.body, "serial")) : null;
+    const serial = type === "item" ? asText(valueAt(this.creatingRecord(subject)?.body, "serial")) : null;
     return { type, number: serial ?? numberOf(subject), name: asLocalText(this.state(named, "name")) };
   }
 
@@ -111,7 +111,7 @@ export class EvidenceIndex {
    * The subject and everything it is made of or contains, nearest first. Goods that merely travelled with it are
    * excluded.
    */
-  sources(subject: string): readonly string[] {
+  withSources(subject: string): readonly string[] {
     const found = new Set([subject]);
     for (const one of found) {
       const types = typeOf(one) === "shipment" ? ["lot", "item"] : ["lot", "product"];

@@ -8,7 +8,7 @@ import zh from "../../../../locales/zh/verifier.json";
 export const LANGUAGES = { en: "English", zh: "简体中文", de: "Deutsch" } as const;
 export type Language = keyof typeof LANGUAGES;
 
-const TAGS: Readonly<Record<Language, string>> = { en: "en", zh: "zh-Hans", de: "de" };
+const LANGUAGE_TAGS: Readonly<Record<Language, string>> = { en: "en", zh: "zh-Hans", de: "de" };
 const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
 
 /** Translates messages into one language. */
@@ -21,7 +21,7 @@ export class Translator {
 
   /** BCP 47 tag of the document. */
   get tag(): string {
-    return TAGS[this.language];
+    return LANGUAGE_TAGS[this.language];
   }
 
   /** The message for a key with its `{name}` placeholders filled in; null if there is none. */
@@ -45,7 +45,7 @@ export class Translator {
   }
 
   /** Formats a protocol time in UTC, labelled as such. */
-  time(iso: string): string {
+  formatTime(iso: string): string {
     const format = new Intl.DateTimeFormat(this.tag, { dateStyle: "medium", timeStyle: "short", timeZone: "UTC" });
     return `${format.format(new Date(iso))} UTC`;
   }

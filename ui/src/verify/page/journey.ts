@@ -3,7 +3,7 @@
 import type { Json } from "../canonical";
 import type { LedgerRecord } from "../record";
 import { type EvidenceIndex, kindOf, type SubjectLabel, typeOf } from "./evidence-index";
-import { asMoment, asPlace, asText, get, type LocalText, type Moment, type Place } from "./values";
+import { asMoment, asPlace, asText, valueAt, type LocalText, type Moment, type Place } from "./values";
 
 export type JourneyEvent = {
   /** The key of its label, after `event.`. */
@@ -51,14 +51,14 @@ const LATER_EVENTS: ReadonlyMap<string, EventSpec> = new Map([
 export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: string): JourneyEvent | null {
   const spec = (record === index.creatingRecord(subject) ? CREATION_EVENTS : LATER_EVENTS).get(kindOf(record));
   const corrections = index.correctionsOf(record, subject);
-  if (spec === undefined || corrections.some((one) => get(one.body, "reason") === "did-not-occur")) return null;
+  if (spec === undefined || corrections.some((one) => valueAt(one.body, "reason") === "did-not-occur")) return null;
   const at = asMoment(index.correctedMember(record, subject, "at"));
-  const actor = spec.actor === undefined ? null : get(record.body, spec.actor);
-  const isAuthor = actor === null || get(actor, "party") === record.party;
+  const actor = spec.actor === undefined ? null : valueAt(record.body, spec.actor);
+  const isAuthor = actor === null || valueAt(actor, "party") === record.party;
   const author = index.partyName(record.party);
   // A handover takes place where it was offered.
   const place =
-    index.correctedMember(record, subject, "place") ?? get(index.record(get(record.body, "offer"))?.body, "place");
+    index.correctedMember(record, subject, "place") ?? valueAt(index.record(valueAt(record.body, "offer"))?.body, "place");
   return {
     what: eventLabelKey(spec, record, index.state(subject, "packages")),
     goods: index.label(subject),
@@ -67,39 +67,39 @@ export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: str
     place: asPlace(place),
     at: at ?? { time: record.claimed, offset: 0 },
     timeIsOfSigning: at === null,
-    note: asText(get(record.body, "note") ?? get(record.body, "remark")),
+    note: asText(valueAt(record.body, "note") ?? valueAt(record.body, "remark")),
     corrected: corrections.length > 0,
   };
 }
 
 function eventLabelKey({ what, variant }: EventSpec, { body }: LedgerRecord, packed: Json): string {
-  const counted = get(body, "packages");
+  const counted = valueAt(body, "packages");
   const isShort = typeof counted === "number" && typeof packed === "number" && counted < packed;
   if (what === "delivered" && isShort) return "delivered-short";
-  return variant === undefined ? what : `${what}.${asText(get(body, variant))}`;
+  return variant === undefined ? what : `${what}.${asText(valueAt(body, variant))}`;
 }
 
 function isConfirmed(index: EvidenceIndex, record: LedgerRecord, subject: string): boolean {
   return index
     .records(subject)
-    .some((one) => kindOf(one).endsWith(".confirmed") && get(one.body, "record") === record.id);
+    .some((one) => kindOf(one).endsWith(".confirmed") && valueAt(one.body, "record") === record.id);
 }
 
 /** Filters out packing records of other goods, which a source's or shipment's records also include. */
-function concerns(record: LedgerRecord, about: string): boolean {
+function concernsSubject(record: LedgerRecord, about: string): boolean {
   if (kindOf(record) !== "logistics.packed") return true;
-  return typeOf(about) === "shipment" ? get(record.body, "shipment") === about : record.subjects.includes(about);
+  return typeOf(about) === "shipment" ? valueAt(record.body, "shipment") === about : record.subjects.includes(about);
 }
 
 /** The events of a shipment, or those of goods together with their inputs and their shipment. */
 export function journeyOf(index: EvidenceIndex, about: string): readonly JourneyEvent[] {
   const subjects =
-    typeOf(about) === "shipment" ? [about] : [...index.sources(about), ...index.links(about, "shipment")];
+    typeOf(about) === "shipment" ? [about] : [...index.withSources(about), ...index.links(about, "shipment")];
   const seen = new Set<string>();
   const events: JourneyEvent[] = [];
   for (const subject of subjects) {
     for (const record of index.records(subject)) {
-      const event = seen.has(record.id) || !concerns(record, about) ? null : eventOf(index, record, subject);
+      const event = seen.has(record.id) || !concernsSubject(record, about) ? null : eventOf(index, record, subject);
       if (event === null) continue;
       if (record !== index.creatingRecord(subject)) seen.add(record.id);
       events.push(subject === about || typeOf(subject) === "shipment" ? { ...event, goods: null } : event);

@@ -12,14 +12,14 @@ export type KnownNetwork = { readonly genesis: Genesis; readonly file: Uint8Arra
 export function loadNetworks(): readonly KnownNetwork[] {
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? "[]");
-    return Array.isArray(stored) ? stored.flatMap(readStored) : [];
+    return Array.isArray(stored) ? stored.flatMap(parseStoredNetwork) : [];
   } catch {
     // Some browsers have no storage for `file:` pages; only networks added since opening are known then.
     return [];
   }
 }
 
-function readStored(entry: unknown): readonly KnownNetwork[] {
+function parseStoredNetwork(entry: unknown): readonly KnownNetwork[] {
   const file = typeof entry === "string" ? fromHex(entry, entry.length / 2) : null;
   const known = file === null ? null : readNetwork(file);
   return known === null ? [] : [known];

@@ -18,11 +18,11 @@ let chosenFile: ChosenFile | null = null;
 let latestRequest = 0;
 let anchorInvalid = false;
 
-const header = element("header");
+const headerElement = element("header");
 const dropSection = element("section", { class: "drop" });
 const networksSection = element("section", { class: "networks" });
-const result = element("div", { "aria-live": "polite" });
-document.body.append(header, element("main", {}, result, dropSection, networksSection));
+const resultElement = element("div", { "aria-live": "polite" });
+document.body.append(headerElement, element("main", {}, resultElement, dropSection, networksSection));
 
 function render(): void {
   document.documentElement.lang = i18n.tag;
@@ -44,7 +44,7 @@ function renderHeader(): void {
     render();
     document.getElementById("language")?.focus();
   });
-  header.replaceChildren(element("h1", {}, i18n.translate("title")), select, element("p", {}, i18n.translate("lead")));
+  headerElement.replaceChildren(element("h1", {}, i18n.translate("title")), select, element("p", {}, i18n.translate("lead")));
 }
 
 /** A button that opens a file picker. The input itself is hidden from the keyboard and screen readers. */
@@ -130,7 +130,7 @@ async function readChosenFile(file: File): Promise<ChosenFile> {
 async function openEvidenceFile(file: File): Promise<void> {
   const request = ++latestRequest;
   chosenFile = null;
-  result.replaceChildren(element("p", { class: "working" }, i18n.translate("working", { file: file.name })));
+  resultElement.replaceChildren(element("p", { class: "working" }, i18n.translate("working", { file: file.name })));
   const read = await readChosenFile(file).catch(() => ({ name: file.name, bytes: new Uint8Array(), pdf: null }));
   if (request !== latestRequest) return;
   chosenFile = read;
@@ -145,13 +145,13 @@ function scrollToVerdict(): void {
   document.documentElement.scrollTop = 0;
 }
 
-function verify(bytes: Uint8Array): VerificationResult {
+function verifyFile(bytes: Uint8Array): VerificationResult {
   const trusted = networks.map((one) => one.genesis);
   return verifyEvidence(bytes, { trusted, expected: trusted.find((one) => one.network === requiredNetwork) });
 }
 
 function renderResult(): void {
-  if (chosenFile !== null) result.replaceChildren(...resultView(i18n, chosenFile, verify(chosenFile.bytes)));
+  if (chosenFile !== null) resultElement.replaceChildren(...resultView(i18n, chosenFile, verifyFile(chosenFile.bytes)));
 }
 
 /** Treats a file dropped anywhere as evidence; otherwise the browser would navigate to it. */

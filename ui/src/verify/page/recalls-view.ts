@@ -1,6 +1,6 @@
 // Renders recall warnings on the verifier page.
 
-import { element, icon } from "./dom";
+import { element, createIcon } from "./dom";
 import { joinParts, labelText, localText } from "./format";
 import type { RecallSummary } from "./summary";
 import type { Translator } from "./i18n";
@@ -17,7 +17,7 @@ function recallView(i18n: Translator, { hazard, reason, instruction, scope, good
   return element(
     "div",
     {},
-    element("h2", {}, icon("recalled"), i18n.translate(`recalls.${scope}`)),
+    element("h2", {}, createIcon("recalled"), i18n.translate(`recalls.${scope}`)),
     element("p", {}, goods.map((one) => labelText(i18n, one)).join("; ")),
     element("p", {}, joinParts(risk, localText(i18n, reason) ?? i18n.translate("recalls.unshown"))),
     instructionText && element("p", { class: "instruction" }, instructionText),

@@ -25,8 +25,8 @@ function recordView(i18n: Translator, evidence: Evidence, index: EvidenceIndex, 
     element("strong", { title: record.kind }, kindLabel(i18n, record.kind)),
     " ",
     element("span", { title: record.party }, i18n.translate("story.by", { party })),
-    element("small", { title: record.claimed }, i18n.translate("story.claimed", { time: i18n.time(record.claimed) })),
-    element("small", { title: witnessed }, i18n.translate("story.witnessed", { time: i18n.time(witnessed), height })),
+    element("small", { title: record.claimed }, i18n.translate("story.claimed", { time: i18n.formatTime(record.claimed) })),
+    element("small", { title: witnessed }, i18n.translate("story.witnessed", { time: i18n.formatTime(witnessed), height })),
   );
   for (const opening of evidence.openings.filter((one) => one.record === record.id)) {
     const value = typeof opening.value === "string" ? opening.value : canonicalText(opening.value);

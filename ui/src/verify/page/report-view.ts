@@ -3,7 +3,7 @@
 import { CHECKS } from "../checks";
 import { certificationOf, type VerificationResult, FIRST_CHECK, type Report } from "../evidence";
 import type { Evidence } from "../evidence-parser";
-import { element, type Icon, icon } from "./dom";
+import { element, type IconName, createIcon } from "./dom";
 import type { PdfProblem } from "./pdf";
 import type { Translator } from "./i18n";
 
@@ -33,7 +33,7 @@ export function verdictView(i18n: Translator, report: Report, pdf: PdfProblem | 
   return element(
     "section",
     { class: `verdict ${report.verdict}`, "aria-labelledby": "verdict" },
-    element("p", { class: "word" }, icon(report.verdict), word),
+    element("p", { class: "word" }, createIcon(report.verdict), word),
     element("p", { id: "verdict", tabindex: "-1" }, text),
     report.verdict === "refused" ? element("p", { class: "instruction" }, i18n.translate("verdict.refused")) : null,
     report.not_proved.includes("simulated-clock") ? element("p", {}, i18n.translate("verdict.simulated")) : null,
@@ -55,7 +55,7 @@ function factsView(i18n: Translator, file: string, { report, evidence }: Verific
   const section = element("section");
   if (report.as_of !== null && report.verdict !== "refused") {
     const { height, time } = report.as_of;
-    const asOf = i18n.translate("as-of", { height, time: i18n.time(time) });
+    const asOf = i18n.translate("as-of", { height, time: i18n.formatTime(time) });
     section.append(element("p", { class: "as-of", title: time }, asOf));
   }
   section.append(facts);
@@ -76,12 +76,12 @@ function checksView(i18n: Translator, bytes: number, result: VerificationResult)
     const outcome = run.get(name);
     // The network check runs only if a network was required.
     if (outcome === undefined && (name === "network" || report.first_failed === null)) continue;
-    const state: Icon = outcome === undefined ? "not-run" : outcome.passed ? "accepted" : "refused";
+    const state: IconName = outcome === undefined ? "not-run" : outcome.passed ? "accepted" : "refused";
     const word = { accepted: "passed", refused: "failed" }[state as string] ?? "not-run";
     const summary = element(
       "summary",
       {},
-      icon(state),
+      createIcon(state),
       element(
         "span",
         { class: "name" },
@@ -130,7 +130,7 @@ function countParams(i18n: Translator, bytes: number, evidence: Evidence): Reado
     block: evidence.commit.block,
     network: evidence.head.network,
     height: evidence.head.height,
-    time: i18n.time(evidence.head.time),
+    time: i18n.formatTime(evidence.head.time),
   };
 }
 

@@ -1,6 +1,6 @@
 // Renders the summary at the top of the verifier page: the goods, their recall status, maker, place, date and inputs.
 
-import { element, icon } from "./dom";
+import { element, createIcon } from "./dom";
 import { countryName, dayText, companyName, joinParts, labelText, localText, momentText } from "./format";
 import { numberText, placeText, quantityText } from "./format";
 import { eventTitle } from "./journey-view";
@@ -8,10 +8,10 @@ import type { LotSummary, EvidenceSummary } from "./summary";
 import type { Translator } from "./i18n";
 
 /** Lots listed before the rest are collapsed. */
-const VISIBLE_LOTS = 3;
+const MAX_VISIBLE_LOTS = 3;
 
 /** A term's message key and its value. A row without a value is omitted. */
-type Row = readonly [string, Node | string | null];
+type SummaryRow = readonly [string, Node | string | null];
 
 /** `asOf` is the time of the last block: later recalls cannot be in the file. */
 export function summaryView(i18n: Translator, summary: EvidenceSummary, asOf: string): HTMLElement {
@@ -24,21 +24,21 @@ export function summaryView(i18n: Translator, summary: EvidenceSummary, asOf: st
   if (subtitle !== "") section.append(element("p", { class: "soft" }, subtitle));
   const day = dayText(i18n, { time: asOf, offset: 0 });
   if (status !== "recorded") {
-    section.append(element("p", { class: "warning" }, icon("refused"), i18n.translate(`summary.${status}`, { day })));
+    section.append(element("p", { class: "warning" }, createIcon("refused"), i18n.translate(`summary.${status}`, { day })));
     return section;
   }
   if (summary.recalls.length === 0) {
     section.append(element("p", { class: "no-recall" }, i18n.translate(`recalls.covers.${summary.coverage}`, { day })));
   }
   const list = element("dl", { class: "answers" });
-  for (const [term, value] of rowsOf(i18n, summary)) {
+  for (const [term, value] of summaryRows(i18n, summary)) {
     if (value) list.append(element("dt", {}, i18n.translate(`summary.${term}`)), element("dd", {}, value));
   }
   section.append(list);
   return section;
 }
 
-function rowsOf(i18n: Translator, summary: EvidenceSummary): readonly Row[] {
+function summaryRows(i18n: Translator, summary: EvidenceSummary): readonly SummaryRow[] {
   const { lot, product, shipment } = summary;
   if (lot !== null) return lotRows(i18n, lot, summary.inputs, localText(i18n, product?.description ?? null));
   if (shipment !== null) {
@@ -60,7 +60,7 @@ function rowsOf(i18n: Translator, summary: EvidenceSummary): readonly Row[] {
 }
 
 /** Without input lots, the product description is shown instead, since it names the materials. */
-function lotRows(i18n: Translator, lot: LotSummary, inputs: readonly LotSummary[], description: string | null): readonly Row[] {
+function lotRows(i18n: Translator, lot: LotSummary, inputs: readonly LotSummary[], description: string | null): readonly SummaryRow[] {
   const { made, origin } = lot;
   const unconfirmed = made?.enteredBy ? i18n.translate("entered-by", { firm: companyName(i18n, made.enteredBy) }) : null;
   return [
@@ -93,7 +93,7 @@ function lotsView(i18n: Translator, lots: readonly LotSummary[], isContent: bool
     );
     return twoLines(joinParts(labelText(i18n, label), isContent ? quantityText(i18n, quantity) : null), source);
   });
-  const rest = lines.splice(VISIBLE_LOTS);
+  const rest = lines.splice(MAX_VISIBLE_LOTS);
   const more = element("summary", {}, i18n.translate("summary.more", { count: rest.length }));
   return element("div", { class: "lots" }, ...lines, rest.length > 0 ? element("details", {}, more, ...rest) : null);
 }

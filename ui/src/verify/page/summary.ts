@@ -5,7 +5,7 @@ import { isObject } from "../canonical";
 import type { Evidence } from "../evidence-parser";
 import { EvidenceIndex, kindOf, type SubjectLabel, ownerOf, typeOf } from "./evidence-index";
 import { eventOf, type JourneyEvent, journeyOf } from "./journey";
-import { asCountry, asList, asLocalText, asPlace, asQuantity, asText, get } from "./values";
+import { asCountry, asList, asLocalText, asPlace, asQuantity, asText, valueAt } from "./values";
 import type { LocalText, Place, Quantity } from "./values";
 
 export type LotSummary = {
@@ -64,9 +64,9 @@ export function summarize(evidence: Evidence): EvidenceSummary {
   const type = typeOf(about);
   const isGoods = GOODS_TYPES.includes(type);
   const lot = lotOf(index, about);
-  const inputs = lot === undefined ? [] : index.sources(lot).filter((one) => one !== lot && typeOf(one) === "lot");
+  const inputs = lot === undefined ? [] : index.withSources(lot).filter((one) => one !== lot && typeOf(one) === "lot");
   const product = type === "product" ? about : lot && index.links(lot, "product")[0];
-  const concerned = isGoods ? index.sources(about) : evidence.subjects.map((one) => one.subject);
+  const concerned = isGoods ? index.withSources(about) : evidence.subjects.map((one) => one.subject);
   const isVoid = [about, lot].some((one) => index.state(one, "void") === true);
   return {
     label: index.label(about),
@@ -104,8 +104,8 @@ function describeLot(index: EvidenceIndex, lot: string): LotSummary {
 
 function describeProduct(index: EvidenceIndex, product: string): EvidenceSummary["product"] {
   const amended = index.record(asText(index.state(product, "version", "record")) ?? "");
-  const details = amended === undefined ? index.records(product)[0]?.body : get(amended.body, "details");
-  return { gtin: asText(index.state(product, "gtin")), description: asLocalText(get(details, "description")) };
+  const details = amended === undefined ? index.records(product)[0]?.body : valueAt(amended.body, "details");
+  return { gtin: asText(index.state(product, "gtin")), description: asLocalText(valueAt(details, "description")) };
 }
 
 function describeShipment(index: EvidenceIndex, shipment: string): ShipmentSummary {
@@ -125,14 +125,14 @@ function describeShipment(index: EvidenceIndex, shipment: string): ShipmentSumma
 function contentsOf(index: EvidenceIndex, shipment: string): readonly LotSummary[] {
   const packed = index
     .records(shipment)
-    .filter((one) => kindOf(one) === "logistics.packed" && get(one.body, "shipment") === shipment)
-    .flatMap((one) => asList(get(one.body, "packages")))
-    .flatMap((one) => asList(get(one, "contents")));
+    .filter((one) => kindOf(one) === "logistics.packed" && valueAt(one.body, "shipment") === shipment)
+    .flatMap((one) => asList(valueAt(one.body, "packages")))
+    .flatMap((one) => asList(valueAt(one, "contents")));
   const sums = new Map<string, { lot: string; quantity: Quantity }>();
   for (const content of packed) {
-    const lot = lotOf(index, asText(get(content, "subject")) ?? "");
-    const amount = get(content, "quantity");
-    const added = asQuantity(get(amount, "value"), get(amount, "scale"), get(amount, "unit"));
+    const lot = lotOf(index, asText(valueAt(content, "subject")) ?? "");
+    const amount = valueAt(content, "quantity");
+    const added = asQuantity(valueAt(amount, "value"), valueAt(amount, "scale"), valueAt(amount, "unit"));
     if (lot === undefined || added === null) continue;
     const key = `${lot} ${added.unit}`;
     const millionths = (sums.get(key)?.quantity.millionths ?? 0n) + added.millionths;
@@ -153,8 +153,8 @@ function recallsOf(index: EvidenceIndex, about: string, concerned: readonly stri
   const active = new Map<string, { hazard: string | null; goods: string[] }>();
   for (const subject of concerned) {
     for (const recall of asList(index.state(subject, "standing", "recalls")).filter(isObject)) {
-      const id = asText(get(recall, "record")) ?? "";
-      const known = active.get(id) ?? { hazard: asText(get(recall, "hazard")), goods: [] };
+      const id = asText(valueAt(recall, "record")) ?? "";
+      const known = active.get(id) ?? { hazard: asText(valueAt(recall, "hazard")), goods: [] };
       known.goods.push(subject);
       active.set(id, known);
     }
@@ -166,8 +166,8 @@ function recallsOf(index: EvidenceIndex, about: string, concerned: readonly stri
   };
   return [...active].map(([id, { hazard, goods }]) => ({
     hazard,
-    reason: asLocalText(get(index.record(id)?.body, "reason")),
-    instruction: asLocalText(get(index.record(id)?.body, "instruction")),
+    reason: asLocalText(valueAt(index.record(id)?.body, "reason")),
+    instruction: asLocalText(valueAt(index.record(id)?.body, "instruction")),
     scope: scopeOf(goods),
     goods: goods.map((one) => index.label(one)),
   }));

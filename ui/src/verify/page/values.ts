@@ -12,7 +12,7 @@ export type Moment = { readonly time: string; readonly offset: number };
 export type Quantity = { readonly millionths: bigint; readonly unit: string };
 
 /** The member at the end of a path of names. */
-export function get(value: Json | undefined, ...path: readonly string[]): Json {
+export function valueAt(value: Json | undefined, ...path: readonly string[]): Json {
   return path.reduce<Json>((inner, name) => (isObject(inner) ? (inner.get(name) ?? null) : null), value ?? null);
 }
 
@@ -21,7 +21,7 @@ export const asList = (value: Json): readonly Json[] => (isArray(value) ? value 
 
 export function asLocalText(value: Json): LocalText | null {
   const texts = ["en", "de", "zh"].flatMap((language) => {
-    const text = asText(get(value, language));
+    const text = asText(valueAt(value, language));
     return text === null ? [] : [[language, text] as const];
   });
   return texts.length === 0 ? null : Object.fromEntries(texts);
@@ -32,16 +32,16 @@ export function asCountry(value: Json): string | null {
 }
 
 export function asPlace(value: Json): Place | null {
-  const name = asText(get(value, "name"));
-  const locode = asText(get(value, "locode"));
-  const country = asCountry(get(value, "country") ?? locode?.slice(0, 2) ?? null);
+  const name = asText(valueAt(value, "name"));
+  const locode = asText(valueAt(value, "locode"));
+  const country = asCountry(valueAt(value, "country") ?? locode?.slice(0, 2) ?? null);
   return name === null ? null : { name, country, locode };
 }
 
 export function asMoment(value: Json): Moment | null {
-  const time = asText(get(value, "time"));
+  const time = asText(valueAt(value, "time"));
   if (time === null || !isTime(time)) return null;
-  const [, sign = "+", hours = 0, minutes = 0] = /^([+-])(\d\d):(\d\d)$/.exec(asText(get(value, "zone")) ?? "") ?? [];
+  const [, sign = "+", hours = 0, minutes = 0] = /^([+-])(\d\d):(\d\d)$/.exec(asText(valueAt(value, "zone")) ?? "") ?? [];
   return { time, offset: (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) };
 }
 

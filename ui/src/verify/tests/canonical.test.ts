@@ -18,7 +18,7 @@ const parseOutcome = (text: string | Uint8Array, depth = 16): string => {
   }
 };
 
-const ACCEPTED = [
+const VALID_INPUTS = [
   "{}",
   "[]",
   "null",
@@ -37,7 +37,7 @@ const ACCEPTED = [
   '"\u{2EBF0}"',
 ];
 
-const REFUSED: readonly (readonly [string, string])[] = [
+const INVALID_INPUTS: readonly (readonly [string, string])[] = [
   ["", "syntax"],
   [" {}", "white-space"],
   ["{} ", "white-space"],
@@ -92,11 +92,11 @@ const REFUSED: readonly (readonly [string, string])[] = [
 ];
 
 describe("canonical bytes", () => {
-  test.each(ACCEPTED)("accepts %s and writes it back", (text) => {
+  test.each(VALID_INPUTS)("accepts %s and writes it back", (text) => {
     expect(roundTrip(utf8(text), 16)).toBe(text);
   });
 
-  test.each(REFUSED)("refuses %j as %s", (text, expected) => {
+  test.each(INVALID_INPUTS)("refuses %j as %s", (text, expected) => {
     expect(parseOutcome(text)).toBe(expected);
   });
 

@@ -8,24 +8,24 @@ import { type VerificationResult, FIRST_CHECK, verifyEvidence } from "../evidenc
 import { bytesOf, hashOf, TestLedger, type PlainJson, partyState, Signer, sampleLedger, signRecord, toBase58 } from "./ledger";
 import { bitFlips, caseCount } from "./random";
 
-type Obj = { [key: string]: PlainJson };
-type Rows = Obj[];
+type PlainObject = { [key: string]: PlainJson };
+type Rows = PlainObject[];
 
 const { about, ledger, author, evidence } = sampleLedger();
 const validBytes = bytesOf(evidence);
 const anchor = readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: ledger.genesis }));
 
 /** The first check that fails after the file is modified. */
-function failedAfter(change: (file: Obj) => void, options = {}): string | null {
-  const file = structuredClone(evidence) as Obj;
+function firstFailedCheck(change: (file: PlainObject) => void, options = {}): string | null {
+  const file = structuredClone(evidence) as PlainObject;
   change(file);
   return verifyEvidence(bytesOf(file), options).report.first_failed;
 }
 
-const rows = (file: Obj, key: string): Rows => file[key] as Rows;
-const row = (file: Obj, key: string, i: number): Obj => rows(file, key).at(i) as Obj;
-const partyRow = (file: Obj): Obj =>
-  rows(file, "subjects").find((one) => String(one.subject).startsWith("party:")) as Obj;
+const listMember = (file: PlainObject, key: string): Rows => file[key] as Rows;
+const entryAt = (file: PlainObject, key: string, i: number): PlainObject => listMember(file, key).at(i) as PlainObject;
+const partyRow = (file: PlainObject): PlainObject =>
+  listMember(file, "subjects").find((one) => String(one.subject).startsWith("party:")) as PlainObject;
 const flipHex = (text: PlainJson): string => `${String(text).startsWith("0") ? "1" : "0"}${String(text).slice(1)}`;
 
 /** Builds a ledger with the given shipment records and verifies its evidence. */
@@ -33,7 +33,7 @@ function verifyBuilt(build: (l: TestLedger, shipment: string) => void): Verifica
   const testLedger = new TestLedger([new Signer("v")], [author.did]);
   const shipment = `shipment:${author.did}:S-1`;
   const self = `party:${author.did}:self`;
-  testLedger.commit([testLedger.record(author, "party.founded.1", [self])], { [self]: partyState(author, 1) });
+  testLedger.commit([testLedger.buildRecord(author, "party.founded.1", [self])], { [self]: partyState(author, 1) });
   build(testLedger, shipment);
   return verifyEvidence(bytesOf(testLedger.evidence(shipment)), {});
 }
@@ -91,7 +91,7 @@ describe("verdict", () => {
   });
 
   test("flags an author who is the only validator", () => {
-    const report = verifyBuilt((testLedger, shipment) => testLedger.commit([testLedger.record(author, "logistics.departed.1", [shipment])]));
+    const report = verifyBuilt((testLedger, shipment) => testLedger.commit([testLedger.buildRecord(author, "logistics.departed.1", [shipment])]));
     expect(report.report.not_proved).toContain("order-and-time-own-word");
   });
 
@@ -110,67 +110,67 @@ describe("verdict", () => {
 });
 
 describe("each check detects its own tampering", () => {
-  const cases: readonly (readonly [string, (file: Obj) => void])[] = [
+  const cases: readonly (readonly [string, (file: PlainObject) => void])[] = [
     [FIRST_CHECK, (file) => (file.extra = 1)],
-    [FIRST_CHECK, (file) => (row(file, "records", 0).index = -1)],
-    [FIRST_CHECK, (file) => rows(file, "records").reverse()],
-    [FIRST_CHECK, (file) => ((row(file, "records", 0).record as Obj).until = "2026-11-02T08:00:00.000Z")],
-    [FIRST_CHECK, (file) => ((row(file, "records", 0).record as Obj).until = "2027-02-30T08:00:00.000Z")],
-    [FIRST_CHECK, (file) => ((file.head as Obj).time = "2026-11-02T24:00:00.000Z")],
-    ["signature", (file) => ((row(file, "records", 0).record as Obj).nonce = "ff".repeat(16))],
-    ["mandate", (file) => ((partyRow(file).state as Obj).keys = [])],
-    ["mandate", (file) => (file.blocks = rows(file, "blocks").slice(1))],
+    [FIRST_CHECK, (file) => (entryAt(file, "records", 0).index = -1)],
+    [FIRST_CHECK, (file) => listMember(file, "records").reverse()],
+    [FIRST_CHECK, (file) => ((entryAt(file, "records", 0).record as PlainObject).until = "2026-11-02T08:00:00.000Z")],
+    [FIRST_CHECK, (file) => ((entryAt(file, "records", 0).record as PlainObject).until = "2027-02-30T08:00:00.000Z")],
+    [FIRST_CHECK, (file) => ((file.head as PlainObject).time = "2026-11-02T24:00:00.000Z")],
+    ["signature", (file) => ((entryAt(file, "records", 0).record as PlainObject).nonce = "ff".repeat(16))],
+    ["mandate", (file) => ((partyRow(file).state as PlainObject).keys = [])],
+    ["mandate", (file) => (file.blocks = listMember(file, "blocks").slice(1))],
     [
       "mandate",
-      (file) => (file.subjects = rows(file, "subjects").filter((one) => !String(one.subject).includes("party"))),
+      (file) => (file.subjects = listMember(file, "subjects").filter((one) => !String(one.subject).includes("party"))),
     ],
-    ["inclusion", (file) => (row(file, "records", -1).index = 1)],
-    ["inclusion", (file) => (row(file, "records", 0).path = [])],
-    ["history", (file) => (row(file, "blocks", 0).path = [])],
-    ["history", (file) => ((file.head as Obj).height = 11)],
-    ["quorum", (file) => ((file.genesis as Obj).name = "Test r0ad")],
-    ["quorum", (file) => ((file.head as Obj).index_root = "00".repeat(32))],
-    ["quorum", (file) => ((file.commit as Obj).round = 1)],
-    ["quorum", (file) => ((file.commit as Obj).signatures = ((file.commit as Obj).signatures as Rows).slice(0, 2))],
-    ["completeness", (file) => rows(file, "records").pop()],
+    ["inclusion", (file) => (entryAt(file, "records", -1).index = 1)],
+    ["inclusion", (file) => (entryAt(file, "records", 0).path = [])],
+    ["history", (file) => (entryAt(file, "blocks", 0).path = [])],
+    ["history", (file) => ((file.head as PlainObject).height = 11)],
+    ["quorum", (file) => ((file.genesis as PlainObject).name = "Test r0ad")],
+    ["quorum", (file) => ((file.head as PlainObject).index_root = "00".repeat(32))],
+    ["quorum", (file) => ((file.commit as PlainObject).round = 1)],
+    ["quorum", (file) => ((file.commit as PlainObject).signatures = ((file.commit as PlainObject).signatures as Rows).slice(0, 2))],
+    ["completeness", (file) => listMember(file, "records").pop()],
     [
       "completeness",
       (file) => {
-        const proof = row(file, "subjects", 1).proof as Obj;
+        const proof = entryAt(file, "subjects", 1).proof as PlainObject;
         proof.siblings = (proof.siblings as string[]).map(flipHex);
       },
     ],
     ["closure", (file) => (file.about = `lot:${author.did}:L-1`)],
-    ["state", (file) => ((row(file, "subjects", -1).state as Obj).more = 1)],
+    ["state", (file) => ((entryAt(file, "subjects", -1).state as PlainObject).more = 1)],
   ];
 
   test.each(cases)("%s", (name, change) => {
-    expect(failedAfter((file) => void change(file))).toBe(name);
+    expect(firstFailedCheck((file) => void change(file))).toBe(name);
   });
 
   test("still passes without one of four votes", () => {
-    expect(failedAfter((f) => ((f.commit as Obj).signatures as Rows).pop())).toBe(null);
+    expect(firstFailedCheck((f) => ((f.commit as PlainObject).signatures as Rows).pop())).toBe(null);
   });
 
   test("freshness: enforces a minimum height", () => {
-    expect(failedAfter(() => undefined, { notBefore: 10 })).toBe(null);
-    expect(failedAfter(() => undefined, { notBefore: 11 })).toBe("freshness");
+    expect(firstFailedCheck(() => undefined, { notBefore: 10 })).toBe(null);
+    expect(firstFailedCheck(() => undefined, { notBefore: 11 })).toBe("freshness");
   });
 
   test("openings: accepts only a matching opening", () => {
-    const id = hashOf(withoutProof(ledger.records.at(-2)?.record as Obj));
+    const id = hashOf(withoutProof(ledger.records.at(-2)?.record as PlainObject));
     const opening = { name: "price", record: id, salt: "22".repeat(32), value: "12.50 €" };
-    expect(failedAfter((file) => (file.openings = [opening]))).toBe(null);
-    expect(failedAfter((file) => (file.openings = [{ ...opening, value: "11.50 €" }]))).toBe("openings");
-    expect(failedAfter((file) => (file.openings = [{ ...opening, name: "cost" }]))).toBe("openings");
-    expect(failedAfter((file) => (file.openings = [{ ...opening, record: "00".repeat(32) }]))).toBe("openings");
-    expect(failedAfter((file) => (file.openings = [opening, opening]))).toBe(FIRST_CHECK);
+    expect(firstFailedCheck((file) => (file.openings = [opening]))).toBe(null);
+    expect(firstFailedCheck((file) => (file.openings = [{ ...opening, value: "11.50 €" }]))).toBe("openings");
+    expect(firstFailedCheck((file) => (file.openings = [{ ...opening, name: "cost" }]))).toBe("openings");
+    expect(firstFailedCheck((file) => (file.openings = [{ ...opening, record: "00".repeat(32) }]))).toBe("openings");
+    expect(firstFailedCheck((file) => (file.openings = [opening, opening]))).toBe(FIRST_CHECK);
   });
 
   test("closure: refuses a link to an absent subject", () => {
     const links = (subject: string) => ({ form: "shipment.1", links: [subject] });
     const dangling = verifyBuilt((testLedger, shipment) => {
-      testLedger.commit([testLedger.record(author, "logistics.departed.1", [shipment])], { [shipment]: links("tracking:NONE") });
+      testLedger.commit([testLedger.buildRecord(author, "logistics.departed.1", [shipment])], { [shipment]: links("tracking:NONE") });
     });
     expect(dangling.report.first_failed).toBe("closure");
     expect(dangling.refusal?.code).toBe("absent-subject");
@@ -178,14 +178,14 @@ describe("each check detects its own tampering", () => {
 
   test("inclusion: refuses a record duplicated in its block", () => {
     const twice = verifyBuilt((testLedger, shipment) => {
-      const one = testLedger.record(author, "logistics.departed.1", [shipment]);
+      const one = testLedger.buildRecord(author, "logistics.departed.1", [shipment]);
       testLedger.commit([one, one]);
     });
     expect(twice.report.first_failed).toBe("inclusion");
   });
 });
 
-function withoutProof(record: Obj): Obj {
+function withoutProof(record: PlainObject): PlainObject {
   const { proof: _, ...rest } = record;
   return rest;
 }
@@ -195,12 +195,12 @@ describe("mandate", () => {
   const entry = { from: 1, key: clerk.did, kinds: ["logistics.departed"], revoked: null, until: null };
 
   /** First failed check when the clerk signs in block 3 with this mandate. */
-  function failedWithMandate(change: Obj, kind = "logistics.departed.1"): string | null {
+  function failedWithMandate(change: PlainObject, kind = "logistics.departed.1"): string | null {
     return verifyBuilt((testLedger, shipment) => {
       const self = `party:${author.did}:self`;
-      const grant = testLedger.record(author, "party.mandated.1", [self]);
+      const grant = testLedger.buildRecord(author, "party.mandated.1", [self]);
       testLedger.commit([grant], { [self]: partyState(author, 1, [{ ...entry, ...change }]) });
-      testLedger.commit([testLedger.record(clerk, kind, [shipment], {}, author.did)]);
+      testLedger.commit([testLedger.buildRecord(clerk, kind, [shipment], {}, author.did)]);
     }).report.first_failed;
   }
 
@@ -227,7 +227,7 @@ describe("mandate", () => {
     [{ until: 9999 }, "mandate"],
     [{ key: new Signer("other").did }, "mandate"],
   ])("%j: %s", (change, expected) => {
-    expect(failedWithMandate(change as Obj)).toBe(expected);
+    expect(failedWithMandate(change as PlainObject)).toBe(expected);
   });
 });
 
@@ -242,9 +242,9 @@ describe("keys", () => {
     const bytes = Uint8Array.from({ length: 32 }, (_one, i) => Number.parseInt(hex.slice(2 * i, 2 * i + 2) || "0", 16));
     const did = new Signer("x");
     Object.assign(did, { did: didOf(bytes) });
-    const forged = signRecord(withoutProof(ledger.records[0]?.record as Obj), did);
-    const change = (file: Obj) => (row(file, "records", 0).record = forged);
-    expect(failedAfter(change)).toBe(FIRST_CHECK);
+    const forged = signRecord(withoutProof(ledger.records[0]?.record as PlainObject), did);
+    const change = (file: PlainObject) => (entryAt(file, "records", 0).record = forged);
+    expect(firstFailedCheck(change)).toBe(FIRST_CHECK);
   });
 });
 
@@ -270,7 +270,7 @@ describe("performance", () => {
 });
 
 test("the sample evidence is about the shipment", () => {
-  expect((evidence as Obj).about).toBe(about);
+  expect((evidence as PlainObject).about).toBe(about);
 });
 
 function didOf(key: Uint8Array): string {

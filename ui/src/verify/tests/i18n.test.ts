@@ -36,5 +36,5 @@ test("picks the reader's language and labels times as UTC", () => {
   expect(preferredLanguage(["fr-FR", "zh-CN", "en"])).toBe("zh");
   expect(preferredLanguage(["de-AT"])).toBe("de");
   expect(preferredLanguage(["fr"])).toBe("en");
-  expect(new Translator("de").time("2026-11-02T08:00:00.000Z")).toBe("02.11.2026, 08:00 UTC");
+  expect(new Translator("de").formatTime("2026-11-02T08:00:00.000Z")).toBe("02.11.2026, 08:00 UTC");
 });

@@ -11,13 +11,13 @@ import { leafHash, nodeHash, recordsRoot } from "../merkle";
 /** Plain JSON as tests write it. */
 export type PlainJson = null | boolean | number | string | PlainJson[] | { [key: string]: PlainJson };
 
-const ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+const BASE58_ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
 /** Encodes base58btc with the textbook algorithm. */
 export function toBase58(bytes: Uint8Array): string {
   let number = BigInt(`0x0${toHex(bytes)}`);
   let text = "";
-  for (; number > 0n; number /= 58n) text = ALPHABET[Number(number % 58n)] + text;
+  for (; number > 0n; number /= 58n) text = BASE58_ALPHABET[Number(number % 58n)] + text;
   for (const byte of bytes) {
     if (byte !== 0) break;
     text = `1${text}`;
@@ -43,7 +43,7 @@ export function hashOf(plain: PlainJson): string {
 }
 
 /** Plain JSON of canonical bytes. */
-export function plainOf(bytes: Uint8Array): { [key: string]: PlainJson } {
+export function parsePlainJson(bytes: Uint8Array): { [key: string]: PlainJson } {
   return JSON.parse(new TextDecoder().decode(bytes)) as { [key: string]: PlainJson };
 }
 
@@ -138,7 +138,7 @@ export function historyPath(leaves: readonly Uint8Array[], index: number): Plain
 
 type Header = { [key: string]: PlainJson };
 type SubjectEntry = { ids: Uint8Array[]; changed: number; turn: number; state: { [key: string]: PlainJson } };
-type Committed = { height: number; index: number; record: { [key: string]: PlainJson } };
+type CommittedRecord = { height: number; index: number; record: { [key: string]: PlainJson } };
 
 /** A test validator. */
 export type TestValidator = { readonly signer: Signer; readonly party: string; readonly weight: number };
@@ -174,8 +174,8 @@ export class TestLedger {
   readonly network: string;
   readonly headers: Header[] = [];
   readonly subjects = new Map<string, SubjectEntry>();
-  readonly records: Committed[] = [];
-  private nonces = 0;
+  readonly records: CommittedRecord[] = [];
+  private nonceCounter = 0;
 
   /** `parties` and `weights` are in the order of the validators' keys. A missing weight is 1. */
   constructor(
@@ -197,15 +197,15 @@ export class TestLedger {
     return hash(bytesOf(this.headers[height - 1] as Header));
   }
 
-  record(author: Signer, kind: string, subjects: string[], more: { [key: string]: PlainJson } = {}, party = author.did) {
-    this.nonces += 1;
+  buildRecord(author: Signer, kind: string, subjects: string[], more: { [key: string]: PlainJson } = {}, party = author.did) {
+    this.nonceCounter += 1;
     return signRecord(
       {
         body: {},
         claimed: "2026-11-02T08:00:00.000Z",
         kind,
         network: this.network,
-        nonce: this.nonces.toString(16).padStart(32, "0"),
+        nonce: this.nonceCounter.toString(16).padStart(32, "0"),
         party,
         reads: [],
         refers: [],
@@ -260,7 +260,7 @@ export class TestLedger {
     this.headers.push({
       height,
       history_root: toHex(historyRoot(ids)),
-      index_root: toHex(indexRoot(this.entries())),
+      index_root: toHex(indexRoot(this.indexEntries())),
       network: this.network,
       next_validators: hashOf(validatorSetJson(next ?? members)),
       previous: height === 1 ? this.network : toHex(this.blockId(height - 1)),
@@ -273,13 +273,13 @@ export class TestLedger {
     });
   }
 
-  value(subject: string): { [key: string]: PlainJson } {
+  indexValue(subject: string): { [key: string]: PlainJson } {
     const { ids, changed, turn, state } = this.subjects.get(subject) as SubjectEntry;
     return { changed, count: ids.length, records: toHex(historyRoot(ids)), state: hashOf(state), turn };
   }
 
-  private entries(): IndexEntry[] {
-    return [...this.subjects.keys()].map((one) => ({ key: indexKey(one), value: bytesOf(this.value(one)) }));
+  private indexEntries(): IndexEntry[] {
+    return [...this.subjects.keys()].map((one) => ({ key: indexKey(one), value: bytesOf(this.indexValue(one)) }));
   }
 
   /** The certificate of a height by all its validators. */
@@ -300,7 +300,7 @@ export class TestLedger {
 
   /** Evidence about a subject, as of the last block. */
   evidence(about: string, openings: PlainJson[] = []): { [key: string]: PlainJson } {
-    const listed = [...this.closure(about)].sort();
+    const listed = [...this.dependencyClosure(about)].sort();
     const records = this.records.filter((one) => (one.record.subjects as string[]).some((s) => listed.includes(s)));
     const height = this.headers.length;
     const heights = [...new Set(records.map((one) => one.height))].filter((one) => one !== height);
@@ -318,18 +318,18 @@ export class TestLedger {
       ...(sets.length === 0 ? {} : { sets }),
       subjects: listed.map((subject) => {
         const present = this.subjects.get(subject);
-        const proof = indexProof(this.entries(), indexKey(subject));
-        return { proof, state: present?.state ?? null, subject, value: present ? this.value(subject) : null };
+        const proof = indexProof(this.indexEntries(), indexKey(subject));
+        return { proof, state: present?.state ?? null, subject, value: present ? this.indexValue(subject) : null };
       }),
     };
   }
 
-  private pathOf({ height, index }: Committed): PlainJson[] {
+  private pathOf({ height, index }: CommittedRecord): PlainJson[] {
     const leaves = this.records.filter((one) => one.height === height).map((one) => bytesOf(one.record));
     return recordsPath(leaves, index);
   }
 
-  private closure(about: string): Set<string> {
+  private dependencyClosure(about: string): Set<string> {
     const found = new Set([about]);
     for (const subject of found) {
       const entry = this.subjects.get(subject);
@@ -359,20 +359,20 @@ export function sampleLedger(shipmentRecords = 6): { about: string; ledger: Test
   );
   const lot = `lot:${author.did}:L-1`;
   const about = `shipment:${author.did}:S-1`;
-  const register = (one: Signer) => ledger.record(one, "party.founded.1", [partySubject(one.did)], { body: { name: "某公司" } });
+  const register = (one: Signer) => ledger.buildRecord(one, "party.founded.1", [partySubject(one.did)], { body: { name: "某公司" } });
   ledger.commit([register(author), register(carrier)], {
     [partySubject(author.did)]: partyState(author, 1),
     [partySubject(carrier.did)]: partyState(carrier, 1),
   });
-  ledger.commit([ledger.record(author, "trace.made.1", [lot])]);
+  ledger.commit([ledger.buildRecord(author, "trace.made.1", [lot])]);
   ledger.commit([]);
   const salt = "22".repeat(32);
   for (let i = 0; i < shipmentRecords; i++) {
     const value = { name: "price", value: "12.50 €" };
     const parts = [utf8("sealroad-commitment.1"), Uint8Array.of(0), hexToBytes(salt), Uint8Array.of(0), bytesOf(value)];
     const commits = [{ hash: toHex(hash(...parts)), name: "price" }];
-    const one = ledger.record(i % 2 ? carrier : author, "logistics.departed.1", [about], { commits });
-    ledger.commit([one, ledger.record(carrier, "logistics.note.1", ["tracking:OTHER"])], {
+    const one = ledger.buildRecord(i % 2 ? carrier : author, "logistics.departed.1", [about], { commits });
+    ledger.commit([one, ledger.buildRecord(carrier, "logistics.note.1", ["tracking:OTHER"])], {
       [about]: { form: "shipment.1", links: [lot] },
     });
   }

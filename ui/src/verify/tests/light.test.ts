@@ -17,7 +17,7 @@ import { Refusal } from "../refusal";
 import { bytesOf, certificateOf, TestLedger, type TestValidator, type PlainJson, Signer, validatorSetJson, toJson } from "./ledger";
 import { caseCount, seededRandom } from "./random";
 
-type Obj = { [key: string]: PlainJson };
+type PlainObject = { [key: string]: PlainJson };
 
 const validatorsNamed = (names: string): TestValidator[] =>
   [...names].map((name) => {
@@ -34,31 +34,31 @@ const ledger = new TestLedger(signersOf(firstSet), []);
 for (const next of [null, null, secondSet, null, null]) ledger.commit([], {}, next);
 
 const OTHER_HASH = "22".repeat(32);
-const header = (height: number): Obj => ledger.headers[height - 1] as Obj;
-const timeOf = (height: number): number => Date.parse(String(header(height).time));
+const blockHeader = (height: number): PlainObject => ledger.headers[height - 1] as PlainObject;
+const blockTime = (height: number): number => Date.parse(String(blockHeader(height).time));
 /** An hour after the last block above. */
-const NOW = timeOf(5) + 3_600_000;
+const NOW = blockTime(5) + 3_600_000;
 
-const headerStep = (height: number): Obj => ({ commit: ledger.certificate(height), header: header(height) });
-const changeStep = (height: number, next = ledger.validatorsAt(height + 1), more: Obj = {}): Obj => ({
+const headerStep = (height: number): PlainObject => ({ commit: ledger.certificate(height), header: blockHeader(height) });
+const changeStep = (height: number, next = ledger.validatorsAt(height + 1), more: PlainObject = {}): PlainObject => ({
   change: { ...headerStep(height), validators: validatorSetJson(next), ...more },
 });
 /** A step whose header has overridden members, certified by these validators. */
-const forgedStep = (height: number, more: Obj, by: readonly TestValidator[] = ledger.validatorsAt(height)): Obj => {
-  const other = { ...header(height), ...more };
+const forgedStep = (height: number, more: PlainObject, by: readonly TestValidator[] = ledger.validatorsAt(height)): PlainObject => {
+  const other = { ...blockHeader(height), ...more };
   return { commit: certificateOf(other, signersOf(by)), header: other };
 };
 
 /** The set change, backdated to the genesis time. */
 const stepAtGenesis = forgedStep(3, { time: ledger.genesis.created ?? "" });
-const changeAtGenesis: Obj = { change: { ...stepAtGenesis, validators: validatorSetJson(secondSet) } };
+const changeAtGenesis: PlainObject = { change: { ...stepAtGenesis, validators: validatorSetJson(secondSet) } };
 
 const anchor: TrustedState = trustAnchor(readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: ledger.genesis })));
-const applySteps = (steps: readonly Obj[], from: TrustedState = anchor, now = NOW): TrustedState =>
+const applySteps = (steps: readonly PlainObject[], from: TrustedState = anchor, now = NOW): TrustedState =>
   steps.reduce((trust, step) => applyStep(trust, readStep(toJson(step)), now), from);
 
 /** The refusal code of the last step; null if it is accepted. */
-function refusalCode(steps: readonly Obj[], now = NOW, from: TrustedState = anchor): string | null {
+function refusalCode(steps: readonly PlainObject[], now = NOW, from: TrustedState = anchor): string | null {
   const trust = applySteps(steps.slice(0, -1), from);
   try {
     applySteps(steps.slice(-1), trust, now);
@@ -84,7 +84,7 @@ describe("steps", () => {
     expect(refusalCode([changeStep(3), headerStep(4)])).toBeNull();
   });
 
-  test.each<readonly [string, string, readonly Obj[]]>([
+  test.each<readonly [string, string, readonly PlainObject[]]>([
     ["other-network", "another network", [forgedStep(1, { network: "00".repeat(32) })]],
     ["not-forward", "backwards", [headerStep(2), headerStep(1)]],
     ["not-forward", "the same block again", [headerStep(2), headerStep(2)]],
@@ -92,13 +92,13 @@ describe("steps", () => {
     [
       "fork",
       "another change of the same height",
-      [changeStep(3), forgedStep(3, { next_validators: header(1).validators ?? "" })],
+      [changeStep(3), forgedStep(3, { next_validators: blockHeader(1).validators ?? "" })],
     ],
     ["not-forward", "another block that too few certify", [headerStep(2), forgedStep(2, { rules: OTHER_HASH }, firstSet.slice(1))]],
     ["not-forward", "another block that the next set certifies", [changeStep(3), forgedStep(3, { rules: OTHER_HASH }, secondSet)]],
     ["set-missing", "a change without its set", [headerStep(3)]],
-    ["not-later", "the same time", [headerStep(1), forgedStep(2, { time: header(1).time as string })]],
-    ["not-later", "an earlier time", [headerStep(2), forgedStep(3, { time: header(1).time as string })]],
+    ["not-later", "the same time", [headerStep(1), forgedStep(2, { time: blockHeader(1).time as string })]],
+    ["not-later", "an earlier time", [headerStep(2), forgedStep(3, { time: blockHeader(1).time as string })]],
     ["not-later", "the first at the time of the anchor", [forgedStep(1, { time: ledger.genesis.created ?? "" })]],
     ["not-later", "the first before the anchor", [forgedStep(1, { time: "2026-10-31T23:59:59.999Z" })]],
     ["not-later", "a first change at the time of the anchor", [changeAtGenesis]],
@@ -106,7 +106,7 @@ describe("steps", () => {
     [
       "validator-set",
       "the set before, after a change",
-      [changeStep(3), forgedStep(4, { validators: header(1).validators ?? "" })],
+      [changeStep(3), forgedStep(4, { validators: blockHeader(1).validators ?? "" })],
     ],
     ["certificate-block", "a certificate of another block", [{ ...headerStep(2), commit: ledger.certificate(1) }]],
     ["certificate-stranger", "votes of others", [forgedStep(2, {}, secondSet)]],
@@ -117,7 +117,7 @@ describe("steps", () => {
     [
       "certificate-stranger",
       "a change by those who come",
-      [changeStep(3, secondSet, { commit: certificateOf(header(3), signersOf(secondSet)) })],
+      [changeStep(3, secondSet, { commit: certificateOf(blockHeader(3), signersOf(secondSet)) })],
     ],
     ["members", "a step with more members", [{ ...headerStep(2), path: [] }]],
     ["order", "a signer twice", [{ ...headerStep(2), commit: withDuplicateSignature(ledger.certificate(2)) }]],
@@ -128,20 +128,20 @@ describe("steps", () => {
   test("checks network, height, time, set and certificate in order", () => {
     const network = "00".repeat(32);
     expect(refusalCode([headerStep(2), forgedStep(1, { network })])).toBe("other-network");
-    expect(refusalCode([headerStep(2), forgedStep(1, { time: header(1).time as string, validators: network })])).toBe("not-forward");
-    expect(refusalCode([headerStep(2), forgedStep(3, { time: header(1).time as string, validators: network })])).toBe("not-later");
+    expect(refusalCode([headerStep(2), forgedStep(1, { time: blockHeader(1).time as string, validators: network })])).toBe("not-forward");
+    expect(refusalCode([headerStep(2), forgedStep(3, { time: blockHeader(1).time as string, validators: network })])).toBe("not-later");
     const wrongSetStep = { ...forgedStep(3, { validators: network }), commit: ledger.certificate(2) };
     expect(refusalCode([headerStep(2), wrongSetStep])).toBe("validator-set");
   });
 
   test("allows at most ten seconds of clock drift", () => {
-    expect(refusalCode([headerStep(2)], timeOf(2) - MAX_CLOCK_DRIFT_MS)).toBeNull();
-    expect(refusalCode([headerStep(2)], timeOf(2) - MAX_CLOCK_DRIFT_MS - 1)).toBe("ahead-of-clock");
+    expect(refusalCode([headerStep(2)], blockTime(2) - MAX_CLOCK_DRIFT_MS)).toBeNull();
+    expect(refusalCode([headerStep(2)], blockTime(2) - MAX_CLOCK_DRIFT_MS - 1)).toBe("ahead-of-clock");
   });
 
   test("trust in a header or anchor expires after thirty days", () => {
-    expect(refusalCode([headerStep(1), headerStep(2)], timeOf(1) + TRUSTING_PERIOD_MS)).toBeNull();
-    expect(refusalCode([headerStep(1), headerStep(2)], timeOf(1) + TRUSTING_PERIOD_MS + 1)).toBe("trust-expired");
+    expect(refusalCode([headerStep(1), headerStep(2)], blockTime(1) + TRUSTING_PERIOD_MS)).toBeNull();
+    expect(refusalCode([headerStep(1), headerStep(2)], blockTime(1) + TRUSTING_PERIOD_MS + 1)).toBe("trust-expired");
     const created = Date.parse(String(ledger.genesis.created));
     expect(refusalCode([headerStep(1)], created + TRUSTING_PERIOD_MS)).toBeNull();
     expect(refusalCode([headerStep(1)], created + TRUSTING_PERIOD_MS + 1)).toBe("trust-expired");
@@ -160,7 +160,7 @@ test("follows random set changes and refuses any gap", () => {
     randomLedger.commit([]);
     const height = randomLedger.headers.length;
     const changes = randomLedger.changesBelow(height).map((one) => ({ change: one }));
-    const head = { commit: randomLedger.certificate(), header: randomLedger.headers[height - 1] as Obj };
+    const head = { commit: randomLedger.certificate(), header: randomLedger.headers[height - 1] as PlainObject };
     const from = trustAnchor(readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: randomLedger.genesis })));
     expect(refusalCode([...changes, head], NOW, from), `ledger ${i}`).toBeNull();
     changes.forEach((_, at) => {
@@ -174,19 +174,19 @@ test("follows random set changes and refuses any gap", () => {
   expect(omitted).toBeGreaterThan(caseCount(30));
 });
 
-function withDuplicateSignature(certificate: Obj): Obj {
-  const signatures = certificate.signatures as Obj[];
-  return { ...certificate, signatures: [signatures[0] as Obj, ...signatures] };
+function withDuplicateSignature(certificate: PlainObject): PlainObject {
+  const signatures = certificate.signatures as PlainObject[];
+  return { ...certificate, signatures: [signatures[0] as PlainObject, ...signatures] };
 }
 
 describe("checkpoint", () => {
-  const good = (height: number): Obj => ({
+  const good = (height: number): PlainObject => ({
     ...headerStep(height),
     form: "sealroad-checkpoint.1",
     genesis: ledger.genesis,
     validators: validatorSetJson(ledger.validatorsAt(height)),
   });
-  const code = (checkpoint: Obj): string | null => {
+  const code = (checkpoint: PlainObject): string | null => {
     try {
       readCheckpoint(bytesOf(checkpoint));
       return null;
@@ -205,8 +205,8 @@ describe("checkpoint", () => {
   });
 
   test("has at most 65,536 bytes", () => {
-    const [signature] = ledger.certificate(4).signatures as Obj[];
-    const padded = (signatures: number, more: number): Obj => ({
+    const [signature] = ledger.certificate(4).signatures as PlainObject[];
+    const padded = (signatures: number, more: number): PlainObject => ({
       ...good(4),
       commit: { ...ledger.certificate(4), signatures: Array(signatures).fill(signature) },
       genesis: { ...ledger.genesis, name: "x".repeat(1 + more) },
@@ -218,7 +218,7 @@ describe("checkpoint", () => {
     expect(code(padded(signatures, rest + 1))).toBe("size");
   });
 
-  test.each<readonly [string, Obj]>([
+  test.each<readonly [string, PlainObject]>([
     ["form", { form: "sealroad-checkpoint.2" }],
     ["members", { more: 1 }],
     ["genesis-hash", { genesis: { ...ledger.genesis, name: "Other" } }],

@@ -18,7 +18,7 @@ function applyOperation(document: PlainJson, { op, path, value }: Operation): vo
     .split("/")
     .map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
   const last = steps.pop() ?? "";
-  const parent = steps.reduce(child, document);
+  const parent = steps.reduce(childAt, document);
   if (Array.isArray(parent)) {
     const at = last === "-" ? parent.length : Number(last);
     if (at > parent.length || (op !== "add" && at === parent.length)) throw new Error(`no element ${path}`);
@@ -31,7 +31,7 @@ function applyOperation(document: PlainJson, { op, path, value }: Operation): vo
   else parent[last] = value as PlainJson;
 }
 
-function child(value: PlainJson, step: string): PlainJson {
+function childAt(value: PlainJson, step: string): PlainJson {
   const found = Array.isArray(value)
     ? value[Number(step)]
     : value !== null && typeof value === "object"

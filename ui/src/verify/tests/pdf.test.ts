@@ -11,14 +11,14 @@ import { readSample } from "./samples";
 const packingList = readSample("packing-list.pdf");
 const [lot, piece] = [readSample("lot.json"), readSample("piece.json")];
 
-const bytes = (...parts: (string | Uint8Array)[]) =>
+const joinBytes = (...parts: (string | Uint8Array)[]) =>
   Uint8Array.from(Buffer.concat(parts.map((one) => Buffer.from(one))));
-const pdf = (...objects: (string | Uint8Array)[]) => bytes("%PDF-1.7\n", ...objects, "%%EOF");
-const stream = (members: string, data: Uint8Array) =>
-  bytes(`7 0 obj\n<< /Type /EmbeddedFile ${members} >>\r\nstream\r\n`, data, "\nendstream\nendobj\n");
+const buildPdf = (...objects: (string | Uint8Array)[]) => joinBytes("%PDF-1.7\n", ...objects, "%%EOF");
+const embeddedFileStream = (members: string, data: Uint8Array) =>
+  joinBytes(`7 0 obj\n<< /Type /EmbeddedFile ${members} >>\r\nstream\r\n`, data, "\nendstream\nendobj\n");
 function compressedStream(file: Uint8Array): Uint8Array {
   const data = deflateSync(file);
-  return stream(`/Params << /Size 1 >> /Filter [/FlateDecode] /Length ${data.length}`, data);
+  return embeddedFileStream(`/Params << /Size 1 >> /Filter [/FlateDecode] /Length ${data.length}`, data);
 }
 
 test("finds and verifies the evidence in a packing list", async () => {
@@ -29,22 +29,22 @@ test("finds and verifies the evidence in a packing list", async () => {
 });
 
 test("does not mistake evidence containing a PDF header for a PDF", () => {
-  expect(isPdf(bytes('{"about":"%PDF-1.7"}'))).toBe(false);
+  expect(isPdf(joinBytes('{"about":"%PDF-1.7"}'))).toBe(false);
 });
 
 test("handles other attachments, uncompressed streams and indirect lengths", async () => {
-  expect(await evidenceInPdf(pdf(compressedStream(bytes("<invoice/>")), compressedStream(lot), compressedStream(lot)))).toEqual(lot);
-  expect(await evidenceInPdf(pdf(stream("/Length 8 0 R", lot), `8 0 obj\n${lot.length}\nendobj\n`))).toEqual(lot);
+  expect(await evidenceInPdf(buildPdf(compressedStream(joinBytes("<invoice/>")), compressedStream(lot), compressedStream(lot)))).toEqual(lot);
+  expect(await evidenceInPdf(buildPdf(embeddedFileStream("/Length 8 0 R", lot), `8 0 obj\n${lot.length}\nendobj\n`))).toEqual(lot);
 });
 
 test.each([
-  ["none", "no attachment", () => pdf()],
-  ["none", "another attachment", () => pdf(compressedStream(bytes("<invoice/>")))],
-  ["several", "two evidence files", () => pdf(compressedStream(lot), compressedStream(piece))],
-  ["damaged", "a file that is cut off", () => pdf(compressedStream(lot)).slice(0, 3000)],
-  ["damaged", "data that does not unpack", () => pdf(stream("/Filter /FlateDecode /Length 99", lot))],
-  ["damaged", "an attachment that unpacks to too much", () => pdf(compressedStream(new Uint8Array(MAX_EVIDENCE_BYTES + 1)))],
-  ["limit", "too many attachments", () => pdf(...Array(MAX_ATTACHMENTS + 1).fill(compressedStream(bytes("a"))))],
+  ["none", "no attachment", () => buildPdf()],
+  ["none", "another attachment", () => buildPdf(compressedStream(joinBytes("<invoice/>")))],
+  ["several", "two evidence files", () => buildPdf(compressedStream(lot), compressedStream(piece))],
+  ["damaged", "a file that is cut off", () => buildPdf(compressedStream(lot)).slice(0, 3000)],
+  ["damaged", "data that does not unpack", () => buildPdf(embeddedFileStream("/Filter /FlateDecode /Length 99", lot))],
+  ["damaged", "an attachment that unpacks to too much", () => buildPdf(compressedStream(new Uint8Array(MAX_EVIDENCE_BYTES + 1)))],
+  ["limit", "too many attachments", () => buildPdf(...Array(MAX_ATTACHMENTS + 1).fill(compressedStream(joinBytes("a"))))],
   ["limit", "too many bytes", () => new Uint8Array(MAX_PDF_BYTES + 1)],
 ])("%s: %s", async (problem, _, file) => expect(await evidenceInPdf(file())).toBe(problem));
 

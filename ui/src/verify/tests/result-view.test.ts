@@ -15,11 +15,11 @@ function renderResult(bytes: Uint8Array, language: Language): HTMLElement {
   return root;
 }
 
-const texts = (root: ParentNode, selector: string) =>
+const textsMatching = (root: ParentNode, selector: string) =>
   [...root.querySelectorAll(selector)].map((one) => one.textContent);
 
 test("shows a German summary with the factory's local date", () => {
-  expect(texts(renderResult(readSample("lot.json"), "de"), ".summary :is(h2, p, dd)").slice(0, 6)).toEqual([
+  expect(textsMatching(renderResult(readSample("lot.json"), "de"), ".summary :is(h2, p, dd)").slice(0, 6)).toEqual([
     "LED-Schreibtischleuchte",
     "Charge 2026/03 · 1.200\u00a0Stück",
     "Kein Rückruf der Charge, Stand 26. Dezember 2026. Nummerierte Stücke können einzeln zurückgerufen sein.",
@@ -31,7 +31,7 @@ test("shows a German summary with the factory's local date", () => {
 
 test("shows the product description when a lot has no inputs", () => {
   const root = renderResult(readSample("described-lot.json"), "en");
-  expect(texts(root, ".summary :is(dt, dd)").slice(-2)).toEqual(["Material and use", "铝+玻璃"]);
+  expect(textsMatching(root, ".summary :is(dt, dd)").slice(-2)).toEqual(["Material and use", "铝+玻璃"]);
 });
 
 test("adds no second full stop after a name", () => {
@@ -40,7 +40,7 @@ test("adds no second full stop after a name", () => {
 
 test("shows an input's recall and instruction above the summary", () => {
   const root = renderResult(readSample("piece.json"), "en");
-  expect(texts(root, ".verdict + .recalls :is(h2, p)")).toEqual([
+  expect(textsMatching(root, ".verdict + .recalls :is(h2, p)")).toEqual([
     "Made from recalled goods",
     "LED driver · Lot D-77",
     "Serious risk · The driver can overheat.",
@@ -53,7 +53,7 @@ test("shows a recall as plain text in any available language", () => {
   const i18n = new Translator("zh");
   const recall = { hazard: null, reason: null, instruction: { en: "<b>Stop</b>" }, scope: "own", goods: [] } as const;
   const [view] = recallsView(i18n, [recall]);
-  expect(texts(view as HTMLElement, "h2, p")).toEqual([
+  expect(textsMatching(view as HTMLElement, "h2, p")).toEqual([
     "已召回",
     "",
     `风险 · ${i18n.translate("recalls.unshown")}`,
@@ -73,7 +73,7 @@ test.each(Object.keys(LANGUAGES) as Language[])("shows no key, hash or missing m
 test("shows none of a refused file's contents", () => {
   const changed = new TextDecoder().decode(readSample("piece.json")).replace("LED desk lamp", "LED desk lump");
   const root = renderResult(Uint8Array.from(Buffer.from(changed)), "en");
-  expect(texts(root, ".verdict .word")).toEqual(["Check failed"]);
+  expect(textsMatching(root, ".verdict .word")).toEqual(["Check failed"]);
   expect(root.textContent).not.toMatch(/LED|Ningbo|SN0001|D-77|[Rr]ecall(ed|\sas)/);
 });
 
@@ -96,9 +96,9 @@ test("opens a PDF and reports one without evidence", async () => {
   };
   const i18n = new Translator("en");
   chooseFile(readSample("packing-list.pdf"));
-  await vi.waitFor(() => expect(texts(document, ".summary h2")).toEqual(["Shipment NB-1"]), 20_000);
-  expect(texts(document, ".notice")).toContain(i18n.translate("pdf.found"));
+  await vi.waitFor(() => expect(textsMatching(document, ".summary h2")).toEqual(["Shipment NB-1"]), 20_000);
+  expect(textsMatching(document, ".notice")).toContain(i18n.translate("pdf.found"));
   chooseFile(Uint8Array.from(Buffer.from("%PDF-1.7\n%%EOF")));
-  await vi.waitFor(() => expect(texts(document, "#verdict")).toEqual([i18n.translate("pdf.none")]), 20_000);
+  await vi.waitFor(() => expect(textsMatching(document, "#verdict")).toEqual([i18n.translate("pdf.none")]), 20_000);
   expect(document.querySelector(".summary")).toBeNull();
 }, 60_000);

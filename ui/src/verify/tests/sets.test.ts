@@ -3,15 +3,15 @@
 // @vitest-environment node
 import { describe, expect, test } from "vitest";
 import { readAnchor } from "../commit";
-import { certificationOf, FIRST_CHECK, type NotProved, verifyEvidence } from "../evidence";
+import { certificationOf, FIRST_CHECK, type ProofLimitation, verifyEvidence } from "../evidence";
 import { bytesOf, certificateOf, hashOf, TestLedger, type TestValidator, type PlainJson, partyState, Signer, validatorSetJson } from "./ledger";
 import { caseCount, seededRandom } from "./random";
 
-type Obj = { [key: string]: PlainJson };
+type PlainObject = { [key: string]: PlainJson };
 
 const author = new Signer("author");
 const shipmentSubject = `shipment:${author.did}:S-1`;
-const self = `party:${author.did}:self`;
+const partySubject = `party:${author.did}:self`;
 
 /** Validators by name and weight. Each is its own party unless `party` is given. */
 const validatorsWeighted = (weights: Readonly<Record<string, number>>, party?: string): TestValidator[] =>
@@ -30,12 +30,12 @@ function newLedger(first: readonly TestValidator[]): TestLedger {
     "system",
     sorted.map((one) => one.weight),
   );
-  ledger.commit([ledger.record(author, "party.founded.1", [self])], { [self]: partyState(author, 1) });
+  ledger.commit([ledger.buildRecord(author, "party.founded.1", [partySubject])], { [partySubject]: partyState(author, 1) });
   return ledger;
 }
 
 function commitRecord(ledger: TestLedger, next: readonly TestValidator[] | null = null): void {
-  ledger.commit([ledger.record(author, "logistics.departed.1", [shipmentSubject])], {}, next);
+  ledger.commit([ledger.buildRecord(author, "logistics.departed.1", [shipmentSubject])], {}, next);
 }
 
 const firstSet = validatorsWeighted({ a: 4, b: 3, c: 2 });
@@ -46,7 +46,7 @@ const thirdSet = validatorsWeighted({ d: 5, e: 5, f: 5 });
  * Heights: 1 registration, 2 a record, 3 change to the second set, 4 a record, 5 change to the third set, 6 a record, 7
  * the head.
  */
-function ledgerWithChanges(overrides: { readonly [height: number]: Obj } = {}): TestLedger {
+function ledgerWithChanges(overrides: { readonly [height: number]: PlainObject } = {}): TestLedger {
   const ledger = newLedger(firstSet);
   commitRecord(ledger);
   ledger.changeValidators(secondSet, overrides[3]);
@@ -58,20 +58,20 @@ function ledgerWithChanges(overrides: { readonly [height: number]: Obj } = {}): 
 }
 
 const ledger = ledgerWithChanges();
-const file = ledger.evidence(shipmentSubject);
+const evidenceFile = ledger.evidence(shipmentSubject);
 const anchor = readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: ledger.genesis }));
 
-const rows = (value: Obj, key: string): Obj[] => value[key] as Obj[];
-const changeAt = (value: Obj, i: number): Obj => rows(value, "sets")[i] as Obj;
-const member = (value: Obj, key: string): Obj => value[key] as Obj;
-const headerOf = (value: Obj, i: number): Obj => member(changeAt(value, i), "header");
+const listMember = (value: PlainObject, key: string): PlainObject[] => value[key] as PlainObject[];
+const changeAt = (value: PlainObject, i: number): PlainObject => listMember(value, "sets")[i] as PlainObject;
+const objectMember = (value: PlainObject, key: string): PlainObject => value[key] as PlainObject;
+const headerOf = (value: PlainObject, i: number): PlainObject => objectMember(changeAt(value, i), "header");
 
 /** Certifies the i-th change again, by these validators, after its header was changed. */
-function certify(value: Obj, i: number, by: readonly TestValidator[], vote = {}): void {
+function recertifyChange(value: PlainObject, i: number, by: readonly TestValidator[], vote = {}): void {
   changeAt(value, i).commit = certificateOf(headerOf(value, i), signersOf(by), vote);
 }
 
-function reportAfter(change: (value: Obj) => void, source: Obj = file) {
+function reportAfter(change: (value: PlainObject) => void, source: PlainObject = evidenceFile) {
   const copy = structuredClone(source);
   change(copy);
   return verifyEvidence(bytesOf(copy), { expected: anchor }).report;
@@ -79,8 +79,8 @@ function reportAfter(change: (value: Obj) => void, source: Obj = file) {
 
 describe("a changed validator set", () => {
   test("is accepted and reports the last set's figures", () => {
-    const examination = verifyEvidence(bytesOf(file), { expected: anchor });
-    expect(file.form).toBe("sealroad-evidence.2");
+    const examination = verifyEvidence(bytesOf(evidenceFile), { expected: anchor });
+    expect(evidenceFile.form).toBe("sealroad-evidence.2");
     expect(examination.report).toMatchObject({ verdict: "accepted", as_of: { height: 7 } });
     expect(examination.report.not_proved).toEqual(["signed-is-not-true", "later-than-as-of"]);
     expect(examination.evidence && certificationOf(examination.evidence)).toEqual({
@@ -103,17 +103,17 @@ describe("a changed validator set", () => {
     own.changeValidators(secondSet);
     own.changeValidators(firstSet);
     commitRecord(own);
-    expect(rows(own.evidence(shipmentSubject), "sets").length).toBe(2);
+    expect(listMember(own.evidence(shipmentSubject), "sets").length).toBe(2);
     expect(verifyEvidence(bytesOf(own.evidence(shipmentSubject)), {}).report.verdict).toBe("consistent");
   });
 
   test("needs two thirds of the weight, not of the votes", () => {
-    expect(reportAfter((value) => certify(value, 0, firstSet.slice(0, 2))).verdict).toBe("accepted");
+    expect(reportAfter((value) => recertifyChange(value, 0, firstSet.slice(0, 2))).verdict).toBe("accepted");
     const heavy = newLedger(validatorsWeighted({ a: 1_000_000, b: 1, c: 1 }));
     heavy.changeValidators(secondSet);
     commitRecord(heavy);
     const evidence = heavy.evidence(shipmentSubject);
-    certify(
+    recertifyChange(
       evidence,
       0,
       heavy.validatorsAt(2).filter((one) => one.weight > 1),
@@ -132,7 +132,7 @@ test("accepts alliance subjects as public codes", () => {
   expect(reportFor("alliance:").first_failed).toBe(FIRST_CHECK);
 });
 
-type Tampering = readonly [name: string, change: (value: Obj) => void];
+type Tampering = readonly [name: string, change: (value: PlainObject) => void];
 
 const malformedCases: readonly Tampering[] = [
   ["form 2 without sets", (v) => delete v.sets],
@@ -141,30 +141,30 @@ const malformedCases: readonly Tampering[] = [
   ["null for the changes", (v) => (v.sets = null)],
   ["an object for the changes", (v) => (v.sets = {})],
   ["an unknown form", (v) => (v.form = "sealroad-evidence.3")],
-  ["changes in reverse", (v) => rows(v, "sets").reverse()],
-  ["a change twice", (v) => rows(v, "sets").push(changeAt(v, 1))],
+  ["changes in reverse", (v) => listMember(v, "sets").reverse()],
+  ["a change twice", (v) => listMember(v, "sets").push(changeAt(v, 1))],
   ["a change with more members", (v) => (changeAt(v, 0).path = [])],
   ["a change without certificate", (v) => delete changeAt(v, 0).commit],
   ["a change without header", (v) => delete changeAt(v, 0).header],
   ["a change without the set", (v) => delete changeAt(v, 0).validators],
   ["an empty set", (v) => (changeAt(v, 0).validators = [])],
-  ["a set out of order", (v) => rows(changeAt(v, 0), "validators").reverse()],
-  ["a validator twice", (v) => rows(changeAt(v, 0), "validators").push(rows(changeAt(v, 0), "validators")[3] as Obj)],
-  ["a zero weight", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).weight = 0)],
-  ["a weight above a million", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).weight = 1_000_001)],
-  ["a validator with more members", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).name = "x")],
-  ["an invalid key", (v) => ((rows(changeAt(v, 0), "validators")[0] as Obj).key = `did:key:z6Mk${"1".repeat(44)}`)],
+  ["a set out of order", (v) => listMember(changeAt(v, 0), "validators").reverse()],
+  ["a validator twice", (v) => listMember(changeAt(v, 0), "validators").push(listMember(changeAt(v, 0), "validators")[3] as PlainObject)],
+  ["a zero weight", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).weight = 0)],
+  ["a weight above a million", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).weight = 1_000_001)],
+  ["a validator with more members", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).name = "x")],
+  ["an invalid key", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).key = `did:key:z6Mk${"1".repeat(44)}`)],
   ["more than 100 validators", (v) => (changeAt(v, 0).validators = validatorSetJson(manyValidators(101)))],
   ["the previous set given as the next", (v) => (changeAt(v, 0).validators = validatorSetJson(firstSet))],
   ["a header of height 0", (v) => (headerOf(v, 0).height = 0)],
   ["a time that does not exist", (v) => (headerOf(v, 0).time = "2026-02-30T08:00:00.000Z")],
-  ["a signer twice", (v) => duplicateFirst(rows(member(changeAt(v, 0), "commit"), "signatures"))],
-  ["no signer", (v) => (member(changeAt(v, 0), "commit").signatures = [])],
-  ["a round beyond a million", (v) => (member(changeAt(v, 0), "commit").round = 1_000_001)],
+  ["a signer twice", (v) => duplicateFirst(listMember(objectMember(changeAt(v, 0), "commit"), "signatures"))],
+  ["no signer", (v) => (objectMember(changeAt(v, 0), "commit").signatures = [])],
+  ["a round beyond a million", (v) => (objectMember(changeAt(v, 0), "commit").round = 1_000_001)],
 ];
 
-function duplicateFirst(list: Obj[]): void {
-  list.unshift(list[0] as Obj);
+function duplicateFirst(list: PlainObject[]): void {
+  list.unshift(list[0] as PlainObject);
 }
 
 function manyValidators(count: number): TestValidator[] {
@@ -172,32 +172,32 @@ function manyValidators(count: number): TestValidator[] {
 }
 
 const quorumCases: readonly Tampering[] = [
-  ["the first change left out", (v) => rows(v, "sets").shift()],
-  ["the last change left out", (v) => rows(v, "sets").pop()],
-  ["all changes left out", withoutSets],
-  ["a weight other than certified", (v) => ((rows(changeAt(v, 1), "validators")[0] as Obj).weight = 6)],
-  ["a party other than certified", (v) => ((rows(changeAt(v, 1), "validators")[0] as Obj).party = author.did)],
+  ["the first change left out", (v) => listMember(v, "sets").shift()],
+  ["the last change left out", (v) => listMember(v, "sets").pop()],
+  ["all changes left out", removeSetChanges],
+  ["a weight other than certified", (v) => ((listMember(changeAt(v, 1), "validators")[0] as PlainObject).weight = 6)],
+  ["a party other than certified", (v) => ((listMember(changeAt(v, 1), "validators")[0] as PlainObject).party = author.did)],
   [
     "an extra, uncertified validator",
     (v) => (changeAt(v, 1).validators = validatorSetJson([...thirdSet, ...validatorsWeighted({ x: 1 })])),
   ],
   ["a certified validator missing", (v) => (changeAt(v, 1).validators = validatorSetJson(thirdSet.slice(1)))],
-  ["an uncertified set in both change and head", (v) => swapSet(v, validatorsWeighted({ x: 1 }))],
-  ["an uncertified set that certifies the head", (v) => takeOver(v, validatorsWeighted({ x: 1 }))],
-  ["a change certified by the new set", (v) => certify(v, 0, secondSet)],
-  ["exactly two thirds of the weight", (v) => certify(v, 0, [firstSet[0], firstSet[2]] as TestValidator[])],
-  ["a majority of votes without a quorum of weight", (v) => certify(v, 0, firstSet.slice(1))],
-  ["a quorum plus an unknown validator's vote", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })])],
-  ["a quorum plus a vote from the next set", (v) => certify(v, 0, [...firstSet, ...validatorsWeighted({ d: 1 })])],
+  ["an uncertified set in both change and head", (v) => forgeSetChange(v, validatorsWeighted({ x: 1 }))],
+  ["an uncertified set that certifies the head", (v) => forgeHeadSet(v, validatorsWeighted({ x: 1 }))],
+  ["a change certified by the new set", (v) => recertifyChange(v, 0, secondSet)],
+  ["exactly two thirds of the weight", (v) => recertifyChange(v, 0, [firstSet[0], firstSet[2]] as TestValidator[])],
+  ["a majority of votes without a quorum of weight", (v) => recertifyChange(v, 0, firstSet.slice(1))],
+  ["a quorum plus an unknown validator's vote", (v) => recertifyChange(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })])],
+  ["a quorum plus a vote from the next set", (v) => recertifyChange(v, 0, [...firstSet, ...validatorsWeighted({ d: 1 })])],
   [
     "a quorum plus an invalid signature",
-    (v) => corruptSignature(rows(member(changeAt(v, 0), "commit"), "signatures")[2] as Obj),
+    (v) => corruptSignature(listMember(objectMember(changeAt(v, 0), "commit"), "signatures")[2] as PlainObject),
   ],
-  ["a certificate of another round than signed", (v) => (member(changeAt(v, 0), "commit").round = 1)],
-  ["prevotes instead of precommits", (v) => certify(v, 0, firstSet, { domain: "sealroad-prevote.1" })],
-  ["votes in another network", (v) => certify(v, 0, firstSet, { network: "00".repeat(32) })],
-  ["a certificate of another change", (v) => (changeAt(v, 0).commit = changeAt(v, 1).commit as Obj)],
-  ["a certificate of another height", (v) => (member(changeAt(v, 0), "commit").height = 4)],
+  ["a certificate of another round than signed", (v) => (objectMember(changeAt(v, 0), "commit").round = 1)],
+  ["prevotes instead of precommits", (v) => recertifyChange(v, 0, firstSet, { domain: "sealroad-prevote.1" })],
+  ["votes in another network", (v) => recertifyChange(v, 0, firstSet, { network: "00".repeat(32) })],
+  ["a certificate of another change", (v) => (changeAt(v, 0).commit = changeAt(v, 1).commit as PlainObject)],
+  ["a certificate of another height", (v) => (objectMember(changeAt(v, 0), "commit").height = 4)],
   ["a header other than certified", (v) => (headerOf(v, 0).index_root = "00".repeat(32))],
   ["a change in another network", (v) => forgeChange(v, 0, { network: "00".repeat(32) }, firstSet)],
   ["a change at the head's height", (v) => forgeChange(v, 1, { height: 7 }, secondSet)],
@@ -206,52 +206,52 @@ const quorumCases: readonly Tampering[] = [
   ["a change dated before its predecessor", (v) => forgeChange(v, 1, { time: "2026-11-02T08:02:59.999Z" }, secondSet)],
   ["a head at the time of the last change", (v) => forgeHead(v, { time: headerOf(v, 1).time as string })],
   ["a head before the last change", (v) => forgeHead(v, { time: "2026-11-02T08:04:59.999Z" })],
-  ["the head certified by the first set", (v) => (v.commit = certificateOf(member(v, "head"), signersOf(firstSet)))],
-  ["the head certified by the set before", (v) => (v.commit = certificateOf(member(v, "head"), signersOf(secondSet)))],
+  ["the head certified by the first set", (v) => (v.commit = certificateOf(objectMember(v, "head"), signersOf(firstSet)))],
+  ["the head certified by the set before", (v) => (v.commit = certificateOf(objectMember(v, "head"), signersOf(secondSet)))],
   ["a head that names the set before", (v) => certifyHeadBy(v, secondSet)],
   ["a head that names the first set", (v) => certifyHeadBy(v, firstSet)],
-  ["different genesis validators", (v) => (member(v, "genesis").validators = validatorSetJson(secondSet))],
+  ["different genesis validators", (v) => (objectMember(v, "genesis").validators = validatorSetJson(secondSet))],
 ];
 
-function withoutSets(value: Obj): void {
+function removeSetChanges(value: PlainObject): void {
   delete value.sets;
   value.form = "sealroad-evidence.1";
 }
 
-function corruptSignature(vote: Obj): void {
+function corruptSignature(vote: PlainObject): void {
   vote.signature = `${String(vote.signature).startsWith("0") ? "1" : "0"}${String(vote.signature).slice(1)}`;
 }
 
 /** The attacker substitutes its own set for the third one and certifies the head itself. */
-function takeOver(value: Obj, own: readonly TestValidator[]): void {
+function forgeHeadSet(value: PlainObject, own: readonly TestValidator[]): void {
   changeAt(value, 1).validators = validatorSetJson(own);
   certifyHeadBy(value, own);
 }
 
 /** The attacker names its own set as the third and signs for the second, of which it holds only one key. */
-function swapSet(value: Obj, own: readonly TestValidator[]): void {
+function forgeSetChange(value: PlainObject, own: readonly TestValidator[]): void {
   changeAt(value, 1).validators = validatorSetJson(own);
   headerOf(value, 1).next_validators = hashOf(validatorSetJson(own));
-  certify(value, 1, secondSet.slice(0, 1));
-  member(value, "head").validators = hashOf(validatorSetJson(own));
-  value.commit = certificateOf(member(value, "head"), signersOf(own));
+  recertifyChange(value, 1, secondSet.slice(0, 1));
+  objectMember(value, "head").validators = hashOf(validatorSetJson(own));
+  value.commit = certificateOf(objectMember(value, "head"), signersOf(own));
 }
 
 /** Overrides members of a change's header and has these validators certify it. */
-function forgeChange(value: Obj, i: number, members: Obj, by: readonly TestValidator[]): void {
+function forgeChange(value: PlainObject, i: number, members: PlainObject, by: readonly TestValidator[]): void {
   Object.assign(headerOf(value, i), members);
-  certify(value, i, by);
+  recertifyChange(value, i, by);
 }
 
 /** Overrides members of the head and has the last set certify it. */
-function forgeHead(value: Obj, members: Obj): void {
-  Object.assign(member(value, "head"), members);
-  value.commit = certificateOf(member(value, "head"), signersOf(thirdSet));
+function forgeHead(value: PlainObject, members: PlainObject): void {
+  Object.assign(objectMember(value, "head"), members);
+  value.commit = certificateOf(objectMember(value, "head"), signersOf(thirdSet));
 }
 
-function certifyHeadBy(value: Obj, by: readonly TestValidator[]): void {
-  member(value, "head").validators = hashOf(validatorSetJson(by));
-  value.commit = certificateOf(member(value, "head"), signersOf(by));
+function certifyHeadBy(value: PlainObject, by: readonly TestValidator[]): void {
+  objectMember(value, "head").validators = hashOf(validatorSetJson(by));
+  value.commit = certificateOf(objectMember(value, "head"), signersOf(by));
 }
 
 describe("forged validator sets", () => {
@@ -263,7 +263,7 @@ describe("forged validator sets", () => {
   });
   test("refuses another network with the same validators", () => {
     const other = readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: { ...ledger.genesis, name: "Other" } }));
-    expect(verifyEvidence(bytesOf(file), { expected: other }).report.first_failed).toBe("network");
+    expect(verifyEvidence(bytesOf(evidenceFile), { expected: other }).report.first_failed).toBe("network");
   });
 });
 
@@ -271,7 +271,7 @@ describe("order and time", () => {
   const own = validatorsWeighted({ own: 1 }, author.did);
   const others = validatorsWeighted({ a: 1, b: 1 });
   type Step = (l: TestLedger) => void;
-  const code: NotProved = "order-and-time-own-word";
+  const code: ProofLimitation = "order-and-time-own-word";
 
   function isSelfCertified(steps: readonly Step[], genesis: readonly TestValidator[]): boolean {
     const built = newLedger(genesis);
@@ -313,7 +313,7 @@ describe("a change omitted together with the change back", () => {
    * Evidence from a ledger that goes through these sets, with a record under each, omitting the changes at these
    * indices.
    */
-  function withOmittedChanges(setSequence: readonly (readonly TestValidator[])[], omitted: readonly number[], withRecords = true): Obj {
+  function withOmittedChanges(setSequence: readonly (readonly TestValidator[])[], omitted: readonly number[], withRecords = true): PlainObject {
     const built = newLedger(setSequence[0] ?? firstSet);
     for (const nextSet of setSequence.slice(1)) {
       built.changeValidators(nextSet);
@@ -321,9 +321,9 @@ describe("a change omitted together with the change back", () => {
     }
     built.commit([]);
     const evidence = built.evidence(shipmentSubject);
-    expect(rows(evidence, "sets").length).toBe(setSequence.length - 1);
-    evidence.sets = rows(evidence, "sets").filter((_, i) => !omitted.includes(i));
-    if (rows(evidence, "sets").length === 0) withoutSets(evidence);
+    expect(listMember(evidence, "sets").length).toBe(setSequence.length - 1);
+    evidence.sets = listMember(evidence, "sets").filter((_, i) => !omitted.includes(i));
+    if (listMember(evidence, "sets").length === 0) removeSetChanges(evidence);
     return evidence;
   }
 
@@ -379,9 +379,9 @@ describe("random changes of the set", () => {
     let changes = 0;
     for (let i = 0; i < caseCount(40); i++) {
       const own = randomLedger(next);
-      const evidence = own.evidence(shipmentSubject) as Obj;
+      const evidence = own.evidence(shipmentSubject) as PlainObject;
       expect(verifyEvidence(bytesOf(evidence), {}).report.verdict, `ledger ${i}`).toBe("consistent");
-      for (let at = 0; at < ((evidence.sets as Obj[] | undefined)?.length ?? 0); at++) {
+      for (let at = 0; at < ((evidence.sets as PlainObject[] | undefined)?.length ?? 0); at++) {
         changes += 1;
         const height = headerOf(evidence, at).height as number;
         const by = own.validatorsAt(height);
@@ -389,13 +389,13 @@ describe("random changes of the set", () => {
         const voters = by.filter(() => next() < 0.7);
         if (voters.length > 0) {
           const tampered = structuredClone(evidence);
-          certify(tampered, at, voters);
+          recertifyChange(tampered, at, voters);
           const expected = enough(voters) ? null : "quorum";
           expect(verifyEvidence(bytesOf(tampered), {}).report.first_failed, `ledger ${i}, change ${at}`).toBe(expected);
         }
         const tampered = structuredClone(evidence);
-        rows(tampered, "sets").splice(at, 1);
-        if (rows(tampered, "sets").length === 0) withoutSets(tampered);
+        listMember(tampered, "sets").splice(at, 1);
+        if (listMember(tampered, "sets").length === 0) removeSetChanges(tampered);
         expect(verifyEvidence(bytesOf(tampered), {}).report.first_failed, `ledger ${i} without ${at}`).toBe("quorum");
       }
     }

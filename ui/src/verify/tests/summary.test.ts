@@ -15,7 +15,7 @@ function summaryOf(file: Uint8Array): EvidenceSummary {
   return summarize(evidence as Evidence);
 }
 
-const FACTORY = { en: "Ningbo Minghui Lighting Co., Ltd." };
+const FACTORY_NAME = { en: "Ningbo Minghui Lighting Co., Ltd." };
 const pieces = (count: bigint) => ({ millionths: count * 1_000_000n, unit: "H87" });
 
 test("summarises a lot with its inputs and corrections", () => {
@@ -26,7 +26,7 @@ test("summarises a lot with its inputs and corrections", () => {
     recalls: [],
     coverage: "lot",
     lot: {
-      made: { by: FACTORY, place: { locode: "CNNBO" }, at: { time: "2026-10-09T22:30:00.000Z", offset: 480 } },
+      made: { by: FACTORY_NAME, place: { locode: "CNNBO" }, at: { time: "2026-10-09T22:30:00.000Z", offset: 480 } },
       origin: null,
       quantity: pieces(1200n),
     },
@@ -41,7 +41,7 @@ test("summarises a lot with its inputs and corrections", () => {
     {
       label: { number: "D-77" },
       origin: "CN",
-      made: { by: { en: "Shenzhen Guangda Electronics" }, enteredBy: FACTORY },
+      made: { by: { en: "Shenzhen Guangda Electronics" }, enteredBy: FACTORY_NAME },
     },
   ]);
 });
@@ -67,19 +67,19 @@ test("summarises an item with an input's recall and a corrected journey", () => 
 test("summarises a shipment, counting an item with its lot", async () => {
   const { shipment, recalls } = summaryOf((await evidenceInPdf(readSample("packing-list.pdf"))) as Uint8Array);
   expect(shipment).toMatchObject({
-    consignor: FACTORY,
+    consignor: FACTORY_NAME,
     consignee: { de: "Lichthaus Duisburg GmbH" },
     to: { name: "Hamburg", country: "DE" },
-    contents: [{ label: { number: "2026/03" }, quantity: pieces(1001n), made: { by: FACTORY } }],
+    contents: [{ label: { number: "2026/03" }, quantity: pieces(1001n), made: { by: FACTORY_NAME } }],
   });
   expect(recalls).toMatchObject([{ scope: "input" }]);
 });
 
 type Members = { [key: string]: PlainJson };
 const maker = new Signer("maker");
-const owned = (type: string, number: string) => `${type}:${maker.did}:${number}`;
-const [product, lot, other] = [owned("product", "P"), owned("lot", "L"), owned("lot", "M")];
-const [item, shipment, order] = [owned("item", "P.7"), owned("shipment", "S"), owned("order", "O")];
+const ownedSubject = (type: string, number: string) => `${type}:${maker.did}:${number}`;
+const [product, lot, other] = [ownedSubject("product", "P"), ownedSubject("lot", "L"), ownedSubject("lot", "M")];
+const [item, shipment, order] = [ownedSubject("item", "P.7"), ownedSubject("shipment", "S"), ownedSubject("order", "O")];
 const LINKS = {
   [product]: [],
   [lot]: [product],
@@ -93,19 +93,19 @@ const LINKS = {
  * Builds a ledger where an item of one lot travels with another lot, and one record makes both lots. `later` adds
  * records and state members.
  */
-function scenario(
+function buildScenario(
   later: (made: string) => { records?: [string, string, Members][]; states?: { [key: string]: Members } },
 ) {
   const ledger = new TestLedger([new Signer("validator")], []);
   const self = `party:${maker.did}:self`;
-  ledger.commit([ledger.record(maker, "parties.registered.1", [self])], { [self]: partyState(maker, 1) });
+  ledger.commit([ledger.buildRecord(maker, "parties.registered.1", [self])], { [self]: partyState(maker, 1) });
   const body = { at: { time: "2026-10-01T00:00:00.000Z", zone: "-03:30" }, place: { name: "Mill" } };
-  const made = ledger.record(maker, "supply-chain.processed.1", Object.keys(LINKS), { body });
+  const made = ledger.buildRecord(maker, "supply-chain.processed.1", Object.keys(LINKS), { body });
   const { proof: _, ...unsigned } = made;
   const founded = hashOf(unsigned);
   const { records = [], states = {} } = later(founded);
   const all = Object.entries(LINKS).map(([one, links]) => [one, { form: "thing.1", links, founded, ...states[one] }]);
-  const more = records.map(([kind, subject, body]) => ledger.record(maker, kind, [subject], { body }));
+  const more = records.map(([kind, subject, body]) => ledger.buildRecord(maker, kind, [subject], { body }));
   ledger.commit([made, ...more], Object.fromEntries(all));
   return (about: string) => summaryOf(bytesOf(ledger.evidence(about)));
 }
@@ -120,12 +120,12 @@ test.each([
   [other, item, []],
 ])("a recall of %s concerns %s as %j", (recalled, about, scopes) => {
   const recallState = { recalls: [{ hazard: "other", record: "ab".repeat(32) }] };
-  const summary = scenario(() => ({ states: { [recalled]: { standing: recallState } } }))(about);
+  const summary = buildScenario(() => ({ states: { [recalled]: { standing: recallState } } }))(about);
   expect(summary.recalls.map((one) => one.scope)).toEqual(scopes);
 });
 
 test("correcting one output leaves the other unchanged", () => {
-  const { journey, shipment: summary } = scenario((record) => ({
+  const { journey, shipment: summary } = buildScenario((record) => ({
     records: [
       ["supply-chain.corrected.1", other, { about: other, record, place: { name: "Yard" } }],
       ["logistics.packed.1", shipment, { shipment, packages: [{ contents: [lot, other].map(singlePiece) }] }],
@@ -142,7 +142,7 @@ test.each([
   [38, "delivered-short"],
   [40, "delivered"],
 ])("a delivery of %s of 40 packages is %s", (packages, what) => {
-  const about = scenario(() => ({
+  const about = buildScenario(() => ({
     records: [["logistics.delivered.1", shipment, { shipment, packages }]],
     states: { [shipment]: { packages: 40 } },
   }));
@@ -150,7 +150,7 @@ test.each([
 });
 
 test("reports which recalls the file covers", () => {
-  const about = scenario(() => ({}));
+  const about = buildScenario(() => ({}));
   expect([item, lot, product, order].map((one) => about(one).coverage)).toEqual(["all", "all", "product", "none"]);
 });
 
@@ -159,12 +159,12 @@ function singlePiece(subject: string): Members {
 }
 
 test("omits voided events and reports unrecorded subjects as absent", () => {
-  const about = scenario((record) => ({
+  const about = buildScenario((record) => ({
     records: [["supply-chain.corrected.1", lot, { about: lot, record, reason: "did-not-occur" }]],
     states: { [lot]: { void: true } as Members, [product]: { founded: null } as Members },
   }));
   expect(about(lot)).toMatchObject({ status: "void", journey: [] });
-  expect(about(owned("lot", "never")).status).toBe("absent");
+  expect(about(ownedSubject("lot", "never")).status).toBe("absent");
 });
 
 test.each<readonly [PlainJson, number]>([
@@ -175,7 +175,7 @@ test.each<readonly [PlainJson, number]>([
   [{ recalls: [{}] }, 1],
   [{ recalls: [{ hazard: [{}], record: 7 }] }, 1],
 ])("tolerates malformed states and bodies: %j", (malformed, count) => {
-  const about = scenario(() => ({
+  const about = buildScenario(() => ({
     records: [["logistics.packed.1", shipment, { shipment, at: malformed, place: malformed, packages: [malformed] }]],
     states: {
       [lot]: { standing: malformed, made: malformed, origin: malformed, founded: malformed } as Members,

@@ -16,14 +16,14 @@ import { checkInclusion, leafHash, recordsRoot } from "../merkle";
 import { checkSignature, readRecord } from "../record";
 import { Refusal } from "../refusal";
 import { doubleVoteError, readVote } from "../votes";
-import { bytesOf, hashOf, type PlainJson, plainOf, roundTrip, toJson } from "./ledger";
+import { bytesOf, hashOf, type PlainJson, parsePlainJson, roundTrip, toJson } from "./ledger";
 import { type Operation, applyPatch } from "./patch";
 import { bitFlips, caseCount } from "./random";
 
 const VECTORS_DIR = new URL("../../../../docs/vectors/", import.meta.url);
 const readVector = (name: string): Uint8Array => new Uint8Array(readFileSync(new URL(name, VECTORS_DIR)));
 const loadJson = <T>(name: string): T => JSON.parse(readFileSync(new URL(name, VECTORS_DIR), "utf8")) as T;
-const hex = (text: string): Uint8Array => fromHex(text, text.length / 2) as Uint8Array;
+const decodeHex = (text: string): Uint8Array => fromHex(text, text.length / 2) as Uint8Array;
 
 /** Runs `act` and returns its refusal code, or null. */
 function refusalCode(act: () => void): string | null {
@@ -64,15 +64,15 @@ test("every vector file is covered by a test", () => {
   expect(present.sort()).toEqual(known);
 });
 
-type Canonical = { accept: string[]; depth: number; refuse: { hex: string; text: string | null; why: string }[] };
+type CanonicalVectors = { accept: string[]; depth: number; refuse: { hex: string; text: string | null; why: string }[] };
 
 describe("canonical", () => {
-  const { accept, depth, refuse } = loadJson<Canonical>("canonical.json");
+  const { accept, depth, refuse } = loadJson<CanonicalVectors>("canonical.json");
   test.each(accept)("accepts %j", (text) => {
     expect(roundTrip(utf8(text), depth)).toBe(text);
   });
   test.each(refuse.map((one) => [one.why, one.hex]))("refuses: %s", (_, encoded) => {
-    expect(refusalCode(() => void parseCanonical(hex(encoded), depth))).not.toBeNull();
+    expect(refusalCode(() => void parseCanonical(decodeHex(encoded), depth))).not.toBeNull();
   });
 });
 
@@ -99,13 +99,13 @@ test("merkle", () => {
   type Tree = { leaves: string[]; proofs: { count: number; index: number; path: string[] }[]; root: string };
   const { trees } = loadJson<{ trees: Tree[] }>("merkle.json");
   for (const { leaves, proofs, root } of trees) {
-    expect(toHex(recordsRoot(leaves.map(hex)))).toBe(root);
+    expect(toHex(recordsRoot(leaves.map(decodeHex)))).toBe(root);
     proofs.forEach(({ count, index, path }) => {
-      const proof = { count, index, path: path.map(hex) };
-      const leaf = hex(leaves[index] ?? "");
-      expect(refusalCode(() => checkInclusion(leaf, proof, hex(root), "leaf"))).toBeNull();
-      expect(refusalCode(() => checkInclusion(leafHash(leaf), proof, hex(root), "leaf"))).toBe("inclusion");
-      expect(refusalCode(() => checkInclusion(leaf, { ...proof, index: count }, hex(root), "leaf"))).toBe("inclusion");
+      const proof = { count, index, path: path.map(decodeHex) };
+      const leaf = decodeHex(leaves[index] ?? "");
+      expect(refusalCode(() => checkInclusion(leaf, proof, decodeHex(root), "leaf"))).toBeNull();
+      expect(refusalCode(() => checkInclusion(leafHash(leaf), proof, decodeHex(root), "leaf"))).toBe("inclusion");
+      expect(refusalCode(() => checkInclusion(leaf, { ...proof, index: count }, decodeHex(root), "leaf"))).toBe("inclusion");
     });
   }
   expect(trees.length).toBeGreaterThan(0);
@@ -114,9 +114,9 @@ test("merkle", () => {
 test("history", () => {
   const { trees } = loadJson<{ trees: { ids: string[]; paths: string[][]; root: string }[] }>("history.json");
   for (const { ids, paths, root } of trees) {
-    expect(toHex(historyRoot(ids.map(hex)))).toBe(root);
+    expect(toHex(historyRoot(ids.map(decodeHex)))).toBe(root);
     paths.forEach((path, i) => {
-      const verifies = (id: string, at: number) => isInHistory(hex(id), at, ids.length, path.map(hex), hex(root));
+      const verifies = (id: string, at: number) => isInHistory(decodeHex(id), at, ids.length, path.map(decodeHex), decodeHex(root));
       expect(verifies(ids[i] ?? "", i)).toBe(true);
       expect(verifies(ids[i] ?? "", ids.length)).toBe(false);
       expect(verifies(root, i)).toBe(false);
@@ -131,11 +131,11 @@ test("index", () => {
   const { trees } = loadJson<{ trees: { entries: Leaf[]; lookups: Lookup[]; root: string }[] }>("index.json");
   for (const { lookups, root } of trees) {
     for (const { key, value, proof } of lookups) {
-      const leaf = proof.leaf && { key: hex(proof.leaf.key), value: hex(proof.leaf.value) };
-      const read = { leaf, siblings: proof.siblings.map(hex) };
-      const verifies = (expected: Uint8Array | null) => isIndexed(hex(key), expected, read, hex(root));
-      expect(verifies(value === null ? null : hex(value))).toBe(true);
-      expect(verifies(value === null ? hex(root) : null)).toBe(false);
+      const leaf = proof.leaf && { key: decodeHex(proof.leaf.key), value: decodeHex(proof.leaf.value) };
+      const read = { leaf, siblings: proof.siblings.map(decodeHex) };
+      const verifies = (expected: Uint8Array | null) => isIndexed(decodeHex(key), expected, read, decodeHex(root));
+      expect(verifies(value === null ? null : decodeHex(value))).toBe(true);
+      expect(verifies(value === null ? decodeHex(root) : null)).toBe(false);
     }
   }
   expect(trees.length).toBeGreaterThan(0);
@@ -144,7 +144,7 @@ test("index", () => {
 test("commitments", () => {
   const all = loadJson<{ hash: string; name: string; salt: string; value: PlainJson }[]>("commitments.json");
   for (const { hash, name, salt, value } of all) {
-    expect(toHex(commitmentHash(name, hex(salt), toJson(value)))).toBe(hash);
+    expect(toHex(commitmentHash(name, decodeHex(salt), toJson(value)))).toBe(hash);
   }
   expect(all.length).toBeGreaterThan(0);
 });
@@ -288,7 +288,7 @@ describe("evidence", () => {
 
   function reportOn(good: string, { anchor: named, not_before, patch, text }: EvidenceCase) {
     const expected = named === null ? undefined : readAnchor(readVector(named));
-    const modified = text === undefined ? bytesOf(applyPatch(plainOf(readVector(good)), patch ?? [])) : utf8(text);
+    const modified = text === undefined ? bytesOf(applyPatch(parsePlainJson(readVector(good)), patch ?? [])) : utf8(text);
     return verifyEvidence(modified, { expected, notBefore: not_before ?? undefined }).report;
   }
 

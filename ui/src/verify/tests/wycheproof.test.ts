@@ -14,17 +14,17 @@ interface Vector {
 }
 
 /** The vector that ZIP-215 accepts and RFC 8032 rejects: R is y = 1 with the sign bit of x set. */
-const ONLY_ZIP_215 = 151;
+const ZIP215_ONLY_VECTOR = 151;
 
-const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex, "hex"));
+const decodeHex = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex, "hex"));
 
 test("every Wycheproof vector gives the expected result", () => {
   const file = new URL("../../../../tests/fixtures/wycheproof/ed25519.json", import.meta.url);
   const vectors = JSON.parse(readFileSync(file, "utf8")) as Vector[];
   expect(vectors).toHaveLength(151);
   for (const { id, did, message, signature, result, comment } of vectors) {
-    const signed = bytes(signature);
-    const verdict = signed.length === 64 && isSignedBy(did, signed, bytes(message));
-    expect(verdict, `${id}: ${comment}`).toBe(result === "valid" || id === ONLY_ZIP_215);
+    const signed = decodeHex(signature);
+    const verdict = signed.length === 64 && isSignedBy(did, signed, decodeHex(message));
+    expect(verdict, `${id}: ${comment}`).toBe(result === "valid" || id === ZIP215_ONLY_VECTOR);
   }
 });
