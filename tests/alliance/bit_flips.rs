@@ -237,7 +237,7 @@ fn any_bit_flip_is_detected_or_harmless() {
     }
     failures.extend(trial.flip_page_kinds(&pages, FLIPS_PER_KIND * rounds, &mut rng));
     println!(
-        "{} flips in {} kinds of pages: {} named, {} in what nobody reads",
+        "{} flips in {} kinds of pages: {} named, {} in unread bytes",
         trial.detected + trial.harmless,
         pages.kinds.len() + 1,
         trial.detected,

@@ -76,7 +76,7 @@ fn save_draft(local_store: &LocalStore, log: &RecordingLog, value: u64) {
     let key = format!("draft {}", value % 3);
     local_store.put("drafts", &key, &json!(value)).unwrap();
     assert_eq!(local_store.get("drafts", &key).unwrap(), Some(Value::from(value)));
-    log.record_event(ExternalEvent::OnDesk { key, value });
+    log.record_event(ExternalEvent::ValueSaved { key, value });
 }
 
 /// Creates a ledger, submits records, backs it up, checkpoints its WAL, continues, closes it and builds the views.
@@ -154,13 +154,13 @@ fn run_alliance(root: &Path, log: &RecordingLog) {
     log.record_event(ExternalEvent::Founded);
     let newest = Cell::new(0);
     let mut alliance = Alliance::new(root, 0, |event| match event {
-        SimEvent::MessageSent(by, message) => log.record_event(ExternalEvent::Said {
+        SimEvent::MessageSent(by, message) => log.record_event(ExternalEvent::MessageSent {
             by,
             bytes: message.to_bytes(),
         }),
         SimEvent::BlockStored { by, height, block } => {
             newest.set(newest.get().max(height));
-            log.record_event(ExternalEvent::Kept { by, height, block });
+            log.record_event(ExternalEvent::BlockStored { by, height, block });
         }
     });
     (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));

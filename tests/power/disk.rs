@@ -133,8 +133,8 @@ impl<'a> PowerCut<'a> {
 
     fn steps_of_file(&self, wanted: usize) -> impl Iterator<Item = (usize, &'a Step)> {
         self.steps.iter().enumerate().filter(move |(_, step)| match step {
-            Step::Write { file, .. } | Step::Length { file, .. } => *file == wanted,
-            Step::Sync { file } | Step::Failed { file } => *file == wanted,
+            Step::Write { file, .. } | Step::SetLength { file, .. } => *file == wanted,
+            Step::Sync { file } | Step::SyncFailed { file } => *file == wanted,
             _ => false,
         })
     }
@@ -156,11 +156,11 @@ impl<'a> PowerCut<'a> {
         let mut bytes = Vec::new();
         let events = self
             .steps_of_file(file)
-            .filter(|(_, step)| matches!(step, Step::Sync { .. } | Step::Failed { .. }));
+            .filter(|(_, step)| matches!(step, Step::Sync { .. } | Step::SyncFailed { .. }));
         let events: Vec<(usize, &Step)> = events.collect();
         for (at, step) in self.steps_of_file(file) {
             let next = events.iter().find(|(event, _)| *event > at);
-            if matches!(next, Some((_, Step::Failed { .. }))) {
+            if matches!(next, Some((_, Step::SyncFailed { .. }))) {
                 continue;
             }
             if at < synced {
@@ -195,7 +195,7 @@ fn resolve_names<'a>(changes: &[DirChange<'a>]) -> BTreeMap<&'a str, usize> {
 fn apply_step(bytes: &mut Vec<u8>, step: &Step, survives: &mut dyn FnMut(usize, usize) -> bool) {
     match step {
         Step::Write { at, bytes: written, .. } => write_chunks(bytes, *at, written, PAGE_BYTES, survives),
-        Step::Length { to, .. } if survives(0, 1) => bytes.resize(usize::try_from(*to).unwrap(), 0),
+        Step::SetLength { to, .. } if survives(0, 1) => bytes.resize(usize::try_from(*to).unwrap(), 0),
         _ => {}
     }
 }

@@ -20,15 +20,15 @@ pub enum Step {
         bytes: Vec<u8>,
     },
     /// The file was truncated, or extended with zeros.
-    Length { file: usize, to: u64 },
+    SetLength { file: usize, to: u64 },
     /// The file's writes are durable.
     Sync { file: usize },
     /// A sync failed: the OS has dropped the writes since the last one and does not retry them.
-    Failed { file: usize },
+    SyncFailed { file: usize },
     /// The directory entries of the file's folder are durable.
     SyncNames { file: usize },
     /// An externally visible event, which must survive a power loss.
-    Told(ExternalEvent),
+    External(ExternalEvent),
 }
 
 /// An externally visible event that must survive a power loss.
@@ -39,11 +39,11 @@ pub enum ExternalEvent {
     /// A record is confirmed in this block.
     Confirmed { record: Hash, height: u64, block: Hash },
     /// A value is saved in the local store.
-    OnDesk { key: String, value: u64 },
+    ValueSaved { key: String, value: u64 },
     /// A validator has stored a block with its certificate.
-    Kept { by: usize, height: u64, block: Hash },
+    BlockStored { by: usize, height: u64, block: Hash },
     /// A validator sent a message to the others.
-    Said {
+    MessageSent {
         by: usize,
         #[serde(serialize_with = "as_text", deserialize_with = "as_bytes")]
         bytes: Vec<u8>,

@@ -31,7 +31,7 @@ impl RecordingLog {
     }
 
     pub fn record_event(&self, event: ExternalEvent) {
-        self.perform(|| Step::Told(event), || Ok(())).unwrap();
+        self.perform(|| Step::External(event), || Ok(())).unwrap();
     }
 
     pub fn finish(&self) {
@@ -225,7 +225,7 @@ impl DatabaseHandle for RecordedFile {
             until_failure.store(remaining - 1, Ordering::Relaxed);
         }
         if remaining == 1 {
-            self.log.perform(|| Step::Failed { file }, || Ok(()))?;
+            self.log.perform(|| Step::SyncFailed { file }, || Ok(()))?;
             return Err(Error::other("the disk did not take it"));
         }
         self.log.perform(|| Step::Sync { file }, || Ok(()))?;
@@ -238,7 +238,7 @@ impl DatabaseHandle for RecordedFile {
     fn set_len(&mut self, size: u64) -> Result<()> {
         let file = self.entry.file;
         self.log
-            .perform(|| Step::Length { file, to: size }, || self.file.set_len(size))
+            .perform(|| Step::SetLength { file, to: size }, || self.file.set_len(size))
     }
 
     fn lock(&mut self, lock: LockKind) -> Result<bool> {

@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 pub const LEDGER_FOLDER: &str = "ledger";
 
 fn first_step_after_founding(steps: &[Step]) -> usize {
-    let founded = |step: &Step| *step == Step::Told(ExternalEvent::Founded);
+    let founded = |step: &Step| *step == Step::External(ExternalEvent::Founded);
     steps.iter().position(founded).unwrap() + 1
 }
 
@@ -31,10 +31,10 @@ impl AcknowledgedWrites {
         let mut acknowledged = Self::default();
         for step in steps {
             match step {
-                Step::Told(ExternalEvent::Confirmed { record, height, block }) => {
+                Step::External(ExternalEvent::Confirmed { record, height, block }) => {
                     acknowledged.records.push((*record, *height, *block));
                 }
-                Step::Told(ExternalEvent::OnDesk { key, value }) => {
+                Step::External(ExternalEvent::ValueSaved { key, value }) => {
                     acknowledged.drafts.insert(key.clone(), *value);
                 }
                 _ => {}
@@ -295,7 +295,7 @@ fn records_confirmed_after_failed_sync_are_durable() {
         let steps = record_task(&["failing", &number.to_string()]);
         let failed = steps
             .iter()
-            .position(|step| matches!(step, Step::Failed { .. }))
+            .position(|step| matches!(step, Step::SyncFailed { .. }))
             .unwrap();
         for end in cut_points(&steps, LEDGER_FOLDER, failed, 4, seed) {
             let acknowledged = AcknowledgedWrites::from_steps(&steps[..end]);

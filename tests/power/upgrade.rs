@@ -29,7 +29,7 @@ fn assert_task_survives_power_loss(task: &str) {
     let text = std::fs::read_to_string(fixture.join("root.json")).unwrap();
     let written: serde_json::Value = serde_json::from_str(&text).unwrap();
     let root: Hash = written["index_root"].as_str().unwrap().parse().unwrap();
-    let is_founded = |step: &Step| *step == Step::Told(ExternalEvent::Founded);
+    let is_founded = |step: &Step| *step == Step::External(ExternalEvent::Founded);
     let first = steps.iter().position(is_founded).unwrap() + 1;
     let files_after_loss = |end: usize, survival: Survival| -> Files {
         PowerCut::new(&steps, end, None).after_power_loss(

@@ -75,7 +75,7 @@ impl Recording {
     }
 
     fn first_step_after_founding(&self) -> usize {
-        let founded = |step: &Step| *step == Step::Told(ExternalEvent::Founded);
+        let founded = |step: &Step| *step == Step::External(ExternalEvent::Founded);
         self.steps.iter().position(founded).unwrap() + 1
     }
 
@@ -89,10 +89,10 @@ impl Recording {
         let mut newest_blocks = BTreeMap::new();
         for step in &self.steps[..end] {
             match step {
-                Step::Told(ExternalEvent::Said { by, bytes }) => {
+                Step::External(ExternalEvent::MessageSent { by, bytes }) => {
                     signed.observe(*by, &PeerMessage::parse(bytes).unwrap())
                 }
-                Step::Told(ExternalEvent::Kept { by, height, block }) => {
+                Step::External(ExternalEvent::BlockStored { by, height, block }) => {
                     newest_blocks.insert(*by, (*height, *block));
                 }
                 _ => {}
@@ -203,7 +203,8 @@ fn power_losses(recording: &Recording, seed: u64, ignored_syncs: Option<IgnoredS
         (first..=steps.len()).collect()
     } else {
         // Cut right after a message was sent, when it must already be on disk.
-        let send_steps = (first..steps.len()).filter(|at| matches!(steps[*at], Step::Told(ExternalEvent::Said { .. })));
+        let send_steps =
+            (first..steps.len()).filter(|at| matches!(steps[*at], Step::External(ExternalEvent::MessageSent { .. })));
         let send_steps: Vec<usize> = send_steps.collect();
         (0..CUT_POINTS)
             .map(|_| send_steps[rng.below(send_steps.len())] + 1)

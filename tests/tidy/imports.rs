@@ -106,7 +106,7 @@ impl<'a> Crate<'a> {
         Target::Module(module)
     }
 
-    /// What a name means in a module: a submodule, an imported name, an item of its own, or one behind a glob.
+    /// Resolves a name in a module to a submodule, an imported name, an item of its own, or one behind a glob.
     fn look_up(&self, path: &[String], name: &str, depth: usize) -> Option<Target> {
         let inner = [path, &[name.to_owned()]].concat();
         if self.0.contains_key(&inner) {

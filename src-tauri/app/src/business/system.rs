@@ -10,8 +10,8 @@ use ledger::{Party, Record};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::{KindId, Payload};
 
-/// What a business system adds to the general pages and to the signing flow. Every method is asked of every system, so
-/// each answers for its own views and payloads only; the defaults add nothing.
+/// The hooks of a business system into the general pages and the signing flow. Every method is called on every system,
+/// so each handles its own views and payloads only; the defaults add nothing.
 #[expect(unused_variables, reason = "the defaults name their parameters for the reader")]
 pub(super) trait BusinessSystem {
     /// Runs once when a ledger has been opened.

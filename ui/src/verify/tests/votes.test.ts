@@ -67,7 +67,7 @@ test.each<readonly [string, string, PlainObject]>([
   ["type", "a proposal for nothing", doubleVoteProof(signedVote("proposal"), signedVote("proposal", { block: null }))],
   ["members", "a precommit with a proof round", doubleVoteProof({ ...precommitA, proof_round: null }, precommitB)],
   ["members", "a vote of no kind", doubleVoteProof(precommitA, withoutMember(precommitB, "kind"))],
-  ["members", "a vote of nobody", doubleVoteProof(precommitA, withoutMember(precommitB, "key"))],
+  ["members", "a vote without a key", doubleVoteProof(precommitA, withoutMember(precommitB, "key"))],
   ["members", "a vote that names its network", doubleVoteProof(precommitA, { ...precommitB, network })],
   ["range", "a height of 0", doubleVoteProof(signedVote("precommit", { height: 0 }), precommitB)],
   ["range", "a round below 0", doubleVoteProof(precommitA, signedVote("precommit", { round: -1 }))],

@@ -227,13 +227,13 @@ mod tests {
         let cases: [Case; 5] = [
             ("one left", &[1, 2, 3], vec![removal_change(4)], &[1, 2, 3]),
             (
-                "one for another",
+                "one replaced",
                 &[1, 2, 3, 5],
                 vec![removal_change(4), new(5)],
                 &[1, 2, 3, 5],
             ),
-            ("all are others", &[5, 6, 7], others(new), &[5, 6, 7]),
-            ("nobody says where", &[5, 6, 7], others(without_address), &[1, 2, 3, 4]),
+            ("all replaced", &[5, 6, 7], others(new), &[5, 6, 7]),
+            ("addresses unknown", &[5, 6, 7], others(without_address), &[1, 2, 3, 4]),
             ("an invitation newer than our head", &[1, 2, 3], vec![], &[1, 2, 3, 4]),
         ];
         for (name, current, accepted, expected) in cases {

@@ -58,7 +58,7 @@ fn open_claim(clause: &ClauseView) -> Option<&ContractClaimView> {
     clause.claim.as_ref().filter(|claim| claim.stage != ClaimStage::Met)
 }
 
-/// What the creditor can claim on a clause now: by all known facts, or else ignoring those that only the debtor
+/// The claim open to the creditor on a clause now: by all known facts, or else ignoring those that only the debtor
 /// asserts.
 fn claimable_outcome(clause: &ClauseView) -> Option<&ExplainedOutcome> {
     let mut evaluation = [Some(&clause.now), clause.without.as_ref()].into_iter().flatten();

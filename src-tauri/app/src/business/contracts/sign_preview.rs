@@ -83,7 +83,7 @@ fn affected_contract(workspace: &Workspace, payload: &Payload) -> Result<Option<
     })
 }
 
-/// What a payload means for the clauses of its contract.
+/// The effects of a payload on the clauses of its contract.
 fn clause_effects(signing: &SigningContext<'_>, subject: &Subject) -> Result<Vec<SigningEffect>> {
     let SigningContext {
         workspace,

@@ -1,4 +1,4 @@
-//! Tests a contract between two sample firms: offer, delay, claim, dispute, settlement, fulfilment and replay.
+//! Tests a contract between two sample firms: offer, delay, claim, dispute, settlement, fulfilment, replay and PDFs.
 
 use super::pdf;
 use crate::App;

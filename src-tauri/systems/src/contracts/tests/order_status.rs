@@ -61,7 +61,7 @@ fn order_row_and_contract_agree_on_delay() {
             5,
         ),
         (
-            "a parcel that nobody announced",
+            "an unannounced parcel",
             vec![plan_step("B", "IN"), receipt_step("shipment:@B:IN", 20)],
             "there-late",
             6,

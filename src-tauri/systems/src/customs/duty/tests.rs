@@ -33,42 +33,42 @@ fn format_charges(landed: &LandedCost) -> String {
 fn each_charge_has_expected_amount_and_rule() {
     let cases = cases! {
         "a T-shirt on the last day of relief": "2026-06-30" => 2380 "eu-relief 0, eu-vat-ioss 380";
-        "the same a day later": "2026-07-01" => 2737 "eu-item-duty 300, eu-vat-ioss 437";
+        "a T-shirt after relief ends": "2026-07-01" => 2737 "eu-item-duty 300, eu-vat-ioss 437";
         "five T-shirts are one item": "2026-12-01" goods: [["610910", 10000]]
             => 12257 "eu-item-duty 300, eu-vat-ioss 1957";
-        "a line for each T-shirt changes nothing": "2026-12-01" goods: [["610910", 2000], ["610910", 2000], ["610910", 2000]]
+        "lines of one code are one item": "2026-12-01" goods: [["610910", 2000], ["610910", 2000], ["610910", 2000]]
             => 7497 "eu-item-duty 300, eu-vat-ioss 1197";
-        "a T-shirt and a watch are two": "2026-12-01" goods: [["610910", 2000], ["910211", 4000]]
+        "two codes are two items": "2026-12-01" goods: [["610910", 2000], ["910211", 4000]]
             => 7854 "eu-item-duty 600, eu-vat-ioss 1254";
-        "a silk and two wool blouses are two": "2026-12-01" goods: [["620610", 5000], ["620620", 6000]]
+        "two subheadings are two items": "2026-12-01" goods: [["620610", 5000], ["620620", 6000]]
             => 13804 "eu-item-duty 600, eu-vat-ioss 2204";
-        "one item from two countries is two": "2026-12-01" goods: [["610910", 2000, null, "CN"], ["610910", 2000, null, "VN"]]
+        "two origins are two items": "2026-12-01" goods: [["610910", 2000, null, "CN"], ["610910", 2000, null, "VN"]]
             => 5474 "eu-item-duty 600, eu-vat-ioss 874";
-        "ten digits tell more apart than six": "2026-12-01" vat: "F49", goods: [["6109100010", 2000], ["6109100090", 2000]]
+        "ten-digit items outside IOSS": "2026-12-01" vat: "F49", goods: [["6109100010", 2000], ["6109100090", 2000]]
             => 5474 "eu-item-duty 600, eu-vat-special 874";
-        "six digits do under IOSS": "2026-12-01" goods: [["6109100010", 2000], ["6109100090", 2000]]
+        "six-digit items under IOSS": "2026-12-01" goods: [["6109100010", 2000], ["6109100090", 2000]]
             => 5117 "eu-item-duty 300, eu-vat-ioss 817";
-        "tax at the border": "2026-12-01" vat: "F53" => 2737 "eu-item-duty 300, eu-vat-import 437";
+        "import VAT without IOSS": "2026-12-01" vat: "F53" => 2737 "eu-item-duty 300, eu-vat-import 437";
         "EUR 150 is of low value": "2026-12-01" goods: [["610910", 15000]]
             => 18207 "eu-item-duty 300, eu-vat-ioss 2907";
-        "a cent more is not, and IOSS ends": "2026-12-01" goods: [["610910", 15001, 1200]]
+        "over EUR 150, IOSS does not apply": "2026-12-01" goods: [["610910", 15001, 1200]]
             => 19993 "eu-tariff 1800, eu-vat-import 3192";
         "over EUR 150 with freight": "2026-12-01" freight: 1000, goods: [["610910", 20000, 1200], ["910211", 20000, 450]]
             => 52815 "eu-tariff 3382, eu-vat-import 8433";
-        "a rate that nobody gave": "2026-12-01" goods: [["610910", 20000]] => 23800 "eu-tariff ?, eu-vat-import 3800";
+        "missing tariff rate": "2026-12-01" goods: [["610910", 20000]] => 23800 "eu-tariff ?, eu-vat-import 3800";
         "a firm pays by tariff whatever the value": "2026-12-01" consumer: false, vat: "F53", goods: [["610910", 2000, 1200]]
             => 2666 "eu-tariff 240, eu-vat-import 426";
-        "perfume was never free of duty": "2026-06-30" goods: [["330300", 2000, 0]]
+        "perfume is excluded from relief": "2026-06-30" goods: [["330300", 2000, 0]]
             => 2380 "eu-tariff 0, eu-vat-ioss 380";
-        "perfume costs three euros now": "2026-12-01" goods: [["330300", 2000, 0]]
+        "perfume pays the item duty": "2026-12-01" goods: [["330300", 2000, 0]]
             => 2737 "eu-item-duty 300, eu-vat-ioss 437";
-        "the last day of three euros": "2028-06-30" => 2737 "eu-item-duty 300, eu-vat-ioss 437";
-        "the tariff of each line after that": "2028-07-01" goods: [["610910", 2000, 1200]]
+        "the last day of the item duty": "2028-06-30" => 2737 "eu-item-duty 300, eu-vat-ioss 437";
+        "tariff after the item duty ends": "2028-07-01" goods: [["610910", 2000, 1200]]
             => 2666 "eu-tariff 240, eu-vat-ioss 426";
         "freight is taxed too, in Finland at 25.5 percent": "2026-12-01" destination: "FI", freight: 500
             => 3514 "eu-item-duty 300, eu-vat-ioss 714";
         "Estonia before its rate rose": "2025-06-30" destination: "EE" => 2440 "eu-relief 0, eu-vat-ioss 440";
-        "Estonia a day later": "2025-07-01" destination: "EE" => 2480 "eu-relief 0, eu-vat-ioss 480";
+        "Estonia after its rate rose": "2025-07-01" destination: "EE" => 2480 "eu-relief 0, eu-vat-ioss 480";
         "two items to France": "2026-12-01" destination: "FR", goods: [["610910", 2000], ["910211", 4000]]
             => 7920 "eu-item-duty 600, eu-vat-ioss 1320";
         "the last day of the French tax": "2026-06-30" destination: "FR", goods: [["610910", 2000], ["910211", 4000]]

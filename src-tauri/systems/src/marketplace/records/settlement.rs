@@ -1,4 +1,4 @@
-//! Record bodies for goods receipts, invoices, payments, returns and reviews.
+//! Record bodies for goods receipts, invoices, payments, returns, reviews and order confirmations.
 //!
 //! Invoice, payment and return records commute: the invoice's or order's state decides what is allowed, so neither side
 //! can block the other's payment or withdrawal by writing first.
