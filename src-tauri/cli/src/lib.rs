@@ -35,7 +35,7 @@ use std::process::ExitCode;
 
 /// Origin, tracking and proof for trade between China and Europe.
 #[derive(Debug, Parser)]
-#[command(name = "sealroad", version, about)]
+#[command(name = "sealroad", version)]
 struct Arguments {
     /// Language of messages; defaults to that of the environment.
     #[arg(long, global = true, value_enum)]
@@ -140,7 +140,7 @@ enum Command {
     },
     /// Show the effects of a record across all systems.
     Moved(record_effects::EffectsArgs),
-    /// Assess the creditworthiness of firms.
+    /// Assess the creditworthiness of companies.
     Credit {
         #[command(subcommand)]
         command: credit::CreditCommand,
@@ -155,7 +155,7 @@ enum Command {
         #[command(subcommand)]
         command: customs::CebCommand,
     },
-    /// Manage the firm's keys: signing authority, the printed recovery kit, and recovery after a loss.
+    /// Manage the company's keys: signing authority, the printed recovery kit, and recovery after a loss.
     Keys {
         #[command(subcommand)]
         command: keys::KeysCommand,
