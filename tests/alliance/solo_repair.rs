@@ -188,7 +188,7 @@ fn undecided_block_is_discarded() {
     assert!(
         report.faults[0]
             .description
-            .contains("records stand after the newest block"),
+            .contains("records exist after the newest block"),
         "{:?}",
         report.faults
     );

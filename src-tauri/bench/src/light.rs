@@ -148,7 +148,9 @@ pub(super) fn serve_chain(path: &Path, blocks: u64) -> Result<ServedChain, UserE
         limits: Limits::default(),
     };
     let network = Network::start(&node, membership)?;
-    let address = network.address().ok_or_else(|| bench_error("nobody listens"))?;
+    let address = network
+        .address()
+        .ok_or_else(|| bench_error("the node is not listening"))?;
     Ok(ServedChain {
         genesis,
         descriptor: descriptor(Address::from(address)),
@@ -219,7 +221,12 @@ fn sync_light_node(
     trusted: &Trusted,
     follow: &[Subject],
 ) -> Result<SyncCost, UserError> {
-    let proxy = CountingProxy::start(served.network.address().ok_or_else(|| bench_error("nobody listens"))?)?;
+    let proxy = CountingProxy::start(
+        served
+            .network
+            .address()
+            .ok_or_else(|| bench_error("the node is not listening"))?,
+    )?;
     let mut descriptor = served.descriptor.clone();
     descriptor.addresses = vec![Address::from(proxy.address)];
     let invitation = Invitation::new(served.genesis.clone(), vec![descriptor]).to_text();

@@ -198,7 +198,12 @@ fn measure_cpu(mut answer: impl FnMut() -> Result<Vec<u8>, UserError>) -> Result
 /// Measures one sync round of an idle, synced light node over HTTPS: bytes in both directions and CPU time of both
 /// ends.
 fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
-    let wire = CountingProxy::start(served.network.address().ok_or_else(|| bench_error("nobody listens"))?)?;
+    let wire = CountingProxy::start(
+        served
+            .network
+            .address()
+            .ok_or_else(|| bench_error("the node is not listening"))?,
+    )?;
     let mut descriptor = served.descriptor.clone();
     descriptor.addresses = vec![Address::from(wire.address)];
     let folder = DataFolder::open(path)?;

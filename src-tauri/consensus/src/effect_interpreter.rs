@@ -213,7 +213,7 @@ impl EffectInterpreter {
         let Some(header) = self.headers.get(&certificate.value_id) else {
             // A block is decided only after its proposal, and every proposal's header is stored.
             self.effects
-                .push(Effect::Halted("a block was decided that nobody proposed".to_owned()));
+                .push(Effect::Halted("a block was decided without a proposal".to_owned()));
             return;
         };
         self.effects.push(Effect::Commit {

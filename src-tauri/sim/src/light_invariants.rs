@@ -26,7 +26,7 @@ impl World {
         if light_node.eclipsed_at.is_some_and(|height| height != now.0) {
             return Err(invariant_violation(
                 "light-moved",
-                format!("light node {at}, told only lies, went on to {now:?}"),
+                format!("light node {at}, given only false answers, advanced to {now:?}"),
             )
             .into());
         }

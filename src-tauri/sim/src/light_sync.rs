@@ -267,7 +267,7 @@ impl World {
             return Ok(());
         };
         let answered = light_node.handle_response(self.now, body).map_err(|error| {
-            let what = format!("light node {at} cannot keep what it was told: {error:?}");
+            let what = format!("light node {at} cannot store a response: {error:?}");
             SimAbort::from(invariant_violation("light-stopped", what))
         })?;
         if let Some(stop) = light_node.due_crash() {

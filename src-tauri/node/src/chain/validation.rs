@@ -34,7 +34,7 @@ impl Chain {
         if let Some(bad) = outcomes.iter().position(|outcome| !in_this_block(outcome)) {
             let reason = match outcomes.get(bad) {
                 Some(Outcome::Refused(violation)) => format!("record {bad} breaks {violation}"),
-                _ => format!("record {bad} stands in a block already"),
+                _ => format!("record {bad} is already in a block"),
             };
             return Ok(Err(invalid_block(reason)));
         }

@@ -73,7 +73,7 @@ impl Checker {
     }
 
     fn check_inclusion(&mut self, number: u64) -> Result<()> {
-        let unplaced = || NodeError::damaged(LEDGER_FILE, format!("record number {number} stands nowhere"));
+        let unplaced = || NodeError::damaged(LEDGER_FILE, format!("record number {number} is in no block"));
         let place = self.store.record_position(number)?.ok_or_else(unplaced)?;
         let at = (place.height, u32::try_from(place.index).unwrap_or(u32::MAX));
         let mut found = Err("it is missing".to_owned());
@@ -98,7 +98,7 @@ impl Checker {
             proof.verify(&record.leaf(), &block.header.records_root)
         });
         let wrong = [
-            (!is_included, "it does not stand there"),
+            (!is_included, "it is not at that position"),
             (record.verify_signature().is_err(), "its signature does not verify"),
             (
                 !self.store.is_indexed(&record.id(), number)?,
@@ -144,7 +144,7 @@ impl Checker {
             ),
             (
                 self.store.subject_name(subject)?.as_deref() != Some(subject.as_str()),
-                "stands under another name",
+                "is stored under another name",
             ),
         ];
         for (_, description) in wrong.into_iter().filter(|(wrong, _)| *wrong) {

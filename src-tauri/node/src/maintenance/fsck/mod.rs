@@ -388,7 +388,7 @@ impl Checker {
                 );
             }
             if self.store.subject_name(subject)?.as_deref() != Some(subject.as_str()) {
-                self.report_block(height, format!("subject {subject} stands under another name"));
+                self.report_block(height, format!("subject {subject} is stored under another name"));
             }
             let state = self.store.state_bytes(subject)?.unwrap_or_default();
             changes.push((subject.index_key(), row.index_value(Hash::of(&state)).hash()));

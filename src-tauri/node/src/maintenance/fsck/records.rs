@@ -80,7 +80,7 @@ impl Checker {
             .for_each_line(next, u64::MAX, |number, line| lines.push((number, Record::parse(line))))?;
         self.store.roll_back()?;
         if staged.is_none() && !lines.is_empty() {
-            self.report_ledger("records stand after the newest block");
+            self.report_ledger("records exist after the newest block");
         }
         for (number, record) in lines {
             if record.is_err() || record.is_ok_and(|record| record.verify_signature().is_err()) {
