@@ -142,12 +142,16 @@ impl App {
 }
 
 /// The default data folder, under `XDG_DATA_HOME` or `~/.local/share` on Linux, `~/Library/Application Support` on
-/// macOS, the roaming application data folder on Windows.
+/// macOS, `APPDATA` on Windows.
 ///
 /// # Errors
 /// The user has no home folder.
 pub fn default_folder() -> Result<PathBuf> {
-    dirs::data_dir()
+    // `dirs` asks Windows and ignores the variable, under which existing ledgers were created.
+    let app_data = std::env::var_os("APPDATA").filter(|path| cfg!(windows) && !path.is_empty());
+    app_data
+        .map(PathBuf::from)
+        .or_else(dirs::data_dir)
         .map(|base| base.join("Sealroad"))
         .ok_or_else(|| UserError::new(ErrorCode::NoHome))
 }
