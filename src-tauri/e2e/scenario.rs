@@ -9,7 +9,7 @@
 //! exporter signs                    reviews, signs, and waits until the validators have confirmed it
 //! ```
 //!
-//! [`Company::act`] lists the other verbs. `byways.txt` continues with the remaining features, so that every screen is
+//! [`Company::run_command`] lists the other verbs. `byways.txt` continues with the remaining features, so that every screen is
 //! shown.
 
 use std::{

@@ -4,7 +4,7 @@
 //! shipment planned, packed, two departures and arrivals, two exceptions and a resolution, delivery, inspection). The
 //! output is deterministic for a seed and start time.
 //!
-//! [`Traffic::trades`] generates whole trades across all systems.
+//! [`Traffic::interleaved_trades`] generates whole trades across all systems.
 
 mod trade;
 

@@ -78,7 +78,7 @@ impl RuleSet {
 }
 
 /// Deserialises an optional member added after set 1. It rejects `null`, which would hide the member from
-/// [`RuleSet::admits`] although a set 1 node rejects the body.
+/// [`RuleSet::check_payload`] although a set 1 node rejects the body.
 pub(crate) fn deserialize_later_member<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     from: D,
 ) -> Result<Option<T>, D::Error> {

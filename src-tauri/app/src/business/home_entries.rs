@@ -29,14 +29,14 @@ pub(crate) fn home_entry(code: &str, row: Option<Row>, time: Option<String>, val
     }
 }
 
-/// Like [`entry`], with the name of a party.
+/// Like [`home_entry`], with the name of a party.
 pub(crate) fn entry_with_party(code: &str, row: &Row, time: Option<String>, party: LocalText) -> HomeEntry {
     let mut line = home_entry(code, Some(row.clone()), time, &[]);
     line.names.insert("party".to_owned(), party);
     line
 }
 
-/// Like [`open_subjects`], and adds an entry with the number of rows beyond the limit.
+/// The open subjects of these types, up to `limit`. Adds an entry with the number of rows beyond the limit.
 pub(crate) fn open_rows(workspace: &Workspace, types: &[&str], limit: u32, home: &mut Home) -> Result<Vec<Row>> {
     let page = open(workspace, types, limit)?;
     if page.total > limit {

@@ -5,7 +5,7 @@
 //! rendering performs no look-ups.
 //!
 //! Only records are signed, never a PDF, which anyone can edit. So every page names its source, and the first has a QR
-//! code that leads to it ([`DocumentSource::code`]). The evidence is embedded only on request.
+//! code that leads to it ([`DocumentSource::qr_text`]). The evidence is embedded only on request.
 
 mod contract;
 mod credit_report;

@@ -63,7 +63,7 @@ pub fn run_json(arguments: &[&str]) -> Value {
     serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{arguments:?}: {error}: {output:?}"))
 }
 
-/// Like [`json`], with `text` on standard input.
+/// Like [`run_json`], with `text` on standard input.
 pub fn json_with_stdin(text: &str, arguments: &[&str]) -> Value {
     let mut child = sealroad_command(arguments)
         .stdin(Stdio::piped())

@@ -78,7 +78,7 @@ impl TreeCache {
         ledger::index::update(&CachedTree { cache: self, store }, changes)
     }
 
-    /// Applies a batch computed by [`TreeCache::update`].
+    /// Applies a batch computed by [`TreeCache::compute_update`].
     pub fn apply(&mut self, batch: UpdateBatch, records: u64) {
         let clean = self.clean.get_mut();
         for (path, node) in batch.nodes {

@@ -17,7 +17,7 @@
 //! arithmetic is exact, in integers.
 //!
 //! The idea and the payoffs come from the founding paper (section 2.4). Its printed thresholds, "δ < u/c" to keep and
-//! "δ > 1 + u/c" to break, do not follow from those payoffs; [`note`] explains this to its readers. Requirements R26,
+//! "δ > 1 + u/c" to break, do not follow from those payoffs; [`threshold_note`] explains this to its readers. Requirements R26,
 //! R28, R36 and 1.9.
 
 use crate::shared::check::MAX_MILLIONTHS;

@@ -174,7 +174,7 @@ pub const fn overall_side(merchant: &Score, buyer: &Score) -> Side {
     if buyer_first { Side::Buyer } else { Side::Seller }
 }
 
-/// The score for the given weights of honoured and broken promises, in [`ONE`]s.
+/// The score for the given weights of honoured and broken promises, in [`FULL_WEIGHT`]s.
 fn score_from_weights(honoured: i64, broken: i64) -> i32 {
     let [good, all] = PRIOR.map(i128::from);
     let (honoured, broken) = (i128::from(honoured), i128::from(broken));

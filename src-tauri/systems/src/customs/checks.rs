@@ -51,7 +51,7 @@ pub enum FindingLevel {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 #[ts(optional_fields)]
 pub struct Finding {
-    /// Which check found it: one of [`CHECKS`].
+    /// Which check found it: one of [`CHECK_NAMES`].
     pub check: &'static str,
     /// Its severity.
     pub level: FindingLevel,

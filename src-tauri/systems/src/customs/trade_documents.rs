@@ -4,7 +4,7 @@
 //! File readers and the ledger fill it in, [`checks`](super::checks) compare it, exports write it out. A value that a
 //! document lacks is `None`: nothing is guessed, and a missing value contradicts nothing.
 //!
-//! A field is named by its path: `declaration.lines.2.net` is the net mass of the third line. [`TradeDocuments::record`] finds
+//! A field is named by its path: `declaration.lines.2.net` is the net mass of the third line. [`TradeDocuments::source_record`] finds
 //! the record that a field comes from.
 
 mod day;

@@ -29,7 +29,7 @@ const fn text_format(min: usize, max: usize) -> Format {
     }
 }
 
-/// Each format with its AIs, single or as inclusive ranges. Measures are in [`MEASURES`].
+/// Each format with its AIs, single or as inclusive ranges. Measures are in [`MEASURE_AIS`].
 const FORMATS: &[(Format, &str)] = &[
     (numeric_format(1, 1), "4321-4323 7252"),
     (numeric_format(2, 2), "20 7241"),

@@ -49,7 +49,7 @@ fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersRe
 
 /// Serves light-node requests directly from the driver, for simulation.
 impl Driver {
-    /// As [`headers`].
+    /// As [`serve_headers`].
     ///
     /// # Errors
     /// On storage errors.

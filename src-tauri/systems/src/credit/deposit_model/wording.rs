@@ -3,7 +3,7 @@
 use super::WHOLE;
 use crate::shared::goods::LocalText;
 
-/// Counts quoted by [`note`]: random cases tried, cases the paper's thresholds get wrong, and cases they leave
+/// Counts quoted by [`threshold_note`]: random cases tried, cases the paper's thresholds get wrong, and cases they leave
 /// undecided. A test recounts them.
 pub(super) const NOTE_CASE_COUNTS: [u32; 3] = [200_000, 107_102, 39_958];
 
