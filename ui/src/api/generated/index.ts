@@ -34,7 +34,7 @@ export type Amendment<T> = {
  */
 revision: number, 
 /**
- * All details as they are now; `number` says which subject is meant.
+ * The complete new details; `number` identifies the subject.
  */
 details: T, 
 /**
@@ -42,7 +42,7 @@ details: T,
  */
 lifecycle: Lifecycle, 
 /**
- * Public codes of the version before, sorted: the claim on those that `details` no longer has ends.
+ * Public codes of the previous version, sorted. Claims on those missing from `details` are released.
  */
 former_codes: Array<string>, 
 /**
@@ -60,11 +60,11 @@ subject: string,
  */
 quantity: Quantity, 
 /**
- * The quantity went into this many lots together; the record does not say how much into each.
+ * The number of output lots that share this quantity; the record does not state the split.
  */
 shared_by?: number, 
 /**
- * The record that says so.
+ * The record of the transfer.
  */
 record: string, };
 
@@ -78,11 +78,11 @@ filing: string,
  */
 appeal: string, 
 /**
- * The decision that was appealed, so that all who heard it know which one is meant.
+ * The appealed decision, repeated so that subscribers can identify it.
  */
 decision: string, 
 /**
- * The decision does not stand: it counts against nobody.
+ * Whether the appeal succeeds: the decision ends and counts against no party.
  */
 upheld: boolean, 
 /**
@@ -104,57 +104,45 @@ place: Place,
  */
 at: EventTime, 
 /**
- * How.
+ * Mode of transport.
  */
 mode: Mode, };
 
-export type RejectedRecordLine = { 
-/**
- * RecordId.
- */
-id: string, 
-/**
- * What it says.
- */
-payload: Payload, 
-/**
- * What the first subject it writes is called here.
- */
-subject: Row, 
-/**
- * The rule that keeps it out.
- */
-why: UserError, 
-/**
- * Since when.
- */
-at: string, 
-/**
- * The newest confirmed record about that subject, which may have come before it; null: none.
- */
-instead: string | null, 
-/**
- * What its private fields say: who says it again need not type them again.
- */
-private?: Record<string, unknown>, };
-
 export type AttachedFile = { 
 /**
- * By which a review is told of it.
+ * The id to pass to `review`.
  */
 id: string, 
 /**
- * Its name, as it will be kept.
+ * Its sanitised file name.
  */
 name: string, 
 /**
- * What it is: `application/pdf`.
+ * Its media type, such as `application/pdf`.
  */
 media_type: string, 
 /**
  * Bytes of its content.
  */
 size: number, };
+
+export type AwaitedAnswer = { 
+/**
+ * The record kind of the answer, without form: `marketplace.accepted`.
+ */
+kind: string, 
+/**
+ * The party that must answer.
+ */
+by: PartyRef, 
+/**
+ * The waiting party.
+ */
+to: PartyRef, 
+/**
+ * The deadline.
+ */
+until: string | null, };
 
 export type BlockRow = { 
 /**
@@ -178,7 +166,7 @@ records: number,
  */
 header: string, 
 /**
- * Who signed it, of how many.
+ * The number of signers, and of validators.
  */
 signers: [number, number], };
 
@@ -194,89 +182,18 @@ height: number, };
 
 export type Bps = number;
 
-export type MigrationResult = { 
-/**
- * Records that were signed.
- */
-records: number, 
-/**
- * What the rules here did not allow.
- */
-refused: Array<MigrationRefusal>, 
-/**
- * How it stands now.
- */
-page: MigrationPreview, };
-
-export type MigrationLine = { 
-/**
- * Its line there.
- */
-row: Row, 
-/**
- * `ready`; `here`: it stands here already; or why it stays: `gone` (nothing is left of it), `recalled`, `foreign` (made of goods of
- * another owner).
- */
-state: string, 
-/**
- * Of a lot, how much of it comes.
- */
-amount: Quantity | null, 
-/**
- * Numbers of what comes with it.
- */
-along: Array<string>, };
-
-export type MigrationPreview = { 
-/**
- * The old ledger's name.
- */
-network: string, 
-/**
- * Its products and lots.
- */
-lines: Array<MigrationLine>, };
-
-export type MigrationRefusal = { 
-/**
- * Its number.
- */
-number: string, 
-/**
- * Why.
- */
-why: UserError, };
-
-export type Provenance = { 
-/**
- * SHA-256 of the evidence file about it, which its author keeps.
- */
-evidence: string, 
-/**
- * The other ledger's network.
- */
-network: string, 
-/**
- * RecordId there.
- */
-record: string, 
-/**
- * Witnessed time of its block there.
- */
-time: string, };
-
 export type Call = { "call": "session", } | { "call": "set-up", 
 /**
  * The firm.
  */
 profile: Profile, 
 /**
- * Protects the key file where the system has no keychain; at least 8 characters. None: keychain wanted.
+ * Encrypts the keystore where the system has no keychain; at least 8 characters. None: use the keychain.
  */
 passphrase: string | null, 
 /**
- * Join the network of this invitation file, base64; the firm registers itself there once it is admitted. None: found a
- * ledger of one's own.
+ * Invitation file of the network to join, base64; the firm registers once it is admitted. None: create a solo
+ * ledger.
  */
 invitation?: string, } | { "call": "join-firm", 
 /**
@@ -288,7 +205,7 @@ invitation: string,
  */
 party: string, 
 /**
- * Protects the key file, as in `set-up`.
+ * Encrypts the keystore, as in `set-up`.
  */
 passphrase: string | null, } | { "call": "restore", 
 /**
@@ -304,7 +221,7 @@ party: string, } | { "call": "unlock",
  */
 passphrase: string, } | { "call": "home", } | { "call": "search", 
 /**
- * Words, codes, scanned labels (GS1 element strings and Digital Links too).
+ * Keywords, codes or scanned labels, including GS1 element strings and Digital Links.
  */
 text: string, 
 /**
@@ -312,7 +229,7 @@ text: string,
  */
 limit: number, } | { "call": "tariff", 
 /**
- * Words in any of our languages, or a number or its beginning.
+ * Keywords in any supported language, or a tariff code or its prefix.
  */
 text: string, 
 /**
@@ -324,15 +241,15 @@ limit: number, } | { "call": "places" } & PlaceQuery | { "call": "locate" } & Pl
  */
 table: Table, 
 /**
- * Words to filter by; empty for all.
+ * Text filter; empty for all rows.
  */
 text: string, 
 /**
- * Only what this party (did:key) founded.
+ * Only subjects created by this party (did:key).
  */
 by?: string, 
 /**
- * Of goods on offer only those.
+ * Filter for listings.
  */
 offers?: OfferFilter, 
 /**
@@ -365,11 +282,11 @@ subject: string, } | { "call": "trace",
  */
 subject: string, } | { "call": "parties", } | { "call": "save-draft", 
 /**
- * None: a new one.
+ * None creates a new draft.
  */
 id: string | null, 
 /**
- * Whatever stands in the form.
+ * The form's contents.
  */
 form: JsonValue, 
 /**
@@ -377,27 +294,27 @@ form: JsonValue,
  */
 kind: string, } | { "call": "drafts", } | { "call": "discard-draft", 
 /**
- * Which.
+ * The draft's id.
  */
 id: string, } | { "call": "check", 
 /**
- * What would be said.
+ * The payload to validate.
  */
 payload: Payload, 
 /**
- * What would be said to some only: name of the private field → value.
+ * Its private fields: name → value.
  */
 private?: Record<string, unknown>, } | { "call": "review", 
 /**
- * What will be said, in order; 1–1,000.
+ * The payloads, in order; 1–1,000.
  */
 payloads: Array<Payload>, 
 /**
- * Files attached to the one record of two sides that this is about, by their ids; at most 8.
+ * Ids of attached files, at most 8; only for a single bilateral record.
  */
 attached?: Array<string>, 
 /**
- * For each payload what is said to some only: name of the private field → value. Who may read it follows from the payload.
+ * The private fields of each payload: name → value. The payload determines their readers.
  */
 private?: Array<Record<string, unknown>>, } | { "call": "sign", 
 /**
@@ -449,7 +366,7 @@ limit: number, } | { "call": "verify",
  */
 file: string, 
 /**
- * Demand this anchor, base64; none: the networks pinned in this app (our own among them).
+ * The required anchor, base64; none: any network pinned in this app, including our own.
  */
 anchor: string | null, 
 /**
@@ -469,7 +386,7 @@ anchor: string, } | { "call": "unpin-network",
  */
 network: string, } | { "call": "pinned", } | { "call": "export", 
 /**
- * What about.
+ * The subject to export.
  */
 subject: string | null, 
 /**
@@ -477,15 +394,16 @@ subject: string | null,
  */
 record: string | null, 
 /**
- * `evidence`, `epcis`, `credential`, `anchor`, `verifier`; of a record also `first-evidence` (it was brought) and `vc` (itself).
+ * `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
+ * migrated) and `vc` (the record itself).
  */
 as: string, } | { "call": "paper", 
 /**
- * Which.
+ * The type of document.
  */
 paper: PdfKind, 
 /**
- * What about.
+ * The subject it describes.
  */
 subject: string, 
 /**
@@ -493,7 +411,7 @@ subject: string,
  */
 language: string, 
 /**
- * Embed the evidence, which names everybody in the history of the goods.
+ * Embed the evidence, which names every party in the history of the goods.
  */
 evidence?: boolean, } | { "call": "import-preview", 
 /**
@@ -513,11 +431,11 @@ as: string | null,
  */
 mapping: Mapping | null, 
 /**
- * How it is read, where that is not left to detection.
+ * Overrides for format detection.
  */
 options?: ImportOptions, } | { "call": "import-template", 
 /**
- * Which one.
+ * `shipments` or `products`.
  */
 as: string, 
 /**
@@ -533,19 +451,19 @@ import: string,
  */
 mapping: Mapping | null, 
 /**
- * Cells mended by hand before signing.
+ * Cells corrected by hand before signing.
  */
 mended: Array<CorrectedCell>, } | { "call": "import-progress", 
 /**
- * Which.
+ * The import's id.
  */
 import: string, } | { "call": "import-cancel", 
 /**
- * Which.
+ * The import's id.
  */
 import: string, } | { "call": "settings", } | { "call": "change-settings", 
 /**
- * All of them.
+ * The complete new settings.
  */
 settings: Settings, } | { "call": "backup", } | { "call": "fsck", } | { "call": "repair", } | { "call": "confirm-votes-lost", } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
 /**
@@ -553,7 +471,7 @@ settings: Settings, } | { "call": "backup", } | { "call": "fsck", } | { "call": 
  */
 address: string, } | { "call": "seat-make", 
 /**
- * What people call it.
+ * The validator's display name.
  */
 name: string, 
 /**
@@ -565,7 +483,7 @@ address: string, } | { "call": "invite", } | { "call": "trust",
  */
 invitation: string, } | { "call": "bring-look", 
 /**
- * Folder of the old ledger, an absolute path; nobody has it open.
+ * Absolute path of the source ledger's folder, which must not be open elsewhere.
  */
 folder: string, } | { "call": "bring", 
 /**
@@ -573,15 +491,15 @@ folder: string, } | { "call": "bring",
  */
 folder: string, 
 /**
- * Subjects there; none: all that can come.
+ * Subjects of the source ledger; empty: all eligible ones.
  */
 subjects: Array<string>, } | { "call": "desks", } | { "call": "desk-listen", 
 /**
- * The port; none: we only ask.
+ * The port; none: outbound connections only.
  */
 port: number | null, } | { "call": "desk-meet", 
 /**
- * Its card, as [`DesksPage`] shows ours.
+ * Its contact card, in the form in which [`DirectExchangeOverview`] shows ours.
  */
 card: string, } | { "call": "desk-forget", 
 /**
@@ -589,11 +507,12 @@ card: string, } | { "call": "desk-forget",
  */
 node: string, } | { "call": "desk-choose", 
 /**
- * RecordId of theirs.
+ * RecordId of the peer's record.
  */
 rival: string, 
 /**
- * Theirs stands, and ours is set aside; otherwise ours stays, and the validators decide by what reaches them first.
+ * True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
+ * reaches them first.
  */
 theirs: boolean, } | { "call": "aside-done", 
 /**
@@ -605,7 +524,7 @@ id: string, } | { "call": "document-attach",
  */
 name: string, 
 /**
- * What it is: `application/pdf`; empty if that is not known.
+ * Media type, such as `application/pdf`; empty if unknown.
  */
 media_type: string, 
 /**
@@ -613,7 +532,7 @@ media_type: string,
  */
 file: string, } | { "call": "document-detach", 
 /**
- * From [`Attached`].
+ * From [`AttachedFile`].
  */
 id: string, } | { "call": "picture-keep", 
 /**
@@ -621,15 +540,15 @@ id: string, } | { "call": "picture-keep",
  */
 file: string, } | { "call": "picture", 
 /**
- * SHA-256, as the page names it.
+ * Its SHA-256, as given in the listing.
  */
 hash: string, 
 /**
- * did:key of who offers them.
+ * did:key of the seller.
  */
 seller: string, } | { "call": "documents", } | { "call": "document-save", 
 /**
- * RecordId of the record that names it.
+ * RecordId of the record it is attached to.
  */
 record: string, 
 /**
@@ -637,7 +556,7 @@ record: string,
  */
 place: string, 
 /**
- * Folder to write to, or the file itself, an absolute path; none: the user's downloads. Nothing is written over.
+ * Absolute path of the target folder or file; none: the user's downloads. Never overwrites a file.
  */
 to: string | null, } | { "call": "keys", } | { "call": "kit-make", 
 /**
@@ -657,15 +576,15 @@ words: string, } | { "call": "kit-forget", } | { "call": "next-root", } | { "cal
  */
 words: string, 
 /**
- * Why, 1–200 characters; everybody can read it.
+ * The reason, 1–200 characters; it is public.
  */
 reason: string, 
 /**
- * RFC 3339 in the protocol's form: what the old key signed since then is suspect.
+ * RFC 3339 in the protocol's form; records signed by the old key since then are suspect.
  */
 suspected_since: string | null, 
 /**
- * Protects the new key file, where one is made.
+ * Encrypts the new keystore, if one is created.
  */
 passphrase: string | null, } | { "call": "contract-templates", 
 /**
@@ -689,23 +608,23 @@ contract: string,
  */
 height: number | null, } | { "call": "credit", 
 /**
- * did:key of the firm; or an inquiry: then as the answer to it must be, compared with the one that came.
+ * did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
  */
 about: string, } | { "call": "promise", 
 /**
- * What it is about.
+ * The parameters of the trade.
  */
 trade: PromisedTrade, 
 /**
- * Which of its numbers the curve goes over …
+ * The parameter that the curve varies.
  */
 dragged: CurveParameter, 
 /**
- * … from where …
+ * Start of its range.
  */
 from: number, 
 /**
- * … to where.
+ * End of its range.
  */
 to: number, } | { "call": "filing-draft", 
 /**
@@ -713,11 +632,11 @@ to: number, } | { "call": "filing-draft",
  */
 shipment: string, 
 /**
- * Under which rules; none: those that fit best.
+ * The customs regime; none: the best fit.
  */
 regime: Regime | null, } | { "call": "customs-check", 
 /**
- * What is being typed.
+ * The draft declaration.
  */
 typed: FilingInput | null, 
 /**
@@ -729,7 +648,7 @@ filing: string | null, } | { "call": "ceb-export",
  */
 filing: string, 
 /**
- * What only that client asks; none: as it was used last.
+ * Details that only that client needs; none: the last ones used.
  */
 particulars: CebParticulars | null, } | { "call": "about", };
 
@@ -739,7 +658,7 @@ export type CallView = {
  */
 record: string, 
 /**
- * Place of the clause in the contract, from 0.
+ * Index of the clause in the contract, from 0.
  */
 clause: number, 
 /**
@@ -747,17 +666,17 @@ clause: number,
  */
 share: Bps, 
 /**
- * How far what the clause has come to is called, with what was met of it before.
+ * The level up to which the clause's amount is covered: called, or met before the call.
  */
 upto: Bps, 
 /**
- * So much is still to be paid: the creditor has neither released the guarantee nor said that it is met.
+ * The amount still to be paid: neither released nor confirmed as met by the creditor.
  */
 open: Bps, };
 
 export type Cargo = { 
 /**
- * What it is, 1–500 code points.
+ * Description of the goods, 1–500 code points.
  */
 description: string, 
 /**
@@ -779,7 +698,7 @@ subject: string,
  */
 standard: string, 
 /**
- * Who issued it.
+ * Its issuer.
  */
 issuer: string, 
 /**
@@ -793,7 +712,7 @@ today: Validity, };
 
 export type CaseFile = { 
 /**
- * What the papers say, each apart.
+ * The contents of each trade document.
  */
 papers: Papers, 
 /**
@@ -801,7 +720,7 @@ papers: Papers,
  */
 valuation: Valuation | null, 
 /**
- * What the goods cost when they have arrived in the EU; null where that cannot be reckoned.
+ * The landed cost in the EU; null if it cannot be calculated.
  */
 landed: LandedCost | null, 
 /**
@@ -813,11 +732,11 @@ certificates: Array<CaseCertificate>,
  */
 origins: Array<CaseOrigin>, 
 /**
- * Laws that a decision can rest on today.
+ * Legal bases currently available for a decision.
  */
 bases: Array<DecisionBasis>, 
 /**
- * Lines of subjects that are mentioned.
+ * Table rows of the mentioned subjects.
  */
 names: { [key in string]: Row }, };
 
@@ -831,33 +750,33 @@ points: number,
  */
 check: string, 
 /**
- * How much it weighs.
+ * Its severity.
  */
 level: FindingLevel, 
 /**
- * The cell to look at, as a path into [`TradeDocuments`]: `declaration.lines.2.net`.
+ * The field concerned, as a path into [`TradeDocuments`]: `declaration.lines.2.net`.
  */
 field: string, 
 /**
- * The cell it does not agree with.
+ * The field that it conflicts with.
  */
 against?: string, 
 /**
- * The records that both cells come from.
+ * The records that both fields come from.
  */
 records: Array<string>, 
 /**
- * What is wrong, in a sentence.
+ * The message for the user.
  */
 reason: LocalText, 
 /**
- * The rule of a pack that it rests on.
+ * The id of the underlying rule in a rule pack.
  */
 rule?: string, };
 
 export type CaseHold = { 
 /**
- * Its part of the case's points: none where the declarant gave no cause.
+ * Its part of the case's points; zero if the declarant was not at fault.
  */
 points: number, 
 /**
@@ -869,15 +788,15 @@ filing: string,
  */
 record: string, 
 /**
- * What was decided.
+ * The decision.
  */
 decision: Decision, 
 /**
- * Why.
+ * Its reason.
  */
 reason: LocalText, 
 /**
- * When.
+ * Its time.
  */
 at: EventTime, };
 
@@ -887,25 +806,25 @@ export type CaseOrigin = {
  */
 lot: string, 
 /**
- * RecordId of who says so.
+ * RecordId of the production record.
  */
 record: string, 
 /**
- * Where.
+ * Place of production.
  */
 place: Place, 
 /**
- * When.
+ * Time of production.
  */
 at: EventTime, 
 /**
- * Country of origin, as its maker said it.
+ * Country of origin, as declared by its maker.
  */
 origin: string | null, };
 
 export type CebExport = { 
 /**
- * What only China's customs ask, as it was used last or follows from the ledger.
+ * Details that only China's customs need, as last used or derived from the ledger.
  */
 particulars: CebParticulars, 
 /**
@@ -917,21 +836,21 @@ known_units: Array<CebUnit>,
  */
 measures: Array<Array<PaperMeasure>>, 
 /**
- * What customs would send the messages back for.
+ * Problems for which customs would reject the messages.
  */
 problems: Array<UserError>, 
 /**
- * The messages that are ready but for the signature.
+ * The finished messages, still unsigned.
  */
 files: Array<GeneratedFile>, };
 
 export type CebParticulars = { 
 /**
- * When the messages are made.
+ * The creation time of the messages.
  */
 at: string, 
 /**
- * Who sends them, as the customs client knows it.
+ * The sender, as registered in the customs client.
  */
 sender: PaperParty, 
 /**
@@ -943,19 +862,19 @@ exchange: string,
  */
 platform: PaperParty, 
 /**
- * Who carries the goods.
+ * The carrier.
  */
 carrier: PaperParty, 
 /**
- * Who declares: the exporter or its agent.
+ * The declarant: the exporter or its agent.
  */
 agent: PaperParty, 
 /**
- * Who made the goods or sold them to the exporter. Without a number where customs do not know it.
+ * The manufacturer or the exporter's supplier. Without a number if it is not registered with customs.
  */
 producer: PaperParty, 
 /**
- * Customs office that is declared to, four digits.
+ * The customs office of declaration, four digits.
  */
 office: string, 
 /**
@@ -963,15 +882,15 @@ office: string,
  */
 border: string, 
 /**
- * The day they leave.
+ * The day of departure.
  */
 leaves: Day, 
 /**
- * How.
+ * The mode of transport.
  */
 transport: Mode, 
 /**
- * Code of the port they go to.
+ * Code of the destination port.
  */
 port: string, 
 /**
@@ -993,7 +912,7 @@ export type CebUnit = {
  */
 code: string, 
 /**
- * What it is called.
+ * Its display name.
  */
 name: LocalText, 
 /**
@@ -1011,7 +930,7 @@ standard: string,
  */
 number: string, 
 /**
- * Who issued it, 1–100 code points.
+ * The issuer, 1–100 code points.
  */
 issuer: string, 
 /**
@@ -1043,7 +962,7 @@ export type CertificateShown = {
  */
 contract: string, 
 /**
- * Place of the clause, from 0.
+ * Index of the clause, from 0.
  */
 clause: number, 
 /**
@@ -1065,11 +984,11 @@ number: string,
  */
 standard: string, 
 /**
- * Who issued it.
+ * The issuer.
  */
 issuer: string, 
 /**
- * Whose goods.
+ * The party whose goods are certified.
  */
 holder: string, 
 /**
@@ -1077,7 +996,7 @@ holder: string,
  */
 scope: Array<string>, 
 /**
- * What claims of a seller it bears out.
+ * The claim topics it supports.
  */
 about: Array<ClaimAbout>, 
 /**
@@ -1093,7 +1012,7 @@ valid_until: string,
  */
 validity: Validity, 
 /**
- * Why it was taken back.
+ * The reason for revocation, if it was revoked.
  */
 revoked: string | null, 
 /**
@@ -1111,11 +1030,11 @@ number: string,
  */
 standard: string, 
 /**
- * Whose goods.
+ * The party whose goods are certified.
  */
 holder: string, 
 /**
- * What claims of a seller it bears out, sorted. Without it none: it speaks to trade partners and customs only.
+ * The claim topics it supports, sorted. Without any it serves only trade partners and customs.
  */
 about?: Array<ClaimAbout>, 
 /**
@@ -1143,11 +1062,11 @@ export type ChangeAnswered = {
  */
 order: string, 
 /**
- * The record that wants the change.
+ * The record that proposed the change.
  */
 offer: string, 
 /**
- * What is changed, as it was offered; without it nothing is.
+ * The change, exactly as proposed; none to reject it.
  */
 agreed?: Change, };
 
@@ -1157,13 +1076,13 @@ export type ChangeOffered = {
  */
 order: string, 
 /**
- * What.
+ * The proposed change.
  */
 change: Change, };
 
 export type Charge = { 
 /**
- * What it is.
+ * Its display name.
  */
 what: LocalText, 
 /**
@@ -1183,23 +1102,23 @@ rate?: Bps,
  */
 at_sale: boolean, 
 /**
- * The rule: its name in the packs.
+ * The id of the rule in the rule packs.
  */
 rule: string, 
 /**
- * Where the rule stands.
+ * The rule's legal source.
  */
 source: string, 
 /**
- * Since when it holds.
+ * The day the rule took effect.
  */
 since?: Day, 
 /**
- * When we last read it there.
+ * The day the source was last reviewed.
  */
 read: Day, 
 /**
- * How sure we are of it.
+ * The confidence in the rule.
  */
 confidence: Confidence, };
 
@@ -1209,32 +1128,22 @@ export type CheckResult = {
  */
 problems: Array<UserError>, 
 /**
- * What it says to some only, and to whom.
+ * Its private fields and their readers.
  */
 private?: ReviewPrivateFields, };
 
-export type ConflictLine = { 
-/**
- * Ours, which waits here.
- */
-ours: PendingRecordLine, 
-/**
- * Theirs, which was handed over.
- */
-theirs: PendingRecordLine, };
-
 export type Claim = { 
 /**
- * What it is about.
+ * The topic.
  */
 about: ClaimAbout, 
 /**
- * In words, each at most 200 code points.
+ * Text; at most 200 code points per language.
  */
 text: LocalText, 
 /**
- * What bears it out: a certificate, or a lot whose origin or inspection shows it. Whether it does is for the reader's view to say, at its
- * time: without evidence, or when that has run out, the claim is shown as unbacked.
+ * Supporting evidence: a certificate, or a lot with a matching origin or inspection. Views evaluate it at read
+ * time; a claim with missing or expired evidence is shown as unbacked.
  */
 evidence?: string, };
 
@@ -1260,15 +1169,15 @@ export type ClaimStatus = "backed" | "own-word" | "unbacked" | "not-covered" | "
 
 export type ClaimView = { 
 /**
- * What it is worth.
+ * Its status.
  */
 standing: ClaimStatus, 
 /**
- * On whose word it rests: did:keys of certifier, maker or inspectors.
+ * The did:keys of the supporting certifier, maker or inspectors.
  */
 by: Array<string>, 
 /**
- * Who found otherwise.
+ * The did:keys of the parties that contradict it.
  */
 against: Array<string>, 
 /**
@@ -1286,63 +1195,85 @@ lots: Array<string>, };
 
 export type Clause = { 
 /**
- * When.
+ * The condition.
  */
 when: Condition, 
 /**
- * What.
+ * The amount owed.
  */
 owes: ClauseAmount, };
 
-export type ClauseOutcome = { 
+export type ClauseAmount = { "once": { 
 /**
- * So much is owed, of the contract's value.
+ * Of the contract's value.
+ */
+share: Bps, } } | { "per-day": { 
+/**
+ * Of the contract's value, a day.
  */
 share: Bps, 
 /**
- * It grows as time passes.
+ * Of the contract's value, in all.
+ */
+cap: Bps, } } | { "in-proportion": { 
+/**
+ * Multiplier on the value of these goods: 10,000 is 100 %; at most 30,000.
+ */
+times: Bps, 
+/**
+ * Of the contract's value, in all.
+ */
+cap: Bps, } };
+
+export type ClauseOutcome = { 
+/**
+ * The amount owed, as a share of the contract's value.
+ */
+share: Bps, 
+/**
+ * Whether it is still accruing.
  */
 grows: boolean, 
 /**
- * How it was reckoned, step by step.
+ * The calculation, step by step.
  */
 steps: Array<ClauseStep>, 
 /**
- * The records that it rests on; sorted.
+ * The records it is based on; sorted.
  */
 records: Array<string>, };
 
 export type ClauseStep = { "cancelled": { 
 /**
- * When.
+ * The time of cancellation.
  */
 at: string, } } | { "by": { 
 /**
- * That moment.
+ * Its time.
  */
 at: string, } } | { "came": { 
 /**
- * When.
+ * The time of the event.
  */
 at: string, } } | { "open": { 
 /**
- * By then.
+ * The time of evaluation.
  */
 at: string, } } | { "held": { 
 /**
- * So long.
+ * The duration of the holds.
  */
 minutes: number, 
 /**
- * It still did at the end of what is reckoned: the clock stands.
+ * The hold was still open at the time of evaluation, so the clock is paused.
  */
 still: boolean, } } | { "condensed": Record<symbol, never> } | { "days": { 
 /**
- * Every one that has begun.
+ * Started days.
  */
 started: number, 
 /**
- * Of these cost nothing.
+ * Days of grace among them.
  */
 free: number, } } | { "uncounted": Record<symbol, never> } | { "part": { 
 /**
@@ -1354,11 +1285,11 @@ share: Bps, } } | { "each": {
  */
 count: number, 
 /**
- * For each day, or for 10,000 basis points.
+ * The rate per day, or per 10,000 basis points.
  */
 share: Bps, 
 /**
- * What that makes.
+ * The product of the two.
  */
 makes: Bps, } } | { "cap": { 
 /**
@@ -1368,7 +1299,7 @@ share: Bps, } } | { "met": Record<symbol, never> };
 
 export type ClauseTemplate = { 
 /**
- * What it is called.
+ * Its display name.
  */
 name: LocalText, 
 /**
@@ -1382,53 +1313,53 @@ export type ClauseView = {
  */
 clause: Clause, 
 /**
- * What it is about, in a word or two.
+ * Its short title.
  */
 title: LocalText, 
 /**
- * In words.
+ * Its full text.
  */
 text: LocalText, 
 /**
- * Who owes by it.
+ * The party that owes under it.
  */
 debtor: string, 
 /**
- * What it comes to now.
+ * Its current evaluation.
  */
 now: ExplainedOutcome, 
 /**
- * What it would come to without what only the debtor says, if that is more: this too can be claimed.
+ * Its evaluation without the debtor's unconfirmed reports, if that is higher; this can be claimed too.
  */
 without: ExplainedOutcome | null, 
 /**
- * What is claimed.
+ * The current claim.
  */
 claim: ContractClaimView | null, 
 /**
- * Claims whose place another has taken, oldest first.
+ * Superseded claims, oldest first.
  */
 earlier: Array<EarlierClaim>, 
 /**
- * So much is met.
+ * The amount met so far.
  */
 met: Bps, };
 
 export type Condition = { "late": { 
 /**
- * Days that cost nothing, 0–60.
+ * Days of grace, 0–60.
  */
 grace: number, 
 /**
- * Time for which customs holds the goods, and it is not the seller's fault, does not count.
+ * Whether customs holds that are not the seller's fault are excluded from the delay.
  */
 held_apart: boolean, } } | { "unpaid": { 
 /**
- * Days that cost nothing, 0–60.
+ * Days of grace, 0–60.
  */
 grace: number, } } | { "short": Record<symbol, never> } | { "rejected": Record<symbol, never> } | { "failed": { 
 /**
- * Whose inspection.
+ * The inspector whose result counts.
  */
 inspector: string, } } | { "uncertified": { 
 /**
@@ -1436,69 +1367,63 @@ inspector: string, } } | { "uncertified": {
  */
 standard: string, 
 /**
- * Who must have issued them; without it anybody but the seller.
+ * The required issuer; if absent, any party but the seller.
  */
 issuer?: string, 
 /**
- * Last moment to show them.
+ * The deadline for presenting them.
  */
 by: string, } } | { "due": { 
 /**
- * Who owes it.
+ * The side that owes it.
  */
 debtor: Side, 
 /**
- * Last moment to meet it.
+ * The deadline for meeting it.
  */
 by: string, } };
 
-export type ReviewPrivateFields = { 
-/**
- * Name → what it says.
- */
-fields: Record<string, unknown>, 
-/**
- * Who else will be able to read them.
- */
-readers: Array<LocalText>, 
-/**
- * Those of them whose desktops we do not know: they read it when we are introduced.
- */
-unknown: Array<LocalText>, 
-/**
- * Names of the fields that are not for `readers`: only we read them, and no PDF or export holds them.
- */
-internal?: Array<string>, };
-
 export type Confidence = "low" | "medium" | "high";
 
-export type SigningEffect = { 
+export type ConflictLine = { 
 /**
- * Code for words.
+ * Our pending record.
  */
-code: string, 
+ours: PendingRecordLine, 
 /**
- * Values for the sentence; `by` and `until` are moments, RFC 3339.
+ * The record received from the peer.
  */
-values: { [key in string]: string }, 
-/**
- * Values that are names, in the languages there are.
- */
-names: { [key in string]: LocalText }, };
+theirs: PendingRecordLine, };
 
-export type RecordEffects = { 
+export type ContactLine = { 
 /**
- * The subjects that it is written to; none while it is in no block.
+ * did:key of its node key.
  */
-moved: Array<SubjectEffect>, 
+node: string, 
 /**
- * Records that answer it, and those that answer these, nearest first.
+ * did:key of its firm.
  */
-followed: Array<ResponseRecord>, 
+party: string, 
 /**
- * There are more.
+ * Its firm's registered name, or else the name on its card.
  */
-cut: boolean, };
+name: LocalText, 
+/**
+ * Its addresses; empty if it only connects to us.
+ */
+addresses: Array<string>, 
+/**
+ * Seconds since the last contact; null if there was none since startup.
+ */
+heard: number | null, 
+/**
+ * Error code of the last connection attempt (`net.unreachable` …); null if it succeeded.
+ */
+failed: string | null, 
+/**
+ * Whether its card has a key that documents can be encrypted to.
+ */
+reads: boolean, };
 
 export type Content = { 
 /**
@@ -1510,7 +1435,8 @@ subject: string,
  */
 quantity: Quantity, 
 /**
- * For goods of another owner: the shipment that brought them to us; the amount is taken from what arrived with it.
+ * For goods of another owner: the shipment that delivered them to the author. The amount is deducted from that
+ * shipment's contents.
  */
 received_in?: string, };
 
@@ -1520,7 +1446,7 @@ export type ContractAccepted = {
  */
 contract: string, 
 /**
- * Its order, which from now on tells it what happens.
+ * Its order, which propagates events to it from now on.
  */
 order: string, };
 
@@ -1530,15 +1456,15 @@ export type ContractClaimView = {
  */
 record: string, 
 /**
- * What was claimed.
+ * The amount claimed.
  */
 claimed: Bps, 
 /**
- * What it is worth now: less where the records it rests on were corrected, or what both settled on.
+ * Its current value: lower if the underlying records were corrected, or the settled amount.
  */
 share: Bps, 
 /**
- * How it stands.
+ * Its status.
  */
 stage: ClaimStage, 
 /**
@@ -1550,7 +1476,7 @@ settled: boolean,
  */
 until: string, 
 /**
- * Why the debtor disputes it, if it said so.
+ * The debtor's reason for disputing it, if given.
  */
 reason: DisputeReason | null, 
 /**
@@ -1558,7 +1484,7 @@ reason: DisputeReason | null,
  */
 offer: SettlementView | null, 
 /**
- * How it was reckoned, from what is known now.
+ * Its calculation from the currently known facts.
  */
 reckoned: ExplainedOutcome, };
 
@@ -1568,16 +1494,16 @@ export type ContractClaimed = {
  */
 contract: string, 
 /**
- * Place of the clause, from 0.
+ * Index of the clause, from 0.
  */
 clause: number, 
 /**
- * What it came to by then; not later than the block.
+ * The time of evaluation; not later than the block.
  */
 as_of: string, 
 /**
- * Of the contract's value: what it came to, or what it would have come to without what only the debtor says. The second is disputed from the
- * start.
+ * Share of the contract's value: the amount by all reports, or the amount without the debtor's unconfirmed
+ * reports. The latter is disputed from the start.
  */
 share: Bps, };
 
@@ -1593,31 +1519,31 @@ export type ContractOffered = {
  */
 number: string, 
 /**
- * The order. What follows is as it says, so that the contract can be reckoned by itself:
+ * The order. The following fields copy its terms, so that the contract can be evaluated on its own.
  */
 order: string, 
 /**
- * who buys,
+ * The buyer.
  */
 buyer: string, 
 /**
- * who sells,
+ * The seller.
  */
 seller: string, 
 /**
- * what,
+ * The order lines.
  */
 lines: Array<Line>, 
 /**
- * on which terms,
+ * The delivery terms.
  */
 incoterm: Incoterm, 
 /**
- * where it is to be,
+ * The place of delivery.
  */
 place: Place, 
 /**
- * and the last moment at which it is there in time.
+ * The delivery deadline.
  */
 by: string, 
 /**
@@ -1633,21 +1559,21 @@ dispute_days: number,
  */
 law: string, 
 /**
- * Who decides what the two cannot: court or arbitration, 1–200 code points.
+ * The court or arbitration body for disputes, 1–200 code points.
  */
 forum: string, };
 
 export type ContractReplay = { 
 /**
- * As it stood at this height, with what each clause had come to.
+ * The contract at this height, with the result of each clause.
  */
 contract: ContractView, 
 /**
- * That height …
+ * The replayed height.
  */
 height: number, 
 /**
- * … and its witnessed time.
+ * The witnessed time of that block.
  */
 time: string, 
 /**
@@ -1655,7 +1581,7 @@ time: string,
  */
 records: Array<ReplayedRecord>, 
 /**
- * SHA-256 of the state that all its records make, also later ones; hex.
+ * SHA-256 of the state replayed from all its records, including later ones; hex.
  */
 state: string, 
 /**
@@ -1663,7 +1589,7 @@ state: string,
  */
 ledger: string, 
 /**
- * They are the same.
+ * Whether the two hashes match.
  */
 equal: boolean, };
 
@@ -1679,7 +1605,7 @@ subject: string,
  */
 number: string, 
 /**
- * Who offered it.
+ * The party that offered it.
  */
 owner: string, 
 /**
@@ -1687,23 +1613,23 @@ owner: string,
  */
 order: string, 
 /**
- * Who buys.
+ * The buyer.
  */
 buyer: string, 
 /**
- * Who sells.
+ * The seller.
  */
 seller: string, 
 /**
- * How far it is.
+ * Its stage.
  */
 stage: ContractStage, 
 /**
- * Where the goods are to be.
+ * The place of delivery.
  */
 place: LocalText, 
 /**
- * Last moment at which they are there in time.
+ * The delivery deadline.
  */
 by: string, 
 /**
@@ -1715,7 +1641,7 @@ dispute_days: number,
  */
 law: string, 
 /**
- * Who decides what the two cannot.
+ * The court or arbitration body for disputes.
  */
 forum: string, 
 /**
@@ -1723,7 +1649,35 @@ forum: string,
  */
 clauses: Array<ClauseView>, };
 
+export type CorrectedCell = { 
+/**
+ * Row of the sheet: 2 is the first below the header.
+ */
+row: number, 
+/**
+ * Field.
+ */
+field: string, 
+/**
+ * New text.
+ */
+value: string, };
+
 export type CorrectionReason = "incorrect-entry" | "did-not-occur" | "remeasured";
+
+export type CreatedKit = { 
+/**
+ * did:key, to be named by `parties.recovery-named`.
+ */
+key: string, 
+/**
+ * As printed on it.
+ */
+fingerprint: string, 
+/**
+ * The recovery sheet; it is written to disk and its content is never returned.
+ */
+file: GeneratedFile, };
 
 export type CreditAnswered = { 
 /**
@@ -1735,7 +1689,7 @@ inquiry: string,
  */
 consent: boolean, 
 /**
- * Height as of which the report was made, so that who asked can reckon it again; with consent.
+ * Height as of which the report was made, so that the inquirer can recompute it; only with consent.
  */
 as_of?: number, };
 
@@ -1745,15 +1699,15 @@ export type CreditFacts = {
  */
 orders: number, 
 /**
- * Of these still open: not delivered by a seller, not paid by a buyer. What the firm is exposed with.
+ * Those still open: not delivered by a seller, or not paid by a buyer. This is the firm's exposure.
  */
 open: number, 
 /**
- * Orders delivered, or invoices paid, as both sides say.
+ * Orders delivered or invoices paid, as confirmed by both sides.
  */
 settled: number, 
 /**
- * The part in time of all that is known to have been in time or late.
+ * The on-time share of those known to be on time or late.
  */
 in_time: Bps | null, 
 /**
@@ -1783,19 +1737,19 @@ export type CreditFileView = {
  */
 subject: string, 
 /**
- * Whose.
+ * The party that it describes.
  */
 party: string, 
 /**
- * Invoices of its trades that were paid, as both sides say.
+ * The number of its invoices that both sides confirm as paid.
  */
 settled: number, 
 /**
- * Since when it trades here.
+ * The time of its first binding order.
  */
 since: string | null, 
 /**
- * Who asked after it in the last five years, oldest first.
+ * The inquiries of the last five years, oldest first.
  */
 inquiries: Array<InquiryView>, };
 
@@ -1805,11 +1759,11 @@ export type CreditInquired = {
  */
 number: string, 
 /**
- * After whom.
+ * The party whose report is requested.
  */
 about: string, 
 /**
- * What for.
+ * The purpose of the inquiry.
  */
 purpose: Purpose, 
 /**
@@ -1823,25 +1777,26 @@ export type CreditPage = {
  */
 report: CreditReport, 
 /**
- * How many files and contracts of other firms it also rests on that are not here. The first of them are asked for, and it changes when they come.
+ * Number of other firms' credit files and contracts that it depends on and that are not held locally. The first
+ * ones are requested, and the report changes when they arrive.
  */
 missing: number, 
 /**
- * What we make of the report that answered the inquiry; null if there is none that we can read.
+ * Our check of the report that answered the inquiry; null if there is none that we can read.
  */
 answer: ReportCheck | null, };
 
 export type CreditPart = { 
 /**
- * How many; below 0 for what speaks against the firm.
+ * The points; negative if it counts against the firm.
  */
 points: number, 
 /**
- * Why.
+ * The reason, for display.
  */
 reason: LocalText, 
 /**
- * The records that say so, in the order of their hashes.
+ * The supporting records, sorted by hash.
  */
 records: Array<string>, };
 
@@ -1857,33 +1812,33 @@ export type CreditReport = {
  */
 party: string, 
 /**
- * As of this block …
+ * The block height it is calculated at.
  */
 height: number, 
 /**
- * … and its witnessed time.
+ * The witnessed time of that block.
  */
 time: string, 
 /**
- * As a seller: does it deliver?
+ * Its delivery record as a seller.
  */
 merchant: CreditRole, 
 /**
- * As a buyer: does it pay?
+ * Its payment record as a buyer.
  */
 buyer: CreditRole, 
 /**
- * As what it is scored where only one number is asked for.
+ * The role whose score is used where a single number is needed.
  */
 overall: Side, };
 
 export type CreditRole = { 
 /**
- * The score; of the records behind each reason the first ones are named.
+ * The score; each reason lists the first records behind it.
  */
 score: CreditScore, 
 /**
- * The file in numbers.
+ * Statistics of the credit file.
  */
 facts: CreditFacts, };
 
@@ -1893,25 +1848,28 @@ export type CreditScore = {
  */
 score: number, 
 /**
- * By which model.
+ * The name of the model.
  */
 model: string, 
 /**
- * As of which height.
+ * The height as of which it was computed.
  */
 as_of: number, 
 /**
- * As what.
+ * The role scored: seller or buyer.
  */
 side: Side, 
 /**
- * How many orders and invoices speak against the firm. Nobody falls below 200, so the number above does not always show it.
+ * The number of orders and invoices that count against the firm. The score has a floor of 200, so it does not
+ * always show them.
  */
 faults: number, 
 /**
- * What it is made of; the points add up to the score.
+ * Its components; their points add up to the score.
  */
 parts: Array<CreditPart>, };
+
+export type CurveParameter = "cost" | "discount" | "survival" | "detection";
 
 export type CustodyStated = { 
 /**
@@ -1919,11 +1877,11 @@ export type CustodyStated = {
  */
 shipment: string, 
 /**
- * Who held it.
+ * The previous holder.
  */
 from: PartyRef, 
 /**
- * Who holds it now.
+ * The new holder.
  */
 to: PartyRef, 
 /**
@@ -1941,15 +1899,15 @@ packages: number, };
 
 export type CustodyView = { 
 /**
- * RecordId (acceptance, statement or founding).
+ * RecordId of the acceptance, custody statement or plan.
  */
 record: string, 
 /**
- * From whom; none at the beginning.
+ * The previous holder; none for the first entry.
  */
 from: PartyRef | null, 
 /**
- * To whom.
+ * The new holder.
  */
 to: PartyRef, 
 /**
@@ -1961,11 +1919,11 @@ at: EventTime,
  */
 packages: number, 
 /**
- * Only one side says so.
+ * Only one side has signed the transfer.
  */
 single_sourced: boolean, 
 /**
- * What differed.
+ * Remark on any discrepancy.
  */
 remark: string | null, };
 
@@ -1975,31 +1933,31 @@ export type CustomsCase = {
  */
 row: Row | null, 
 /**
- * How long it takes.
+ * Its processing time and deadlines.
  */
 clock: FilingClockView | null, 
 /**
- * Why its declarant appeals decisions, as far as that waits for an answer.
+ * The declarant's reasons for appeals that are still unanswered.
  */
 appeals: Array<LocalText>, 
 /**
- * What the checks found, the gravest first.
+ * The findings, most severe first.
  */
 findings: Array<CaseFinding>, 
 /**
- * What was compared with another paper and agrees: `value`, `quantity`, `origin`, `mass`, `packages`, `transport`.
+ * Fields that match across the trade documents: `value`, `quantity`, `origin`, `mass`, `packages`, `transport`.
  */
 agreed: Array<string>, 
 /**
- * When goods of this declarant were held before, newest first; without holds that an appeal set aside.
+ * Earlier holds of this declarant's goods, newest first, except those overturned on appeal.
  */
 holds: Array<CaseHold>, 
 /**
- * All that speaks against it, added up.
+ * Total risk points.
  */
 points: number, 
 /**
- * What belongs to it; null in a list of cases.
+ * The supporting details; null in a list of cases.
  */
 file: CaseFile | null, };
 
@@ -2013,11 +1971,11 @@ filing: string,
  */
 declaration: string, 
 /**
- * What.
+ * The decision.
  */
 decision: Decision, 
 /**
- * The law it rests on: "Regulation (EU) No 952/2013, Article 188"; 1–200 code points.
+ * The legal basis: "Regulation (EU) No 952/2013, Article 188"; 1–200 code points.
  */
 basis: string, 
 /**
@@ -2025,15 +1983,15 @@ basis: string,
  */
 reason: LocalText, 
 /**
- * The declarant gave cause for holding them; else the time does not count against the seller.
+ * Whether the declarant is at fault for the hold; otherwise the time does not count against the seller.
  */
 at_fault: boolean, 
 /**
- * Where.
+ * The place of the decision.
  */
 place?: Place, 
 /**
- * When.
+ * The time of the decision.
  */
 at: EventTime, };
 
@@ -2059,7 +2017,7 @@ grounds: LocalText, };
 
 export type DecisionBasis = { 
 /**
- * When it is the right one.
+ * When it applies.
  */
 about: LocalText, 
 /**
@@ -2067,11 +2025,11 @@ about: LocalText,
  */
 regimes: Array<Regime>, 
 /**
- * What can be decided by it.
+ * The decisions that it permits.
  */
 decisions: Array<Decision>, 
 /**
- * Its name for machines: `eu-item-duty`.
+ * Its stable identifier: `eu-item-duty`.
  */
 id: string, 
 /**
@@ -2079,29 +2037,30 @@ id: string,
  */
 source: string, 
 /**
- * The day on which we looked.
+ * The day the source was last reviewed.
  */
 read: Day, 
 /**
- * How sure we are.
+ * The confidence in its accuracy.
  */
 confidence: Confidence, 
 /**
- * First day it holds.
+ * First day in force.
  */
 from?: Day, 
 /**
- * First day it no longer holds.
+ * First day no longer in force.
  */
 until?: Day, };
 
 export type Declaration = { 
 /**
- * Under which rules.
+ * The customs regime.
  */
 regime: Regime, 
 /**
- * The authority that decides, where it has a key here: one that the alliance knows as such. Later versions name the same.
+ * The deciding authority, if it has a key on this ledger; the alliance must have recognised it. Later versions
+ * must name the same one.
  */
 authority?: string, 
 /**
@@ -2121,7 +2080,7 @@ gross_grams: number,
  */
 lines: Array<FilingLine>, 
 /**
- * The dated pack of rules it was made by: `eu-2026-11-01`, 1–40 code points.
+ * The edition of the rule pack used: `eu-2026-11-01`, 1–40 code points.
  */
 rules: string, };
 
@@ -2145,7 +2104,7 @@ packages: number, };
 
 export type Delivery = { 
 /**
- * On which terms.
+ * The Incoterm.
  */
 incoterm: Incoterm, 
 /**
@@ -2153,7 +2112,7 @@ incoterm: Incoterm,
  */
 place: Place, 
 /**
- * Last moment at which they arrive there in time.
+ * Deadline for arrival at that place.
  */
 by: string, };
 
@@ -2171,7 +2130,7 @@ place: Place,
  */
 at: EventTime, 
 /**
- * How.
+ * Mode of transport.
  */
 mode: Mode, 
 /**
@@ -2183,101 +2142,55 @@ conveyance?: string,
  */
 seals?: Array<string>, };
 
+export type DepositModelPage = { 
+/**
+ * The deposit proposed for these parameters.
+ */
+proposal: DepositProposal, 
+/**
+ * The deposit as a function of one parameter, with the others fixed.
+ */
+curve: Array<DepositPoint>, 
+/**
+ * A note for readers of the original publication, which gives different thresholds.
+ */
+note: LocalText, };
+
 export type DepositPoint = { 
 /**
- * What was dragged there.
+ * The value of the varied parameter.
  */
 at: number, 
 /**
- * The smallest deposit with which the promise is kept.
+ * The smallest sufficient deposit.
  */
 deposit: number, };
 
 export type DepositProposal = { 
 /**
- * It is kept without any deposit.
+ * Whether the promise is honoured without a deposit.
  */
 keeps: boolean, 
 /**
- * The discount rate below which it is, in millionths; none is where this is not above 0.
+ * The discount rate below which no deposit is needed, in millionths; there is no such rate if this is not above 0.
  */
 threshold: number, 
 /**
- * The smallest deposit with which it is kept, in the unit of the trade; 0 if none is needed.
+ * The smallest sufficient deposit, in the unit of the trade; 0 if none is needed.
  */
 deposit: number, 
 /**
- * Why, in words.
+ * An explanation for the user.
  */
 explanation: LocalText, };
 
-export type ContactLine = { 
-/**
- * did:key of its node key.
- */
-node: string, 
-/**
- * did:key of its firm.
- */
-party: string, 
-/**
- * Name of its firm, as registered, else as it introduced itself.
- */
-name: LocalText, 
-/**
- * Where it may be reached; empty: it reaches us.
- */
-addresses: Array<string>, 
-/**
- * Seconds since it was last heard; null: not since the last start.
- */
-heard: number | null, 
-/**
- * Why it could not be reached the last time, a code for words (`net.unreachable` …); null: it could.
- */
-failed: string | null, 
-/**
- * Whether documents can be sealed to it: its card has a reading key.
- */
-reads: boolean, };
-
-export type DirectExchangeOverview = { 
-/**
- * Where our desktop listens, `host:port` as others may reach it; null while it only asks.
- */
-listening: string | null, 
-/**
- * What introduces our desktop to another: a text to copy, or to show as a QR code; null while the ledger is not kept by several.
- */
-card: string | null, 
-/**
- * Desktops that were introduced, by name.
- */
-desks: Array<ContactLine>, 
-/**
- * What waits for the validators, ours and theirs, oldest first.
- */
-waiting: Array<PendingRecordLine>, 
-/**
- * Theirs that contradict ours: a person chooses.
- */
-choices: Array<ConflictLine>, 
-/**
- * Ours that can never be confirmed, or were taken back, until somebody has seen to them.
- */
-aside: Array<RejectedRecordLine>, 
-/**
- * The newest documents that records name, newest first.
- */
-documents: Array<DocumentLine>, };
-
 export type Detail = { 
 /**
- * The line it has in tables.
+ * Its table row.
  */
 row: Row, 
 /**
- * What it is.
+ * Its type-specific view.
  */
 view: View, 
 /**
@@ -2289,25 +2202,55 @@ timeline: Array<TimelineEntry>,
  */
 names: { [key in string]: Row }, 
 /**
- * What we (as the party we are) may do next: kinds with the reason when not allowed.
+ * The actions available to our party, each with the reason if it is not allowed.
  */
 actions: Array<Action>, 
 /**
- * The answers that are awaited on it, by whomever.
+ * The answers awaited on it, from any party.
  */
 owed?: Array<AwaitedAnswer>, 
 /**
- * Recalls that stand on anything it comes from, or on lots and items of a product or listing: subject, and the recall.
+ * Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
  */
 inherited_recalls: Array<[string, RecallView]>, 
 /**
- * The file a foreign event was taken from, where it was taken from one on this machine.
+ * The file that an external event was imported from, if that happened on this machine.
  */
 source: SourceFile | null, 
 /**
  * Of a product, partner or shipment: its next amendment, with nothing changed yet.
  */
 amendment?: Payload, };
+
+export type DirectExchangeOverview = { 
+/**
+ * The `host:port` at which peers reach us; null if we are not listening.
+ */
+listening: string | null, 
+/**
+ * Our contact card, as text to copy or show as a QR code; null unless the ledger is an alliance.
+ */
+card: string | null, 
+/**
+ * The contacts, sorted by name.
+ */
+desks: Array<ContactLine>, 
+/**
+ * Unconfirmed records, ours and peers', oldest first.
+ */
+waiting: Array<PendingRecordLine>, 
+/**
+ * Conflicts between our records and peers', for the user to resolve.
+ */
+choices: Array<ConflictLine>, 
+/**
+ * Our rejected or withdrawn records, until the user dismisses them.
+ */
+aside: Array<RejectedRecordLine>, 
+/**
+ * The newest attached documents, newest first.
+ */
+documents: Array<DocumentLine>, };
 
 export type DisclosedFirm = { 
 /**
@@ -2349,7 +2292,7 @@ name: LocalText, };
 
 export type Disclosure = { 
 /**
- * Firms and persons, those that it names first.
+ * Firms and persons, named ones first.
  */
 firms: Array<DisclosedFirm>, 
 /**
@@ -2367,7 +2310,7 @@ confidential: boolean, };
 
 export type Discrepancy = { 
 /**
- * How many packages fewer than were sent the latest handover or the delivery counted.
+ * Packages missing at the latest handover or delivery count.
  */
 missing: number, 
 /**
@@ -2387,7 +2330,7 @@ export type DocumentLine = {
  */
 record: string, 
 /**
- * The record's private field that names it: `document.1`.
+ * The record's private field that refers to it: `document.1`.
  */
 place: string, 
 /**
@@ -2395,7 +2338,7 @@ place: string,
  */
 name: string, 
 /**
- * What it is: `application/pdf`.
+ * Its media type, such as `application/pdf`.
  */
 media_type: string, 
 /**
@@ -2403,47 +2346,47 @@ media_type: string,
  */
 size: number, 
 /**
- * Who attached it.
+ * The firm that attached it.
  */
 author: LocalText, 
 /**
- * We ourselves attached it.
+ * Whether we attached it.
  */
 mine: boolean, 
 /**
- * Since when we know of it.
+ * When we first learned of it.
  */
 at: string, 
 /**
- * Who can read it beside us.
+ * The other firms that can read it.
  */
 readers: Array<LocalText>, 
 /**
- * Where it stands.
+ * Its download status.
  */
 standing: DownloadStatus, 
 /**
- * Bytes of it that are here, as it travels …
+ * Encrypted bytes downloaded.
  */
 have: number, 
 /**
- * … and how many there are.
+ * Encrypted bytes in total.
  */
 of: number, 
 /**
- * Why it did not come when it was last tried; null: it did, or it is here.
+ * Why the last download failed; null if it did not, or the document is complete.
  */
 failed: UserError | null, 
 /**
- * Of ours: whose desktops know of it and have not fetched it yet.
+ * For our documents: firms that were notified and have not fetched it yet.
  */
 shown_to: Array<LocalText>, 
 /**
- * Of ours: whose desktops have fetched it.
+ * For our documents: firms that have fetched it.
  */
 fetched_by: Array<LocalText>, 
 /**
- * Of ours: why the desktop of another firm does not believe that the record names it.
+ * For our documents: why a peer rejected the proof that the record refers to it.
  */
 refused: UserError | null, };
 
@@ -2453,15 +2396,13 @@ export type DocumentRequested = {
  */
 filing: string, 
 /**
- * What, each 1–500 code points.
+ * The request, 1–500 code points per language.
  */
 what: LocalText, 
 /**
- * Until when; before that nothing is refused.
+ * The deadline; the goods cannot be refused before it.
  */
 until: string, };
-
-export type DownloadStatus = "here" | "coming" | "awaited";
 
 export type DocumentSupplied = { 
 /**
@@ -2491,6 +2432,8 @@ export type DoubleVoted = {
  */
 proof: unknown, };
 
+export type DownloadStatus = "here" | "coming" | "awaited";
+
 export type Draft = { 
 /**
  * Its id.
@@ -2501,7 +2444,7 @@ id: string,
  */
 kind: string, 
 /**
- * What stands in the form.
+ * The form's contents.
  */
 form: unknown, 
 /**
@@ -2509,33 +2452,17 @@ form: unknown,
  */
 changed: string, };
 
-export type CurveParameter = "cost" | "discount" | "survival" | "detection";
-
-export type PrefilledCell = { 
-/**
- * Which, as findings name it: `declaration.lines.0.tariff`.
- */
-cell: string, 
-/**
- * What authorities call it: `18 09`, `gcode`.
- */
-code: string | null, 
-/**
- * RecordId of where it stands.
- */
-record: string | null, };
-
 export type EarlierClaim = { 
 /**
  * RecordId.
  */
 record: string, 
 /**
- * What it was reckoned for.
+ * The time for which it was evaluated.
  */
 as_of: string, 
 /**
- * For how much.
+ * The amount claimed.
  */
 share: Bps, };
 
@@ -2545,7 +2472,7 @@ export type EarlierDeclaration = {
  */
 record?: string, 
 /**
- * Its reference (LRN): a declaration is not its own forerunner.
+ * Its reference (LRN), used to skip earlier versions of the same declaration.
  */
 number?: string, 
 /**
@@ -2561,7 +2488,7 @@ transport_document?: string,
  */
 order?: string, 
 /**
- * Who received.
+ * The consignee.
  */
 consignee?: PaperParty, 
 /**
@@ -2569,39 +2496,21 @@ consignee?: PaperParty,
  */
 euros?: Decimal, };
 
-export type ReviewDocument = { 
-/**
- * Its file name.
- */
-name: string, 
-/**
- * What it is: `application/pdf`.
- */
-media_type: string, 
-/**
- * Bytes of its content.
- */
-size: number, 
-/**
- * Who else will be able to read it.
- */
-readers: Array<LocalText>, };
-
 export type Enquired = { 
 /**
  * Our own number, 1–60 code points.
  */
 number: string, 
 /**
- * Whom.
+ * The seller.
  */
 seller: string, 
 /**
- * What, 1–20 products, each once.
+ * Lines: 1–20 distinct products.
  */
 lines: Array<Line>, 
 /**
- * Wanted where and when.
+ * Requested delivery terms.
  */
 delivery: Delivery, };
 
@@ -2619,8 +2528,8 @@ event_type: string,
  */
 at: EventTime, 
 /**
- * The goods it speaks of, single ones and classes, as canonical GS1 Digital Links where they are GS1 keys; sorted, the
- * first 50, each 1–500 code points.
+ * The instances and classes it names, as canonical GS1 Digital Links where they are GS1 keys; sorted, the first
+ * 50, each 1–500 code points.
  */
 epcs: Array<string>, 
 /**
@@ -2635,7 +2544,7 @@ retracts?: boolean, };
 
 export type EventGoodsView = { 
 /**
- * `parent` (what the others were put into), `seen`, `input`, `output`.
+ * `parent` (the container of the others), `seen`, `input` or `output`.
  */
 role: string, 
 /**
@@ -2647,7 +2556,7 @@ id: string,
  */
 key: Array<[string, string]>, 
 /**
- * How much, as decimal text; none for single pieces and where the event does not say.
+ * The amount as decimal text; none for instances or if the event gives none.
  */
 amount: string | null, 
 /**
@@ -2657,13 +2566,23 @@ unit: string | null, };
 
 export type EventNamedView = { 
 /**
- * What it is to the event.
+ * Its role in the event.
  */
 kind: string, 
 /**
  * Canonical GS1 Digital Link, or another URI.
  */
 id: string, };
+
+export type EventTime = { 
+/**
+ * UTC.
+ */
+time: string, 
+/**
+ * Offset from UTC, `±hh:mm` between −12:00 and +14:00 (EPCIS 2.0 `eventTimeZoneOffset`).
+ */
+zone: string, };
 
 export type EventView = { 
 /**
@@ -2683,7 +2602,7 @@ event_type: string,
  */
 at: EventTime, 
 /**
- * The goods it speaks of, at most 50.
+ * The goods it names, at most 50.
  */
 epcs: Array<string>, 
 /**
@@ -2691,7 +2610,7 @@ epcs: Array<string>,
  */
 event: string, 
 /**
- * Who captured it.
+ * The party that captured it.
  */
 owner: string, 
 /**
@@ -2703,11 +2622,11 @@ event_id: string | null,
  */
 action: string | null, 
 /**
- * Why: the business step, a word of CBV 2.0 (`shipping`) or a URI.
+ * The business step: a CBV 2.0 term (`shipping`) or a URI.
  */
 biz_step: string | null, 
 /**
- * How the goods stand afterwards, a word of CBV 2.0 (`in_transit`) or a URI.
+ * The goods' disposition afterwards: a CBV 2.0 term (`in_transit`) or a URI.
  */
 disposition: string | null, 
 /**
@@ -2719,27 +2638,27 @@ read_point: string | null,
  */
 biz_location: string | null, 
 /**
- * What: every thing and class it names.
+ * Every instance and class it names.
  */
 goods: Array<EventGoodsView>, 
 /**
- * Business documents; the kind is a word of CBV 2.0 (`po`) or a URI, empty if none is given.
+ * Business documents; the kind is a CBV 2.0 term (`po`) or a URI, empty if none is given.
  */
 documents: Array<EventNamedView>, 
 /**
- * Whom or where the goods come from; the kind is `owning_party`, `possessing_party`, `location`, or a URI.
+ * Source parties and places; the kind is `owning_party`, `possessing_party`, `location`, or a URI.
  */
 sources: Array<EventNamedView>, 
 /**
- * Whom or where they go to, likewise.
+ * Destination parties and places, with the same kinds.
  */
 destinations: Array<EventNamedView>, 
 /**
- * It was declared erroneous, and is taken back.
+ * It was declared erroneous and is retracted.
  */
 declares_error: boolean, 
 /**
- * Whatever else it says, as a JSON object: extensions, `ilmd`, sensor elements; empty text when there is nothing.
+ * All other members as a JSON object: extensions, `ilmd`, sensor elements. Empty if there are none.
  */
 extensions: string, };
 
@@ -2751,7 +2670,7 @@ export type ExceptionRaised = {
  */
 shipment: string, 
 /**
- * What.
+ * The kind of exception.
  */
 code: ExceptionCode, 
 /**
@@ -2767,7 +2686,7 @@ place: Place,
  */
 at: EventTime, 
 /**
- * In words, 1–1,000 code points.
+ * Description, 1–1,000 code points.
  */
 note: string, 
 /**
@@ -2785,7 +2704,7 @@ shipment: string,
  */
 exception: string, 
 /**
- * How, 1–1,000 code points.
+ * How it was resolved, 1–1,000 code points.
  */
 note: string, };
 
@@ -2795,7 +2714,7 @@ export type ExceptionView = {
  */
 record: string, 
 /**
- * What.
+ * The kind of exception.
  */
 code: ExceptionCode, 
 /**
@@ -2803,7 +2722,7 @@ code: ExceptionCode,
  */
 packages: Array<string>, 
 /**
- * In words.
+ * Description.
  */
 note: string, 
 /**
@@ -2811,19 +2730,36 @@ note: string,
  */
 at: EventTime, 
 /**
- * Who says so.
+ * The record's author.
  */
 author: string, };
+
+export type ExchangeStatus = "signed" | "shared" | "agreed";
+
+export type ExplainedOutcome = { 
+/**
+ * The outcome.
+ */
+outcome: ClauseOutcome, 
+/**
+ * Each step of it.
+ */
+lines: Array<LocalText>, 
+/**
+ * The time as of which the creditor can claim it; `None` unless it exceeds the amount claimed or met.
+ */
+claim_as_of: string | null, };
 
 export type ExportBuyer = "consumer" | "business" | "warehouse";
 
 export type ExportChoice = { 
 /**
- * The way, with what it needs.
+ * The mode, with its requirements.
  */
 mode: ExportMode, 
 /**
- * The short list does; else a full declaration is needed. Unknown without the value.
+ * Whether a simplified declaration list suffices instead of a full declaration; `None` if the value is needed and
+ * unknown.
  */
 list?: boolean, };
 
@@ -2833,27 +2769,27 @@ export type ExportMode = {
  */
 code: string, 
 /**
- * What people call it.
+ * Display name.
  */
 name: LocalText, 
 /**
- * When it is the right one, and what it brings.
+ * When it applies, and its benefits.
  */
 about: LocalText, 
 /**
- * The regime under which we declare it; without one it is only named.
+ * The regime under which it is declared; without one the mode is only listed.
  */
 regime?: Regime, 
 /**
- * For whom.
+ * The kinds of buyer it is for.
  */
 buyers: Array<ExportBuyer>, 
 /**
- * Only for what was sold on a platform or in a shop online.
+ * Only for online sales.
  */
 online: boolean, 
 /**
- * What the authority wants to have beside the declaration.
+ * The documents that must accompany the declaration.
  */
 needs: Array<PaperBeside>, 
 /**
@@ -2861,11 +2797,12 @@ needs: Array<PaperBeside>,
  */
 digits: number, 
 /**
- * Up to so many fen the short list does; above it, and for licensed goods, a full declaration.
+ * The value in fen up to which a simplified list suffices; above it, and for licensed goods, a full
+ * declaration is needed.
  */
 list_up_to?: number, 
 /**
- * Its name for machines: `eu-item-duty`.
+ * Its stable identifier: `eu-item-duty`.
  */
 id: string, 
 /**
@@ -2873,35 +2810,21 @@ id: string,
  */
 source: string, 
 /**
- * The day on which we looked.
+ * The day the source was last reviewed.
  */
 read: Day, 
 /**
- * How sure we are.
+ * The confidence in its accuracy.
  */
 confidence: Confidence, 
 /**
- * First day it holds.
+ * First day in force.
  */
 from?: Day, 
 /**
- * First day it no longer holds.
+ * First day no longer in force.
  */
 until?: Day, };
-
-export type ExportSale = { 
-/**
- * Who is at the other end.
- */
-buyer: ExportBuyer, 
-/**
- * Sold on a platform or in a shop online.
- */
-online: boolean, 
-/**
- * What the goods cost, in fen.
- */
-fen?: number, };
 
 export type ExportModes = { 
 /**
@@ -2909,13 +2832,13 @@ export type ExportModes = {
  */
 sale: ExportSale, 
 /**
- * The ways, the best first.
+ * The modes, best first.
  */
 ways: Array<ExportChoice>, };
 
 export type ExportReply = { 
 /**
- * None where it reveals nothing about anybody.
+ * None if it discloses nothing about any party.
  */
 disclosure?: Disclosure, 
 /**
@@ -2935,6 +2858,20 @@ path: string | null,
  */
 size: number, };
 
+export type ExportSale = { 
+/**
+ * The kind of buyer.
+ */
+buyer: ExportBuyer, 
+/**
+ * Sold on a platform or in a shop online.
+ */
+online: boolean, 
+/**
+ * The value of the goods, in fen.
+ */
+fen?: number, };
+
 export type Fault = { 
 /**
  * `ledger.db`, `views.db`, `votes.db`, `keys`, `documents`.
@@ -2949,27 +2886,9 @@ height: number | null,
  */
 record: string | null, 
 /**
- * What.
+ * Its description.
  */
 what: string, };
-
-export type GeneratedFile = { 
-/**
- * Proposed name.
- */
-name: string, 
-/**
- * Content, base64; empty when it was written to disk.
- */
-content: string, 
-/**
- * Where it was written, if it was.
- */
-path: string | null, 
-/**
- * Size in bytes.
- */
-size: number, };
 
 export type FilingAmended = { 
 /**
@@ -2977,7 +2896,7 @@ export type FilingAmended = {
  */
 filing: string, 
 /**
- * What is declared.
+ * The new declaration.
  */
 declaration: Declaration, 
 /**
@@ -3009,39 +2928,39 @@ record: string,
  */
 at: string, 
 /**
- * Why.
+ * The grounds of the appeal.
  */
 grounds: LocalText, 
 /**
- * Whether the authority agreed; none: it has not answered.
+ * Whether the appeal was upheld; none while unanswered.
  */
 upheld: boolean | null, 
 /**
- * What it said to it.
+ * The authority's reason.
  */
 reason: LocalText | null, };
 
 export type FilingChangeView = { 
 /**
- * Path into the declaration: `lines.0.tariff`; a line that came or went is one change, `lines.2`.
+ * Path into the declaration, such as `lines.0.tariff`. An added or removed line is one change, such as `lines.2`.
  */
 path: string, 
 /**
- * What it said; of a line that went its product.
+ * The old value; for a removed line, its product.
  */
 before: string | null, 
 /**
- * What it says; of a line that came its product.
+ * The new value; for an added line, its product.
  */
 after: string | null, };
 
 export type FilingClockView = { 
 /**
- * Since when the authority can decide: the goods and their declaration are there.
+ * When both the goods and their declaration were available to the authority.
  */
 since: string, 
 /**
- * Minutes since then, until the last word.
+ * Minutes since then, until the final decision.
  */
 waited: number, 
 /**
@@ -3055,7 +2974,7 @@ export type FilingDecisionView = {
  */
 record: string, 
 /**
- * What.
+ * The outcome.
  */
 decision: Decision, 
 /**
@@ -3063,15 +2982,15 @@ decision: Decision,
  */
 declaration: string, 
 /**
- * The law it rests on.
+ * The legal basis.
  */
 basis: string, 
 /**
- * Why.
+ * The reason given.
  */
 reason: LocalText, 
 /**
- * The declarant gave cause for it, and no appeal has cleared it of that.
+ * Whether the declarant was at fault and no appeal has cleared it.
  */
 at_fault: boolean, 
 /**
@@ -3093,7 +3012,7 @@ appeal: FilingAppealView | null, };
 
 export type FilingDraft = { 
 /**
- * Under which rules it is drawn.
+ * The customs regime it is drafted for.
  */
 regime: Regime, 
 /**
@@ -3101,21 +3020,43 @@ regime: Regime,
  */
 body: JsonValue, 
 /**
- * Its private fields, as far as they are.
+ * Its private fields, as far as they are known.
  */
 private: Record<string, unknown>, 
 /**
- * What each cell is called, and where it comes from.
+ * The official code and source of each prefilled cell.
  */
 cells: Array<PrefilledCell>, 
 /**
- * Cells that nobody has said yet.
+ * Cells that have no value yet.
  */
 missing: Array<string>, 
 /**
- * Ways out of China, for each kind of sale.
+ * China export modes for each kind of sale.
  */
 ways: Array<ExportModes>, };
+
+export type FilingInput = { 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * Our own reference.
+ */
+number?: string, 
+/**
+ * Members of the declaration, as far as they can be read.
+ */
+declaration: JsonValue, 
+/**
+ * Private fields, as far as they can be read.
+ */
+private: Record<string, unknown>, 
+/**
+ * Parameters for calculating the landed cost.
+ */
+landing?: LandedCostOptions, };
 
 export type FilingLine = { 
 /**
@@ -3127,7 +3068,7 @@ product: string,
  */
 tariff: string, 
 /**
- * What it is, in words of the trade, 1–512 code points.
+ * The commercial description, 1–512 code points.
  */
 description: string, 
 /**
@@ -3135,7 +3076,7 @@ description: string,
  */
 origin: string, 
 /**
- * How much.
+ * The quantity.
  */
 quantity: Quantity, 
 /**
@@ -3165,11 +3106,11 @@ export type FilingMade = {
  */
 number: string, 
 /**
- * The shipment, which from now on tells it what happens.
+ * The shipment, which propagates its events to the filing from now on.
  */
 shipment: string, 
 /**
- * What is declared.
+ * The declaration.
  */
 declaration: Declaration, };
 
@@ -3179,45 +3120,23 @@ export type FilingRequestView = {
  */
 record: string, 
 /**
- * What.
+ * The requested document or information.
  */
 what: LocalText, 
 /**
- * Last moment to answer.
+ * Deadline for the answer.
  */
 until: string, 
 /**
- * It still waits.
+ * Whether the request is still open.
  */
 open: boolean, 
 /**
- * What the declarant answered.
+ * The declarant's answer.
  */
 answer: FilingAnswerView | null, };
 
 export type FilingStatus = "declared" | "waiting" | "requested" | "inspected" | "held" | "detained" | "released" | "refused" | "withdrawn";
-
-export type FilingInput = { 
-/**
- * The shipment.
- */
-shipment: string, 
-/**
- * Our own reference.
- */
-number?: string, 
-/**
- * Members of the declaration, as far as they can be read.
- */
-declaration: JsonValue, 
-/**
- * Private fields, as far as they can be read.
- */
-private: Record<string, unknown>, 
-/**
- * What to reckon the landed cost with.
- */
-landing?: LandedCostOptions, };
 
 export type FilingVersionView = { 
 /**
@@ -3233,7 +3152,7 @@ at: string,
  */
 reason: string | null, 
 /**
- * What is other than in the version before.
+ * Differences from the previous version.
  */
 changes: Array<FilingChangeView>, };
 
@@ -3247,7 +3166,7 @@ subject: string,
  */
 number: string, 
 /**
- * Who declares.
+ * The declarant.
  */
 owner: string, 
 /**
@@ -3255,7 +3174,7 @@ owner: string,
  */
 shipment: string, 
 /**
- * Where it stands.
+ * Current status.
  */
 status: FilingStatus, 
 /**
@@ -3267,19 +3186,19 @@ declaration: Declaration,
  */
 versions: Array<FilingVersionView>, 
 /**
- * What the authority asked for, oldest first.
+ * The authority's document requests, oldest first.
  */
 requests: Array<FilingRequestView>, 
 /**
- * What it decided, oldest first.
+ * The authority's decisions, oldest first.
  */
 decisions: Array<FilingDecisionView>, 
 /**
- * Why it was taken back, if it was.
+ * The reason for withdrawal, if the filing was withdrawn.
  */
 withdrawn: string | null, 
 /**
- * How long it takes; none where nobody decides here.
+ * Processing times; none if the filing names no authority on this ledger.
  */
 clock: FilingClockView | null, };
 
@@ -3303,27 +3222,13 @@ finance: string,
  */
 invoice: string, 
 /**
- * The record that offered …
+ * The record of the offer.
  */
 offer: string, 
 /**
- * … and whose offer it is.
+ * The lender that made the offer.
  */
 lender: string, };
-
-export type FinanceRequested = { 
-/**
- * Our own number, 1–60 code points.
- */
-number: string, 
-/**
- * The invoice, which the buyer has said it owes.
- */
-invoice: string, 
-/**
- * Whom we ask: neither the buyer nor ourselves; sorted, 1–8.
- */
-lenders: Array<string>, };
 
 export type FinanceDrawn = { 
 /**
@@ -3331,7 +3236,7 @@ export type FinanceDrawn = {
  */
 finance: string, 
 /**
- * When.
+ * The time of payment.
  */
 at: EventTime, };
 
@@ -3347,7 +3252,7 @@ export type FinanceOfferView = {
  */
 record: string, 
 /**
- * Who offers.
+ * The lender.
  */
 lender: string, 
 /**
@@ -3355,7 +3260,7 @@ lender: string,
  */
 advance: Bps, 
 /**
- * What it costs, of the invoice.
+ * The fee, as a share of the invoice.
  */
 fee: Bps, 
 /**
@@ -3377,7 +3282,7 @@ finance: string,
  */
 advance: Bps, 
 /**
- * What it costs, of the invoice, in all. The rest of the invoice goes to the seller once the buyer has paid.
+ * The total fee, as a share of the invoice. The remainder goes to the seller once the buyer has paid.
  */
 fee: Bps, 
 /**
@@ -3391,9 +3296,23 @@ export type FinanceRepaid = {
  */
 finance: string, 
 /**
- * When.
+ * The time of repayment.
  */
 at: EventTime, };
+
+export type FinanceRequested = { 
+/**
+ * Our own number, 1–60 code points.
+ */
+number: string, 
+/**
+ * The invoice, which the buyer has acknowledged.
+ */
+invoice: string, 
+/**
+ * The lenders asked: neither the buyer nor the author; sorted, 1–8.
+ */
+lenders: Array<string>, };
 
 export type FinanceStage = "asked" | "pledged" | "sent" | "drawn" | "repaid" | "ended";
 
@@ -3407,7 +3326,7 @@ subject: string,
  */
 number: string, 
 /**
- * Who borrows.
+ * The borrower.
  */
 seller: string, 
 /**
@@ -3415,11 +3334,11 @@ seller: string,
  */
 invoice: string, 
 /**
- * Who owes it.
+ * The invoice's payer.
  */
 payer: PartyRef | null, 
 /**
- * When the buyer has to pay it, and the money has to be back.
+ * The invoice's due date, by which the loan must also be repaid.
  */
 due: string | null, 
 /**
@@ -3427,85 +3346,31 @@ due: string | null,
  */
 received: boolean, 
 /**
- * Nothing is left to pay of the invoice, says who is paid: while it is pledged, the lender.
+ * Whether the payee has confirmed full payment; while the invoice is pledged, the payee is the lender.
  */
 paid: boolean, 
 /**
- * How far it is.
+ * Its stage.
  */
 stage: FinanceStage, 
 /**
- * While lenders are asked: code of the rule by which nothing can be lent on the invoice now.
+ * While offers are requested: the code of the rule that now prevents financing the invoice.
  */
 obstacle: string | null, 
 /**
- * Who are asked.
+ * The lenders asked.
  */
 lenders: Array<string>, 
 /**
- * Their newest offers; once one is taken, that one.
+ * Their newest offers; only the accepted one after acceptance.
  */
 offers: Array<FinanceOfferView>, 
 /**
- * Started days for which money has been missing.
+ * Started days of arrears.
  */
 arrears: number, };
 
 export type FindingLevel = "contradiction" | "missing" | "look";
-
-export type ResponseRecord = { 
-/**
- * It.
- */
-record: TimelineEntry, 
-/**
- * RecordId of the one that it answers.
- */
-answers: string, 
-/**
- * The subjects that it is written to.
- */
-moved: Array<SubjectEffect>, };
-
-export type LightNodeStatus = { 
-/**
- * Subjects that are followed: their records are here, complete up to the newest certified header that a validator has shown.
- */
-subjects: number, 
-/**
- * Those of them that wait for their first answer.
- */
-waiting: number, 
-/**
- * Until when it can go on by itself without hearing from a validator.
- */
-good_until: string, };
-
-export type SearchResults = { 
-/**
- * Best first.
- */
-rows: Array<Row>, 
-/**
- * What the text was taken for: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `record`, `words`.
- */
-read_as: string, 
-/**
- * The one subject an exact code or RecordId names, if any.
- */
-exact: string | null, 
-/**
- * The lot or piece that a label names and the ledger does not hold; `exact` is then null.
- */
-unknown?: UnknownGoods, 
-/**
- * Recalls that stand on what the code names, or on the only row, or on anything that comes from.
- */
-recalls?: Array<RecallView>, 
-/**
- * The SSCC on the label.
- */
-sscc?: string, };
 
 export type Fsck = { 
 /**
@@ -3521,11 +3386,27 @@ height: number,
  */
 root: string, 
 /**
- * What is wrong.
+ * The faults found.
  */
 faults: Array<Fault>, };
 
-export type RequiredInfo = "manufacturer" | "responsible" | "picture" | "warnings" | "fibres" | "tariff" | "gross-mass" | "manufacturer-number";
+export type GeneratedFile = { 
+/**
+ * Proposed name.
+ */
+name: string, 
+/**
+ * Content, base64; empty when it was written to disk.
+ */
+content: string, 
+/**
+ * Where it was written, if it was.
+ */
+path: string | null, 
+/**
+ * Size in bytes.
+ */
+size: number, };
 
 export type GoodsConfirmed = { 
 /**
@@ -3537,7 +3418,7 @@ about: string,
  */
 record: string, 
 /**
- * The partner as which we were named, when the record does not name us by our own did:key.
+ * The partner entry that represents the author, if the record does not name the author's did:key.
  */
 partner?: string, };
 
@@ -3555,19 +3436,19 @@ record: string,
  */
 reason: CorrectionReason, 
 /**
- * The right quantity made, for a lot.
+ * The corrected quantity, for a lot.
  */
 quantity?: Quantity, 
 /**
- * The right place.
+ * The corrected place.
  */
 place?: Place, 
 /**
- * The right time.
+ * The corrected time.
  */
 at?: EventTime, 
 /**
- * What a reader must know, 1–1,000 code points.
+ * Explanation, 1–1,000 code points.
  */
 note: string, };
 
@@ -3581,12 +3462,12 @@ order: string,
  */
 shipment: string, 
 /**
- * What came, 1–20 products of the order, each once.
+ * Lines: 1–20 distinct products of the order.
  */
 lines: Array<ReceivedLine>, 
 /**
- * For a correction: what had been counted of these products until now, with all shipments. Then `lines` says what has really come of them
- * with all shipments.
+ * For a correction: the previous totals of these products over all shipments. `lines` then holds the corrected
+ * totals.
  */
 instead?: Array<ReceivedLine>, 
 /**
@@ -3600,7 +3481,7 @@ export type GuaranteeAccepted = {
  */
 guarantee: string, 
 /**
- * Its contract, which from now on hears what happens to it.
+ * Its contract, which subscribes to the guarantee from now on.
  */
 contract: string, };
 
@@ -3610,15 +3491,15 @@ export type GuaranteeCalled = {
  */
 guarantee: string, 
 /**
- * Place of the clause in the contract, from 0.
+ * Index of the clause in the contract, from 0.
  */
 clause: number, 
 /**
- * So much of the clause is met: what is called comes on top of it.
+ * The amount of the clause already met; the call is in addition to it.
  */
 met: Bps, 
 /**
- * Of the contract's value: no more than is due and was not called before, and than the cap leaves.
+ * Share of the contract's value: at most the amount due and not yet called, and within the remaining cap.
  */
 share: Bps, };
 
@@ -3632,15 +3513,15 @@ number: string,
  */
 contract: string, 
 /**
- * For whom: one side of it …
+ * The side whose debts are guaranteed.
  */
 debtor: string, 
 /**
- * … towards whom: the other side, who is guaranteed.
+ * The other side: the beneficiary.
  */
 creditor: string, 
 /**
- * At most so much of the contract's value, in all.
+ * The maximum total, as a share of the contract's value.
  */
 cap: Bps, 
 /**
@@ -3666,23 +3547,23 @@ subject: string,
  */
 number: string, 
 /**
- * Who stands in …
+ * The guarantor.
  */
 guarantor: string, 
 /**
- * … for whom …
+ * The party whose debts are guaranteed.
  */
 debtor: string, 
 /**
- * … towards whom.
+ * The beneficiary.
  */
 creditor: string, 
 /**
- * Under which contract.
+ * The contract.
  */
 contract: string, 
 /**
- * How far it is.
+ * Its stage.
  */
 stage: GuaranteeStage, 
 /**
@@ -3698,11 +3579,11 @@ over: boolean,
  */
 cap: Bps, 
 /**
- * What can still be called.
+ * The amount that can still be called.
  */
 left: Bps, 
 /**
- * What was called, clause by clause.
+ * The calls, one per clause.
  */
 calls: Array<CallView>, };
 
@@ -3724,7 +3605,7 @@ at: EventTime,
  */
 packages: number, 
 /**
- * What differs, 1–500 code points.
+ * Remark on any discrepancy, 1–500 code points.
  */
 remark?: string, };
 
@@ -3748,7 +3629,7 @@ export type HandoverOffered = {
  */
 shipment: string, 
 /**
- * To whom; must be a party with a key (for a partner without one see [`CustodyStated`]).
+ * The recipient; must be a party with a key (for a partner without one see [`CustodyStated`]).
  */
 to: PartyRef, 
 /**
@@ -3764,7 +3645,7 @@ at: EventTime,
  */
 packages: number, 
 /**
- * Condition in words, 1–500 code points.
+ * Condition of the goods, 1–500 code points.
  */
 condition?: string, };
 
@@ -3774,7 +3655,7 @@ export type Holder = "clerk" | "device" | "kit";
 
 export type Home = { 
 /**
- * Needs me now.
+ * Action required.
  */
 now: Array<HomeEntry>, 
 /**
@@ -3786,13 +3667,14 @@ waiting: Array<HomeEntry>,
  */
 watch: Array<HomeEntry>, 
 /**
- * The sample's thread to follow: the next step, a code for words; null outside the sample or at its end.
+ * The next step of the sample's guided tour; null outside the sample or at its end.
  */
 thread: HomeEntry | null, };
 
 export type HomeEntry = { 
 /**
- * Code for words: `offer-to-accept`, `draft`, `late`, `exception`, `recall`, `unsent`, `offer-unanswered`, `certificate-expiring`, …
+ * Message code: `offer-to-accept`, `draft`, `late`, `exception`, `recall`, `unsent`, `offer-unanswered`,
+ * `certificate-expiring`, …
  */
 code: string, 
 /**
@@ -3800,7 +3682,7 @@ code: string,
  */
 subject: string | null, 
 /**
- * Its line.
+ * Its table row.
  */
 row: Row | null, 
 /**
@@ -3812,17 +3694,17 @@ draft: string | null,
  */
 time: string | null, 
 /**
- * Values for the sentence.
+ * Placeholder values.
  */
 values: { [key in string]: string }, 
 /**
- * Values that are names, in the languages there are.
+ * Localised placeholder values.
  */
 names: { [key in string]: LocalText }, };
 
 export type Identifier = { 
 /**
- * Which register.
+ * The issuing register.
  */
 scheme: IdentifierScheme, 
 /**
@@ -3834,7 +3716,8 @@ export type IdentifierScheme = "uscc" | "lei" | "eu-vat" | "gln" | "eori" | "cn-
 
 export type Identifiers = { 
 /**
- * The merchant's own (M-PID, document code C127), 1–128 code points. Of a listing: where it is another than the product's number.
+ * The merchant's identifier (M-PID, document code C127), 1–128 code points. On a listing, given only if it differs
+ * from the product's number.
  */
 merchant?: string, 
 /**
@@ -3842,8 +3725,8 @@ merchant?: string,
  */
 manufacturer?: string, 
 /**
- * A standard one, as a GTIN (S-PID, C129), 1–128 code points; without it Y081 is declared: none exists. Of a listing: where it is another
- * than the product's GTIN.
+ * A standard identifier such as a GTIN (S-PID, C129), 1–128 code points; without it Y081 (none exists) is
+ * declared. On a listing, given only if it differs from the product's GTIN.
  */
 standard?: string, };
 
@@ -3871,7 +3754,7 @@ applied: boolean, };
 
 export type ImportNote = { 
 /**
- * What kind of note it is.
+ * Its message code.
  */
 code: string, 
 /**
@@ -3879,7 +3762,7 @@ code: string,
  */
 value: string, 
 /**
- * As a sentence, in the language asked for.
+ * The message, in the requested language.
  */
 reason: string, };
 
@@ -3897,8 +3780,8 @@ encoding?: string,
  */
 header_row?: number, 
 /**
- * Field → `point`, `comma`, `dmy`, `mdy` or `ymd`. The keys `numbers` and `dates` stand for all such columns.
- * The key `mode` gives new shipments that state none their mode: `rail`, `sea`, `air`, `road` or `barge`.
+ * Field → `point`, `comma`, `dmy`, `mdy` or `ymd`. The keys `numbers` and `dates` apply to all such columns. The
+ * key `mode` sets the mode of new shipments that have none: `rail`, `sea`, `air`, `road` or `barge`.
  */
 formats?: { [key in string]: string }, 
 /**
@@ -3928,7 +3811,7 @@ language?: string, };
 
 export type ImportPreview = { 
 /**
- * To start with.
+ * The id to pass to `import-start`.
  */
 import: string, 
 /**
@@ -3972,7 +3855,7 @@ encoding?: string,
  */
 header_row?: number, 
 /**
- * What the rows of a table will become.
+ * Preview of a table's rows.
  */
 values?: ImportValues, 
 /**
@@ -3990,11 +3873,11 @@ state: string,
  */
 done: number, 
 /**
- * Of how many.
+ * Total rows to import.
  */
 of: number, 
 /**
- * So far.
+ * The report so far.
  */
 report: ImportReport, 
 /**
@@ -4030,23 +3913,23 @@ export type ImportReport = {
  */
 rows: number, 
 /**
- * Good ones.
+ * Number of valid ones.
  */
 accepted: number, 
 /**
- * Bad ones with reasons.
+ * Errors of the rejected ones.
  */
 refused: Array<RowProblem>, 
 /**
- * Taken, but worth a look.
+ * Warnings about accepted ones.
  */
 doubtful: Array<RowProblem>, 
 /**
- * This very file was imported before: when.
+ * When this exact file was imported before, if it was.
  */
 already_imported: string | null, 
 /**
- * What was guessed or passed over in the file as a whole; absent if nothing was.
+ * Notes on the file as a whole; absent if there are none.
  */
 notes?: Array<ImportNote>, };
 
@@ -4068,7 +3951,7 @@ state: string,
  */
 values: { [key in string]: ImportValue }, 
 /**
- * Where it differs from what is stored.
+ * Its differences from the stored values.
  */
 changes: Array<ImportChange>, };
 
@@ -4122,23 +4005,23 @@ export type InquiryView = {
  */
 subject: string, 
 /**
- * Own number of who asked.
+ * The inquirer's own number.
  */
 number: string, 
 /**
- * Who asked.
+ * The inquirer.
  */
 by: string, 
 /**
- * After whom.
+ * The party whose report is requested.
  */
 about: string, 
 /**
- * What for.
+ * The purpose of the inquiry.
  */
 purpose: Purpose, 
 /**
- * How far it is.
+ * Its stage.
  */
 stage: InquiryStage, 
 /**
@@ -4150,7 +4033,7 @@ asked: string,
  */
 until: string, 
 /**
- * Nobody has answered in time.
+ * Whether it expired unanswered.
  */
 over: boolean, 
 /**
@@ -4176,7 +4059,7 @@ about: string,
  */
 outcome: Outcome, 
 /**
- * Who inspected, when it was not us.
+ * The inspector, if not the author.
  */
 inspector?: PartyRef, 
 /**
@@ -4184,7 +4067,7 @@ inspector?: PartyRef,
  */
 certificate?: CertificateReference, 
 /**
- * The contract for which it was made, which hears the outcome.
+ * The contract for which it was made, which is notified of the outcome.
  */
 contract?: string, 
 /**
@@ -4210,7 +4093,7 @@ record: string,
  */
 outcome: Outcome, 
 /**
- * Who inspected, if not the author.
+ * The inspector, if not the author.
  */
 inspector: PartyRef | null, 
 /**
@@ -4236,12 +4119,12 @@ export type InvitationReply = {
  */
 file: GeneratedFile, 
 /**
- * The same as a QR code, in half blocks for a screen of dark letters on light ground; null: it is too large for one, or would let
- * nobody in any more.
+ * The invitation as a QR code in half-block characters, for dark text on a light background; null if it is too
+ * large or has expired.
  */
 qr: string | null, 
 /**
- * Until when a desktop can join with the code, which has no newer block to begin from than the genesis.
+ * When the QR code expires; it holds no checkpoint newer than the genesis.
  */
 qr_until: string, };
 
@@ -4251,7 +4134,7 @@ export type InvoiceAnswered = {
  */
 invoice: string, 
 /**
- * The buyer owes it. Until then it can be answered anew; after it, it stands.
+ * Whether the buyer acknowledges the debt. A disputed invoice can be answered again; an acknowledgement is final.
  */
 owed: boolean, 
 /**
@@ -4265,7 +4148,7 @@ export type InvoicePaid = {
  */
 invoice: string, 
 /**
- * When the money left.
+ * When the money was sent.
  */
 at: EventTime, };
 
@@ -4281,11 +4164,11 @@ subject: string,
  */
 number: string, 
 /**
- * Who made it out.
+ * The issuer.
  */
 seller: string, 
 /**
- * Who owes it.
+ * The debtor.
  */
 buyer: PartyRef, 
 /**
@@ -4293,27 +4176,27 @@ buyer: PartyRef,
  */
 order: string, 
 /**
- * The record that made it out; its private `amount` is what is to be paid.
+ * The record that issued it; its private `amount` is the sum due.
  */
 record: string, 
 /**
- * When it was made out.
+ * When it was issued.
  */
 made: string, 
 /**
- * Last moment to pay.
+ * Payment deadline.
  */
 due: string, 
 /**
- * Where it stands.
+ * Current status.
  */
 standing: InvoiceStatus, 
 /**
- * What the buyer has said: that it owes it, or not.
+ * The buyer's answer: acknowledged or disputed.
  */
 owed: boolean | null, 
 /**
- * The last moment has passed and something is left to pay.
+ * The deadline has passed and it is not settled.
  */
 overdue: boolean, 
 /**
@@ -4321,7 +4204,7 @@ overdue: boolean,
  */
 pledged: string | null, 
 /**
- * Who gets the money instead of the seller.
+ * The payee while it is pledged.
  */
 lender: string | null, 
 /**
@@ -4339,11 +4222,11 @@ number: string,
  */
 order: string, 
 /**
- * The buyer, where it is not who founded the order.
+ * The buyer, if it is not the party that created the order.
  */
 buyer?: PartyRef, 
 /**
- * Last moment to pay.
+ * Payment deadline.
  */
 due: string, };
 
@@ -4353,19 +4236,21 @@ export type Journey = {
  */
 goods: Array<[LocalText, string]>, 
 /**
- * Where it begins and where it is to go.
+ * Its origin and destination.
  */
 ends: [Place, Place] | null, 
 /**
- * Who sends; null if the file names nobody.
+ * The consignor; null if the file names none.
  */
 consignor: LocalText | null, 
 /**
- * Who receives.
+ * The consignee.
  */
 consignee: LocalText | null, };
 
 export type JsonValue = number | string | boolean | Array<JsonValue> | { [key in string]: JsonValue } | null;
+
+export type KeyAuthority = "root" | "granted" | "ended" | "waiting";
 
 export type KeyLine = { 
 /**
@@ -4381,7 +4266,7 @@ fingerprint: string,
  */
 holder: Holder | null, 
 /**
- * What people call it; empty for root keys.
+ * Its display name; empty for root keys.
  */
 label: string, 
 /**
@@ -4389,7 +4274,7 @@ label: string,
  */
 kinds: Array<string>, 
 /**
- * Block of the record that granted it; it holds from the next one on.
+ * Block of the record that granted it; it is valid from the next block.
  */
 height: number, 
 /**
@@ -4397,15 +4282,15 @@ height: number,
  */
 since: string | null, 
 /**
- * Last witnessed time at which it is good; null: until revoked.
+ * Last witnessed time at which it is valid; null: until revoked.
  */
 until: string | null, 
 /**
- * Whether it may speak.
+ * The status of its mandate.
  */
 standing: MandateStatus, 
 /**
- * Block of the record that ended it; it held up to that one.
+ * Block of the record that ended it; it was valid up to that block.
  */
 revoked_height: number | null, 
 /**
@@ -4413,19 +4298,17 @@ revoked_height: number | null,
  */
 revoked: string | null, 
 /**
- * What it signed since then is suspect.
+ * Records that it signed since this time are suspect.
  */
 suspected_since: string | null, 
 /**
- * It is not revoked, and was granted, or given another end, while the root key may have been stolen.
+ * It is not revoked, and was granted or extended while the root key may have been stolen.
  */
 doubtful: boolean, 
 /**
- * It is kept on this machine.
+ * Whether it is stored on this machine.
  */
 here: boolean, };
-
-export type MandateStatus = "in-force" | "expiring" | "expired" | "revoked";
 
 export type KeysPage = { 
 /**
@@ -4433,15 +4316,15 @@ export type KeysPage = {
  */
 party: string, 
 /**
- * The root key that stands; null while the firm is not registered or not seen here yet.
+ * The current root key; null until the firm is registered and synced.
  */
 root: KeyLine | null, 
 /**
- * The recovery kit that stands.
+ * The current recovery kit.
  */
 kit: KitLine | null, 
 /**
- * A kit that was made here and is not named yet.
+ * A kit that was created here and is not registered yet.
  */
 new_kit: KitLine | null, 
 /**
@@ -4453,11 +4336,11 @@ keys: Array<KeyLine>,
  */
 ours: OwnKey | null, 
 /**
- * What is signed and not confirmed yet.
+ * Unconfirmed records about keys.
  */
 pending: Array<PendingKey>, 
 /**
- * Where a kit is written unless told otherwise.
+ * The default folder for recovery sheets.
  */
 folder: string, };
 
@@ -4471,11 +4354,11 @@ key: string,
  */
 fingerprint: string, 
 /**
- * When it was named on the ledger (witnessed time); null: not named yet.
+ * When it was registered on the ledger (witnessed time); null if it is not yet.
  */
 named: string | null, 
 /**
- * It was named while the root key may have been stolen.
+ * It was registered while the root key may have been stolen.
  */
 doubtful: boolean, 
 /**
@@ -4483,31 +4366,17 @@ doubtful: boolean,
  */
 made: string | null, 
 /**
- * When its words were last typed in here and gave this key; null: never.
+ * When its phrase was last tested successfully here; null if never.
  */
 tried: string | null, 
 /**
- * The printable file, while it still lies where it was written.
+ * The path of the recovery sheet, while that file exists.
  */
 file: string | null, };
 
-export type CreatedKit = { 
-/**
- * did:key, to be named by `parties.recovery-named`.
- */
-key: string, 
-/**
- * As printed on it.
- */
-fingerprint: string, 
-/**
- * The printable page: written to disk, never passed on.
- */
-file: GeneratedFile, };
-
 export type KitTestResult = { 
 /**
- * did:key they give.
+ * did:key derived from the phrase.
  */
 key: string, 
 /**
@@ -4515,7 +4384,7 @@ key: string,
  */
 fingerprint: string, 
 /**
- * It stands on the ledger; false: it was made here and is still to be named.
+ * True if the kit is on the ledger; false if it was created here and is not registered yet.
  */
 named: boolean, };
 
@@ -4533,11 +4402,11 @@ freight: number,
  */
 charges: Array<Charge>, 
 /**
- * All of it, as far as it is known.
+ * The sum of all known amounts.
  */
 total: number, 
 /**
- * Whether every number is known; else the total is the least it can be.
+ * Whether every amount is known; otherwise the total is a lower bound.
  */
 complete: boolean, };
 
@@ -4565,7 +4434,7 @@ from: Place,
  */
 to: Place, 
 /**
- * How.
+ * Mode of transport.
  */
 mode: Mode, 
 /**
@@ -4579,6 +4448,20 @@ arrives?: string, };
 
 export type Lifecycle = "active" | "archived" | "cancelled";
 
+export type LightNodeStatus = { 
+/**
+ * Subjects that are followed: their records are here, complete up to the newest certified header that a validator has shown.
+ */
+subjects: number, 
+/**
+ * How many of them await their first response.
+ */
+waiting: number, 
+/**
+ * The end of its trusting period, unless it reaches a validator before.
+ */
+good_until: string, };
+
 export type Line = { 
 /**
  * The product.
@@ -4589,8 +4472,8 @@ product: string,
  */
 quantity: Quantity, 
 /**
- * Its part of the order's value, where what is missing is to be reckoned by it. All lines say it, together 10,000, or none: then each
- * counts alike.
+ * The line's share of the order value, used to weight shortfalls. Either all lines have one, totalling 10,000, or
+ * none does and all weigh the same.
  */
 share?: Bps, };
 
@@ -4654,23 +4537,23 @@ unit: Unit | null,
  */
 net_grams: number | null, 
 /**
- * Who sells it.
+ * The seller.
  */
 seller: string, 
 /**
- * It can be ordered: neither taken off nor called back.
+ * It can be ordered: neither ended nor recalled.
  */
 on_offer: boolean, 
 /**
- * A recall of the product stands.
+ * The product is under recall.
  */
 recalled: boolean, 
 /**
- * What the seller says.
+ * The seller's page.
  */
 page: Page, 
 /**
- * What its claims are worth now, in the order of the page.
+ * The current status of its claims, in page order.
  */
 claims: Array<ClaimView>, 
 /**
@@ -4678,11 +4561,11 @@ claims: Array<ClaimView>,
  */
 identifiers: Identifiers, 
 /**
- * What the law wants on the page and is missing.
+ * Legally required information that the page lacks.
  */
 missing: Array<MissingInfo>, 
 /**
- * How many reviews gave one star, two … five.
+ * Review counts for one to five stars.
  */
 stars: Array<number>, 
 /**
@@ -4734,7 +4617,7 @@ at: EventTime,
  */
 origin: string, 
 /**
- * Who made it, when it was not us: then this is entered on its behalf.
+ * The maker, if not the author; the record is then entered on its behalf.
  */
 maker?: PartyRef, 
 /**
@@ -4742,7 +4625,7 @@ maker?: PartyRef,
  */
 serials?: Serials, 
 /**
- * Where it comes from, if it was first said on another ledger.
+ * Provenance, if it was migrated from another ledger.
  */
 brought?: Provenance, };
 
@@ -4774,7 +4657,8 @@ lot: string,
  */
 quantity: Quantity, 
 /**
- * For goods of another owner: the shipment that brought them to us; the amount is taken from what arrived with it.
+ * For goods of another owner: the shipment that delivered them to the author. The amount is deducted from that
+ * shipment's contents.
  */
 received_in?: string, };
 
@@ -4796,7 +4680,7 @@ product: string,
  */
 made: Quantity, 
 /**
- * How much is left: made less used, packed and singled out.
+ * The remaining amount: made less used, packed and serialised.
  */
 left: Quantity, 
 /**
@@ -4812,15 +4696,15 @@ at: EventTime,
  */
 origin: string | null, 
 /**
- * Who made it.
+ * The party that created it.
  */
 owner: string, 
 /**
- * Who is said to have made it, if not the owner.
+ * The declared maker, if not the owner.
  */
 maker: PartyRef | null, 
 /**
- * Only one party says so (nobody confirmed what was entered on behalf).
+ * A record entered on behalf of another party is still unconfirmed.
  */
 single_sourced: boolean, 
 /**
@@ -4836,11 +4720,11 @@ outputs: Array<AmountView>,
  */
 shipments: Array<AmountView>, 
 /**
- * Items singled out of it.
+ * The number of items serialised from it.
  */
 items: number, 
 /**
- * Recalls that stand, its own (those of product and inputs are found through the trace).
+ * Its own open recalls; those of its product and inputs are found through the trace.
  */
 recalls: Array<RecallView>, 
 /**
@@ -4858,7 +4742,8 @@ export type MandateGranted = {
  */
 key: string, 
 /**
- * What people call it: "Clerk 2", "Scanner gate 4"; 1–60 code points. No personal names: it stands in clear.
+ * Display label such as "Clerk 2" or "Scanner gate 4"; 1–60 code points. It is public, so it must not contain
+ * personal names.
  */
 label: string, 
 /**
@@ -4884,9 +4769,11 @@ key: string,
  */
 reason: string, 
 /**
- * Records since then are marked, not unmade (protocol: what a key signed while valid stays valid).
+ * Records signed since then are marked as suspect but stay valid.
  */
 suspected_since?: string, };
+
+export type MandateStatus = "in-force" | "expiring" | "expired" | "revoked";
 
 export type MandateView = { 
 /**
@@ -4894,7 +4781,7 @@ export type MandateView = {
  */
 key: string, 
 /**
- * What people call it; empty for root keys and recovery kits.
+ * Display label; empty for root keys and recovery kits.
  */
 label: string, 
 /**
@@ -4910,7 +4797,7 @@ kinds: Array<string>,
  */
 from: number, 
 /**
- * Witnessed time until which it is good.
+ * Witnessed time until which it is valid.
  */
 until: string | null, 
 /**
@@ -4934,7 +4821,7 @@ defaults: { [key in string]: string }, };
 
 export type Material = { 
 /**
- * What: "cotton"; each at most 50 code points.
+ * Name, such as "cotton"; at most 50 code points per language.
  */
 name: LocalText, 
 /**
@@ -4952,11 +4839,11 @@ party: string,
  */
 name: LocalText, 
 /**
- * Where it stands.
+ * Its membership status.
  */
 standing: MemberStatus, 
 /**
- * Votes that count, for it to stand elsewhere.
+ * Valid votes to change that status.
  */
 votes: Array<MemberVoteView>, };
 
@@ -4970,21 +4857,21 @@ export type MemberVoteView = {
  */
 party: string, 
 /**
- * Where the member shall stand.
+ * The status voted for.
  */
 standing: MemberVote, 
 /**
- * What it said to that.
+ * The reason that the operator gave.
  */
 reason: string, };
 
 export type MemberVoted = { 
 /**
- * The party; it need not have registered, since before it is admitted it cannot.
+ * The party; it need not be registered, since it cannot register before admission.
  */
 party: string, 
 /**
- * Where it shall stand.
+ * The status voted for.
  */
 standing: MemberVote, 
 /**
@@ -4992,27 +4879,66 @@ standing: MemberVote,
  */
 reason: string, };
 
-export type CorrectedCell = { 
+export type MigrationLine = { 
 /**
- * Row of the sheet: 2 is the first below the header.
+ * Its table row there.
  */
-row: number, 
+row: Row, 
 /**
- * Field.
+ * `ready`; `here` (already migrated); or why it is skipped: `gone` (no stock left), `recalled`, `foreign` (made
+ * from another owner's goods).
  */
-field: string, 
+state: string, 
 /**
- * New text.
+ * For a lot, the amount to migrate.
  */
-value: string, };
+amount: Quantity | null, 
+/**
+ * Numbers of the subjects that migrate with it.
+ */
+along: Array<string>, };
+
+export type MigrationPreview = { 
+/**
+ * The source ledger's name.
+ */
+network: string, 
+/**
+ * Its products and lots.
+ */
+lines: Array<MigrationLine>, };
+
+export type MigrationRefusal = { 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The reason.
+ */
+why: UserError, };
+
+export type MigrationResult = { 
+/**
+ * Records that were signed.
+ */
+records: number, 
+/**
+ * Subjects that were rejected.
+ */
+refused: Array<MigrationRefusal>, 
+/**
+ * The updated migration page.
+ */
+page: MigrationPreview, };
 
 export type MissingInfo = { 
 /**
- * What.
+ * The kind of information.
  */
 what: RequiredInfo, 
 /**
- * The law that wants it.
+ * The law that requires it.
  */
 law: string, };
 
@@ -5027,24 +4953,6 @@ amount: number,
  * ISO 4217 code.
  */
 currency: string, };
-
-export type SubjectEffect = { 
-/**
- * The subject as it stands now.
- */
-row: Row, 
-/**
- * How it took the record.
- */
-took: SubjectEffectKind, 
-/**
- * It is a file of all that its party does: a record counts there by being heard.
- */
-collects: boolean, 
-/**
- * What people see of it that was otherwise just before; of one that began, all there is.
- */
-changes: Array<RowFieldChange>, };
 
 export type MovementView = { 
 /**
@@ -5064,7 +4972,7 @@ place: Place,
  */
 at: EventTime, 
 /**
- * How.
+ * Mode of transport.
  */
 mode: Mode | null, 
 /**
@@ -5072,7 +4980,7 @@ mode: Mode | null,
  */
 conveyance: string | null, 
 /**
- * Who says so.
+ * The record's author.
  */
 author: string, 
 /**
@@ -5082,7 +4990,7 @@ corrected: boolean, };
 
 export type NetworkPage = { 
 /**
- * `solo`: kept by one firm alone; `alliance`: open to others.
+ * `solo`: operated by one firm; `alliance`: open to others.
  */
 profile: string, 
 /**
@@ -5098,11 +5006,11 @@ network: string,
  */
 height: number, 
 /**
- * Height up to which blocks are being fetched, as the others say; missing when there is nothing to fetch.
+ * Target height of the running sync, as reported by peers; absent when we are up to date.
  */
 catching_up?: number, 
 /**
- * Its witnessed time; null before the first block.
+ * Witnessed time of the newest block; null before the first block.
  */
 time: string | null, 
 /**
@@ -5114,11 +5022,11 @@ age: number | null,
  */
 party: string, 
 /**
- * Our node key, did:key; null while no other node is talked to.
+ * Our node key, did:key; null while networking is off.
  */
 node: string | null, 
 /**
- * Where our node listens, `host:port`; null for one that only asks.
+ * Where our node listens, `host:port`; null if it only connects out.
  */
 listen: string | null, 
 /**
@@ -5126,7 +5034,7 @@ listen: string | null,
  */
 operator: boolean, 
 /**
- * A validator in force sits on this machine.
+ * Whether a current validator runs on this machine.
  */
 seated: boolean, 
 /**
@@ -5134,11 +5042,11 @@ seated: boolean,
  */
 validators: Array<ValidatorLine>, 
 /**
- * Validators no more that were caught voting twice, sorted by key; their weight is 0.
+ * Former validators with a proven double vote, sorted by key; their weight is 0.
  */
 removed: Array<ValidatorLine>, 
 /**
- * How much of it signed the newest certificate.
+ * The weight that signed the newest certificate.
  */
 quorum: Quorum, 
 /**
@@ -5150,15 +5058,15 @@ pending: Array<ValidatorView> | null,
  */
 proposals: Array<ProposalView>, 
 /**
- * Parties that were voted on, sorted by party; empty where no tables are kept.
+ * Parties that were voted on, sorted by party; empty if the indexes are disabled.
  */
 members: Array<MemberLine>, 
 /**
- * Nodes that are known, sorted by key.
+ * Known peers, sorted by key.
  */
 peers: Array<PeerLine>, 
 /**
- * What went wrong with connections before a node was known, by code.
+ * Counts of connection errors before a peer was identified, by code.
  */
 faults: { [key in string]: number }, 
 /**
@@ -5166,35 +5074,21 @@ faults: { [key in string]: number },
  */
 unsent: number, 
 /**
- * Why nothing new is confirmed here, a code for words; null when all is well.
+ * Message code of the reason why the node is halted; null if it is not.
  */
 halted: string | null, 
 /**
- * The fork that was seen, its document; null: none was.
+ * The proof of a detected fork; null if there is none.
  */
 fork: string | null, 
 /**
- * What is kept here of the ledger; null: all of it.
+ * Light node status; null for a full node.
  */
 following: LightNodeStatus | null, 
 /**
- * The rule set in force, and how far an upgrade is.
+ * The current rule set and upgrade progress.
  */
 rules: RuleSetStatus, };
-
-export type ValidatorEndpoint = { 
-/**
- * Where its node listens, `host:port`, 1–4.
- */
-addresses: Array<string>, 
-/**
- * What people call it, 1–100 code points.
- */
-name: string, 
-/**
- * Key of its node, by which connections know it.
- */
-node: string, };
 
 export type NextKey = { 
 /**
@@ -5212,7 +5106,7 @@ export type ObligationMet = {
  */
 contract: string, 
 /**
- * Place of the clause, from 0.
+ * Index of the clause, from 0.
  */
 clause: number, };
 
@@ -5220,7 +5114,7 @@ export type OffenceKind = "precommit" | "prevote" | "proposal";
 
 export type OffenceView = { 
 /**
- * What was signed twice.
+ * The kind of message signed twice.
  */
 kind: OffenceKind, 
 /**
@@ -5232,7 +5126,7 @@ height: number,
  */
 round: number, 
 /**
- * RecordId of the record that shows it.
+ * RecordId of the record that holds the proof.
  */
 record: string, };
 
@@ -5246,15 +5140,15 @@ origin?: string,
  */
 chapter?: string, 
 /**
- * Seat of the seller, ISO 3166-1 alpha-2.
+ * The seller's country, ISO 3166-1 alpha-2.
  */
 seat?: string, 
 /**
- * Another than the seller bears this out, at the time of asking.
+ * A claim on this topic is supported by a third party at query time.
  */
 backed?: ClaimAbout, 
 /**
- * So many stars on average, at least; 1–5.
+ * Minimum average rating, 1–5.
  */
 stars?: number, };
 
@@ -5264,11 +5158,11 @@ export type OfferView = {
  */
 record: string, 
 /**
- * From whom.
+ * The current holder.
  */
 from: PartyRef, 
 /**
- * To whom.
+ * The recipient.
  */
 to: PartyRef, 
 /**
@@ -5290,11 +5184,11 @@ export type OpenChangeView = {
  */
 record: string, 
 /**
- * Whose offer.
+ * The proposer.
  */
 by: string, 
 /**
- * What.
+ * The proposed change.
  */
 change: Change, };
 
@@ -5308,7 +5202,7 @@ name: string,
  */
 address: string, 
 /**
- * Seat, ISO 3166-1 alpha-2: whether it is one in the EU decides who must be named.
+ * Country of establishment, ISO 3166-1 alpha-2. Whether it is in the EU determines which operators must be named.
  */
 country: string, 
 /**
@@ -5340,7 +5234,7 @@ order: string,
  */
 record: string, 
 /**
- * The partner as which we were named.
+ * The partner entry that represents the author.
  */
 partner: string, };
 
@@ -5356,23 +5250,23 @@ export type OrderEntered = {
  */
 number: string, 
 /**
- * Who buys: we or the partner.
+ * The buyer: the author or the partner.
  */
 buyer: PartyRef, 
 /**
- * Who sells: the other.
+ * The seller: the other of the two.
  */
 seller: PartyRef, 
 /**
- * What, 1–20 products, each once.
+ * Lines: 1–20 distinct products.
  */
 lines: Array<Line>, 
 /**
- * Where and when.
+ * Delivery terms.
  */
 delivery: Delivery, 
 /**
- * What comes after.
+ * Payment and withdrawal periods.
  */
 periods?: Periods, };
 
@@ -5382,23 +5276,23 @@ export type OrderLineView = {
  */
 product: string, 
 /**
- * Ordered.
+ * Ordered quantity.
  */
 ordered: Quantity, 
 /**
- * Its part of the order's value.
+ * Its share of the order value.
  */
 share: Bps | null, 
 /**
- * Came.
+ * Received quantity.
  */
 received: Quantity, 
 /**
- * Of that not taken.
+ * Rejected quantity.
  */
 rejected: Quantity, 
 /**
- * Of that went back, or may go.
+ * Quantity returned or in an open return.
  */
 returned: Quantity, };
 
@@ -5408,11 +5302,11 @@ export type OrderShipmentView = {
  */
 subject: string, 
 /**
- * When its goods were first where they are to be.
+ * When its goods first reached the delivery place.
  */
 arrived: string | null, 
 /**
- * Too late, or not there and the last moment has passed.
+ * It arrived after the deadline or is overdue.
  */
 late: boolean, 
 /**
@@ -5420,11 +5314,11 @@ late: boolean,
  */
 counted: boolean, 
 /**
- * The buyer has them and has not counted them: those that it fetches come to it later than they arrive.
+ * The buyer has the goods and has not counted them. Goods that it collects reach it later than they arrive.
  */
 to_count: boolean, 
 /**
- * How much of each line is packed in it, in their order. Filled in by who reads what the shipment itself tells.
+ * The packed quantity of each line, in line order. The caller fills it in from the shipment's own records.
  */
 holds: Array<Quantity>, };
 
@@ -5436,19 +5330,19 @@ export type OrderView = {
  */
 subject: string, 
 /**
- * Own number of who founded it.
+ * The creator's own order number.
  */
 number: string, 
 /**
- * Who founded it.
+ * The party that created it.
  */
 owner: string, 
 /**
- * Who buys.
+ * The buyer.
  */
 buyer: PartyRef, 
 /**
- * Who sells.
+ * The seller.
  */
 seller: PartyRef, 
 /**
@@ -5456,55 +5350,55 @@ seller: PartyRef,
  */
 single_sourced: boolean, 
 /**
- * How far it is.
+ * Current stage.
  */
 stage: OrderStage, 
 /**
- * What was ordered, and what has come of it.
+ * The lines with their received and returned quantities.
  */
 lines: Array<OrderLineView>, 
 /**
- * All that was ordered has come.
+ * Everything ordered has been received.
  */
 complete: boolean, 
 /**
- * Until when it is to be there.
+ * Delivery deadline.
  */
 by: string, 
 /**
- * On which terms, where and until when, as it was last said.
+ * The current delivery terms in full.
  */
 delivery: Delivery | null, 
 /**
- * That moment has passed, or had passed when goods came.
+ * The goods arrived after the deadline or are overdue.
  */
 late: boolean, 
 /**
- * Nothing has come, 30 days after that moment: either side alone may let it go.
+ * Nothing was received 30 days after the deadline, so either side may cancel alone.
  */
 in_vain: boolean, 
 /**
- * In how many days what comes after is to be done.
+ * Payment and withdrawal periods.
  */
 periods: Periods | null, 
 /**
- * The record whose private `prices` hold.
+ * The record whose private `prices` apply.
  */
 prices: string | null, 
 /**
- * The record that the next word answers: a quotation or the order.
+ * The open offer: the quotation or order that the next record answers.
  */
 offer: string | null, 
 /**
- * Until when it can be answered.
+ * When the offer expires.
  */
 until: string | null, 
 /**
- * That moment has passed.
+ * The offer has expired.
  */
 over: boolean, 
 /**
- * A change that is on offer.
+ * The open change proposal.
  */
 change: OpenChangeView | null, 
 /**
@@ -5516,11 +5410,11 @@ contract: string | null,
  */
 shipments: Array<OrderShipmentView>, 
 /**
- * Until when the buyer can send back what came without a reason.
+ * The end of the withdrawal period.
  */
 withdrawal_until: string | null, 
 /**
- * What went back, or was to, oldest first.
+ * Returns, including ended ones, oldest first.
  */
 returns: Array<ReturnView>, 
 /**
@@ -5534,71 +5428,31 @@ export type Ordered = {
  */
 number: string, 
 /**
- * From whom.
+ * The seller.
  */
 seller: string, 
 /**
- * What, 1–20 products, each once.
+ * Lines: 1–20 distinct products.
  */
 lines: Array<Line>, 
 /**
- * Where and when.
+ * Delivery terms.
  */
 delivery: Delivery, 
 /**
- * What comes after; without it an invoice can be due at once, and nothing goes back without a reason.
+ * Payment and withdrawal periods. Without them an invoice can be due at once and there is no right of withdrawal.
  */
 periods?: Periods, 
 /**
- * The quotation it takes as it stands: lines, delivery, periods and prices are that one's.
+ * The quotation accepted unchanged: its lines, delivery terms, periods and prices apply.
  */
 quotation?: string, 
 /**
- * Witnessed time until which the seller can accept; without it until the buyer takes it back.
+ * Witnessed time until which the seller can accept; without it, until the buyer withdraws the order.
  */
 until?: string, };
 
 export type Outcome = "passed" | "failed" | "conditional";
-
-export type AwaitedAnswer = { 
-/**
- * Kind that gives it, without form: `marketplace.accepted`.
- */
-kind: string, 
-/**
- * Who is to give it.
- */
-by: PartyRef, 
-/**
- * Who waits for it.
- */
-to: PartyRef, 
-/**
- * Until when.
- */
-until: string | null, };
-
-export type ClauseAmount = { "once": { 
-/**
- * Of the contract's value.
- */
-share: Bps, } } | { "per-day": { 
-/**
- * Of the contract's value, a day.
- */
-share: Bps, 
-/**
- * Of the contract's value, in all.
- */
-cap: Bps, } } | { "in-proportion": { 
-/**
- * So much of the value of these goods: 10,000 is all of it; at most 30,000.
- */
-times: Bps, 
-/**
- * Of the contract's value, in all.
- */
-cap: Bps, } };
 
 export type OwnKey = { 
 /**
@@ -5610,11 +5464,9 @@ key: string,
  */
 fingerprint: string, 
 /**
- * What it is to the firm.
+ * Its authority for the firm.
  */
 standing: KeyAuthority, };
-
-export type KeyAuthority = "root" | "granted" | "ended" | "waiting";
 
 export type Package = { 
 /**
@@ -5626,7 +5478,7 @@ mark: string,
  */
 kind: string, 
 /**
- * What is in it, 1–30.
+ * Contents, 1–30.
  */
 contents: Array<Content>, 
 /**
@@ -5640,7 +5492,7 @@ export type Packed = {
  */
 shipment: string, 
 /**
- * 1–200.
+ * The packages, 1–200.
  */
 packages: Array<Package>, 
 /**
@@ -5654,15 +5506,15 @@ at: EventTime, };
 
 export type Page = { 
 /**
- * In words, each at most 1,000 code points.
+ * Description; at most 1,000 code points per language.
  */
 text?: LocalText, 
 /**
- * Brand, 1–60 code points …
+ * Brand, 1–60 code points.
  */
 brand?: string, 
 /**
- * … and whose it is, 1–200 code points.
+ * Brand owner, 1–200 code points.
  */
 brand_owner?: string, 
 /**
@@ -5686,7 +5538,7 @@ pictures: Array<Picture>,
  */
 manufacturer?: Operator, 
 /**
- * Responsible person in the EU (letter b); needed where the manufacturer has no seat there.
+ * Responsible person in the EU (letter b); required if the manufacturer is not established there.
  */
 responsible?: Operator, 
 /**
@@ -5726,7 +5578,7 @@ from?: Day,
  */
 until?: Day, 
 /**
- * Called back.
+ * Whether it was revoked.
  */
 revoked?: boolean, 
 /**
@@ -5744,15 +5596,15 @@ record?: string,
  */
 number?: string, 
 /**
- * The day it is made: by it the rules in force are chosen.
+ * The date of the declaration, which selects the rules in force.
  */
 date?: Day, 
 /**
- * Under which rules.
+ * The customs regime.
  */
 regime?: Regime, 
 /**
- * China's customs supervision mode, as the paper writes it.
+ * China's customs supervision mode, as written in the document.
  */
 mode?: string, 
 /**
@@ -5764,11 +5616,11 @@ order?: string,
  */
 transport_document?: string, 
 /**
- * Who exports.
+ * The exporter.
  */
 exporter?: PaperParty, 
 /**
- * Who receives.
+ * The consignee.
  */
 consignee?: PaperParty, 
 /**
@@ -5788,11 +5640,11 @@ ioss?: string,
  */
 currency?: string, 
 /**
- * What one unit of the order's currency is in this one.
+ * The rate from the order's currency to this one.
  */
 rate?: Decimal, 
 /**
- * What one unit of this one is in euros.
+ * The rate from this currency to euros.
  */
 euro?: Decimal, 
 /**
@@ -5816,7 +5668,7 @@ incoterm?: Incoterm,
  */
 costs?: Partial<Record<ValuationCost, string>>, 
 /**
- * What leads from goods and freight to the customs value.
+ * The adjustments that lead from goods and freight to the customs value.
  */
 adjustments?: Array<ValueAdjustment>, 
 /**
@@ -5862,7 +5714,7 @@ item?: string,
  */
 tariff?: string, 
 /**
- * What it is.
+ * The description of the goods.
  */
 description?: string, 
 /**
@@ -5918,7 +5770,7 @@ standard?: string,
  */
 no_standard?: boolean, 
 /**
- * The same goods in the units that the tariff asks for.
+ * The quantities in the tariff's statutory units.
  */
 measures: Array<PaperMeasure>, 
 /**
@@ -5932,7 +5784,7 @@ certificates: Array<string>, };
 
 export type PaperGoods = { 
 /**
- * The record of their making.
+ * The record of their production.
  */
 record?: string, 
 /**
@@ -5952,11 +5804,9 @@ unit?: string,
  */
 origin?: string, 
 /**
- * What they are made of.
+ * Their materials.
  */
 materials: Array<Material>, };
-
-export type PdfKind = "quotation" | "order-confirmation" | "invoice" | "packing-list" | "contract" | "penalties" | "credit-report" | "customs-case";
 
 export type PaperMeasure = { 
 /**
@@ -5978,15 +5828,15 @@ record?: string,
  */
 number?: string, 
 /**
- * Who buys.
+ * The buyer.
  */
 buyer?: PaperParty, 
 /**
- * Who sells.
+ * The seller.
  */
 seller?: PaperParty, 
 /**
- * To whom the goods go.
+ * The consignee.
  */
 consignee?: PaperParty, 
 /**
@@ -5998,7 +5848,7 @@ currency?: string,
  */
 incoterm?: Incoterm, 
 /**
- * What all goods cost.
+ * The value of all goods.
  */
 goods?: Decimal, 
 /**
@@ -6010,11 +5860,11 @@ freight?: Decimal,
  */
 tax?: Decimal, 
 /**
- * What is taken off.
+ * The discount.
  */
 discount?: Decimal, 
 /**
- * What the buyer pays in all.
+ * The total payable.
  */
 total?: Decimal, 
 /**
@@ -6032,7 +5882,7 @@ number?: number,
  */
 item?: string, 
 /**
- * The words under which they were sold.
+ * The description under which they were sold.
  */
 description?: string, 
 /**
@@ -6084,11 +5934,11 @@ record?: string,
  */
 order?: string, 
 /**
- * Who paid.
+ * The payer.
  */
 payer?: PaperParty, 
 /**
- * Who was paid.
+ * The payee.
  */
 payee?: PaperParty, 
 /**
@@ -6114,11 +5964,11 @@ number?: string,
  */
 order?: string, 
 /**
- * Who sends.
+ * The shipper.
  */
 sender?: PaperParty, 
 /**
- * Who receives.
+ * The consignee.
  */
 consignee?: PaperParty, 
 /**
@@ -6126,7 +5976,7 @@ consignee?: PaperParty,
  */
 from?: string, 
 /**
- * What the carrier was told is inside.
+ * The description of the contents given to the carrier.
  */
 description?: string, 
 /**
@@ -6156,23 +6006,23 @@ currency?: string, };
 
 export type Papers = { 
 /**
- * What the carrier says.
+ * The carrier's waybill.
  */
 waybill?: PaperWaybill, 
 /**
- * What is declared to customs.
+ * The customs declaration.
  */
 declaration?: PaperDeclaration, 
 /**
- * What was ordered; a consignment may carry goods of several orders.
+ * The orders; a consignment may carry goods of several.
  */
 orders: Array<PaperOrder>, 
 /**
- * What was paid.
+ * The payments.
  */
 payments: Array<PaperPayment>, 
 /**
- * What the ledger knows of the goods in the packages.
+ * The goods in the packages, according to the ledger.
  */
 packed: Array<PaperGoods>, 
 /**
@@ -6190,7 +6040,7 @@ export type PartnerLinked = {
  */
 partner: string, 
 /**
- * The party it is.
+ * The party that the partner represents.
  */
 party: string, };
 
@@ -6200,13 +6050,15 @@ export type PartnerNamed = {
  */
 number: string, 
 /**
- * What we know of it.
+ * Its profile.
  */
 profile: Profile, 
 /**
- * Where it comes from, if it was first said on another ledger.
+ * Provenance, if it was migrated from another ledger.
  */
 brought?: Provenance, };
+
+export type PartyRef = { "party": string } | { "partner": string };
 
 export type PartyView = { 
 /**
@@ -6222,7 +6074,7 @@ party: string | null,
  */
 profile: Profile, 
 /**
- * Keys that may speak for it, oldest first; empty for a partner.
+ * Its mandates, oldest first; empty for a partner.
  */
 mandates: Array<MandateView>, };
 
@@ -6234,7 +6086,7 @@ export type PaymentConfirmed = {
  */
 invoice: string, 
 /**
- * The payer's record; without it the payee says so alone: of a buyer who has no key or did not report it, or of money that it lets go.
+ * The payer's record. None if the buyer has no key or reported nothing, or if the payee waives the amount.
  */
 payment?: string, 
 /**
@@ -6242,7 +6094,7 @@ payment?: string,
  */
 whole: boolean, 
 /**
- * When it came.
+ * When the money was received.
  */
 at: EventTime, };
 
@@ -6252,13 +6104,15 @@ export type PaymentView = {
  */
 record: string | null, 
 /**
- * When the money left, says the buyer.
+ * When the buyer reports sending the money.
  */
 paid: EventTime | null, 
 /**
- * When it came, says the payee.
+ * When the payee reports receiving it.
  */
 came: EventTime | null, };
+
+export type PdfKind = "quotation" | "order-confirmation" | "invoice" | "packing-list" | "contract" | "penalties" | "credit-report" | "customs-case";
 
 export type PeerLine = { 
 /**
@@ -6266,11 +6120,11 @@ export type PeerLine = {
  */
 key: string, 
 /**
- * Name of its seat; null if it has none.
+ * Its validator name; null if it is not a validator.
  */
 name: string | null, 
 /**
- * Where it is, best first.
+ * Its addresses, best first.
  */
 addresses: Array<string>, 
 /**
@@ -6286,15 +6140,15 @@ standing: string,
  */
 wait: number, 
 /**
- * Points against it.
+ * Its penalty points.
  */
 points: number, 
 /**
- * What we refused it, by code.
+ * Counts of its requests that we refused, by code.
  */
 refused_by_us: { [key in string]: number }, 
 /**
- * What it refused us, or failed in, by code.
+ * Counts of our requests that it refused or failed, by code.
  */
 refused_by_them: { [key in string]: number }, };
 
@@ -6312,14 +6166,72 @@ kind: string,
  */
 key: string, };
 
+export type PendingRecordLine = { 
+/**
+ * RecordId.
+ */
+id: string, 
+/**
+ * Its payload.
+ */
+payload: Payload, 
+/**
+ * did:key of its author.
+ */
+party: string, 
+/**
+ * The author's name.
+ */
+name: LocalText, 
+/**
+ * Whether we are the author.
+ */
+mine: boolean, 
+/**
+ * The author's clock.
+ */
+claimed: string, 
+/**
+ * Its status.
+ */
+progress: ExchangeStatus, 
+/**
+ * Names of the other firms that hold it.
+ */
+held_by: Array<LocalText>, 
+/**
+ * It is an offer to us, or was entered on our behalf, and waits for our answer.
+ */
+to_answer: boolean, 
+/**
+ * The payload that confirms it, if it was entered on our behalf; null otherwise.
+ */
+to_confirm: Payload | null, 
+/**
+ * Table row of its main subject.
+ */
+subject: Row, 
+/**
+ * Why a peer refused it.
+ */
+not_kept: UserError | null, 
+/**
+ * Its attached documents, as far as they are disclosed to us.
+ */
+documents: Array<DocumentLine>, 
+/**
+ * Its private fields, as far as they are disclosed to us.
+ */
+private?: Record<string, unknown>, };
+
 export type Periods = { 
 /**
- * Days from an invoice on in which it can be paid, 0–180.
+ * Days to pay an invoice, 0–180.
  */
 payment: number, 
 /**
- * Days from delivery on in which the buyer can send goods back and need not say why: 7–100, or 0 for none. Who buys for itself
- * and not for a trade has 14 (Directive 2011/83/EU, Article 9) or 7 (Consumer Protection Law of China, Article 25).
+ * Days after delivery in which the buyer can return goods without a reason: 7–100, or 0 for none. Consumers have
+ * 14 (Directive 2011/83/EU, Article 9) or 7 (Consumer Protection Law of China, Article 25).
  */
 withdrawal: number, };
 
@@ -6329,19 +6241,13 @@ export type Picture = {
  */
 hash: string, 
 /**
- * What it shows, for those who do not see it; each at most 200 code points.
+ * Alt text; at most 200 code points per language.
  */
 shows: LocalText, };
 
-export type StoredPicture = { 
-/**
- * SHA-256, by which a page names it.
- */
-hash: string, };
-
 export type PictureReply = { 
 /**
- * The picture itself, as a `data:` address; null: it has not come yet.
+ * The picture as a `data:` URL; null if it has not arrived yet.
  */
 address: string | null, };
 
@@ -6361,7 +6267,7 @@ own: boolean, };
 
 export type Place = { 
 /**
- * Name as people say it, 1–100 code points.
+ * Common name, 1–100 code points.
  */
 name: string, 
 /**
@@ -6377,7 +6283,7 @@ locode?: string,
  */
 gln?: string, 
 /**
- * Where on Earth.
+ * Coordinates.
  */
 point?: Point, };
 
@@ -6393,17 +6299,17 @@ export type PlaceLocation = {
  */
 point: Point | null, 
 /**
- * IANA time zone; none where the place may lie in zones whose clocks differ.
+ * IANA time zone; none if the candidate zones have different offsets.
  */
 zone: string | null, };
 
 export type PlaceMatch = { 
 /**
- * As a record holds it.
+ * The place as stored in a record.
  */
 place: Place, 
 /**
- * Its name in UN/LOCODE, which tells a port from its town.
+ * Its name in UN/LOCODE, which distinguishes a port from its town.
  */
 official_name: string, 
 /**
@@ -6413,7 +6319,7 @@ region: string | null, };
 
 export type PlaceQuery = { 
 /**
- * A name in any of our languages, a UN/LOCODE or an IATA code, or the beginning of one.
+ * A name in any supported language, a UN/LOCODE or an IATA code, or a prefix of one.
  */
 text: string, 
 /**
@@ -6431,13 +6337,27 @@ lat_e6: number,
  */
 lon_e6: number, };
 
+export type PrefilledCell = { 
+/**
+ * Its path, as used in findings: `declaration.lines.0.tariff`.
+ */
+cell: string, 
+/**
+ * Its official code: `18 09`, `gcode`.
+ */
+code: string | null, 
+/**
+ * RecordId of its source.
+ */
+record: string | null, };
+
 export type Prices = { 
 /**
  * ISO 4217 code.
  */
 currency: string, 
 /**
- * Freight and insurance that the buyer pays beside the goods, in minor units.
+ * Freight and insurance that the buyer pays in addition to the goods, in minor units.
  */
 freight: number, 
 /**
@@ -6447,11 +6367,11 @@ lines: Array<number>, };
 
 export type Processed = { 
 /**
- * What went in, 1–30.
+ * Inputs, 1–30.
  */
 inputs: Array<LotUse>, 
 /**
- * What came out, 1–30.
+ * Outputs, 1–30.
  */
 outputs: Array<LotOutput>, 
 /**
@@ -6467,7 +6387,7 @@ at: EventTime,
  */
 difference?: string, 
 /**
- * Where it comes from, if it was first said on another ledger.
+ * Provenance, if it was migrated from another ledger.
  */
 brought?: Provenance, };
 
@@ -6481,7 +6401,7 @@ number: string,
  */
 gtin?: string, 
 /**
- * What people call it.
+ * Product name.
  */
 name: LocalText, 
 /**
@@ -6505,7 +6425,7 @@ hs?: string,
  */
 tariff?: string, 
 /**
- * Where it comes from, if it was first said on another ledger.
+ * Provenance, if it was migrated from another ledger.
  */
 brought?: Provenance, };
 
@@ -6547,15 +6467,15 @@ hs: string | null,
  */
 tariff?: string, 
 /**
- * Who defined it.
+ * The party that defined it.
  */
 owner: string, 
 /**
- * The page on which it is offered.
+ * Its listing.
  */
 listing: string | null, 
 /**
- * Recalls that stand.
+ * Open recalls.
  */
 recalls: Array<RecallView>, 
 /**
@@ -6569,11 +6489,12 @@ export type Profile = {
  */
 name: LocalText, 
 /**
- * Seat, ISO 3166-1 alpha-2. From rule set 2 on, empty for a partner whose country is not known.
+ * Country of establishment, ISO 3166-1 alpha-2. From rule set 2 on, empty for a partner whose country is not
+ * known.
  */
 country: string, 
 /**
- * Postal address of the business, 1–300 code points: papers of trade name it.
+ * Business address for trade documents, 1–300 code points.
  */
 address?: string, 
 /**
@@ -6585,33 +6506,17 @@ identifiers: Array<Identifier>,
  */
 roles: Array<Role>, };
 
-export type ExchangeStatus = "signed" | "shared" | "agreed";
-
-export type DepositModelPage = { 
-/**
- * What follows from the numbers.
- */
-proposal: DepositProposal, 
-/**
- * The deposit over one of the numbers, the others as they are.
- */
-curve: Array<DepositPoint>, 
-/**
- * To those who know the founding paper, which prints other thresholds.
- */
-note: LocalText, };
-
 export type PromisedTrade = { 
 /**
- * What one trade is worth, above 0.
+ * The value of one trade, above 0.
  */
 worth: number, 
 /**
- * What it costs to perform.
+ * The cost of performing.
  */
 cost: number, 
 /**
- * How much less a period later is worth, in millionths, 1 – 100,000,000.
+ * The discount rate per period, in millionths, 1 – 100,000,000.
  */
 discount: number, 
 /**
@@ -6619,7 +6524,7 @@ discount: number,
  */
 survival: number, 
 /**
- * Chance that a breach is found out, in millionths, 1 – 1,000,000.
+ * Chance that a breach is detected, in millionths, 1 – 1,000,000.
  */
 detection: number, };
 
@@ -6629,15 +6534,15 @@ export type ProofStep = {
  */
 code: string, 
 /**
- * Holds.
+ * Whether the check passed.
  */
 passed: boolean, 
 /**
- * Values for the sentence.
+ * Placeholder values.
  */
 values: { [key in string]: string }, 
 /**
- * Values that are names, in the languages there are.
+ * Localised placeholder values.
  */
 names: { [key in string]: LocalText }, 
 /**
@@ -6655,11 +6560,11 @@ id: string,
  */
 by: string, 
 /**
- * Why.
+ * The reason that the proposer gave.
  */
 reason: string, 
 /**
- * What changes.
+ * The proposed changes.
  */
 changes: Array<ValidatorChange>, 
 /**
@@ -6687,6 +6592,24 @@ weight: number,
  */
 until: string, };
 
+export type Provenance = { 
+/**
+ * SHA-256 of the evidence file about it, which its author keeps.
+ */
+evidence: string, 
+/**
+ * The other ledger's network id.
+ */
+network: string, 
+/**
+ * RecordId there.
+ */
+record: string, 
+/**
+ * Witnessed time of its block there.
+ */
+time: string, };
+
 export type Purpose = "trade" | "finance" | "guarantee";
 
 export type Quantity = { 
@@ -6695,7 +6618,7 @@ export type Quantity = {
  */
 value: number, 
 /**
- * How many of the digits stand behind the point.
+ * The number of decimal places.
  */
 scale: number, 
 /**
@@ -6705,15 +6628,15 @@ unit: Unit, };
 
 export type Quorum = { 
 /**
- * Of those that signed it.
+ * Weight that signed it.
  */
 weight: number, 
 /**
- * Of all.
+ * Total weight.
  */
 of: number, 
 /**
- * That certifies a block: more than two thirds.
+ * Weight needed to certify a block: more than two thirds.
  */
 needed: number, };
 
@@ -6723,19 +6646,19 @@ export type Quoted = {
  */
 order: string, 
 /**
- * What, 1–20 products, each once.
+ * Lines: 1–20 distinct products.
  */
 lines: Array<Line>, 
 /**
- * Where and when.
+ * Delivery terms.
  */
 delivery: Delivery, 
 /**
- * What comes after.
+ * Payment and withdrawal periods.
  */
 periods?: Periods, 
 /**
- * Witnessed time until which it can be ordered so.
+ * Witnessed time until which the quotation is valid.
  */
 until: string, };
 
@@ -6745,7 +6668,7 @@ export type RecallEnded = {
  */
 recall: string, 
 /**
- * The goods it no longer stands for; sorted, 1–32.
+ * The goods released from the recall; sorted, 1–32.
  */
 about: Array<string>, 
 /**
@@ -6759,7 +6682,7 @@ export type RecallView = {
  */
 record: string, 
 /**
- * How bad.
+ * Severity.
  */
 hazard: Hazard, 
 /**
@@ -6767,7 +6690,7 @@ hazard: Hazard,
  */
 reason: LocalText, 
 /**
- * What to do.
+ * Instructions for holders of the goods.
  */
 instruction: LocalText, 
 /**
@@ -6781,7 +6704,7 @@ export type Recalled = {
  */
 about: Array<string>, 
 /**
- * How bad.
+ * Severity.
  */
 hazard: Hazard, 
 /**
@@ -6789,7 +6712,7 @@ hazard: Hazard,
  */
 reason: LocalText, 
 /**
- * What holders must do.
+ * Instructions for holders of the goods.
  */
 instruction: LocalText, };
 
@@ -6799,31 +6722,17 @@ export type ReceivedLine = {
  */
 product: string, 
 /**
- * How much came.
+ * Quantity received.
  */
 received: Quantity, 
 /**
- * Of that not as agreed, and not taken.
+ * The part of it rejected as non-conforming.
  */
 rejected?: Quantity, };
 
-export type ExplainedOutcome = { 
-/**
- * The outcome.
- */
-outcome: ClauseOutcome, 
-/**
- * Each step of it.
- */
-lines: Array<LocalText>, 
-/**
- * The moment for which who is owed can claim it; none if it comes to no more than what is claimed or met.
- */
-claim_as_of: string | null, };
-
 export type RecordDetail = { 
 /**
- * Its line.
+ * Its history entry.
  */
 entry: TimelineEntry, 
 /**
@@ -6831,7 +6740,7 @@ entry: TimelineEntry,
  */
 text: string, 
 /**
- * What it writes.
+ * Rows of the subjects it writes.
  */
 subjects: Array<Row>, 
 /**
@@ -6839,9 +6748,23 @@ subjects: Array<Row>,
  */
 proof: Array<ProofStep>, 
 /**
- * The documents that it names, as far as they were opened to us.
+ * Its attached documents, as far as they are disclosed to us.
  */
 documents: Array<DocumentLine>, };
+
+export type RecordEffects = { 
+/**
+ * Its effect on each subject it writes; empty while it is unconfirmed.
+ */
+moved: Array<SubjectEffect>, 
+/**
+ * Its responses and their responses, nearest first.
+ */
+followed: Array<ResponseRecord>, 
+/**
+ * Whether the list was truncated.
+ */
+cut: boolean, };
 
 export type Records = { 
 /**
@@ -6865,11 +6788,11 @@ export type RefundAnswered = {
  */
 order: string, 
 /**
- * The record that asked for the return.
+ * The return request.
  */
 request: string, 
 /**
- * The money has come. Until then it can be answered anew.
+ * Whether the refund was received. After a denial the buyer can answer again.
  */
 came: boolean, };
 
@@ -6877,13 +6800,43 @@ export type Regime = "eu-h7" | "eu-h1" | "cn9610" | "cn9710" | "cn9810";
 
 export type Registered = { 
 /**
- * Who it is.
+ * Its profile.
  */
 profile: Profile, };
 
+export type RejectedRecordLine = { 
+/**
+ * RecordId.
+ */
+id: string, 
+/**
+ * Its payload.
+ */
+payload: Payload, 
+/**
+ * Table row of its main subject.
+ */
+subject: Row, 
+/**
+ * The rule it violates.
+ */
+why: UserError, 
+/**
+ * When it was rejected.
+ */
+at: string, 
+/**
+ * The newest confirmed record on that subject, which may have superseded it; null if there is none.
+ */
+instead: string | null, 
+/**
+ * Its private fields, to prefill the form when it is submitted again.
+ */
+private?: Record<string, unknown>, };
+
 export type RepairResult = { 
 /**
- * Nothing is wrong any more.
+ * Whether no faults remain.
  */
 clean: boolean, 
 /**
@@ -6891,23 +6844,23 @@ clean: boolean,
  */
 height: number, 
 /**
- * How much was wrong.
+ * Number of faults found.
  */
 found: number, 
 /**
- * What is wrong still.
+ * The remaining faults.
  */
 left: Array<Fault>, 
 /**
- * Blocks that came from other validators.
+ * Number of blocks fetched from other validators.
  */
 given: number, 
 /**
- * What is followed here is fetched anew from the validators.
+ * Whether the light node was reset, to fetch its subjects again.
  */
 begun_again: boolean, 
 /**
- * Our validator follows the others for a while before it votes again.
+ * Whether our validator only follows for a while before it votes again.
  */
 votes_anew: boolean, 
 /**
@@ -6915,11 +6868,11 @@ votes_anew: boolean,
  */
 lost: number, 
 /**
- * Why it could not be mended; then nothing was changed.
+ * Why the repair failed; in that case nothing was changed.
  */
 unmended: UserError | null, 
 /**
- * Folder with what was damaged, while it is kept.
+ * Folder that holds the damaged files, while it exists.
  */
 aside: string | null, };
 
@@ -6933,7 +6886,7 @@ record: string,
  */
 kind: string, 
 /**
- * Who said it.
+ * Its author.
  */
 party: string, 
 /**
@@ -6945,13 +6898,13 @@ height: number,
  */
 time: string, 
 /**
- * What stands in the state since then: JSON pointer (RFC 6901) → value, null where nothing does any more.
+ * Changes to the state: JSON pointer (RFC 6901) → new value, null if removed.
  */
 changed: Record<string, unknown>, };
 
 export type ReplyView = { 
 /**
- * In words.
+ * The text.
  */
 text: LocalText, 
 /**
@@ -6961,17 +6914,33 @@ at: string, };
 
 export type ReportCheck = "same" | "differs" | "other-block" | "unsure";
 
+export type RequiredInfo = "manufacturer" | "responsible" | "picture" | "warnings" | "fibres" | "tariff" | "gross-mass" | "manufacturer-number";
+
+export type ResponseRecord = { 
+/**
+ * The responding record.
+ */
+record: TimelineEntry, 
+/**
+ * RecordId of the record it responds to.
+ */
+answers: string, 
+/**
+ * Its effect on each subject it writes.
+ */
+moved: Array<SubjectEffect>, };
+
 export type ReturnAnswered = { 
 /**
  * The order.
  */
 order: string, 
 /**
- * The record that asks.
+ * The return request.
  */
 request: string, 
 /**
- * They may come back.
+ * Whether the return is approved.
  */
 agreed: boolean, };
 
@@ -6981,7 +6950,7 @@ export type ReturnAsked = {
  */
 order: string, 
 /**
- * What, 1–20 products that were received, each once.
+ * Lines: 1–20 distinct products that were received.
  */
 lines: Array<ReturnLine>, 
 /**
@@ -6995,11 +6964,11 @@ export type ReturnClosed = {
  */
 order: string, 
 /**
- * The record that asked.
+ * The return request.
  */
 request: string, 
 /**
- * The shipment they came back with. Without it less than all can be refunded only where the seller had not agreed to take them back.
+ * The return shipment. Without it a partial refund is allowed only if the return was not agreed.
  */
 shipment?: string, 
 /**
@@ -7027,7 +6996,7 @@ export type ReturnView = {
  */
 record: string, 
 /**
- * When it was asked: the acknowledgement of a withdrawal.
+ * When it was requested; this acknowledges a withdrawal.
  */
 asked: string, 
 /**
@@ -7035,11 +7004,11 @@ asked: string,
  */
 reason: ReturnReason, 
 /**
- * What.
+ * The returned lines.
  */
 lines: Array<ReturnLine>, 
 /**
- * How far it is.
+ * Current stage.
  */
 standing: ReturnStatus, 
 /**
@@ -7047,13 +7016,13 @@ standing: ReturnStatus,
  */
 refund: Bps | null, 
 /**
- * The shipment they came back with.
+ * The return shipment.
  */
 shipment: string | null, };
 
 export type Review = { 
 /**
- * To sign with.
+ * The id to pass to `sign`.
  */
 review: string, 
 /**
@@ -7075,13 +7044,49 @@ export type ReviewAnswered = {
  */
 review: string, 
 /**
- * In words, each at most 1,000 code points.
+ * Text; at most 1,000 code points per language.
  */
 text: LocalText, };
 
+export type ReviewDocument = { 
+/**
+ * Its file name.
+ */
+name: string, 
+/**
+ * Its media type, such as `application/pdf`.
+ */
+media_type: string, 
+/**
+ * Bytes of its content.
+ */
+size: number, 
+/**
+ * The other firms that will be able to read it.
+ */
+readers: Array<LocalText>, };
+
+export type ReviewPrivateFields = { 
+/**
+ * Name → value.
+ */
+fields: Record<string, unknown>, 
+/**
+ * The other firms that will be able to read them.
+ */
+readers: Array<LocalText>, 
+/**
+ * Those readers that are not contacts yet; they receive the fields once they are.
+ */
+unknown: Array<LocalText>, 
+/**
+ * Names of the fields that are not for `readers`: only we read them, and no PDF or export holds them.
+ */
+internal?: Array<string>, };
+
 export type ReviewRecord = { 
 /**
- * What it says, parsed back from the bytes.
+ * Its payload, parsed back from the bytes.
  */
 payload: Payload, 
 /**
@@ -7089,19 +7094,19 @@ payload: Payload,
  */
 text: string, 
 /**
- * What it writes, with names.
+ * Rows of the subjects it writes.
  */
 subjects: Array<Row>, 
 /**
- * What follows from it: codes for words with values.
+ * The effects of signing it, as message codes with values.
  */
 consequences: Array<SigningEffect>, 
 /**
- * The documents that it names, by commitments; only those who may read them are told what they are.
+ * Its attached documents; the record holds only commitments, opened to their readers.
  */
 documents: Array<ReviewDocument>, 
 /**
- * What it says to some only, by commitments too.
+ * Its private fields, which are also commitments.
  */
 private?: ReviewPrivateFields, };
 
@@ -7111,7 +7116,7 @@ export type ReviewView = {
  */
 subject: string, 
 /**
- * Who bought the goods.
+ * The buyer that wrote it.
  */
 author: string, 
 /**
@@ -7127,7 +7132,7 @@ order: string,
  */
 stars: number, 
 /**
- * In words.
+ * The text.
  */
 text: LocalText, 
 /**
@@ -7135,7 +7140,7 @@ text: LocalText,
  */
 at: string, 
 /**
- * What the seller replied.
+ * The seller's reply.
  */
 reply: ReplyView | null, };
 
@@ -7153,7 +7158,7 @@ order: string,
  */
 stars: number, 
 /**
- * In words, each at most 1,000 code points. No personal names: it stands in clear.
+ * Text; at most 1,000 code points per language. It is public, so it must not contain personal names.
  */
 text: LocalText, };
 
@@ -7169,7 +7174,7 @@ key: string,
  */
 reason: string, 
 /**
- * The old key was stolen: records it signed since then are marked, not unmade.
+ * When the old key was stolen; records it signed since then are marked as suspect but stay valid.
  */
 suspected_since?: string, };
 
@@ -7191,8 +7196,8 @@ number: string,
  */
 name: LocalText, 
 /**
- * Between two firms: the other one. Tables keep whom its founder deals with; [`Row::read_by`] makes it whom the reader deals with, and names
- * by it what has no name of its own. Of a certificate its holder, whoever reads it.
+ * The counterparty. Stored rows hold the creator's counterparty; [`Row::for_reader`] replaces it with the reader's
+ * and uses it as the name of an unnamed subject. For a certificate it is always the holder.
  */
 other?: LocalText, 
 /**
@@ -7200,22 +7205,23 @@ other?: LocalText,
  */
 code: string | null, 
 /**
- * Quantity left (lots) or packages (shipments), as the cell shows it; of a product none, in the unit that it is counted in.
+ * Remaining quantity (lots) or packages (shipments); for a product, zero in its unit.
  */
 quantity: Quantity | null, 
 /**
- * Stage of a shipment; `recalled`, `single-sourced` or `ok` of goods; `claimed-twice` or `ok` of a code;
- * `proposed`, `admitted`, `suspended` or `authority` of a member; `double-voted` of a validator caught; stage of an order, `received` once all
- * has come; where an invoice, contract or customs filing stands; `ok` of others.
+ * The status code: a shipment's stage; `recalled`, `single-sourced` or `ok` for goods; `claimed-twice` or `ok` for
+ * a code; `proposed`, `admitted`, `suspended` or `authority` for a member; `double-voted` for an equivocating
+ * validator; an order's stage, or `received` once complete; the status of an invoice, contract or customs filing;
+ * otherwise `ok`.
  */
 status: string, 
 /**
- * Where it is, or of goods that have not left it where they were made: by its UN/LOCODE's names where we know them, else as
- * it was said. Of goods that travelled it is filled in when the row is read: their shipment moves, and they are not written.
+ * The current place, or for unshipped goods where they were made; localised if its UN/LOCODE is known. For shipped
+ * goods it is filled in at read time, because movements write only the shipment.
  */
 place: LocalText | null, 
 /**
- * Seat of a party or partner, ISO 3166-1 alpha-2.
+ * Country of a party or partner, ISO 3166-1 alpha-2.
  */
 country: string | null, 
 /**
@@ -7223,36 +7229,35 @@ country: string | null,
  */
 at: string, 
 /**
- * Promised, for shipments; of a customs filing the next answer that is due.
+ * A shipment's agreed delivery date, or a customs filing's next answer deadline.
  */
 due: string | null, 
 /**
- * Latest expected arrival that anybody gave, for shipments, until they are there.
+ * A shipment's most recently reported ETA, until arrival.
  */
 expected: string | null, 
 /**
- * Exceptions that stand open and customs filings by which the goods are held, for shipments; after delivery, those
- * that concern the goods.
+ * A shipment's open exceptions and customs holds; after delivery, only exceptions that concern the goods.
  */
 exceptions: number, 
 /**
- * Goods: entered on behalf of somebody who has not confirmed it.
+ * Goods: entered on behalf of a party that has not confirmed it.
  */
 single_sourced: boolean, 
 /**
- * A recall stands on it, on anything it is made of, or on goods that were packed in it.
+ * It is under recall, directly or through its inputs or contents.
  */
 recalled: boolean, 
 /**
- * Goods: the shipment that all of it went with, the latest.
+ * Goods: the latest shipment that carried all of it.
  */
 shipment: string | null, 
 /**
- * Who founded it: name.
+ * The name of the party that created it.
  */
 owner: LocalText, 
 /**
- * Products and listings that are not recalled as a whole: in how many of their lots goods are recalled.
+ * Products and listings that are not recalled as a whole: the number of lots with recalled goods.
  */
 recalled_lots?: number, 
 /**
@@ -7272,13 +7277,27 @@ reference?: string,
  */
 hs?: string, 
 /**
- * Partners: true if an import made the number up, so that it means nothing to people.
+ * Partners: true if an import generated the number, so it is meaningless to users.
  */
 generated_number?: boolean, 
 /**
- * True if it is shown with records of the outbox, which are not confirmed yet.
+ * True if it includes unconfirmed outbox records.
  */
 pending?: boolean, };
+
+export type RowFieldChange = { 
+/**
+ * A member of [`Row`], or `gist` for the subject's summary, given as a message code and a number.
+ */
+what: string, 
+/**
+ * Before.
+ */
+before: unknown, 
+/**
+ * After.
+ */
+after: unknown, };
 
 export type RowProblem = { 
 /**
@@ -7294,15 +7313,15 @@ id: string,
  */
 field: string, 
 /**
- * What stood there.
+ * The offending value.
  */
 value: string, 
 /**
- * Code for words.
+ * Message code.
  */
 code: string, 
 /**
- * In words, in the language asked for.
+ * The message, in the requested language.
  */
 reason: string, };
 
@@ -7341,6 +7360,32 @@ can_approve: boolean,
  * Weight of the validators known to have approved it; null where no upgrade waits, or approvals are not received.
  */
 approving_weight: number | null, };
+
+export type SearchResults = { 
+/**
+ * Best first.
+ */
+rows: Array<Row>, 
+/**
+ * How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `record`, `words`.
+ */
+read_as: string, 
+/**
+ * The one subject an exact code or RecordId names, if any.
+ */
+exact: string | null, 
+/**
+ * The lot or piece that a label names and the ledger does not hold; `exact` is then null.
+ */
+unknown?: UnknownGoods, 
+/**
+ * Active recalls of the scanned subject or the only row, including those of its origins.
+ */
+recalls?: Array<RecallView>, 
+/**
+ * The SSCC on the label.
+ */
+sscc?: string, };
 
 export type SerialMade = { 
 /**
@@ -7390,7 +7435,7 @@ lot: string,
  */
 code: string | null, 
 /**
- * Who made it.
+ * The party that created it.
  */
 owner: string, 
 /**
@@ -7406,7 +7451,7 @@ at: EventTime,
  */
 shipment: string | null, 
 /**
- * Recalls that stand, its own.
+ * Its own open recalls.
  */
 recalls: Array<RecallView>, 
 /**
@@ -7434,7 +7479,8 @@ export type Session = {
  */
 stage: string, 
 /**
- * The passphrase has not been given: whatever signs (`check`, `review`, `sign`, imports) is refused with the code `locked`.
+ * Whether the keystore is locked; calls that sign (`check`, `review`, `sign`, imports) then fail with the code
+ * `locked`.
  */
 locked: boolean, 
 /**
@@ -7442,11 +7488,11 @@ locked: boolean,
  */
 sample: boolean, 
 /**
- * Who signs: party did:key, null before set-up.
+ * did:key of the signing party; null before set-up.
  */
 party: string | null, 
 /**
- * Its name.
+ * That party's profile.
  */
 party_view: PartyView | null, 
 /**
@@ -7458,11 +7504,11 @@ key_label: string,
  */
 key: string | null, 
 /**
- * What it is to the firm; null while locked.
+ * The key's authority for the firm; null while locked.
  */
 key_standing: KeyAuthority | null, 
 /**
- * In the sample: whose shoes one can step into.
+ * In the sample: the parties that the user can act as.
  */
 shoes: Array<PartyView>, 
 /**
@@ -7478,11 +7524,11 @@ height: number,
  */
 time: string | null, 
 /**
- * How many validators confirm, of how many.
+ * The number of reachable validators, and the total.
  */
 validators: [number, number], 
 /**
- * The ledger is open to others, whoever validates.
+ * Whether the ledger is an alliance, whatever its validators.
  */
 shared: boolean, 
 /**
@@ -7498,7 +7544,7 @@ drafts: number,
  */
 simulated_clock: boolean, 
 /**
- * Where keys are kept: `keychain`, `file`, `none`.
+ * Where keys are stored: `keychain`, `file`, `none`.
  */
 key_store: string, 
 /**
@@ -7506,7 +7552,8 @@ key_store: string,
  */
 language: string, 
 /**
- * Why the ledger takes no new records (`halt.votes-missing`, `halt.disk-full`), a code for words; null when all is well.
+ * Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
+ * if it is not halted.
  */
 halted: string | null, };
 
@@ -7544,7 +7591,7 @@ contract: string,
  */
 claim: string, 
 /**
- * Of the contract's value; 0 lets the claim go.
+ * Share of the contract's value; 0 waives the claim.
  */
 share: Bps, };
 
@@ -7554,11 +7601,11 @@ export type SettlementView = {
  */
 record: string, 
 /**
- * Whose offer.
+ * The offering party.
  */
 by: string, 
 /**
- * For how much.
+ * The amount offered.
  */
 share: Bps, };
 
@@ -7572,20 +7619,6 @@ quantity: Quantity,
  */
 lots: number, };
 
-export type RowFieldChange = { 
-/**
- * A member of [`Row`]; or `gist`: a phrase of its room, by the code of its words and the number in it.
- */
-what: string, 
-/**
- * Before.
- */
-before: unknown, 
-/**
- * After.
- */
-after: unknown, };
-
 export type ShipmentConfirmed = { 
 /**
  * The shipment.
@@ -7596,7 +7629,7 @@ shipment: string,
  */
 record: string, 
 /**
- * The partner as which we were named, when the record does not name us by our own did:key.
+ * The partner entry that represents the author, if the record does not name the author's did:key.
  */
 partner?: string, };
 
@@ -7614,15 +7647,15 @@ record: string,
  */
 reason: CorrectionReason, 
 /**
- * The right place.
+ * The corrected place.
  */
 place?: Place, 
 /**
- * The right time.
+ * The corrected time.
  */
 at?: EventTime, 
 /**
- * What a reader must know, 1–1,000 code points.
+ * Explanation, 1–1,000 code points.
  */
 note: string, };
 
@@ -7642,11 +7675,11 @@ export type ShipmentPlanned = {
  */
 number: string, 
 /**
- * Who sends.
+ * The consignor (shipper).
  */
 consignor: PartyRef, 
 /**
- * Who receives.
+ * The consignee.
  */
 consignee: PartyRef, 
 /**
@@ -7662,11 +7695,11 @@ container?: string,
  */
 tracking?: string, 
 /**
- * Promised at the consignee's.
+ * Agreed delivery date.
  */
 due?: string, 
 /**
- * The orders whose goods it carries, which from now on hear what happens; sorted, 1–12.
+ * The orders whose goods it carries; they subscribe to its events. Sorted, 1–12.
  */
 orders?: Array<string>, 
 /**
@@ -7708,23 +7741,23 @@ subject: string,
  */
 number: string, 
 /**
- * Who founded it.
+ * The party that planned it.
  */
 owner: string, 
 /**
- * Who sends.
+ * The consignor (shipper).
  */
 consignor: PartyRef, 
 /**
- * Who receives.
+ * The consignee.
  */
 consignee: PartyRef, 
 /**
- * Who holds it now.
+ * The current holder of custody.
  */
 holder: PartyRef, 
 /**
- * Where it stands.
+ * Current stage.
  */
 stage: Stage, 
 /**
@@ -7740,23 +7773,23 @@ container: string | null,
  */
 tracking: string | null, 
 /**
- * Promised at the consignee's.
+ * Agreed delivery date.
  */
 due: string | null, 
 /**
- * Latest expected arrival that anybody gave, until it is there.
+ * The most recently reported ETA, until arrival.
  */
 expected: string | null, 
 /**
- * What happened, oldest first.
+ * Movements, oldest first.
  */
 movements: Array<MovementView>, 
 /**
- * Who held it, oldest first.
+ * The chain of custody, oldest first.
  */
 custody: Array<CustodyView>, 
 /**
- * An offer of custody that nobody has answered.
+ * The open custody offer.
  */
 offer: OfferView | null, 
 /**
@@ -7764,11 +7797,11 @@ offer: OfferView | null,
  */
 packages: Array<Package>, 
 /**
- * What went wrong and stands open.
+ * Open exceptions.
  */
 exceptions: Array<ExceptionView>, 
 /**
- * What was declared about it at a border.
+ * Customs filings.
  */
 filings: Array<ShipmentFilingView>, 
 /**
@@ -7783,6 +7816,20 @@ export type SignResult = {
  * RecordIds in order with their status (`signed` or `confirmed`).
  */
 records: Array<[string, string]>, };
+
+export type SigningEffect = { 
+/**
+ * Message code.
+ */
+code: string, 
+/**
+ * Placeholder values; `by` and `until` are RFC 3339 times.
+ */
+values: { [key in string]: string }, 
+/**
+ * Localised placeholder values.
+ */
+names: { [key in string]: LocalText }, };
 
 export type SourceFile = { 
 /**
@@ -7806,7 +7853,8 @@ export type StatutoryUnit = {
  */
 code: string, 
 /**
- * How many of it one sales unit holds. Needed where neither the net mass nor the quantity sold gives the quantity.
+ * The number of these units per sales unit. Needed if the quantity follows from neither the net mass nor the
+ * quantity sold.
  */
 factor: Decimal | null, };
 
@@ -7832,6 +7880,32 @@ first: StatutoryUnit,
  */
 second: StatutoryUnit | null, };
 
+export type StoredPicture = { 
+/**
+ * Its SHA-256, by which a listing refers to it.
+ */
+hash: string, };
+
+export type SubjectEffect = { 
+/**
+ * The subject's current row.
+ */
+row: Row, 
+/**
+ * The kind of effect.
+ */
+took: SubjectEffectKind, 
+/**
+ * Whether the subject is a file of all its party's activity, where a record counts by notification alone.
+ */
+collects: boolean, 
+/**
+ * The visible fields that changed; all fields of a created subject.
+ */
+changes: Array<RowFieldChange>, };
+
+export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unread";
+
 export type Table = "products" | "lots" | "items" | "shipments" | "parties" | "listings" | "certificates" | "orders" | "invoices" | "contracts" | "filings" | "inquiries" | "guarantees" | "finance";
 
 export type TariffLine = { 
@@ -7840,11 +7914,11 @@ export type TariffLine = {
  */
 code: string, 
 /**
- * Its heading: in English as the list says it, in Chinese and German by a short name of ours, which is not official.
+ * Its heading: the official English text, and our unofficial short names in Chinese and German.
  */
 heading: LocalText, 
 /**
- * What the list says of the six digits, in English only where the heading is divided; null for a heading.
+ * The text of the six-digit subheading, in English only where the heading is subdivided; null for a heading.
  */
 subheading: LocalText | null, 
 /**
@@ -7852,7 +7926,7 @@ subheading: LocalText | null,
  */
 chapter: LocalText, 
 /**
- * The word of the trade that led here; null: the number did, or the list's own words.
+ * The trade term that matched; null if the code or the official text matched.
  */
 word: string | null, };
 
@@ -7862,15 +7936,15 @@ export type TimelineEntry = {
  */
 id: string, 
 /**
- * What was said.
+ * Its payload.
  */
 payload: Payload, 
 /**
- * By whom: did:key and name.
+ * did:key of its author.
  */
 party: string, 
 /**
- * Its name.
+ * The author's name.
  */
 party_name: LocalText, 
 /**
@@ -7890,7 +7964,7 @@ height: number | null,
  */
 status: string, 
 /**
- * On whose behalf somebody else's side was entered: did:key or partner's subject; null if nobody's.
+ * The did:key or partner subject on whose behalf it was entered; null if none.
  */
 on_behalf: string | null, 
 /**
@@ -7906,27 +7980,25 @@ sources: number,
  */
 corrected_by: string | null, 
 /**
- * The key that signed it was reported stolen, as of a time before.
+ * Whether its key was reported stolen as of an earlier time.
  */
 suspected: boolean, 
 /**
- * What its private fields say, as far as they are open to us: name → value (`prices`, `amount`, `note` …).
+ * The private fields disclosed to us: name → value (`prices`, `amount`, `note` …).
  */
 private?: Record<string, unknown>, 
 /**
- * Names of those that are not: they are for others, or have not come yet.
+ * Names of the other private fields, which are for other readers or have not arrived yet.
  */
 private_closed?: Array<string>, 
 /**
- * What each of them was committed to with: name → hash. Who accepts one repeats it.
+ * The commitment of each private field: name → hash. A record that accepts a field repeats its hash.
  */
 committed?: Record<string, string>, };
 
-export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unread";
-
 export type Trace = { 
 /**
- * Subjects, the asked one among them.
+ * The subjects, including the traced one.
  */
 nodes: Array<TraceNode>, 
 /**
@@ -7948,7 +8020,7 @@ from: string,
  */
 to: string, 
 /**
- * How much, over all records; null where the input is shared.
+ * The quantity over all records; null if the input is shared.
  */
 quantity: Quantity | null, 
 /**
@@ -7956,17 +8028,17 @@ quantity: Quantity | null,
  */
 shared?: SharedInput, 
 /**
- * The first record that says so.
+ * The first record that establishes this edge.
  */
 record: string, };
 
 export type TraceNode = { 
 /**
- * Its line.
+ * Its table row.
  */
 row: Row, 
 /**
- * Steps from the asked subject: negative towards the raw material, positive towards the buyer.
+ * Distance from the traced subject: negative towards the raw material, positive towards the buyer.
  */
 step: number, };
 
@@ -7994,7 +8066,7 @@ profile: Profile, };
 
 export type UserError = { 
 /**
- * Code for words: `logistics.not-holder`, `import.row-refused`, `disk-full`.
+ * Message code: `logistics.not-holder`, `import.row-refused`, `disk-full`.
  */
 code: string, 
 /**
@@ -8002,11 +8074,11 @@ code: string,
  */
 field: string | null, 
 /**
- * Values for the sentence: what stood there (`value`), what was expected (`expected`), and others by name.
+ * Placeholder values: the actual value (`value`), the expected one (`expected`), and others by name.
  */
 values: { [key in string]: string }, 
 /**
- * Trying again may help without changing anything.
+ * Whether an unchanged retry may succeed.
  */
 retry: boolean, };
 
@@ -8016,7 +8088,7 @@ export type ValidatorChange = {
  */
 key: string, 
 /**
- * The party that runs it; of a key in the set the one it has there.
+ * The party that runs it; for a key already in the set, the same party as there.
  */
 party: string, 
 /**
@@ -8024,13 +8096,28 @@ party: string,
  */
 weight: number, 
 /**
- * Where it sits, of a key that comes into the set or can be reached from now on. It stands in the record only, not in the state.
+ * The endpoint of a validator that joins the set or becomes reachable. It appears in the record only, not in the
+ * state.
  */
 seat?: ValidatorEndpoint, };
 
+export type ValidatorEndpoint = { 
+/**
+ * Where its node listens, `host:port`, 1–4.
+ */
+addresses: Array<string>, 
+/**
+ * Display name, 1–100 code points.
+ */
+name: string, 
+/**
+ * Its node key, which authenticates connections.
+ */
+node: string, };
+
 export type ValidatorLine = { 
 /**
- * Name of its party, or of its seat until that has registered; empty where neither is known.
+ * Its party's name, or the name in its validator file until the party registers; empty if neither is known.
  */
 name: LocalText, 
 /**
@@ -8054,7 +8141,7 @@ mine: boolean,
  */
 agreed: boolean, 
 /**
- * It can agree on something new, as far as is known: it can be reached, or goes on signing.
+ * Whether it is believed able to vote: it is reachable or still signing.
  */
 reached: boolean, 
 /**
@@ -8078,7 +8165,7 @@ weight: number, };
 
 export type ValidatorsProposed = { 
 /**
- * What changes; sorted by key, no key twice, 1–8.
+ * The changes; sorted by key, no key twice, 1–8.
  */
 changes: Array<ValidatorChange>, 
 /**
@@ -8088,11 +8175,11 @@ reason: string, };
 
 export type ValidatorsVoted = { 
 /**
- * The record that proposed.
+ * The id of the proposing record.
  */
 proposal: string, 
 /**
- * Yes or no. The no of its proposer withdraws it.
+ * Yes or no. A no from the proposer withdraws the proposal.
  */
 approve: boolean, };
 
@@ -8100,11 +8187,11 @@ export type Validity = "early" | "valid" | "expired" | "revoked";
 
 export type Valuation = { 
 /**
- * Which value is calculated.
+ * The valuation basis.
  */
 basis: ValuationBasis, 
 /**
- * From which Incoterm.
+ * The Incoterm of the invoice.
  */
 incoterm: Incoterm, 
 /**
@@ -8138,15 +8225,15 @@ export type ValuationCost = "invoiced-freight" | "pre-carriage" | "loading" | "f
 
 export type ValuationStep = { 
 /**
- * Which.
+ * The kind of cost.
  */
 cost: ValuationCost, 
 /**
- * It is subtracted.
+ * Whether the cost is subtracted rather than added.
  */
 subtract: boolean, 
 /**
- * Null if it was not entered, or is no amount of this currency.
+ * Null if it was not entered or is not a valid amount in this currency.
  */
 amount: Decimal | null, 
 /**
@@ -8156,7 +8243,7 @@ required: boolean, };
 
 export type ValueAdjustment = { 
 /**
- * Which cost.
+ * The kind of cost.
  */
 cost: ValuationCost, 
 /**
@@ -8170,19 +8257,19 @@ export type Verdict = {
  */
 report: VerifyReport, 
 /**
- * What the file is about, when it could be read: its time line, only when accepted or consistent.
+ * The file's subject, if it could be read; its history is given only when accepted or consistent.
  */
 about: string | null, 
 /**
- * Name of what it is about.
+ * The subject's name.
  */
 name: LocalText | null, 
 /**
- * Who made it.
+ * Its maker.
  */
 maker: LocalText | null, 
 /**
- * Of a shipment: what goes where, from whom to whom.
+ * For a shipment: its goods, route and parties.
  */
 journey: Journey | null, 
 /**
@@ -8194,7 +8281,7 @@ named: [string, string] | null,
  */
 timeline: Array<TimelineEntry>, 
 /**
- * Recalls that stand on it or anything it comes from; without reason and time where the file does not show the record.
+ * Active recalls of it or its origins; without reason and time if the file lacks the record.
  */
 recalls: Array<RecallView>, };
 
@@ -8203,76 +8290,6 @@ export type VerifyCheck = { name: string, passed: boolean, reason: string | null
 export type VerifyReport = { verdict: "accepted" | "consistent" | "refused" | "unreadable", network: string | null, as_of: { height: number, time: string } | null, first_failed: string | null, checks: Array<VerifyCheck>, not_proved: Array<string>, };
 
 export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView;
-
-export type PendingRecordLine = { 
-/**
- * RecordId.
- */
-id: string, 
-/**
- * What it says.
- */
-payload: Payload, 
-/**
- * did:key of who says it.
- */
-party: string, 
-/**
- * Its name.
- */
-name: LocalText, 
-/**
- * We ourselves say it.
- */
-mine: boolean, 
-/**
- * The author's clock.
- */
-claimed: string, 
-/**
- * How far it has come.
- */
-progress: ExchangeStatus, 
-/**
- * Who else has it.
- */
-held_by: Array<LocalText>, 
-/**
- * It is an offer to us, or was entered on our behalf, and waits for our answer.
- */
-to_answer: boolean, 
-/**
- * What we say to confirm it, where it was entered on our behalf; null otherwise.
- */
-to_confirm: Payload | null, 
-/**
- * What the first subject it writes is called here.
- */
-subject: Row, 
-/**
- * Why the desktop of another firm does not take it.
- */
-not_kept: UserError | null, 
-/**
- * The documents that it names, as far as they were opened to us.
- */
-documents: Array<DocumentLine>, 
-/**
- * What its private fields say, as far as they are open to us.
- */
-private?: Record<string, unknown>, };
-
-export type EventTime = { 
-/**
- * UTC.
- */
-time: string, 
-/**
- * Offset from UTC, `±hh:mm` between −12:00 and +14:00 (EPCIS 2.0 `eventTimeZoneOffset`).
- */
-zone: string, };
-
-export type PartyRef = { "party": string } | { "partner": string };
 
 export type Worksheet = { 
 /**
