@@ -138,13 +138,7 @@ function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
       <polygon points={`${line} ${end},${CHART_BOX.top} ${x(from)},${CHART_BOX.top}`} className="sr-promise-honoured" />
       {[0, top / 2, top].map((amount) => (
         <g key={amount}>
-          <line
-            x1={CHART_BOX.left}
-            x2={CHART_BOX.width - CHART_BOX.right}
-            y1={y(amount)}
-            y2={y(amount)}
-            className="sr-promise-grid"
-          />
+          <line x1={x(from)} x2={x(to)} y1={y(amount)} y2={y(amount)} className="sr-promise-grid" />
           <text x={CHART_BOX.left - 8} y={y(amount) + 4} textAnchor="end">
             {f.number(amount)}
           </text>

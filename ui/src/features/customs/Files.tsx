@@ -124,11 +124,12 @@ function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExpo
     const result = parseUnitFactors(units);
     setParseProblems(result.problems);
     if (result.problems.length) return exportMutation.reset();
-    const entered = {
-      ...toParticulars(assembleBody(FIELDS, values).body, models, particulars.at),
-      units: result.units,
-    };
-    exportMutation.mutate({ call: "ceb-export", filing: view.subject, particulars: entered });
+    const entered = toParticulars(assembleBody(FIELDS, values).body, models, particulars.at);
+    exportMutation.mutate({
+      call: "ceb-export",
+      filing: view.subject,
+      particulars: { ...entered, units: result.units },
+    });
   };
   return (
     <div data-testid="ceb">
