@@ -105,6 +105,11 @@ function ModelFields({
   );
 }
 
+/** Whether the form has a field at which to show the problem. */
+function hasField({ field }: UserError): boolean {
+  return /^(models|units)\./.test(field ?? "") || FIELDS.some(({ path }) => field?.split(".")[0] === path);
+}
+
 function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExport }) {
   const { t } = useTranslation();
   const { party } = useSession();
@@ -118,8 +123,7 @@ function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExpo
     for (const file of result.files) saveFile(file.name, file.content);
   });
   const problems = [...parseProblems, ...(exportMutation.data?.problems.map(toFormProblem) ?? [])];
-  const hasField = ({ field }: UserError) =>
-    /^(models|units)\./.test(field ?? "") || FIELDS.some(({ path }) => field?.split(".")[0] === path);
+  const otherProblems = problems.filter((problem) => !hasField(problem));
   const run = () => {
     const result = parseUnitFactors(units);
     setParseProblems(result.problems);
@@ -152,14 +156,12 @@ function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExpo
         set={setUnits}
       />
       <ul className="sr-plain sr-above">
-        {problems
-          .filter((problem) => !hasField(problem))
-          .map((problem) => (
-            <li key={problem.code + problem.field} className="sr-field-error">
-              {problem.field && <strong>{name(problem.field)} </strong>}
-              {errorMessage(t, problem)}
-            </li>
-          ))}
+        {otherProblems.map((problem) => (
+          <li key={problem.code + problem.field} className="sr-field-error">
+            {problem.field && <strong>{name(problem.field)} </strong>}
+            {errorMessage(t, problem)}
+          </li>
+        ))}
       </ul>
       <ErrorBanner error={exportMutation.error} />
       <FormFoot>
