@@ -372,13 +372,9 @@ impl Regime {
                 "跨境电商零售出口",
                 "China, Ausfuhr an Endkunden",
             ),
-            Self::Cn9710 => (
-                "China, export to firms",
-                "跨境电商B2B直接出口",
-                "China, Ausfuhr an Firmen",
-            ),
+            Self::Cn9710 => ("China, B2B export", "跨境电商B2B直接出口", "China, B2B-Ausfuhr"),
             Self::Cn9810 => (
-                "China, export to a warehouse abroad",
+                "China, export to overseas warehouse",
                 "跨境电商出口海外仓",
                 "China, Ausfuhr in ein Auslandslager",
             ),
