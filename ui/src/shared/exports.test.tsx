@@ -78,7 +78,7 @@ it("asks for confirmation from the palette too", async () => {
   renderApp(READY_SESSION, LOT_URL, overrides);
   await screen.findByTestId("export");
   await userEvent.keyboard("{Control>}k{/Control}");
-  await userEvent.type(await screen.findByTestId("palette-field"), "proof of origin");
+  await userEvent.type(await screen.findByTestId("palette-field"), "traceability evidence");
   await userEvent.keyboard("{Enter}");
   const confirm = await screen.findByTestId("export-confirm");
   expect(savedFiles).toEqual([]);

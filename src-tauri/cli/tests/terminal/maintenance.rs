@@ -102,7 +102,7 @@ fn restored_ledger_confirms_only_with_nothing_later_flag() {
             PASSPHRASE,
             &["restore", &backup, "--nothing-later", "--data", &with_flag],
         ),
-        &["already"],
+        &["is not empty"],
     );
 }
 
@@ -414,10 +414,13 @@ fn export_rejects_conflicting_or_incomplete_options() {
     let export = |arguments: &[&str]| run(&[&["export", "--data", &data], arguments].concat());
     assert_eq!(export(&["--as", "anchor", "--out", &out]).status.code(), Some(0));
     std::fs::remove_file(&out).unwrap();
-    assert_fails_with(&export(&["--anchor", "--as", "vc", "--out", &out]), &["anchor"]);
+    assert_fails_with(
+        &export(&["--anchor", "--as", "vc", "--out", &out]),
+        &["network trust file"],
+    );
     assert_fails_with(
         &export(&["--as", "anchor", "--subject", "x", "--out", &out]),
-        &["anchor"],
+        &["network trust file"],
     );
     assert_fails_with(&export(&["--as", "vc", "--out", &out]), &["subject"]);
     assert_fails_with(&export(&["--anchor", "--out", &nowhere]), &["folder", "nowhere"]);

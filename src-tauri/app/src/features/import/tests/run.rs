@@ -314,7 +314,7 @@ fn missing_cell_message_uses_users_language() {
     let app = app_with_firm(&folder);
     for (language, expected) in [
         ("en", "Number is missing."),
-        ("zh", "缺少 编号。"),
+        ("zh", "缺少编号。"),
         ("de", "Nummer fehlt."),
     ] {
         let mut settings = call_ok(&app, json!({ "call": "settings" }));

@@ -318,7 +318,7 @@ fn exporter_and_forwarder_lists_import_completely() {
     done.import("forwarder-shipments-updated.xlsx");
     assert!(
         done.note_value("import.rows-amended")
-            .contains("SF26-1003 (Estimated arrival, Container)")
+            .contains("SF26-1003 (ETA, Container)")
     );
     assert_eq!(done.report["accepted"], 41);
     // The one new row has a wrong check digit.
