@@ -746,7 +746,7 @@ export type CaseFinding = {
  */
 points: number, 
 /**
- * Which check found it: one of [`CHECKS`].
+ * Which check found it: one of [`CHECK_NAMES`].
  */
 check: string, 
 /**
