@@ -92,7 +92,7 @@ fn write_seeds(folder: &Path, target: &Target) {
     for (at, seed) in seeds::for_target(target.name).iter().enumerate() {
         std::fs::write(corpus.join(format!("{at:03}")), seed).expect("a seed is written");
     }
-    let tokens = seeds::dictionary(target.name);
+    let tokens = seeds::fuzzer_dictionary(target.name);
     let lines: Vec<String> = tokens.iter().map(|token| format!("{token:?}\n")).collect();
     std::fs::write(folder.join("words"), lines.concat()).expect("the words are written");
 }
