@@ -237,7 +237,7 @@ fn company_by_role<'a>(companies: &'a mut BTreeMap<&str, Company>, who: &str) ->
 
 /// Makes the desktop listen and returns its contact card.
 async fn contact_card(company: &mut Company) -> Result<String> {
-    company.run_command("finds", "desks straight").await?;
+    company.run_command("finds", "desks direct").await?;
     company.desktop.wait_for("listening").await?;
     if company.desktop.count(&testid_selector("listen-start")).await? > 0 {
         company.desktop.activate(&testid_selector("listen-start")).await?;
