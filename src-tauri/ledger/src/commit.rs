@@ -46,7 +46,7 @@ pub(crate) fn round<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result
     }
 }
 
-fn signatures<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Vec<CommitSignature>, D::Error> {
+pub(crate) fn signatures<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Vec<CommitSignature>, D::Error> {
     let list = Vec::<CommitSignature>::deserialize(deserializer)?;
     let good = !list.is_empty() && is_strictly_ascending(list.iter().map(|one| one.key));
     if good {

@@ -11,12 +11,14 @@
 )]
 
 pub mod anchor;
+pub mod attestation;
 mod base58;
 pub mod block;
 pub mod bytes;
 pub mod canonical;
 pub mod commit;
 pub mod commitment;
+pub mod device;
 pub mod evidence;
 pub mod hash;
 pub mod history;
@@ -40,10 +42,12 @@ pub mod validators;
 pub mod vote;
 
 pub use anchor::Anchor;
+pub use attestation::Attestation;
 pub use block::Header;
 pub use canonical::CanonicalError;
 pub use commit::CommitCertificate;
 pub use commitment::{Commitment, Opening};
+pub use device::DeviceCertificate;
 pub use evidence::{Evidence, Report, Trust, Verdict, verify};
 pub use hash::Hash;
 pub use ids::{IdError, Kind, Party, Subject, SubjectParts, Time, TimeError};
