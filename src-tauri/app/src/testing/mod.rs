@@ -1,5 +1,6 @@
 //! Support for the tests of all folders: temporary data folders, calls that must succeed, and common payloads.
 
+pub(crate) mod network;
 #[path = "../../../../tests/ports.rs"]
 #[allow(dead_code)]
 pub(crate) mod ports;

@@ -1,0 +1,163 @@
+//! An alliance on loopback: validators and desktops as applications that can be stopped and started.
+
+use super::{POLL_INTERVAL, TestFolder, call_ok, ports};
+use crate::business::alliance::connect::NodeOptions;
+use crate::business::alliance::setup;
+use crate::{App, Options};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use ledger::Subject;
+use node::{DataFolder, Invitation, KeyLock};
+use serde_json::{Value, json};
+use std::time::Instant;
+
+pub const PASSPHRASE: &str = "correct horse";
+
+/// One installation: a data folder, and the application while it runs.
+pub struct Machine {
+    app: Option<App>,
+    pub party: String,
+    pub folder: TestFolder,
+}
+
+impl Machine {
+    /// Takes over a running application.
+    pub fn new(app: App, folder: TestFolder) -> Self {
+        let session = call_ok(&app, json!({ "call": "session" }));
+        Self {
+            party: session["party"].as_str().unwrap().to_owned(),
+            app: Some(app),
+            folder,
+        }
+    }
+
+    pub fn app(&self) -> &App {
+        self.app.as_ref().expect("the machine is running")
+    }
+
+    pub fn stop(&mut self) {
+        self.app = None;
+    }
+
+    pub fn start(&mut self) {
+        self.stop();
+        self.app = Some(open_unlocked(&self.folder));
+    }
+
+    /// The id of a subject that this firm owns.
+    pub fn subject(&self, subject_type: &str, number: &str) -> String {
+        let subject = Subject::owned(subject_type, &self.party.parse().unwrap(), number);
+        subject.unwrap().to_string()
+    }
+
+    #[track_caller]
+    pub fn call(&self, request: Value) -> Value {
+        call_ok(self.app(), request)
+    }
+
+    /// Polls a call until its reply satisfies the predicate, and returns the reply.
+    #[track_caller]
+    pub fn wait_until(&self, call: &Value, what: &str, predicate: impl Fn(&Value) -> bool) -> Value {
+        let started = Instant::now();
+        loop {
+            let reply = self.app().call(call.clone());
+            match reply {
+                Ok(reply) if predicate(&reply) => return reply,
+                _ => assert!(started.elapsed().as_secs() < 60, "{what}: {reply:#?}"),
+            }
+            std::thread::park_timeout(10 * POLL_INTERVAL);
+        }
+    }
+
+    /// Signs a record as soon as its review finds no problem, and returns its id. `private` holds its private fields.
+    #[track_caller]
+    pub fn sign(&self, kind: &str, body: Value, private: Value) -> String {
+        let review = json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }], "private": [private] });
+        let review = self.wait_until(&review, kind, |review| review["problems"] == json!([]));
+        let signed = self.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+        signed["records"][0][0].as_str().unwrap().to_owned()
+    }
+
+    /// Waits until everything signed here is sent.
+    #[track_caller]
+    pub fn wait_until_sent(&self) {
+        self.wait_until(&json!({ "call": "session" }), "all is sent", |session| {
+            session["party_view"].is_object() && session["unsent"] == 0
+        });
+    }
+}
+
+/// Running validators of equal weight.
+pub struct TestNetwork {
+    pub validators: Vec<Machine>,
+    pub invitation: Invitation,
+}
+
+impl TestNetwork {
+    pub fn new(count: usize) -> Self {
+        let lock = KeyLock::Passphrase(PASSPHRASE.to_owned());
+        let folders: Vec<TestFolder> = (0..count).map(|_| TestFolder::new()).collect();
+        let name = |index: usize| format!("Operator {}", index + 1);
+        let descriptors = folders.iter().enumerate().map(|(index, folder)| {
+            let (folder, address) = (DataFolder::open(&folder.0).unwrap(), ports::reserve_address());
+            setup::create_validator(&folder, &lock, &name(index), &address.to_string()).unwrap()
+        });
+        let invitation = setup::create_network("Rail lane", descriptors.collect()).unwrap();
+        let start = |(index, folder): (usize, TestFolder)| {
+            let data = DataFolder::open(&folder.0).unwrap();
+            let local_store = node::LocalStore::open(&data).unwrap();
+            let operator = serde_json::from_value(profile(&name(index), "DE", "forwarder")).unwrap();
+            setup::join(&data, &local_store, &lock, &invitation, setup::JoinAs::New(&operator)).unwrap();
+            drop((data, local_store));
+            Machine::new(open_unlocked(&folder), folder)
+        };
+        let validators: Vec<Machine> = folders.into_iter().enumerate().map(start).collect();
+        validators.iter().for_each(Machine::wait_until_sent);
+        Self { validators, invitation }
+    }
+
+    /// A desktop that has opened the invitation and is not admitted.
+    pub fn invite(&self, name: &str, country: &str, role: &str) -> Machine {
+        let folder = TestFolder::new();
+        let (app, profile) = (folder.open(), profile(name, country, role));
+        let invitation = STANDARD.encode(self.invitation.to_text());
+        let set_up =
+            json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE, "invitation": invitation });
+        call_ok(&app, set_up);
+        Machine::new(app, folder)
+    }
+
+    /// Every running operator votes for this standing of a party: `admitted`, `authority` or `suspended`.
+    pub fn vote(&self, party: &str, standing: &str) {
+        let body = json!({ "party": party, "standing": standing, "reason": "known to us" });
+        for operator in self.validators.iter().filter(|operator| operator.app.is_some()) {
+            let payloads = json!([{ "kind": "alliance.member-voted.1", "body": body }]);
+            let review = operator.call(json!({ "call": "review", "payloads": payloads }));
+            // The earlier votes may have decided already.
+            if review["problems"] == json!([]) {
+                operator.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+            }
+        }
+    }
+
+    /// The desktop of an admitted, registered firm.
+    pub fn join(&self, name: &str, country: &str, role: &str) -> Machine {
+        let desktop = self.invite(name, country, role);
+        self.vote(&desktop.party, "admitted");
+        desktop.wait_until_sent();
+        desktop
+    }
+}
+
+pub fn profile(name: &str, country: &str, role: &str) -> Value {
+    json!({ "name": { "en": name }, "country": country, "identifiers": [], "roles": [role] })
+}
+
+pub fn open_unlocked(folder: &TestFolder) -> App {
+    let options = Options {
+        data: Some(folder.0.clone()),
+    };
+    let app = App::open_with(options, NodeOptions::default()).unwrap();
+    call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    app
+}
