@@ -147,6 +147,7 @@ impl Alliance {
             listen: None,
             validators: self.descriptors.clone(),
             party: None,
+            device: None,
             workers: 1,
             limits: Limits::default(),
         };
@@ -190,6 +191,7 @@ impl Alliance {
             listen: own.and_then(|descriptor| descriptor.addresses[0].to_string().parse().ok()),
             validators: descriptors,
             party: None,
+            device: None,
             workers: 1,
             limits: Limits::default(),
         };

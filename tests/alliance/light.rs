@@ -47,6 +47,7 @@ pub fn start_light_node(alliance: &Alliance, path: &Path, clock: Arc<dyn Clock>)
         listen: None,
         validators: alliance.descriptors.clone(),
         party: Some(alliance.traffic.operators(1)[0]),
+        device: None,
         workers: 1,
         limits: Limits::default(),
     };

@@ -21,6 +21,7 @@ fn main() {
         listen: Some((Ipv4Addr::LOCALHOST, 0).into()),
         validators: Vec::new(),
         party: Some(party(own_party)),
+        device: None,
         workers: 1,
         limits: node::transport::Limits::default(),
     };

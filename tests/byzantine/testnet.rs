@@ -221,6 +221,7 @@ impl Testnet {
             listen: self.descriptors[at].addresses[0].to_string().parse().ok(),
             validators: self.descriptors_for(at),
             party: None,
+            device: None,
             workers: 1,
             limits: Limits::default(),
         };
@@ -426,6 +427,7 @@ impl LightNode {
             listen: None,
             validators: descriptors,
             party,
+            device: None,
             workers: 1,
             limits,
         };

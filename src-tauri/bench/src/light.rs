@@ -144,6 +144,7 @@ pub(super) fn serve_chain(path: &Path, blocks: u64) -> Result<ServedChain, UserE
         listen: Some(address),
         validators: vec![descriptor(Address::from(address))],
         party: None,
+        device: None,
         workers: 1,
         limits: Limits::default(),
     };
@@ -241,6 +242,7 @@ fn sync_light_node(
         listen: None,
         validators: invitation.seats,
         party: None,
+        device: None,
         workers: 1,
         limits: Limits::default(),
     };

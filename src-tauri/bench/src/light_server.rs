@@ -214,6 +214,7 @@ fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
         listen: None,
         validators: vec![descriptor],
         party: Some(unrelated_party()),
+        device: None,
         workers: 1,
         limits: Limits::default(),
     };

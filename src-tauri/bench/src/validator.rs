@@ -28,6 +28,7 @@ pub fn run(folder: &Path, index: usize) -> Result<(), UserError> {
         listen: address.and_then(|address| address.to_string().parse().ok()),
         validators: invitation.seats,
         party: None,
+        device: None,
         workers: 1,
         limits: bench_limits(),
     };

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use bytes::{Bytes, BytesMut};
-use hyper::header::RETRY_AFTER;
+use hyper::header::{HeaderValue, RETRY_AFTER};
 use ledger::{Hash, PublicKey};
 use parking_lot::Mutex;
 use serde::Deserialize;
@@ -15,7 +15,7 @@ use super::address::Address;
 use super::min_throughput::MinThroughput;
 use super::peers::{BanStatus, PeerBook, RequestFailure};
 use super::tls::{HandshakeFault, TlsIdentity};
-use super::wire::{Limits, NETWORK_HEADER, Path, Refusal, Route, VERSION, VERSION_HEADER};
+use super::wire::{CREDENTIALS_HEADER, Limits, NETWORK_HEADER, Path, Refusal, Route, VERSION, VERSION_HEADER};
 
 /// Maximum peers with pooled connections.
 const MAX_POOLED_PEERS: usize = 128;
@@ -145,6 +145,7 @@ pub struct PeerClient {
     limits: Limits,
     book: Arc<PeerBook>,
     agents: Mutex<HttpClients>,
+    credentials: Mutex<Option<HeaderValue>>,
 }
 
 impl PeerClient {
@@ -155,7 +156,12 @@ impl PeerClient {
             limits,
             book,
             agents: Mutex::default(),
+            credentials: Mutex::default(),
         }
+    }
+
+    pub fn set_credentials(&self, credentials: &[u8]) {
+        *self.credentials.lock() = HeaderValue::from_bytes(credentials).ok();
     }
 
     pub const fn limits(&self) -> &Limits {
@@ -273,6 +279,10 @@ impl PeerClient {
             .header(NETWORK_HEADER, &self.network)
             .header(VERSION_HEADER, VERSION)
             .timeout(route.timeout);
+        let credentials = self.credentials.lock().clone();
+        if let Some(credentials) = credentials {
+            request = request.header(CREDENTIALS_HEADER, credentials);
+        }
         if !body.is_empty() {
             request = request.body(body);
         }

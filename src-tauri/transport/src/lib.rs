@@ -176,6 +176,11 @@ impl Transport {
         listening.as_ref().map(|listening| listening.address)
     }
 
+    /// Sets the credentials, one line of ASCII, that accompany every later request.
+    pub fn set_credentials(&self, credentials: &[u8]) {
+        self.client.set_credentials(credentials);
+    }
+
     /// The peer book.
     #[must_use]
     pub fn book(&self) -> &PeerBook {

@@ -29,6 +29,8 @@ pub struct PeerRequest {
     pub query: String,
     /// The body.
     pub body: Bytes,
+    /// The credentials that the peer presented, unverified; empty if there are none.
+    pub credentials: Bytes,
 }
 
 /// A response to a peer.

@@ -18,7 +18,9 @@ use super::peers::BanStatus;
 use super::rate::RateKey;
 use super::reply::{PeerRequest, Reply, ReplyBody};
 use super::server::Connection;
-use super::wire::{MAX_QUERY_BYTES, NETWORK_HEADER, Path, Refusal, Role, Route, VERSION, VERSION_HEADER};
+use super::wire::{
+    CREDENTIALS_HEADER, MAX_QUERY_BYTES, NETWORK_HEADER, Path, Refusal, Role, Route, VERSION, VERSION_HEADER,
+};
 
 /// Bytes reserved at a time for a body of unknown length.
 const RESERVE_STEP_BYTES: usize = 64 * 1024;
@@ -123,7 +125,9 @@ async fn serve(
     let (parts, body) = request.into_parts();
     let buffer = read_body(connection, body, route, start).await;
     let (body, held) = buffer.map_err(|refused| refused.with_unread_body(true))?;
+    let credentials = parts.headers.get(CREDENTIALS_HEADER).map(HeaderValue::as_bytes);
     let peer_request = PeerRequest {
+        credentials: Bytes::copy_from_slice(credentials.unwrap_or_default()),
         path: route.path,
         query: parts.uri.query().unwrap_or_default().to_owned(),
         body,

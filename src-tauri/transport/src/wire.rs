@@ -10,6 +10,8 @@ pub const VERSION: &str = "1";
 pub const NETWORK_HEADER: &str = "sealroad-network";
 /// The header that carries [`VERSION`].
 pub const VERSION_HEADER: &str = "sealroad-version";
+/// The header with the credentials of the sender, which the transport does not interpret.
+pub const CREDENTIALS_HEADER: &str = "sealroad-device";
 /// Maximum length of a query string, in bytes.
 pub const MAX_QUERY_BYTES: usize = 2048;
 
@@ -53,6 +55,12 @@ pub enum Path {
     Peers,
     /// Direct exchange of records between two parties.
     Exchange,
+    /// Leaves and collects sealed mail.
+    Mailbox,
+    /// A statement computed and signed by a validator.
+    Attest,
+    /// Applications for membership.
+    Apply,
 }
 
 /// A peer's role, which determines the routes it may use.
@@ -99,7 +107,7 @@ const fn route(
 
 /// The default routes, in the order of [`Path`].
 #[rustfmt::skip]
-pub const ROUTES: [Route; 12] = [
+pub const ROUTES: [Route; 15] = [
     //                                                              Columns: path, method, URL, maximum (request, reply) bytes, requests (per minute, burst), timeout in seconds,
     // minimum role.
     route(Path::Records,       Method::POST, "/v1/records",          (MAX_BATCH_BYTES,     MIB),      (1200, 60),  30, Role::Member),
@@ -114,13 +122,16 @@ pub const ROUTES: [Route; 12] = [
     route(Path::Documents,     Method::GET,  "/v1/documents",        (0,         MIB),      (600,  30),  60, Role::Member),
     route(Path::Peers,         Method::GET,  "/v1/peers",            (0,         64 * KIB), (30,   10),  10, Role::Unknown),
     route(Path::Exchange,      Method::POST, "/v1/exchange",         (MAX_BATCH_BYTES,     MAX_BATCH_BYTES),    (240,  30),  20, Role::Member),
+    route(Path::Mailbox,       Method::POST, "/v1/mailbox",          (2 * MIB,   2 * MIB),  (1200, 120), 60, Role::Member),
+    route(Path::Attest,        Method::POST, "/v1/attest",           (64 * KIB,  4 * MIB),  (600,  60),  60, Role::Member),
+    route(Path::Apply,         Method::POST, "/v1/apply",            (16 * KIB,  MIB),      (120,  20),  10, Role::Member),
 ];
 
 /// The limits that a node applies to its peers. The default is for production; tests use smaller ones.
 #[derive(Clone, Debug)]
 pub struct Limits {
     /// The limits of each path, in the order of [`Path`].
-    pub routes: [Route; 12],
+    pub routes: [Route; 15],
     /// Timeout for connecting and for the handshake.
     pub handshake_timeout: Duration,
     /// Timeout for receiving the next request's headers; also the idle timeout of a connection.

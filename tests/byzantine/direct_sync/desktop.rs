@@ -56,6 +56,7 @@ fn start_node(
         listen: Some((Ipv4Addr::LOCALHOST, 0).into()),
         validators,
         party: Some(world.parties[OWN_FIRM]),
+        device: None,
         workers: 1,
         limits,
     };

@@ -3,6 +3,7 @@
 use super::workspace::Workspace;
 use crate::error::Result;
 use ledger::{Party, PublicKey, Subject, Time};
+use node::Keystore;
 use std::collections::BTreeMap;
 use systems::State;
 use systems::parties::records::Holder;
@@ -30,10 +31,11 @@ pub(crate) fn party_state(workspace: &Workspace, party: &Party) -> Result<Option
 
 /// This installation's record-signing keys, by keystore name.
 pub(crate) fn local_keys(workspace: &Workspace) -> BTreeMap<String, PublicKey> {
-    let keys = workspace.keys();
-    let Some(keys) = keys.as_ref() else {
-        return BTreeMap::new();
-    };
+    workspace.keys().as_ref().map(signing_keys).unwrap_or_default()
+}
+
+/// A keystore's record-signing keys, by name.
+pub(crate) fn signing_keys(keys: &Keystore) -> BTreeMap<String, PublicKey> {
     let signing = keys
         .names()
         .into_iter()

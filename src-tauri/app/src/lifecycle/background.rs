@@ -6,6 +6,7 @@ use crate::business::alliance::connect::NodeOptions;
 use crate::business::alliance::local_state::{NAMESPACE, PROFILE_KEY};
 use crate::business::alliance::{validator_watch, validators};
 use crate::core::background::BackgroundTask;
+use crate::core::device;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
@@ -50,6 +51,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             evidence_height = offline_evidence::refresh(&workspace).is_ok().then_some(indexed_height);
         }
         if ticks.is_multiple_of(REPORT_STAGGER_TICKS) {
+            warn_on_error("renew the device certificate", device::renew_certificate(&workspace));
             // A failure is retried on a later tick.
             let refreshed = validator_watch::refresh_validators(&workspace, node_options);
             // A lasting failure is logged once.

@@ -94,6 +94,7 @@ impl LocalAlliance {
                 listen: Some(at),
                 validators: invitation.seats.clone(),
                 party: None,
+                device: None,
                 workers: 1,
                 limits: Limits::default(),
             };

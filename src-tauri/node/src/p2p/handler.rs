@@ -102,7 +102,7 @@ impl PeerService for RequestHandler {
             Path::Evidence => serve_evidence(&node, &request.query),
             Path::Light => serve_headers(&node, &request.body),
             Path::Follow => serve_page(&node, &request.body),
-            Path::RecordsWanted | Path::Peers => {
+            Path::RecordsWanted | Path::Peers | Path::Mailbox | Path::Attest | Path::Apply => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
         };

@@ -8,6 +8,7 @@ mod documents;
 mod follow;
 mod handler;
 mod poll;
+mod requester;
 mod send_window;
 mod validators;
 
@@ -26,7 +27,7 @@ pub use contacts::ContactStatus;
 use contacts::Contacts;
 use follow::ProofClient;
 use handler::RequestHandler;
-use ledger::{Hash, Party, PublicKey, SecretKey};
+use ledger::{DeviceCertificate, Hash, Party, PublicKey, SecretKey};
 use parking_lot::Mutex;
 use poll::WakeSignal;
 use std::collections::BTreeMap;
@@ -47,6 +48,8 @@ pub struct NetworkConfig {
     pub validators: Vec<ValidatorDescriptor>,
     /// Our party; records that name it concern us.
     pub party: Option<Party>,
+    /// The certificate that binds the node key to our party.
+    pub device: Option<DeviceCertificate>,
     /// The number of I/O threads.
     pub workers: usize,
     /// The limits applied to requests and responses.
@@ -59,6 +62,7 @@ pub struct Network {
     links: Arc<ValidatorLinks>,
     validators: Arc<ValidatorDirectory>,
     key: PublicKey,
+    device: Mutex<Option<DeviceCertificate>>,
     poll_signal: Arc<WakeSignal>,
     contacts: Arc<Contacts>,
     threads: Mutex<Vec<JoinHandle<()>>>,
@@ -83,6 +87,9 @@ impl Network {
         };
         let max_exchanges = config.limits.max_exchanges;
         let net = Arc::new(Transport::start(config, Arc::new(handler))?);
+        if let Some(device) = &membership.device {
+            net.set_credentials(&device.to_bytes());
+        }
         for validator in &membership.validators {
             add_configured_peer(&net, validator.node, &validator.addresses)?;
         }
@@ -122,6 +129,7 @@ impl Network {
             links,
             validators,
             key,
+            device: Mutex::new(membership.device),
             poll_signal: polling,
             contacts,
             threads: Mutex::new(threads),
@@ -147,6 +155,18 @@ impl Network {
             }
         }
         Ok(())
+    }
+
+    /// Presents this certificate with all further requests.
+    pub fn present(&self, device: DeviceCertificate) {
+        self.transport.set_credentials(&device.to_bytes());
+        *self.device.lock() = Some(device);
+    }
+
+    /// The certificate that is presented.
+    #[must_use]
+    pub fn device(&self) -> Option<DeviceCertificate> {
+        self.device.lock().clone()
     }
 
     /// Whether the validator with this vote key is online.

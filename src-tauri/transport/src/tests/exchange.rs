@@ -217,3 +217,13 @@ fn crypto_provider_allows_other_http_clients() {
     install_crypto_provider();
     assert!(reqwest::Client::builder().no_proxy().build().is_ok());
 }
+
+#[test]
+fn credentials_accompany_later_requests() {
+    let (server, _host) = start_server(Limits::default());
+    let net = start_client(MEMBER, &server);
+    let echoed = || net.request_blocking(key(SERVER), Path::Apply, "", Bytes::new());
+    assert_eq!(echoed(), Ok(Bytes::new()));
+    net.set_credentials(br#"{"key":"one"}"#);
+    assert_eq!(echoed(), Ok(Bytes::from_static(br#"{"key":"one"}"#)));
+}

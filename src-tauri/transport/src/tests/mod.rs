@@ -105,7 +105,8 @@ impl PeerService for MockService {
                 Reply::whole(Bytes::new())
             }
             Path::Records => Reply::whole(request.body.len().to_string()),
-            Path::RecordsWanted | Path::Peers => Reply::whole(Bytes::new()),
+            Path::Apply => Reply::whole(request.credentials),
+            Path::RecordsWanted | Path::Peers | Path::Mailbox | Path::Attest => Reply::whole(Bytes::new()),
         }
     }
 }

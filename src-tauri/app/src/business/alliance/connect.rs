@@ -4,6 +4,7 @@ use super::local_state::{
     FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, is_full_node, read_validator_file, stored_party, upsert_validator,
 };
 use super::validators::current_validators;
+use crate::core::device;
 use crate::core::keys::{NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::logging::warn_on_error;
 use crate::error::{ErrorCode, Result};
@@ -79,6 +80,7 @@ pub(crate) fn open(
         listen: None,
         validators: invitation.seats.clone(),
         party: Some(party),
+        device: device::issue_certificate(&node, keys, party, node_key, clock.now())?,
         workers: if is_validator { VALIDATOR_IO_THREADS } else { 1 },
         limits: Limits::default(),
     };
