@@ -5,6 +5,7 @@
 mod common;
 mod documents;
 mod guide;
+mod https_port;
 mod keys;
 mod monitoring;
 #[path = "../../../../tests/ports.rs"]
