@@ -150,6 +150,7 @@ impl Alliance {
             device: None,
             workers: 1,
             limits: Limits::default(),
+            proxy: None,
         };
         let network = Network::start(&node, membership).unwrap();
         let running = RunningNode {
@@ -194,6 +195,7 @@ impl Alliance {
             device: None,
             workers: 1,
             limits: Limits::default(),
+            proxy: None,
         };
         let network = Network::start(&node, membership).unwrap();
         self.validators[at] = Some(RunningNode {

@@ -50,6 +50,7 @@ pub fn start_light_node(alliance: &Alliance, path: &Path, clock: Arc<dyn Clock>)
         device: None,
         workers: 1,
         limits: Limits::default(),
+        proxy: None,
     };
     let network = Network::start(&node, membership).unwrap();
     RunningNode::new(node, network, folder)

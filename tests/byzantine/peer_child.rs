@@ -24,6 +24,7 @@ fn main() {
         device: None,
         workers: 1,
         limits: node::transport::Limits::default(),
+        proxy: None,
     };
     let network = Network::start(&node, membership).unwrap();
     let known = Contact {

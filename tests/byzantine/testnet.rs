@@ -224,6 +224,7 @@ impl Testnet {
             device: None,
             workers: 1,
             limits: Limits::default(),
+            proxy: None,
         };
         let running = RunningNode::start(DataFolder::open(self.path(at)).unwrap(), options, membership);
         self.validators.lock().unwrap()[at] = Some(Arc::new(running));
@@ -430,6 +431,7 @@ impl LightNode {
             device: None,
             workers: 1,
             limits,
+            proxy: None,
         };
         let options = Options::new(None, Arc::new(SystemClock));
         Self {

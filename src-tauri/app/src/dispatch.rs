@@ -11,6 +11,7 @@ use crate::core::logging::run_logged;
 use crate::core::workspace::Workspace;
 use crate::core::{backup, drafts, settings};
 use crate::error::{ErrorCode, Result, UserError};
+use crate::features::connection;
 use crate::features::export::{self, pdf};
 use crate::features::{
     detail, direct_exchange, home, import, ledger_pages, migrate, record_effects, review, search, trusted_networks,
@@ -202,6 +203,17 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::ImportCancel { import } => to_json(import::cancel(&*workspace()?, &import)?),
         Call::Settings {} => to_json(settings::read(&app.local_store)?),
         Call::ChangeSettings { settings } => to_json(settings::save(&app.local_store, &app.listeners, settings)?),
+        Call::Proxy {} => to_json(crate::core::proxy::setting(&workspace()?.local_store)?),
+        Call::SetProxy {
+            address,
+            user,
+            password,
+        } => to_json(connection::set_proxy(
+            &*workspace()?,
+            &crate::api::ProxySetting { address, user },
+            password.as_deref(),
+        )?),
+        Call::TestConnection {} => to_json(connection::test_connection(&*workspace()?)?),
         Call::Backup {} => to_json(backup::write(&*workspace()?, app.folder.path())?),
         Call::Fsck {} => to_json(storage::fsck(app)?),
         Call::Repair {} => to_json(repair::repair(app)?),

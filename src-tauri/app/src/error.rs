@@ -40,6 +40,7 @@ error_codes! {
     BadCall = "bad-call",
     BadFounding = "bad-founding",
     BadLimit = "bad-limit",
+    BadProxy = "bad-proxy",
     BadRecord = "bad-record",
     BadReply = "bad-reply",
     BadSample = "bad-sample",

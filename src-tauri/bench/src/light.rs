@@ -147,6 +147,7 @@ pub(super) fn serve_chain(path: &Path, blocks: u64) -> Result<ServedChain, UserE
         device: None,
         workers: 1,
         limits: Limits::default(),
+        proxy: None,
     };
     let network = Network::start(&node, membership)?;
     let address = network
@@ -245,6 +246,7 @@ fn sync_light_node(
         device: None,
         workers: 1,
         limits: Limits::default(),
+        proxy: None,
     };
     let network = Network::start(&node, membership)?;
     let newest = served.node.head().map_or(0, |head| head.height);

@@ -217,6 +217,7 @@ fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
         device: None,
         workers: 1,
         limits: Limits::default(),
+        proxy: None,
     };
     let network = Network::start(&node, membership)?;
     let newest = served.node.head().map_or(0, |head| head.height);

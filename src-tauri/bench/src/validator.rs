@@ -31,6 +31,7 @@ pub fn run(folder: &Path, index: usize) -> Result<(), UserError> {
         device: None,
         workers: 1,
         limits: bench_limits(),
+        proxy: None,
     };
     let network = Network::start(&node, membership)?;
     let stopped = Arc::new(AtomicBool::new(false));

@@ -14,6 +14,7 @@ use tokio::time::timeout_at;
 use super::address::Address;
 use super::min_throughput::MinThroughput;
 use super::peers::{BanStatus, PeerBook, RequestFailure};
+use super::proxy::Proxy;
 use super::tls::{HandshakeFault, TlsIdentity};
 use super::wire::{CREDENTIALS_HEADER, Limits, NETWORK_HEADER, Path, Refusal, Route, VERSION, VERSION_HEADER};
 
@@ -146,6 +147,7 @@ pub struct PeerClient {
     book: Arc<PeerBook>,
     agents: Mutex<HttpClients>,
     credentials: Mutex<Option<HeaderValue>>,
+    proxy: Mutex<Option<Proxy>>,
 }
 
 impl PeerClient {
@@ -157,7 +159,13 @@ impl PeerClient {
             book,
             agents: Mutex::default(),
             credentials: Mutex::default(),
+            proxy: Mutex::default(),
         }
+    }
+
+    pub fn set_proxy(&self, proxy: Option<Proxy>) {
+        *self.proxy.lock() = proxy;
+        self.close_idle();
     }
 
     pub fn set_credentials(&self, credentials: &[u8]) {
@@ -251,6 +259,8 @@ impl PeerClient {
             .pool_idle_timeout(self.limits.header_timeout / 2);
         if loopback {
             builder = builder.no_proxy();
+        } else if let Some(proxy) = &*self.proxy.lock() {
+            builder = builder.proxy(proxy.to_reqwest().map_err(|error| broken(&error))?);
         }
         let agent = builder.build().map_err(|error| broken(&error))?;
         if agents.len() >= MAX_POOLED_PEERS {

@@ -11,6 +11,7 @@ mod links;
 mod min_throughput;
 mod outgoing;
 mod peers;
+mod proxy;
 mod rate;
 mod reply;
 mod request;
@@ -25,6 +26,7 @@ pub use client::RequestError;
 pub use frames::{FrameError, decode as decode_frames, encode as encode_frames};
 pub use links::{Link, LinkCounts};
 pub use peers::{BanStatus, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};
+pub use proxy::Proxy;
 pub use reply::{LongPollSender, PeerRequest, PeerService, Reply, ReplyBody};
 pub use slots::SlotStats;
 pub use wire::{Limits, MAX_CHUNK_BYTES, MAX_DOCUMENT_BYTES, Path, ROUTES, Refusal, Role, Route};
@@ -179,6 +181,12 @@ impl Transport {
     /// Sets the credentials, one line of ASCII, that accompany every later request.
     pub fn set_credentials(&self, credentials: &[u8]) {
         self.client.set_credentials(credentials);
+    }
+
+    /// Connects through this proxy from now on; with `None`, through the system's, if it has one.
+    pub fn set_proxy(&self, proxy: Option<Proxy>) {
+        self.client.set_proxy(proxy);
+        self.book().wake();
     }
 
     /// The peer book.

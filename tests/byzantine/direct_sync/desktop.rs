@@ -59,6 +59,7 @@ fn start_node(
         device: None,
         workers: 1,
         limits,
+        proxy: None,
     };
     RunningNode::start(folder, Options::new(None, Arc::new(SystemClock)), membership)
 }

@@ -45,6 +45,9 @@ export interface Replies {
   "import-cancel": G.ImportProgress;
   settings: G.Settings;
   "change-settings": G.Settings;
+  proxy: G.ProxySetting;
+  "set-proxy": G.ProxySetting;
+  "test-connection": G.ConnectionResult[];
   "confirm-votes-lost": G.Session;
   network: G.NetworkPage;
   "open-to-others": G.NetworkPage;

@@ -290,6 +290,19 @@ pub enum Call {
         /// The complete new settings.
         settings: Settings,
     },
+    /// Read the proxy setting. → [`ProxySetting`]
+    Proxy {},
+    /// Set the proxy for connections to validators. → [`ProxySetting`]
+    SetProxy {
+        /// `host:port`; empty for the system's settings.
+        address: String,
+        /// The user name; empty if the proxy needs no login.
+        user: String,
+        /// The password; null keeps the saved one.
+        password: Option<String>,
+    },
+    /// Try to reach each validator. → a list of [`ConnectionResult`]
+    TestConnection {},
     /// Write a backup to `backups` in the data folder and verify it by reading it back. → [`GeneratedFile`] without
     /// content
     Backup {},

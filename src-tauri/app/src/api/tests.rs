@@ -71,6 +71,8 @@ fn render_bindings() -> String {
         ImportPreview,
         ImportProgress,
         Settings,
+        ProxySetting,
+        ConnectionResult,
         Fsck,
         DirectExchangeOverview,
         DocumentsPage,

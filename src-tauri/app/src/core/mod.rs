@@ -11,5 +11,6 @@ pub(crate) mod keys;
 pub(crate) mod listeners;
 pub mod log_file;
 pub(crate) mod logging;
+pub(crate) mod proxy;
 pub mod settings;
 pub mod workspace;

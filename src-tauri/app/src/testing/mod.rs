@@ -4,6 +4,7 @@ pub(crate) mod network;
 #[path = "../../../../tests/ports.rs"]
 #[allow(dead_code)]
 pub(crate) mod ports;
+pub(crate) mod proxy;
 pub(crate) mod trade;
 
 use crate::business::alliance::setup;

@@ -97,6 +97,7 @@ impl LocalAlliance {
                 device: None,
                 workers: 1,
                 limits: Limits::default(),
+                proxy: None,
             };
             let network = Network::start(&node, membership)?;
             running.push(RunningValidator { node, network, folder });

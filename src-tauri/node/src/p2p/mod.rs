@@ -2,6 +2,7 @@
 //! from the ledger.
 
 mod broadcast;
+mod connection;
 mod contacts;
 mod direct_sync;
 mod documents;
@@ -50,6 +51,8 @@ pub struct NetworkConfig {
     pub party: Option<Party>,
     /// The certificate that binds the node key to our party.
     pub device: Option<DeviceCertificate>,
+    /// The proxy for outgoing connections; `None` for the system's, if it has one.
+    pub proxy: Option<transport::Proxy>,
     /// The number of I/O threads.
     pub workers: usize,
     /// The limits applied to requests and responses.
@@ -87,6 +90,7 @@ impl Network {
         };
         let max_exchanges = config.limits.max_exchanges;
         let net = Arc::new(Transport::start(config, Arc::new(handler))?);
+        net.set_proxy(membership.proxy);
         if let Some(device) = &membership.device {
             net.set_credentials(&device.to_bytes());
         }

@@ -25,6 +25,7 @@ import { RepairButton } from "../../shared/Repair";
 import { routeUrl, subjectUrl } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { useExport } from "../../shared/useExport";
+import { ConnectionSection } from "./Connection";
 
 export interface SettingsProps {
   settings: Settings;
@@ -240,11 +241,13 @@ function AboutSection() {
 
 export function SettingsPage(props: SettingsProps) {
   const { t } = useLocale();
+  const { shared } = useSession();
   return (
     <PageFrame layout="narrow">
       <PageHead title={t("settings.title")} />
       <AppearanceSection {...props} />
       <KeysSection />
+      {shared && <ConnectionSection />}
       <MaintenanceSection />
       <AnchorSection />
       <AboutSection />

@@ -7,6 +7,7 @@ use super::validators::current_validators;
 use crate::core::device;
 use crate::core::keys::{NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::logging::warn_on_error;
+use crate::core::proxy;
 use crate::error::{ErrorCode, Result};
 use ledger::{Party, PublicKey};
 use node::transport::Limits;
@@ -83,6 +84,7 @@ pub(crate) fn open(
         device: device::issue_certificate(&node, keys, party, node_key, clock.now())?,
         workers: if is_validator { VALIDATOR_IO_THREADS } else { 1 },
         limits: Limits::default(),
+        proxy: proxy::load(local_store, keys)?,
     };
     let network = Network::start(&node, membership)?;
     // The port may be in use. The ledger is still usable, and the background task retries.
