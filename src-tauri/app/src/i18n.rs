@@ -77,6 +77,7 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "contracts",
     "credit",
     "customs",
+    "grants",
     "logistics",
     "marketplace",
     "parties",

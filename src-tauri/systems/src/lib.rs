@@ -11,6 +11,7 @@ mod amendment_tests;
 pub mod contracts;
 pub mod credit;
 pub mod customs;
+pub mod grants;
 #[cfg(test)]
 mod limit_tests;
 pub mod logistics;

@@ -7,7 +7,7 @@ use crate::shared::goods::EventTime;
 use crate::shared::propagation::{is_optional_subscriber, transitive_subscribers};
 use crate::shared::provenance::Provenance;
 use crate::shared::record_body::RecordBody;
-use crate::{alliance, contracts, credit, customs, logistics, marketplace, parties, supply_chain};
+use crate::{alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain};
 use ledger::{Kind, Party, Subject};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -161,6 +161,8 @@ payloads! {
     FinanceDrawn(credit::records::FinanceDrawn) = "credit.finance-drawn.1",
     FinanceRepaid(credit::records::FinanceRepaid) = "credit.finance-repaid.1",
     FinanceEnded(credit::records::FinanceEnded) = "credit.finance-ended.1",
+    GrantGiven(grants::records::GrantGiven) = "grants.given.1",
+    GrantEnded(grants::records::GrantEnded) = "grants.ended.1",
     MemberVoted(alliance::records::MemberVoted) = "alliance.member-voted.1",
     ValidatorsProposed(alliance::records::ValidatorsProposed) = "alliance.validators-proposed.1",
     ValidatorsVoted(alliance::records::ValidatorsVoted) = "alliance.validators-voted.1",

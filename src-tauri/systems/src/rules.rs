@@ -3,7 +3,7 @@
 use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Result, Rule, Violation};
 use crate::shared::rules as common;
 use crate::shared::{amendment, propagation, provenance};
-use crate::{Payload, alliance, contracts, credit, customs, logistics, marketplace, parties, supply_chain};
+use crate::{Payload, alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain};
 use ledger::{Party, Record, Subject};
 
 /// A record's body that has passed stateless validation, so that this runs only once.
@@ -92,6 +92,7 @@ pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -
     contracts::rules::check(&meta, payload, ctx)?;
     customs::rules::check(&meta, payload, ctx)?;
     credit::rules::check(&meta, payload, ctx)?;
+    grants::rules::check(&meta, payload, ctx)?;
     alliance::rules::check(&meta, payload, ctx)
 }
 
@@ -109,6 +110,7 @@ pub fn rules() -> impl Iterator<Item = &'static Rule> {
         contracts::rules::RULES,
         customs::rules::RULES,
         credit::rules::RULES,
+        grants::rules::RULES,
         alliance::rules::RULES,
     ]
     .into_iter()

@@ -5,6 +5,7 @@ use crate::alliance::state::{MemberState, ValidatorState, ValidatorsState};
 use crate::contracts::state::ContractState;
 use crate::credit::state::{CreditState, FinanceState, GuaranteeState, InquiryState};
 use crate::customs::state::FilingState;
+use crate::grants::state::GrantState;
 use crate::logistics::state::ShipmentState;
 use crate::marketplace::state::{CertificateState, InvoiceState, ListingState, OrderState, ReviewState};
 use crate::parties::state::{PartnerState, PartyState};
@@ -83,6 +84,7 @@ states! {
     Inquiry(InquiryState, Box<InquiryState>) = "inquiry.1" "`inquiry:…`.",
     Guarantee(GuaranteeState, Box<GuaranteeState>) = "guarantee.1" "`guarantee:…`.",
     Finance(FinanceState, Box<FinanceState>) = "finance.1" "`finance:…`.",
+    Grant(GrantState, GrantState) = "grant.1" "`grant:…`.",
     Member(MemberState, MemberState) = "member.1" "`alliance:member/…`.",
     Validators(ValidatorsState, ValidatorsState) = "validators.1" "`alliance:validators`.",
     Validator(ValidatorState, ValidatorState) = "validator.1" "`alliance:validator/…`.",

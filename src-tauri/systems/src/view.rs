@@ -19,6 +19,7 @@ pub use crate::credit::view::{
     finance_view, guarantee_view, inquiry_view,
 };
 pub use crate::customs::view::{FilingStatus, FilingView, filing_view};
+pub use crate::grants::view::{GrantView, GrantsView, grants_view};
 pub use crate::logistics::view::{ShipmentView, Stage, shipment_view};
 pub use crate::marketplace::view::{
     CertificateView, InvoiceView, ListingView, OrderView, ReviewView, certificate_view, invoice_view, listing_view,
@@ -92,6 +93,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
         State::Credit(_) | State::Inquiry(_) | State::Guarantee(_) | State::Finance(_) => {
             credit::fill_row(&mut row, entry.state.as_ref(), lookup);
         }
+        State::Grant(grants) => crate::grants::view::fill_row(&mut row, grants, lookup),
         State::Member(_) | State::Validators(_) | State::Validator(_) => {
             fill_alliance_row(&mut row, entry.state.as_ref(), lookup)
         }

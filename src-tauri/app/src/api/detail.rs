@@ -8,8 +8,8 @@ use systems::shared::goods::PartyRef;
 use systems::supply_chain::captured::EventView;
 use systems::supply_chain::view::{LotView, ProductView, SerialView};
 use systems::view::{
-    CertificateView, ContractView, CreditFileView, FilingView, FinanceView, GuaranteeView, InquiryView, InvoiceView,
-    ListingView, OrderView, ReviewView, Row,
+    CertificateView, ContractView, CreditFileView, FilingView, FinanceView, GrantsView, GuaranteeView, InquiryView,
+    InvoiceView, ListingView, OrderView, ReviewView, Row,
 };
 use ts_rs::TS;
 
@@ -91,6 +91,8 @@ pub enum View {
     Guarantee(GuaranteeView),
     /// Invoice financing.
     Finance(FinanceView),
+    /// The grants of one firm to another.
+    Grant(GrantsView),
 }
 
 /// An answer that one party awaits from another.
