@@ -78,6 +78,7 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "credit",
     "customs",
     "grants",
+    "joining",
     "logistics",
     "marketplace",
     "parties",

@@ -113,6 +113,7 @@ payloads! {
     CertificateRevoked(marketplace::records::CertificateRevoked) = "marketplace.certificate-revoked.1",
     Enquired(marketplace::records::Enquired) = "marketplace.enquired.1",
     Quoted(marketplace::records::Quoted) = "marketplace.quoted.1",
+    QuotationIssued(marketplace::records::QuotationIssued) = "marketplace.quotation-issued.1",
     Ordered(marketplace::records::Ordered) = "marketplace.ordered.1",
     OrderAccepted(marketplace::records::Accepted) = "marketplace.accepted.1",
     OrderDeclined(marketplace::records::Declined) = "marketplace.declined.1",

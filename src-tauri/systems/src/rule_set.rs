@@ -89,6 +89,8 @@ pub(crate) fn deserialize_later_member<'de, D: Deserializer<'de>, T: Deserialize
 const fn has_later_members(payload: &Payload) -> bool {
     match payload {
         Payload::ProductDefined(product) => product.tariff.is_some(),
+        Payload::Ordered(ordered) => ordered.order.is_some(),
+        Payload::OrderEntered(entered) => entered.quotation.is_some(),
         Payload::EventCaptured(event) => event.retracts.is_some(),
         Payload::ShipmentPlanned(plan) => plan.needs_set_2(),
         _ => false,

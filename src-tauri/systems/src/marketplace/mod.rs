@@ -9,7 +9,8 @@
 //! invoice      open ──► owed | disputed ──► paid (reported by the buyer) ──► settled (confirmed by the payee)
 //! ```
 //!
-//! **Two sides.** A quotation invites an order, the order is an offer, and its acceptance binds; no third party needs
+//! **Two sides.** A seller may quote without an enquiry; the order then has its number and subject.
+//! A quotation invites an order, the order is an offer, and its acceptance binds; no third party needs
 //! to be online. Both sides sign the same prices without publishing them: the acceptance repeats the offer's
 //! commitment. Changes need both sides, and no change may make a seller late for a date that has passed, which would
 //! harm its credit file and cost its guarantor. One side alone may cancel only an order that is long overdue with

@@ -4,6 +4,7 @@ mod fulfilment;
 pub(crate) mod listing;
 mod order;
 mod properties;
+mod quotation;
 mod returns;
 mod settlement;
 mod size_limits;

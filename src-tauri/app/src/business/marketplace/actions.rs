@@ -5,19 +5,29 @@ use crate::business::system::{AvailableAction, PendingAction};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::query::rows::newest_created_by;
+use crate::query::rows::{MAX_ROWS_SCANNED, newest_rows};
 use ledger::{Party, Subject};
-use systems::KindId;
 use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::supply_chain::view::ProductView;
 use systems::view::{CertificateView, InvoiceView, ListingView, OrderView, ReviewView};
+use systems::{KindId, RuleSet};
 
 /// Whether `us` acts for `side`: it is that side, or it is the other side and `side` is a partner without a key.
 fn acts_for(us: &Party, side: &PartyRef, other: &PartyRef) -> bool {
     let we = PartyRef::Party(*us);
     *side == we || (matches!(side, PartyRef::Partner(_)) && *other == we)
+}
+
+const fn is_keyless(side: &PartyRef) -> bool {
+    matches!(side, PartyRef::Partner(_))
+}
+
+/// The action that quotes to a partner or to another firm.
+pub(crate) fn quotation_action(workspace: &Workspace) -> AvailableAction {
+    let is_early = workspace.node.rule_status().current < RuleSet::Two;
+    (KindId::QuotationIssued, is_early.then_some("shared.rule-set"))
 }
 
 /// The actions available to `us` on an order.
@@ -39,6 +49,7 @@ fn negotiation_actions(view: &OrderView, buys: bool, sells: bool) -> Vec<Availab
     let in_time = view.over.then_some("marketplace.offer-over");
     let mut actions = Vec::new();
     match view.stage {
+        OrderStage::Quoted if is_keyless(&view.buyer) => actions.push((KindId::OrderEntered, None)),
         OrderStage::Quoted if buys => actions.push((KindId::Ordered, in_time)),
         OrderStage::Ordered if sells => actions.push((KindId::OrderAccepted, in_time)),
         _ => {}
@@ -144,6 +155,13 @@ pub(crate) fn order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     let (buyer, seller, until) = (&view.buyer, &view.seller, view.until.as_ref());
     match view.stage {
         OrderStage::Enquired => vec![pending_action(KindId::Quoted, seller, buyer, None)],
+        // The order of a partner without a key arrives by other means.
+        OrderStage::Quoted if !view.over && is_keyless(buyer) => vec![PendingAction {
+            kind: KindId::Ordered,
+            by: buyer.clone(),
+            to: seller.clone(),
+            until: view.until.clone(),
+        }],
         OrderStage::Quoted if !view.over => vec![pending_action(KindId::Ordered, buyer, seller, until)],
         OrderStage::Ordered if !view.over => vec![pending_action(KindId::OrderAccepted, seller, buyer, until)],
         OrderStage::Agreed | OrderStage::Cancelled => agreed_order_pending_actions(view),
@@ -237,7 +255,7 @@ pub(crate) fn listing_actions(workspace: &Workspace, view: &ListingView, us: &Pa
 
 /// Whether `us` has confirmed receipt of the listed product.
 fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool> {
-    for row in newest_created_by(workspace, "order", us)? {
+    for row in newest_rows(workspace, &["order"], "all", MAX_ROWS_SCANNED)? {
         let entry = workspace.node.entry(&parse_subject(&row.subject)?)?;
         let received = entry
             .as_ref()

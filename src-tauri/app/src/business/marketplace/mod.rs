@@ -32,6 +32,8 @@ impl BusinessSystem for Marketplace {
         let us = &viewer.us;
         match view {
             View::Product(view) => Vec::from_iter(actions::product_action(view, viewer.is_owner)),
+            View::Partner(_) if viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
+            View::Party(_) if !viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
             View::Listing(view) => actions::listing_actions(viewer.workspace, view, us),
             View::Certificate(view) => actions::certificate_actions(view, us),
             View::Review(view) => actions::review_actions(view, us),

@@ -45,6 +45,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     match payload {
         Payload::CertificateRevoked(_) => Ok(vec![effect_message("consequence.backing-ends", [])]),
         Payload::Quoted(record) => Ok(Vec::from_iter(past_delivery_warning(workspace, record.delivery.by))),
+        Payload::QuotationIssued(record) => Ok(Vec::from_iter(past_delivery_warning(workspace, record.delivery.by))),
         Payload::Ordered(record) => preview_order(workspace, us, record, private),
         Payload::OrderAccepted(record) => preview_acceptance(workspace, &record.order),
         Payload::InvoiceAnswered(record) if record.owed => preview_invoice_acknowledgement(workspace, record),
@@ -59,7 +60,7 @@ fn preview_order(
     record: &Ordered,
     private: Option<&PrivateValues>,
 ) -> Result<Vec<SigningEffect>> {
-    let amount = match (entered_prices(private), Subject::owned("order", us, &record.number)) {
+    let amount = match (entered_prices(private), record.subject(us)) {
         (Some(prices), _) => Some(prices_total(prices)),
         (None, Ok(subject)) => order_total_by_subject(workspace, &subject)?,
         _ => None,

@@ -129,6 +129,12 @@ impl Deal {
             PartyRef::Partner(_) => author,
         };
         let (buyer, seller, delivery): (Party, Party, &Delivery) = match agreed {
+            // The seller owns this order; its acceptance also writes the buyer's credit file.
+            Payload::Ordered(ordered) if ordered.order.is_some() => {
+                let files = committed.record.subjects().iter().filter(|one| crate::is_sink(one));
+                let buyer = files.filter_map(Subject::owner).find(|owner| *owner != author)?;
+                (buyer, author, &ordered.delivery)
+            }
             Payload::Ordered(ordered) => (order.owner()?, author, &ordered.delivery),
             Payload::OrderEntered(entered) => (party(&entered.buyer), party(&entered.seller), &entered.delivery),
             _ => return None,

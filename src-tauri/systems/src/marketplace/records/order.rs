@@ -1,6 +1,7 @@
 //! Record bodies for enquiries, quotations, orders and order changes.
 
 use super::{MAX_LINES, check_order, check_unique_products};
+use crate::rule_set::deserialize_later_member;
 use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::disclosure::order_counterparty;
 use crate::shared::goods::{PartyRef, Place};
@@ -110,8 +111,56 @@ impl RecordBody for Quoted {
     }
 }
 
+/// `marketplace.quotation-issued.1`: a seller quotes without an enquiry. Subject `order:<us>:<number>`. Private:
+/// `prices`, `partner_note`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct QuotationIssued {
+    /// Our own number, 1–60 code points.
+    pub number: String,
+    /// The buyer: a party, or a partner without a key.
+    pub buyer: PartyRef,
+    /// Lines: 1–20 distinct products.
+    pub lines: Vec<Line>,
+    /// Delivery terms.
+    pub delivery: Delivery,
+    /// Payment and withdrawal periods.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub periods: Option<Periods>,
+    /// Witnessed time until which the quotation is valid.
+    #[ts(type = "string")]
+    pub until: Time,
+}
+
+impl RecordBody for QuotationIssued {
+    fn validate(&self) -> Result<()> {
+        check::text(&self.number, 1, 60, "number")?;
+        check::party_ref(&self.buyer, "buyer")?;
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")?;
+        check_periods(self.periods.as_ref())
+    }
+
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
+        require(
+            self.buyer != PartyRef::Party(*author),
+            "marketplace.same-sides",
+            "buyer",
+        )?;
+        access.creates(own_subject("order", author, &self.number)?);
+        access.reads_party(&self.buyer, author);
+        add_product_reads(&self.lines, access);
+        Ok(())
+    }
+
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        vec![self.buyer.clone()]
+    }
+}
+
 /// `marketplace.ordered.1`: the buyer orders, with or without a quotation. Subject `order:<us>:<number>`, created
-/// unless an enquiry exists. Private: `prices`, `note`; an order on a quotation uses the quotation's `prices`
+/// unless an enquiry exists or `order` names another. Private: `prices`, `note`; an order on a quotation uses the quotation's `prices`
 /// commitment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -137,11 +186,36 @@ pub struct Ordered {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub until: Option<Time>,
+    /// From rule set 2 on: the subject of the quotation, if the seller created it.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    #[ts(optional, type = "string")]
+    pub order: Option<Subject>,
+}
+
+impl Ordered {
+    /// The order that it writes when `author` signs it.
+    ///
+    /// # Errors
+    /// `shared.subject-long`.
+    pub fn subject(&self, author: &Party) -> Result<Subject> {
+        match &self.order {
+            Some(order) => Ok(order.clone()),
+            None => own_subject("order", author, &self.number),
+        }
+    }
 }
 
 impl RecordBody for Ordered {
     fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
+        if let Some(order) = &self.order {
+            check_order(order)?;
+            require(self.quotation.is_some(), "marketplace.offer-gone", "quotation")?;
+        }
         check_lines(&self.lines, "lines")?;
         check_delivery(&self.delivery, "delivery")?;
         check_periods(self.periods.as_ref())
@@ -149,14 +223,7 @@ impl RecordBody for Ordered {
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         require(self.seller != *author, "marketplace.same-sides", "seller")?;
-        let order = own_subject("order", author, &self.number)?;
-        match self.quotation {
-            Some(quotation) => {
-                access.writes_exclusive(&order);
-                access.refers.push(quotation);
-            }
-            None => access.creates(order),
-        }
+        add_order_write(self.subject(author)?, self.quotation, access);
         access.upserts(own_subject("credit", author, "self")?);
         access.reads(&Subject::party(&self.seller));
         add_product_reads(&self.lines, access);
@@ -253,6 +320,15 @@ pub struct OrderEntered {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub periods: Option<Periods>,
+    /// From rule set 2 on: our quotation of the same number, on which the partner has ordered. The order's terms
+    /// replace it.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    #[ts(optional, type = "string")]
+    pub quotation: Option<Hash>,
 }
 
 impl RecordBody for OrderEntered {
@@ -267,7 +343,7 @@ impl RecordBody for OrderEntered {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.creates(own_subject("order", author, &self.number)?);
+        add_order_write(own_subject("order", author, &self.number)?, self.quotation, access);
         access.upserts(own_subject("credit", author, "self")?);
         access.reads_party(&self.buyer, author);
         access.reads_party(&self.seller, author);
@@ -378,6 +454,17 @@ fn check_periods(periods: Option<&Periods>) -> Result<()> {
     match periods.withdrawal {
         0 => Ok(()),
         days => check::range(i64::from(days), 7, 100, "periods.withdrawal"),
+    }
+}
+
+/// An order on a quotation continues that subject; any other creates its own.
+fn add_order_write(order: Subject, quotation: Option<Hash>, access: &mut AccessSet) {
+    match quotation {
+        Some(quotation) => {
+            access.writes_exclusive(&order);
+            access.refers.push(quotation);
+        }
+        None => access.creates(order),
     }
 }
 

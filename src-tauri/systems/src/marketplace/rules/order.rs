@@ -12,7 +12,7 @@ use crate::shared::record_body::own_subject;
 use crate::shared::rules::rule;
 use crate::shared::state_parts::{StoredPlace, is_party};
 use crate::{Payload, State};
-use ledger::{Party, Subject};
+use ledger::{Party, Subject, Time};
 
 /// Byte budget for lines, their quantities and their product links. With every other member at its maximum the state
 /// stays below 16 KiB.
@@ -29,6 +29,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     match payload {
         Payload::Enquired(record) => check_lines(&record.lines, "lines", ctx),
         Payload::Quoted(record) => check_quoted(meta, record, ctx),
+        Payload::QuotationIssued(record) => check_quotation(meta, &record.lines, record.until, ctx),
         Payload::Ordered(record) => check_ordered(meta, record, ctx),
         Payload::OrderAccepted(record) => check_accepted(meta, record, ctx),
         Payload::OrderDeclined(record) => check_declined(meta, &record.order, ctx),
@@ -106,10 +107,14 @@ fn check_quoted(meta: &RecordMeta<'_>, record: &Quoted, ctx: &Context<'_>) -> Re
     require_seller(meta, order)?;
     // A seller may answer an order with a counter-quotation.
     require_stage(order, &[OrderStage::Enquired, OrderStage::Quoted, OrderStage::Ordered])?;
-    require(record.until > ctx.time, "marketplace.offer-over", "until")?;
+    check_quotation(meta, &record.lines, record.until, ctx)
+}
+
+fn check_quotation(meta: &RecordMeta<'_>, lines: &[Line], until: Time, ctx: &Context<'_>) -> Result<()> {
+    require(until > ctx.time, "marketplace.offer-over", "until")?;
     let named = meta.commitment("prices").is_some();
     require(named, "marketplace.prices", "prices")?;
-    check_lines(&record.lines, "lines", ctx)
+    check_lines(lines, "lines", ctx)
 }
 
 fn check_ordered(meta: &RecordMeta<'_>, record: &Ordered, ctx: &Context<'_>) -> Result<()> {
@@ -118,7 +123,9 @@ fn check_ordered(meta: &RecordMeta<'_>, record: &Ordered, ctx: &Context<'_>) -> 
     let Some(quotation) = record.quotation else {
         return check_lines(&record.lines, "lines", ctx);
     };
-    let order = order_state(&own_subject("order", meta.party, &record.number)?, "number", ctx)?;
+    let order = order_state(&record.subject(meta.party)?, "number", ctx)?;
+    let is_ours = record.order.is_none() || is_party(&order.buyer, meta.party);
+    require(is_ours, "marketplace.not-buyer", "order")?;
     require_stage(order, &[OrderStage::Quoted])?;
     require(order.offer == Some(quotation), "marketplace.offer-gone", "quotation")?;
     require_unexpired(order, "quotation", ctx)?;
@@ -173,6 +180,14 @@ fn check_entered(meta: &RecordMeta<'_>, record: &OrderEntered, ctx: &Context<'_>
         "marketplace.entered-for",
         "seller",
     )?;
+    if record.quotation.is_some() {
+        // It may have expired: the seller enters the order, and so still stands by it.
+        let order = order_state(&own_subject("order", meta.party, &record.number)?, "number", ctx)?;
+        require_stage(order, &[OrderStage::Quoted])?;
+        require(order.offer == record.quotation, "marketplace.offer-gone", "quotation")?;
+        require(order.buyer == record.buyer, "marketplace.as-quoted", "buyer")?;
+        require(order.seller == record.seller, "marketplace.as-quoted", "seller")?;
+    }
     check_lines(&record.lines, "lines", ctx)
 }
 

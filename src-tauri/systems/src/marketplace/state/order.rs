@@ -3,7 +3,7 @@
 use super::fulfilment::OrderShipment;
 use super::returns::OpenReturn;
 use crate::Payload;
-use crate::marketplace::records::{Change, Delivery, Periods};
+use crate::marketplace::records::{Change, Delivery, OrderEntered, Periods};
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::OrderFacts;
@@ -166,6 +166,17 @@ impl OrderState {
         order
     }
 
+    /// A binding order that one side entered for both.
+    fn entered(meta: &RecordMeta<'_>, record: &OrderEntered) -> Self {
+        let (buyer, seller) = (record.buyer.clone(), record.seller.clone());
+        let we_buy = buyer == PartyRef::Party(*meta.party);
+        let who = if we_buy { seller.clone() } else { buyer.clone() };
+        let mut order = Self::new(buyer, seller, &record.lines, &record.delivery, OrderStage::Agreed);
+        (order.periods, order.prices) = (record.periods, meta.commitment("prices"));
+        order.awaiting.push(PendingConfirmation { record: meta.id, who });
+        order
+    }
+
     /// The index of a product's line.
     pub(crate) fn line_index(&self, product: &Subject) -> Option<usize> {
         self.lines.iter().position(|line| line.product == *product)
@@ -275,14 +286,14 @@ impl SubjectState for OrderState {
                 (order.periods, order.until) = (record.periods, record.until);
                 order
             }
-            Payload::OrderEntered(record) => {
-                let (buyer, seller) = (record.buyer.clone(), record.seller.clone());
-                let who = if buyer == author { seller.clone() } else { buyer.clone() };
-                let mut order = Self::new(buyer, seller, &record.lines, &record.delivery, OrderStage::Agreed);
-                (order.periods, order.prices) = (record.periods, meta.commitment("prices"));
-                order.awaiting.push(PendingConfirmation { record: meta.id, who });
+            Payload::QuotationIssued(record) => {
+                let buyer = record.buyer.clone();
+                let mut order = Self::new(buyer, author, &record.lines, &record.delivery, OrderStage::Quoted);
+                (order.offer, order.prices) = (Some(meta.id), meta.commitment("prices"));
+                (order.periods, order.until) = (record.periods, Some(record.until));
                 order
             }
+            Payload::OrderEntered(record) => Self::entered(meta, record),
             _ => return None,
         };
         Some(order)
@@ -302,7 +313,11 @@ impl SubjectState for OrderState {
             Payload::Ordered(record) => {
                 next.stage = OrderStage::Ordered;
                 (next.offer, next.until) = (Some(meta.id), record.until);
+                if record.order.is_some() {
+                    next.subscribe_credit_file(meta.party);
+                }
             }
+            Payload::OrderEntered(record) => next = Self::entered(meta, record),
             Payload::OrderAccepted(_) => {
                 next.stage = OrderStage::Agreed;
                 next.until = None;

@@ -230,6 +230,7 @@ fn find_delivery_terms(order: &OrderState, committed: &[CommittedRecord<'_>]) ->
     let stated = |committed: &CommittedRecord<'_>| match committed.payload {
         Payload::Enquired(record) => Some(record.delivery.clone()),
         Payload::Quoted(record) => Some(record.delivery.clone()),
+        Payload::QuotationIssued(record) => Some(record.delivery.clone()),
         Payload::Ordered(record) => Some(record.delivery.clone()),
         Payload::OrderEntered(record) => Some(record.delivery.clone()),
         Payload::ChangeAnswered(record) => match &record.agreed {

@@ -33,27 +33,21 @@ fn with_note_fields(fields: &[&'static str]) -> Vec<&'static str> {
 pub(crate) fn quotation_pdf(workspace: &Workspace, order: &OrderView) -> Result<PdfData> {
     let history = order_history(workspace, order)?;
     let quoted = history.iter().rev().find_map(|history| match &history.payload {
-        Payload::Quoted(quoted) => Some((&history.stored, quoted)),
+        Payload::Quoted(one) => Some((&history.stored, &one.lines, &one.delivery, one.periods, one.until)),
+        Payload::QuotationIssued(one) => Some((&history.stored, &one.lines, &one.delivery, one.periods, one.until)),
         _ => None,
     });
-    let (stored, quoted) = quoted.ok_or(ErrorCode::PaperTooEarly)?;
+    let (stored, lines, delivery, periods, until) = quoted.ok_or(ErrorCode::PaperTooEarly)?;
     let record = stored.record.id();
-    let lines = quoted.lines.iter().map(|line| (line.product.as_str(), &line.quantity));
-    let mut deal = build_deal(
-        workspace,
-        order,
-        lines.collect(),
-        &quoted.delivery,
-        Some(&record),
-        stored.time,
-    )?;
-    deal.periods = quoted.periods;
+    let lines = lines.iter().map(|line| (line.product.as_str(), &line.quantity));
+    let mut deal = build_deal(workspace, order, lines.collect(), delivery, Some(&record), stored.time)?;
+    deal.periods = periods;
     deal.note = printed_note(workspace, &record)?;
     Ok(PdfData {
         content: PdfContent::Quotation(Quotation {
             deal,
             at: stored.time,
-            until: quoted.until,
+            until,
         }),
         record: Some(record),
         source_records: vec![(record, with_note_fields(&["prices"]))],

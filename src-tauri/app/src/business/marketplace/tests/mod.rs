@@ -2,4 +2,5 @@
 
 mod listings;
 mod notes;
+mod quotation;
 mod trade;
