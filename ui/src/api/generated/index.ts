@@ -465,7 +465,19 @@ import: string, } | { "call": "settings", } | { "call": "change-settings",
 /**
  * The complete new settings.
  */
-settings: Settings, } | { "call": "backup", } | { "call": "fsck", } | { "call": "repair", } | { "call": "confirm-votes-lost", } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
+settings: Settings, } | { "call": "proxy", } | { "call": "set-proxy", 
+/**
+ * `host:port`; empty for the system's settings.
+ */
+address: string, 
+/**
+ * The user name; empty if the proxy needs no login.
+ */
+user: string, 
+/**
+ * The password; null keeps the saved one.
+ */
+password: string | null, } | { "call": "test-connection", } | { "call": "backup", } | { "call": "fsck", } | { "call": "repair", } | { "call": "confirm-votes-lost", } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
 /**
  * Where others reach this machine, `host:port`.
  */
@@ -1394,6 +1406,20 @@ ours: PendingRecordLine,
  * The record received from the peer.
  */
 theirs: PendingRecordLine, };
+
+export type ConnectionResult = { 
+/**
+ * The validator's name.
+ */
+name: string, 
+/**
+ * Its addresses.
+ */
+addresses: Array<string>, 
+/**
+ * `reached`, `proxy-login`, `proxy-refused`, `intercepted` or `unreachable`.
+ */
+outcome: string, };
 
 export type ContactLine = { 
 /**
@@ -6609,6 +6635,16 @@ record: string,
  * Witnessed time of its block there.
  */
 time: string, };
+
+export type ProxySetting = { 
+/**
+ * `host:port`; empty if the system's settings apply.
+ */
+address: string, 
+/**
+ * The user name; empty if the proxy needs no login.
+ */
+user: string, };
 
 export type Purpose = "trade" | "finance" | "guarantee";
 
