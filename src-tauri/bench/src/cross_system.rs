@@ -315,7 +315,7 @@ fn large_consignment() -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use app::business::credit::{CreditFileCache, report};
+    use app::business::credit::report;
     use app::core::files::TempFolder;
     use ledger::Subject;
     use systems::credit::score::{AsOf, code_hash};
@@ -368,7 +368,7 @@ mod tests {
         let folder = TempFolder::create().unwrap();
         let bench = create_ledger(&folder.0).unwrap();
         let mut traffic = set_up_firms(&bench.node, Workload::Trades).unwrap();
-        std::sync::Arc::new(CreditFileCache::default()).subscribe(&bench.node);
+        bench.node.prefetch_credit_files();
         let heights = subscribe_to_heights(&bench.node);
         for number in 0..8 {
             let trade = traffic.trade_records(number, SELLER_INDEX, 1 + number).unwrap();

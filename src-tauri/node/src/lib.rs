@@ -50,6 +50,7 @@ pub use private::attachments::{
 };
 pub use private::fields::{PrivateFields, PrivateValue};
 pub use random::random;
+pub use runtime::credit_reports::{CreditQuestion, CreditStatement};
 pub use runtime::light::client::LightStatus;
 pub use runtime::metrics::NodeMetrics;
 pub use runtime::node::{Node, Options};

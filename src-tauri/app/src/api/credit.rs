@@ -1,39 +1,11 @@
 //! Reply types of the credit calls.
 
 use serde::{Deserialize, Serialize};
-use systems::contracts::records::Side;
 use systems::credit::deposit_model::{DepositPoint, DepositProposal};
-use systems::credit::score::{CreditFacts, Score};
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 
-/// A firm's credit report, the private field `report` of an answer to an inquiry. The same records always give the same
-/// report.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct CreditReport {
-    /// did:key of the firm.
-    pub party: String,
-    /// The block height it is calculated at.
-    #[ts(type = "number")]
-    pub height: u64,
-    /// The witnessed time of that block.
-    pub time: String,
-    /// Its delivery record as a seller.
-    pub merchant: CreditRole,
-    /// Its payment record as a buyer.
-    pub buyer: CreditRole,
-    /// The role whose score is used where a single number is needed.
-    pub overall: Side,
-}
-
-/// A firm's credit rating in one role.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct CreditRole {
-    /// The score; each reason lists the first records behind it.
-    pub score: Score,
-    /// Statistics of the credit file.
-    pub facts: CreditFacts,
-}
+pub use systems::credit::report::{CreditReport, CreditRole};
 
 /// A credit report calculated locally.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]

@@ -1,6 +1,8 @@
 //! The running node: the [`Node`](node::Node) handle, the worker threads, and the driver that owns the chain and obtains
 //! blocks in solo, BFT or light mode.
 
+mod credit_files;
+pub mod credit_reports;
 pub mod driver;
 pub mod light;
 pub mod metrics;

@@ -6,6 +6,7 @@ use crate::error::{Halt, NodeError, Result};
 use crate::failpoint::Failpoint;
 use crate::folder::DataFolder;
 use crate::light::evidence_cache::EvidenceCache;
+use crate::runtime::credit_reports::CreditCache;
 use crate::runtime::driver::{Driver, DriverConfig};
 use crate::runtime::offline_evidence::reload_proved_states;
 use crate::runtime::receipt::{BatchTicket, SubmitResult, Ticket};
@@ -75,6 +76,7 @@ pub struct Node {
     pub(crate) shared: Arc<SharedState>,
     readers: Mutex<Vec<Store>>,
     pub(crate) views: Arc<Views>,
+    pub(super) credit: CreditCache,
     has_views: bool,
     evidence_cache: EvidenceCache,
     backlog: Arc<AtomicUsize>,
@@ -167,6 +169,7 @@ impl Node {
             shared,
             readers: Mutex::new(Vec::new()),
             views,
+            credit: CreditCache::default(),
             has_views,
             evidence_cache,
             backlog,

@@ -14,7 +14,7 @@
 //!              └──────────┴──────────┴────► ended           in arrears once drawn, due and unpaid
 //! ```
 //!
-//! **Inquiry.** The report is sealed to the inquirer and made as of a height, so that the reader can recompute it.
+//! **Inquiry.** The report is sealed to the inquirer and made as of a height, so that the reader can check it.
 //! Request, consent and receipt are written to the file of the party concerned, so the full file shows who inquired,
 //! when and why. An inquirer cannot ask again while its request is open.
 //!
@@ -44,6 +44,7 @@
 pub mod deposit_model;
 pub mod rank;
 pub mod records;
+pub mod report;
 pub mod rules;
 pub mod score;
 pub mod state;

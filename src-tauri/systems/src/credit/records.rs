@@ -12,6 +12,16 @@ use ts_rs::TS;
 /// Maximum number of lenders in one request.
 const MAX_LENDERS: usize = 8;
 
+/// The subject of a party's credit file.
+#[must_use]
+#[expect(
+    clippy::expect_used,
+    reason = "a key has a fixed length, and tests build this subject"
+)]
+pub fn credit_file(party: &Party) -> Subject {
+    Subject::owned("credit", party, "self").expect("a key fits in a subject")
+}
+
 /// The purpose that an inquiry must state (Credit Reporting Regulation of China, 2013, Article 18; Regulation (EU)
 /// 2016/679, Article 5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]

@@ -1,14 +1,12 @@
 //! Credit use cases: scores, inquiries, guarantees and invoice financing.
 
 mod actions;
-mod cache;
 pub(crate) mod pdf;
 pub mod report;
 mod sign_preview;
 #[cfg(test)]
 mod tests;
 
-pub use cache::CreditFileCache;
 pub(crate) use report::{credit_page, deposit_model};
 
 use super::pdf_data::PdfData;
@@ -25,7 +23,7 @@ pub(super) struct Credit;
 
 impl BusinessSystem for Credit {
     fn on_open(&self, workspace: &Workspace) {
-        workspace.extension::<CreditFileCache>().subscribe(&workspace.node);
+        workspace.node.prefetch_credit_files();
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {

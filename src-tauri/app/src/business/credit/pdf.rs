@@ -1,7 +1,6 @@
 //! Collects the data for a credit report PDF: the answer to an inquiry, or our own report.
 
-use super::cache;
-use super::report::{complete_report, inquiry_page, latest_block, require_complete, truncate_citations};
+use super::report::{complete_report, inquiry_page, latest_block, require_complete};
 use crate::api::{CreditReport, CreditRole, ReportCheck, View};
 use crate::business::pdf_data::{PdfData, ShownFields, letterhead};
 use crate::core::convert::parse_party;
@@ -10,7 +9,7 @@ use crate::error::{ErrorCode, Result};
 use crate::pdf::{self, PdfContent, Reason, Score, ScoredRole};
 use crate::query::{names, views};
 use ledger::{Hash, Time};
-use systems::credit::records::Purpose;
+use systems::credit::records::{Purpose, credit_file};
 use systems::shared::goods::LocalText;
 use systems::view::{CreditFileView, InquiryView};
 
@@ -54,11 +53,11 @@ fn build_report_pdf(
     report: CreditReport,
     inquirer: Option<(LocalText, Purpose)>,
 ) -> Result<PdfData> {
-    let report = truncate_citations(report, MAX_CITED_RECORDS);
+    let report = report.citing_at_most(MAX_CITED_RECORDS);
     let about = parse_party(&report.party).ok_or(ErrorCode::PaperTooEarly)?;
     let as_of: Option<Time> = report.time.parse().ok();
     let file = match report.party.parse() {
-        Ok(party) => views::load_view(workspace, &cache::file_subject(&party)?)?,
+        Ok(party) => views::load_view(workspace, &credit_file(&party))?,
         Err(_) => None,
     };
     // The file is as of now, the report may be older.

@@ -1,28 +1,22 @@
 //! Calculates credit reports from the records alone, so that any recipient can reproduce them.
 
-use super::cache::{self, FilesAtHeight};
-use crate::api::{CreditPage, CreditReport, CreditRole, DepositModelPage, ReportCheck, View};
+use crate::api::{CreditPage, CreditReport, DepositModelPage, ReportCheck, View};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use crate::query::timeline::{self, DecodedRecord};
 use crate::query::views;
 use crate::records::compose::PrivateValues;
 use crate::records::private;
 use crate::records::subjects::creating_record;
 use ledger::{Hash, Party, Subject};
-use node::StoredRecord;
 use serde_json::json;
 use systems::Payload;
-use systems::alliance::state::is_operator;
-use systems::contracts::records::Side;
 use systems::credit::deposit_model::{CurveParameter, Trade, deposit_curve, propose_deposit, threshold_note};
-use systems::credit::records::{CreditAnswered, FinanceRequested};
-use systems::credit::score::{AsOf, TradeGraph, overall_side, score};
+use systems::credit::records::{CreditAnswered, FinanceRequested, credit_file};
+use systems::credit::report::MAX_CITED_RECORDS;
+use systems::credit::score::AsOf;
 use systems::view::InquiryView;
 
-/// Maximum records cited per reason on screen.
-const MAX_CITED_ON_SCREEN: usize = 500;
 /// Maximum records cited per reason in a sent report, which must be short. The recipient finds the others in the credit
 /// file.
 const MAX_CITED_IN_REPORT: usize = 20;
@@ -52,7 +46,7 @@ pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<
         .transpose()?;
     let received = received.and_then(|mut private| private.remove("report"));
     let mut page = build_credit_page(workspace, &about, as_of)?;
-    let expected = json!(truncate_citations(page.report.clone(), MAX_CITED_IN_REPORT));
+    let expected = json!(page.report.clone().citing_at_most(MAX_CITED_IN_REPORT));
     page.answer = received.map(|received| match (received == expected, page.missing) {
         _ if view.as_of != Some(as_of.height) => ReportCheck::OtherBlock,
         (true, _) => ReportCheck::Same,
@@ -65,13 +59,13 @@ pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<
 fn build_credit_page(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditPage> {
     let (report, missing) = calculate(workspace, party, as_of)?;
     let page = CreditPage {
-        report: truncate_citations(report, MAX_CITED_ON_SCREEN),
+        report: report.citing_at_most(MAX_CITED_RECORDS),
         missing: u32::try_from(missing.len()).unwrap_or(u32::MAX),
         answer: None,
     };
     if !missing.is_empty() {
         let followed = workspace.node.relevant_subjects("credit", MAX_FOLLOWED_FILES)?.len();
-        workspace.request_subjects(subjects_to_request(missing, &cache::file_subject(party)?, followed))?;
+        workspace.request_subjects(subjects_to_request(missing, &credit_file(party), followed))?;
     }
     Ok(page)
 }
@@ -95,14 +89,8 @@ pub(super) fn latest_block(workspace: &Workspace) -> AsOf {
 
 /// The firm that an inquiry is about, and the inquiry's block.
 fn inquiry_target(workspace: &Workspace, inquiry: &Subject) -> Result<(Party, AsOf)> {
-    let first = workspace.node.history(inquiry, 0, 1)?.into_iter().next();
-    match first.map(timeline::decode).transpose()? {
-        Some(DecodedRecord {
-            payload: Payload::CreditInquired(record),
-            stored: StoredRecord { height, time, .. },
-        }) => Ok((record.about, AsOf { height, time })),
-        _ => Err(ErrorCode::UnknownSubject.with("value", inquiry)),
-    }
+    let target = workspace.node.inquiry_target(inquiry)?;
+    target.ok_or_else(|| ErrorCode::UnknownSubject.with("value", inquiry))
 }
 
 /// A complete report for a third party. It cannot be retracted, so this fails while dependencies are missing; they are
@@ -133,45 +121,15 @@ const fn may_be_incomplete(seen: u64, is_held: bool, height: u64) -> bool {
 
 /// Calculates the full report and lists its dependencies that have not arrived yet.
 fn calculate(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<(CreditReport, Vec<Subject>)> {
-    let validators = workspace.node.validators_of(as_of.height)?;
-    let files = FilesAtHeight::new(workspace, as_of.height)?;
-    let file = files.file(party)?;
-    let around = TradeGraph {
-        is_operator: &|party| is_operator(party, &validators),
-        partners: &|party| files.partners(party),
-    };
-    let role = |side| CreditRole {
-        score: score(&file.profile, side, &around, as_of),
-        facts: file.profile.facts(side, as_of.time),
-    };
-    let (merchant, buyer) = (role(Side::Seller), role(Side::Buyer));
-    let report = CreditReport {
-        party: party.to_string(),
-        height: as_of.height,
-        time: as_of.time.to_string(),
-        overall: overall_side(&merchant.score, &buyer.score),
-        merchant,
-        buyer,
-    };
+    let (report, needed) = workspace.node.credit_report(party, as_of, &workspace.party())?;
     let mut missing = Vec::new();
-    for subject in files.into_missing_subjects()? {
+    for subject in needed {
         let seen = workspace.node.synced_height(&subject)?.unwrap_or(0);
         if may_be_incomplete(seen, workspace.node.entry(&subject)?.is_some(), as_of.height) {
             missing.push(subject);
         }
     }
     Ok((report, missing))
-}
-
-/// Truncates the records cited per reason.
-pub(super) fn truncate_citations(mut report: CreditReport, limit: usize) -> CreditReport {
-    for role in [&mut report.merchant, &mut report.buyer] {
-        role.score
-            .parts
-            .iter_mut()
-            .for_each(|part| part.records.truncate(limit));
-    }
-    report
 }
 
 /// Derives the private fields that must not be forged: the report that accompanies consent, and the invoice amount for
@@ -183,13 +141,8 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
             inquiry, consent: true, ..
         }) => {
             let (about, as_of) = inquiry_target(workspace, inquiry)?;
-            (
-                "report",
-                json!(truncate_citations(
-                    complete_report(workspace, &about, as_of)?,
-                    MAX_CITED_IN_REPORT
-                )),
-            )
+            let report = complete_report(workspace, &about, as_of)?;
+            ("report", json!(report.citing_at_most(MAX_CITED_IN_REPORT)))
         }
         Payload::FinanceAsked(FinanceRequested { invoice, .. }) => {
             // The rules check that the invoice exists.
@@ -242,7 +195,7 @@ mod tests {
 
     #[test]
     fn followed_files_are_capped_but_viewed_file_is_requested() {
-        let file = |of: u8| cache::file_subject(&Party::of(SecretKey::from_seed(&[of; 32]).public())).unwrap();
+        let file = |of: u8| credit_file(&Party::of(SecretKey::from_seed(&[of; 32]).public()));
         let missing: Vec<Subject> = (0..100).map(file).collect();
         let requested = |about: u8, followed: usize| subjects_to_request(missing.clone(), &file(about), followed);
         assert_eq!(requested(0, 1), missing[..63]);

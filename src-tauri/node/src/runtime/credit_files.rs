@@ -1,21 +1,21 @@
 //! Caches credit files, folded incrementally and snapshotted with the views, so that a credit page opens quickly
 //! however long the file is.
 
-use crate::core::logging::warn_on_error;
-use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, Result, UserError};
-use crate::query::timeline::{self, DecodedRecord};
-use ledger::{Hash, Party, Subject};
-use node::{CommitEvent, Node};
+use super::node::Node;
+use crate::error::{NodeError, Result, warn_on_error};
+use crate::store::{LEDGER_FILE, StoredRecord};
+use crate::types::CommitEvent;
+use ledger::{Hash, Party, Record, Subject};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::Arc;
-use systems::Payload;
+use systems::credit::records::credit_file;
 use systems::credit::score::{MissingRecord, Profile, code_hash};
+use systems::{CommittedRecord, Payload};
 
 /// Records read per page.
 const PAGE_SIZE: u32 = 500;
@@ -23,28 +23,28 @@ const PAGE_SIZE: u32 = 500;
 const SNAPSHOT_INTERVAL: u64 = 100;
 /// Maximum files prefetched into memory, as many as a light node follows. A validator sees every firm's file.
 const MAX_PREFETCHED: usize = 64;
+/// Maximum files held in memory; the shortest, which is the quickest to fold again, makes room.
+const MAX_CACHED: usize = 1_024;
 
 /// The credit files loaded since the ledger was opened.
 #[derive(Default)]
-pub struct CreditFileCache(Mutex<BTreeMap<Party, Arc<CreditFile>>>);
+pub(super) struct CreditFileCache(Mutex<BTreeMap<Party, Arc<CreditFile>>>);
 
-impl CreditFileCache {
-    /// Updates long files on every commit, so that the first access is as fast as later ones.
-    pub fn subscribe(self: Arc<Self>, node: &Arc<Node>) {
-        let weak = Arc::downgrade(node);
-        node.on_commit(Box::new(move |committed: &CommitEvent| {
+impl Node {
+    /// Updates long credit files on every commit from now on, so that the first access is as fast as later ones.
+    pub fn prefetch_credit_files(self: &Arc<Self>) {
+        let weak = Arc::downgrade(self);
+        self.on_commit(Box::new(move |committed: &CommitEvent| {
             let Some(node) = weak.upgrade() else { return };
-            for subject in committed
-                .subjects
-                .iter()
-                .filter(|one| one.as_str().starts_with("credit:"))
-            {
+            for subject in committed.subjects.iter().filter(|one| systems::is_sink(one)) {
                 // On failure the file is read, or the error reported, on first access.
-                warn_on_error("prefetch credit file", self.prefetch(&node, subject));
+                warn_on_error("prefetch a credit file", node.credit.files.prefetch(&node, subject));
             }
         }));
     }
+}
 
+impl CreditFileCache {
     fn prefetch(&self, node: &Node, subject: &Subject) -> Result<()> {
         let (Some(party), Some(head)) = (subject.owner(), node.head()) else {
             return Ok(());
@@ -58,14 +58,20 @@ impl CreditFileCache {
                 .entry(subject)?
                 .is_some_and(|entry| entry.count >= SNAPSHOT_INTERVAL)
         {
-            self.read(node, &party, head.height)?;
+            self.read(node, &party, head.height, &Cell::new(u64::MAX))?;
         }
         Ok(())
     }
 
     /// A party's file, read at least up to a height.
-    fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<CreditFile>> {
+    fn read(&self, node: &Node, party: &Party, height: u64, budget: &Cell<u64>) -> Result<Arc<CreditFile>> {
         let mut files = self.0.lock();
+        if files.len() >= MAX_CACHED && !files.contains_key(party) {
+            let shortest = files.iter().min_by_key(|(_, file)| file.count);
+            if let Some(shortest) = shortest.map(|(party, _)| *party) {
+                files.remove(&shortest);
+            }
+        }
         let cached = match files.entry(*party) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(Arc::new(CreditFile::open(node, *party)?)),
@@ -75,8 +81,8 @@ impl CreditFileCache {
         }
         if cached.height <= height {
             let file = Arc::make_mut(cached);
-            file.catch_up(node, height)?;
-            file.save_snapshot(node, &file_subject(party)?);
+            file.catch_up(node, height, budget)?;
+            file.save_snapshot(node, &credit_file(party));
         }
         Ok(Arc::clone(cached))
     }
@@ -99,11 +105,6 @@ pub(super) struct CreditFile {
     kept: u64,
 }
 
-/// The subject of a party's credit file.
-pub(super) fn file_subject(party: &Party) -> Result<Subject> {
-    Subject::owned("credit", party, "self").map_err(|_| ErrorCode::BadSubject.with("value", party))
-}
-
 impl CreditFile {
     const fn new(party: Party) -> Self {
         Self {
@@ -117,7 +118,7 @@ impl CreditFile {
 
     /// Loads the snapshot, or starts empty if there is none or it belongs to another ledger.
     fn open(node: &Node, party: Party) -> Result<Self> {
-        let subject = file_subject(&party)?;
+        let subject = credit_file(&party);
         let cached = node.snapshot(&subject, &code_hash()).unwrap_or_default();
         let Some(mut cached) = cached.and_then(|body| serde_json::from_str::<Self>(str::from_utf8(&body).ok()?).ok())
         else {
@@ -139,9 +140,9 @@ impl CreditFile {
         }
     }
 
-    /// Folds the remaining records up to a height.
-    fn catch_up(&mut self, node: &Node, height: u64) -> Result<()> {
-        let subject = file_subject(self.profile.party())?;
+    /// Folds the remaining records up to a height, and fails with [`NodeError::Busy`] once `budget` records are folded.
+    fn catch_up(&mut self, node: &Node, height: u64, budget: &Cell<u64>) -> Result<()> {
+        let subject = credit_file(self.profile.party());
         loop {
             let page = node.history(&subject, self.count, PAGE_SIZE)?;
             let last = page.len() < PAGE_SIZE as usize;
@@ -149,7 +150,8 @@ impl CreditFile {
                 if stored.height > height {
                     return Ok(());
                 }
-                self.add(node, &timeline::decode(stored)?);
+                budget.set(budget.get().checked_sub(1).ok_or(NodeError::Busy)?);
+                self.add(node, &stored)?;
             }
             if last {
                 return Ok(());
@@ -157,16 +159,23 @@ impl CreditFile {
         }
     }
 
-    fn add(&mut self, node: &Node, decoded: &DecodedRecord) {
-        let lookup = |id: &Hash| {
-            let stored = node.record(id).ok().flatten()?;
-            Payload::parse(stored.record.kind(), stored.record.body_json()).ok()
+    fn add(&mut self, node: &Node, stored: &StoredRecord) -> Result<()> {
+        let parse = |record: &Record| Payload::parse(record.kind(), record.body_json());
+        let payload = parse(&stored.record).map_err(|violation| NodeError::damaged(LEDGER_FILE, violation))?;
+        let committed = CommittedRecord {
+            record: &stored.record,
+            payload: &payload,
+            height: stored.height,
+            time: stored.time,
         };
-        if let Err(MissingRecord(id)) = self.profile.add(&decoded.as_committed(), lookup) {
-            self.missing.extend(holding_subject(decoded).map(|holder| (id, holder)));
+        let lookup = |id: &Hash| parse(&node.record(id).ok().flatten()?.record).ok();
+        if let Err(MissingRecord(id)) = self.profile.add(&committed, lookup) {
+            self.missing
+                .extend(holding_subject(&committed).map(|holder| (id, holder)));
         }
         self.count += 1;
-        self.height = decoded.stored.height;
+        self.height = stored.height;
+        Ok(())
     }
 
     /// Whether a missing record has arrived since.
@@ -181,23 +190,27 @@ impl CreditFile {
 }
 
 /// The subject that has the record this one refers to: the contract, or the credit file of the order's creator.
-fn holding_subject(decoded: &DecodedRecord) -> Option<Subject> {
-    let mut subjects = decoded.stored.record.subjects().iter();
-    match decoded.payload {
+fn holding_subject(committed: &CommittedRecord<'_>) -> Option<Subject> {
+    let mut subjects = committed.record.subjects().iter();
+    match committed.payload {
         Payload::SettlementAccepted(_) => subjects
             .find(|subject| subject.as_str().starts_with("contract:"))
             .cloned(),
         _ => {
             let order = subjects.find(|subject| subject.as_str().starts_with("order:"))?;
-            file_subject(&order.owner()?).ok()
+            Some(credit_file(&order.owner()?))
         }
     }
 }
 
 /// A view of all credit files at a block height.
 pub(super) struct FilesAtHeight<'a> {
-    workspace: &'a Workspace,
+    node: &'a Node,
     height: u64,
+    /// The firm whose file is complete even on a light node.
+    us: Party,
+    /// How many more records may be folded.
+    budget: Cell<u64>,
     /// On a light node only the files that concern our firm are held.
     light: bool,
     /// Subjects that were needed and are not held, each with the order in which it was needed.
@@ -205,15 +218,17 @@ pub(super) struct FilesAtHeight<'a> {
     /// Cached trading partners per party, needed once for the seller's score and again for the buyer's.
     partners: RefCell<BTreeMap<Party, Vec<Party>>>,
     /// A read error from a callback that could not return it.
-    error: RefCell<Option<UserError>>,
+    error: RefCell<Option<NodeError>>,
 }
 
 impl<'a> FilesAtHeight<'a> {
-    pub(super) fn new(workspace: &'a Workspace, height: u64) -> Result<Self> {
+    pub(super) fn new(node: &'a Node, height: u64, us: &Party, budget: u64) -> Result<Self> {
         Ok(Self {
-            workspace,
+            node,
             height,
-            light: workspace.node.is_light()?,
+            us: *us,
+            budget: Cell::new(budget),
+            light: node.is_light()?,
             missing: RefCell::default(),
             partners: RefCell::default(),
             error: RefCell::default(),
@@ -222,12 +237,15 @@ impl<'a> FilesAtHeight<'a> {
 
     /// A party's file; an empty one if it has none.
     pub(super) fn file(&self, party: &Party) -> Result<Arc<CreditFile>> {
-        let cache = self.workspace.extension::<CreditFileCache>();
-        let file = match cache.read(&self.workspace.node, party, self.height)? {
-            // The cached file is past this height and cannot be rewound.
+        let cache = &self.node.credit.files;
+        let file = match cache.read(self.node, party, self.height, &self.budget)? {
+            // The cached file is past this height and cannot be rewound, but its snapshot may be old enough.
             further if further.height > self.height => {
-                let mut earlier = CreditFile::new(*party);
-                earlier.catch_up(&self.workspace.node, self.height)?;
+                let mut earlier = CreditFile::open(self.node, *party)?;
+                if earlier.height > self.height || !earlier.missing.is_empty() {
+                    earlier = CreditFile::new(*party);
+                }
+                earlier.catch_up(self.node, self.height, &self.budget)?;
                 Arc::new(earlier)
             }
             file => file,
@@ -236,9 +254,8 @@ impl<'a> FilesAtHeight<'a> {
             .values()
             .cloned()
             .for_each(|holder| self.mark_missing(holder));
-        // Our own firm's file is always complete.
-        if self.light && file.count == 0 && *party != self.workspace.party() {
-            self.mark_missing(file_subject(party)?);
+        if self.light && file.count == 0 && *party != self.us {
+            self.mark_missing(credit_file(party));
         }
         Ok(file)
     }
@@ -254,6 +271,9 @@ impl<'a> FilesAtHeight<'a> {
         if let Some(known) = self.partners.borrow().get(party) {
             return known.clone();
         }
+        if self.error.borrow().is_some() {
+            return Vec::new();
+        }
         let partners = self.cached_partners(party).unwrap_or_else(|error| {
             self.error.borrow_mut().get_or_insert(error);
             Vec::new()
@@ -265,8 +285,8 @@ impl<'a> FilesAtHeight<'a> {
     /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is
     /// reopened only when it has grown.
     fn cached_partners(&self, party: &Party) -> Result<Vec<Party>> {
-        let (node, key) = (&self.workspace.node, Subject::party(party));
-        let entry = node.entry(&file_subject(party)?)?;
+        let (node, key) = (self.node, Subject::party(party));
+        let entry = node.entry(&credit_file(party))?;
         let Some(entry) = entry.filter(|entry| entry.count >= SNAPSHOT_INTERVAL && entry.changed <= self.height) else {
             return Ok(self.file(party)?.profile.partners());
         };
@@ -280,7 +300,7 @@ impl<'a> FilesAtHeight<'a> {
         if file.missing.is_empty() && file.count == entry.count {
             // If storing fails, it is recomputed.
             warn_on_error(
-                "save credit snapshot",
+                "save a credit snapshot",
                 node.save_snapshot(&key, &code, json!(partners).to_string().as_bytes()),
             );
         }
