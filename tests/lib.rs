@@ -1,8 +1,11 @@
-//! Test support shared by the integration tests: port allocation, a simulated alliance and the fuzz targets.
+//! Test support shared by the integration tests: port allocation, a desktop, a peer client, a simulated alliance and
+//! the fuzz targets.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+pub mod desktop;
 pub mod fuzz_targets;
+pub mod peer_client;
 pub mod ports;
 pub mod sim_alliance;
 

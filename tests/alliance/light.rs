@@ -6,6 +6,7 @@ use bench::traffic::RECORDS_PER_SHIPMENT;
 use ledger::{Checkpoint, Record, RecordDraft, SecretKey, Subject, Time, Trust, Trusted, Verdict};
 use node::transport::Limits;
 use node::{Clock, DataFolder, Halt, Network, NetworkConfig, Node, Options, Outcome, SimulatedClock, SystemClock};
+use sealroad_tests::peer_client::random_key;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Instant;
@@ -40,14 +41,16 @@ fn open(path: &Path, clock: Arc<dyn Clock>) -> (DataFolder, Arc<Node>) {
     (folder, node)
 }
 
+/// Starts a desktop of the first firm, which owns the shipments whose numbers are multiples of 16.
 pub fn start_light_node(alliance: &Alliance, path: &Path, clock: Arc<dyn Clock>) -> RunningNode {
     let (folder, node) = open(path, clock);
+    let key = random_key();
     let membership = NetworkConfig {
-        key: SecretKey::from_seed(&node::random().unwrap()),
+        device: Some(alliance.traffic.certificate(0, key.public())),
+        key,
         listen: None,
         validators: alliance.descriptors.clone(),
         party: Some(alliance.traffic.operators(1)[0]),
-        device: None,
         workers: 1,
         limits: Limits::default(),
         proxy: None,

@@ -8,14 +8,11 @@ use ledger::light::Certified;
 use ledger::light::page::{HeadersAsked, HeadersTold, Page};
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey};
 use node::ValidatorDescriptor;
-use node::transport::{
-    Address, BanStatus, Limits, Path, PeerRequest, PeerService, Reply, RequestError, Role, Transport, TransportConfig,
-};
+use node::transport::{Address, BanStatus, Limits, Path, PeerRequest, PeerService, Reply, Role, Transport};
+use sealroad_tests::peer_client::{PeerClient, start_transport};
 use std::collections::BTreeMap;
-use std::net::Ipv4Addr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::Instant;
 
 /// A light node's counters for one peer.
 #[derive(Debug)]
@@ -31,63 +28,6 @@ impl PeerStats {
     pub fn count(&self, code: &str) -> u64 {
         let of = |counts: &BTreeMap<String, u64>| counts.get(code).copied().unwrap_or(0);
         of(&self.refused) + of(&self.failed)
-    }
-}
-
-/// An HTTPS client of one peer.
-pub struct PeerClient {
-    start_transport: Transport,
-    peer: PublicKey,
-}
-
-struct RefuseAll;
-
-impl PeerService for RefuseAll {
-    fn role(&self, _: &PublicKey) -> Role {
-        Role::Unknown
-    }
-
-    fn handle(&self, _: PublicKey, _: PeerRequest) -> Reply {
-        Reply::refused(404, "net.not-served", "")
-    }
-}
-
-fn start_transport(
-    key: SecretKey,
-    network: Hash,
-    listens: bool,
-    limits: Limits,
-    answers: Arc<dyn PeerService>,
-) -> Transport {
-    let config = TransportConfig {
-        key: Arc::new(key),
-        network,
-        listen: listens.then(|| (Ipv4Addr::LOCALHOST, 0).into()),
-        workers: 1,
-        limits,
-    };
-    Transport::start(config, answers).unwrap()
-}
-
-impl PeerClient {
-    pub fn connect(network: Hash, descriptor: &ValidatorDescriptor) -> Self {
-        Self::with_key(SecretKey::from_seed(&node::random().unwrap()), network, descriptor)
-    }
-
-    /// Connects with this node key.
-    pub fn with_key(key: SecretKey, network: Hash, descriptor: &ValidatorDescriptor) -> Self {
-        let net = start_transport(key, network, false, Limits::default(), Arc::new(RefuseAll));
-        net.book()
-            .invite(descriptor.node, &descriptor.addresses, Instant::now())
-            .unwrap();
-        Self {
-            start_transport: net,
-            peer: descriptor.node,
-        }
-    }
-
-    pub fn request(&self, path: Path, query: &str, body: Bytes) -> Result<Bytes, RequestError> {
-        self.start_transport.request_blocking(self.peer, path, query, body)
     }
 }
 
@@ -129,11 +69,7 @@ pub struct ByzantinePeer {
 
 impl ByzantinePeer {
     pub fn start(testnet: &Testnet, tamper: Tamper) -> Self {
-        Self::with_upstream(
-            testnet,
-            PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[1]),
-            tamper,
-        )
+        Self::with_upstream(testnet, testnet.buyer_client(1), tamper)
     }
 
     /// Starts a peer that tampers with the responses of `honest`.

@@ -1,12 +1,12 @@
 //! Tests that a validator's double vote is detected and recorded, over real HTTPS.
 
-use crate::byzantine_peer::PeerClient;
 use crate::testnet::{Testnet, VALIDATORS, node_key, vote_key, wait};
 use bytes::Bytes;
 use ledger::vote::vote_bytes;
 use ledger::{DoubleVote, Hash, SecretKey, SignedVote, Subject, VoteKind};
 use node::sans_io::{Message, PeerMessage};
 use node::transport::{Path, encode_frames};
+use sealroad_tests::peer_client::PeerClient;
 use serde_json::json;
 use std::collections::BTreeMap;
 

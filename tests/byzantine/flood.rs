@@ -1,9 +1,10 @@
 //! Tests the defences against oversized responses, slow responses and floods of connections or requests.
 
-use crate::byzantine_peer::{ByzantinePeer, PeerClient};
-use crate::testnet::{LightNode, TempFolder, Testnet, wait};
+use crate::byzantine_peer::ByzantinePeer;
+use crate::testnet::{TempFolder, Testnet, wait};
 use bytes::Bytes;
 use node::transport::{Limits, Path, Reply};
+use sealroad_tests::peer_client::PeerClient;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -85,13 +86,7 @@ fn penalises_slow_response_body() {
         ..Limits::default()
     };
     let descriptors = vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()];
-    let light = LightNode::start(
-        &folder.0,
-        &testnet.anchor(),
-        descriptors,
-        Some(testnet.parties[1]),
-        limits,
-    );
+    let light = testnet.start_light_with(&folder, descriptors, limits);
     let stats = light.wait_for_code(&byzantine.descriptor, "net.slow-peer");
     assert!(stats.points > 0, "{stats:?}");
     testnet.assert_converges(&light);
@@ -154,12 +149,9 @@ fn serves_light_node_during_connection_flood() {
 #[test]
 fn rate_limits_each_of_many_clients() {
     let testnet = Testnet::shared();
-    let network = testnet.genesis.network();
     let limits = Limits::default();
     let row = limits.route(Path::Evidence);
-    let clients: Vec<PeerClient> = (0..20)
-        .map(|_| PeerClient::connect(network, &testnet.descriptors[2]))
-        .collect();
+    let clients: Vec<PeerClient> = (0..20).map(|_| testnet.buyer_client(2)).collect();
     let mut refused = BTreeMap::<String, u64>::new();
     for client in &clients {
         let (started, mut answered) = (Instant::now(), 0);

@@ -1,9 +1,7 @@
 //! Tests floods of completed TLS handshakes. Each connection proves a key, sends no request, and comes from the same
 //! address as the honest light nodes and the other validators.
 
-use crate::byzantine_peer::{
-    ByzantinePeer, PeerClient, Tamper, certify_header, fake_successor, tamper_headers, tamper_pages,
-};
+use crate::byzantine_peer::{ByzantinePeer, Tamper, certify_header, fake_successor, tamper_headers, tamper_pages};
 use crate::direct_sync::raw_client::RawClient;
 use crate::flood::resident_kib;
 use crate::testnet::{LightNode, TempFolder, Testnet, VALIDATORS, wait};
@@ -206,7 +204,7 @@ fn survives_flood_and_three_byzantine_peers() {
     let testnet = Testnet::create("at-once");
     let before = resident_kib();
     let byzantine = |at: usize, tamper: Tamper| {
-        let upstream = PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[at]);
+        let upstream = testnet.buyer_client(at);
         ByzantinePeer::as_validator(&testnet, at, upstream, tamper)
     };
     let byzantine_peers = [
@@ -225,13 +223,7 @@ fn survives_flood_and_three_byzantine_peers() {
         grace: Duration::from_millis(500),
         ..Limits::default()
     };
-    let light = LightNode::start(
-        &folder.0,
-        &testnet.anchor(),
-        descriptors,
-        Some(testnet.parties[1]),
-        limits,
-    );
+    let light = testnet.start_light_with(&folder, descriptors, limits);
     testnet.assert_converges(&light);
     submit_and_confirm(&testnet, &light, "dyes");
     for (byzantine, code) in &byzantine_peers {

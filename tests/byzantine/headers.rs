@@ -1,8 +1,6 @@
 //! Tests a light node against a Byzantine peer that forges the newest header.
 
-use crate::byzantine_peer::{
-    ByzantinePeer, PeerClient, Tamper, certify_header, fake_successor, sign_certificate, tamper_headers,
-};
+use crate::byzantine_peer::{ByzantinePeer, Tamper, certify_header, fake_successor, sign_certificate, tamper_headers};
 use crate::forgery_tests;
 use crate::testnet::{TempFolder, Testnet, vote_key};
 use bytes::Bytes;
@@ -125,7 +123,7 @@ fn does_not_accept_head_from_the_future() {
 #[test]
 fn refuses_replay_from_another_network() {
     let (testnet, other) = (Testnet::shared(), Testnet::create("elsewhere"));
-    let honest = PeerClient::connect(other.genesis.network(), &other.descriptors[1]);
+    let honest = other.buyer_client(1);
     let byzantine = ByzantinePeer::with_upstream(
         &testnet,
         honest,
@@ -138,7 +136,7 @@ fn refuses_replay_from_another_network() {
 #[test]
 fn refuses_pages_from_another_network() {
     let (testnet, other) = (Testnet::shared(), Testnet::create("elsewhere-pages"));
-    let honest = PeerClient::connect(other.genesis.network(), &other.descriptors[1]);
+    let honest = other.buyer_client(1);
     let replay = move |ask: &PeerRequest, _: &Bytes| {
         let response = (ask.path == Path::Follow).then(|| honest.request(ask.path, &ask.query, ask.body.clone()));
         response.map(|response| Reply::whole(response.unwrap()))
@@ -212,7 +210,7 @@ fn stale_head_causes_no_rollback() {
     let testnet = Testnet::create("stale");
     let newcomer = HeadersAsked { from: 0, known: None };
     let request = Bytes::from(serde_json::to_vec(&newcomer).unwrap());
-    let honest = PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[1]);
+    let honest = testnet.buyer_client(1);
     let old = honest.request(Path::Light, "", request).unwrap();
     let tamper = move |ask: &PeerRequest, _: &Bytes| (ask.path == Path::Light).then(|| Reply::whole(old.clone()));
     let byzantine = ByzantinePeer::start(&testnet, Box::new(tamper));

@@ -1,10 +1,10 @@
 //! Tests that validators running as real processes detect a double voter and record the offence by themselves.
 
-use crate::byzantine_peer::PeerClient;
 use crate::double_vote::vote_twice;
 use crate::testnet::TempFolder;
 use ledger::{Party, SecretKey};
 use node::{DataFolder, Invitation, KeyLock, Keystore};
+use sealroad_tests::peer_client::PeerClient;
 use sealroad_tests::ports::reserve_range;
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader};

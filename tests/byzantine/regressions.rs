@@ -1,6 +1,6 @@
 //! Regression tests for attacks on light nodes, and for forgeries that must be counted under an error code.
 
-use crate::byzantine_peer::{ByzantinePeer, PeerClient, certify_header, fake_successor, tamper_pages};
+use crate::byzantine_peer::{ByzantinePeer, certify_header, fake_successor, tamper_pages};
 use crate::fork::start_forking_peer;
 use crate::hints::{fake_subject, plan_new_shipment, request_until, wait_for_lot_records};
 use crate::testnet::{LightNode, TempFolder, Testnet, wait};
@@ -150,7 +150,7 @@ fn incomplete_partial_page_does_not_blame_honest_peer() {
     let gated = |at: usize| {
         let closed = Arc::clone(&closed);
         let gate = move |_: &_, _: &_| (!closed.load(Ordering::SeqCst)).then(|| Reply::refused(503, "node.busy", ""));
-        let upstream = PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[at]);
+        let upstream = testnet.buyer_client(at);
         ByzantinePeer::as_validator(&testnet, at, upstream, Box::new(gate))
     };
     let honest = [1, 2, 3].map(gated);

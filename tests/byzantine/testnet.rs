@@ -2,23 +2,26 @@
 
 use crate::byzantine_peer::PeerStats;
 use crate::proxy::Proxy;
-use bench::traffic::Traffic;
+use bench::traffic::{Traffic, build_payload};
 use ledger::{
-    Anchor, Clock as GenesisClock, Genesis, Hash, Party, Profile, Record, RecordDraft, SecretKey, Subject, Trusted,
-    Validator, ValidatorSet,
+    Anchor, Clock as GenesisClock, DeviceCertificate, Genesis, Hash, Party, Profile, PublicKey, Record, RecordDraft,
+    SecretKey, Subject, Trusted, Validator, ValidatorSet,
 };
 use node::transport::{Address, Limits};
 use node::{Clock, DataFolder, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
+use sealroad_tests::peer_client::{PeerClient, random_key};
 use sealroad_tests::ports::reserve_address;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::{Duration, Instant};
 use systems::{Access, Payload};
 
 /// The number of validators.
 pub const VALIDATORS: usize = 4;
+/// The company whose light nodes are tested: the consignee of the shipment, to whom its lot is granted.
+pub const BUYER: usize = 1;
 /// Upper bound for awaited events.
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// Interval for polling a condition and waking a light node.
@@ -202,6 +205,10 @@ impl Testnet {
             self.submit_and_confirm(1, batch);
         }
         self.submit_and_confirm(1, traffic.shipment_records(0).unwrap());
+        let grant = json!({"subject": self.lot, "reader": self.parties[BUYER]});
+        let grant = build_payload("grants.given.1", grant).unwrap();
+        self.submit_and_confirm(1, vec![traffic.sign(0, &grant).unwrap()]);
+        self.wait_for_equal_heights(self.validator(1).height());
         self.recall_lot("loose threads");
         self.wait_for_equal_heights(1);
     }
@@ -329,15 +336,47 @@ impl Testnet {
         Trusted::from_anchor(&Anchor::of(self.genesis.clone()))
     }
 
+    /// The certificate of a company's device with this node key.
+    pub fn certificate(&self, company: usize, node: PublicKey) -> DeviceCertificate {
+        let traffic = Traffic::new(self.genesis.network(), self.genesis.created(), 1);
+        traffic.unwrap().certificate(company, node)
+    }
+
+    /// A client of a validator that may read what the buyer's light nodes may.
+    pub fn buyer_client(&self, at: usize) -> PeerClient {
+        PeerClient::as_device(&self.descriptors[at], |node| self.certificate(BUYER, node))
+    }
+
     /// Starts a light node of the buyer in this folder, with these peers.
     pub fn start_light(&self, folder: &TempFolder, descriptors: Vec<ValidatorDescriptor>) -> LightNode {
-        LightNode::start(
-            &folder.0,
-            &self.anchor(),
-            descriptors,
-            Some(self.parties[1]),
-            Limits::default(),
-        )
+        self.start_light_with(folder, descriptors, Limits::default())
+    }
+
+    /// Like `start_light`, with other limits.
+    pub fn start_light_with(
+        &self,
+        folder: &TempFolder,
+        descriptors: Vec<ValidatorDescriptor>,
+        limits: Limits,
+    ) -> LightNode {
+        let folder = DataFolder::open(&folder.0).unwrap();
+        if !folder.has_ledger() {
+            Node::prepare_light(&folder, &self.anchor()).unwrap();
+        }
+        let key = random_key();
+        let membership = NetworkConfig {
+            device: Some(self.certificate(BUYER, key.public())),
+            key,
+            listen: None,
+            validators: descriptors,
+            party: Some(self.parties[BUYER]),
+            workers: 1,
+            limits,
+        };
+        let options = Options::new(None, Arc::new(SystemClock));
+        LightNode {
+            running: RunningNode::start(folder, options, membership),
+        }
     }
 
     /// Asserts that the light node holds nothing false: its head is one of the validators' blocks, and its records are
@@ -411,34 +450,6 @@ impl std::ops::Deref for LightNode {
 }
 
 impl LightNode {
-    pub fn start(
-        path: &Path,
-        trusted: &Trusted,
-        descriptors: Vec<ValidatorDescriptor>,
-        party: Option<Party>,
-        limits: Limits,
-    ) -> Self {
-        let fresh = !path.join("ledger.db").exists();
-        let folder = DataFolder::open(path).unwrap();
-        if fresh {
-            Node::prepare_light(&folder, trusted).unwrap();
-        }
-        let membership = NetworkConfig {
-            key: SecretKey::from_seed(&node::random().unwrap()),
-            listen: None,
-            validators: descriptors,
-            party,
-            device: None,
-            workers: 1,
-            limits,
-            proxy: None,
-        };
-        let options = Options::new(None, Arc::new(SystemClock));
-        Self {
-            running: RunningNode::start(folder, options, membership),
-        }
-    }
-
     pub fn stop(self) {
         self.running.stop();
     }

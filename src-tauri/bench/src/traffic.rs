@@ -10,7 +10,7 @@ mod trade;
 
 pub use trade::RECORDS_PER_TRADE;
 
-use ledger::{Commitment, Hash, Party, PublicKey, Record, RecordDraft, SecretKey, Subject, Time};
+use ledger::{Commitment, DeviceCertificate, Hash, Party, PublicKey, Record, RecordDraft, SecretKey, Subject, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::{Access, Payload};
@@ -103,6 +103,13 @@ impl Traffic {
             .take(count)
             .map(|bench_firm| bench_firm.party)
             .collect()
+    }
+
+    /// The certificate of a firm's device with this node key. Nobody has the secret of its reading key.
+    #[must_use]
+    pub fn certificate(&self, firm_index: usize, node: PublicKey) -> DeviceCertificate {
+        let BenchFirm { key, party, .. } = &self.firms[firm_index];
+        DeviceCertificate::issue(self.network, *party, node, Hash::of(node.to_string().as_bytes()).0, key)
     }
 
     /// Like [`Traffic::setup_records`], for an alliance whose validators the first `operators` firms run. They register

@@ -51,12 +51,13 @@ fn start_node(
     limits: Limits,
 ) -> RunningNode {
     let folder = DataFolder::open(folder).unwrap();
+    let key = SecretKey::from_seed(&key);
     let membership = NetworkConfig {
-        key: SecretKey::from_seed(&key),
+        device: Some(world.certificate(OWN_FIRM, key.public())),
+        key,
         listen: Some((Ipv4Addr::LOCALHOST, 0).into()),
         validators,
         party: Some(world.parties[OWN_FIRM]),
-        device: None,
         workers: 1,
         limits,
         proxy: None,

@@ -1,11 +1,11 @@
 //! A test client for a desktop's direct exchange, with its request and response types.
 
 use super::desktop::Desktop;
-use crate::byzantine_peer::PeerClient;
 use bytes::Bytes;
 use ledger::{Hash, PublicKey, Record, SecretKey};
 use node::transport::{Address, Path, RequestError};
 use node::{PeerRefusal, ValidatorDescriptor};
+use sealroad_tests::peer_client::PeerClient;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
