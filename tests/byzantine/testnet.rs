@@ -370,6 +370,7 @@ impl Testnet {
             listen: None,
             validators: descriptors,
             party: Some(self.parties[BUYER]),
+            proxy: None,
             workers: 1,
             limits,
         };

@@ -13,6 +13,8 @@ mod market;
 mod measure;
 mod network;
 mod pacer;
+mod reading;
+mod served_chain;
 mod solo;
 mod validator;
 mod workload;
@@ -24,7 +26,8 @@ use workload::Workload;
 /// Selects a benchmark and its size.
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
-    /// The benchmark: solo, start, search, market, rooms, verify, import, network, desktop, light, answers.
+    /// The benchmark: solo, start, search, market, rooms, verify, import, network, desktop, light, answers,
+    /// reading.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -66,6 +69,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "desktop" => desktop::run(bench.validators),
         "light" => light::run(bench.blocks),
         "answers" => light_server::run(bench.blocks),
+        "reading" => reading::run(records),
         "solo" => solo::run(records, mix),
         "start" => large_ledger::bench_startup(records),
         "search" => large_ledger::bench_search(records),

@@ -2,19 +2,12 @@
 //! and then the records of the subjects it follows.
 
 use super::measure::round_to_thousandths;
-use super::network::{node_key, vote_key};
+use super::network::{bench_error, vote_key};
+use super::served_chain::{ChainBuilder, READER, ServedChain, VALIDATOR_COUNT};
 use super::solo::scratch_path;
-use super::traffic::{FIRM_COUNT, RECORDS_PER_SHIPMENT, Traffic};
-use app::{ErrorCode, UserError};
-use ledger::{
-    Anchor, Checkpoint, Clock as GenesisClock, Genesis, Profile, Record, SecretKey, Subject, Time, Trusted, Validator,
-    ValidatorSet,
-};
-use node::transport::{Address, Limits};
-use node::{
-    ChainFixture, Clock, DataFolder, Invitation, Network, NetworkConfig, Node, Options, SystemClock,
-    ValidatorDescriptor,
-};
+use app::UserError;
+use ledger::{Anchor, Checkpoint, Record, Subject, Trusted};
+use node::{DataFolder, Node, Options, SystemClock};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
@@ -23,32 +16,14 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
+use systems::RuleSet;
 
-/// Validators of the chain.
-const VALIDATOR_COUNT: usize = 4;
 /// Number of validator set changes in the chain.
 const SET_CHANGES: u64 = 24;
-/// Block interval. A million blocks span less than the seven days within which records must be confirmed.
-const BLOCK_INTERVAL_MILLIS: i64 = 500;
 /// Number of records of followed subjects to sync.
 const FOLLOWED_RECORDS: usize = 10_000;
-/// Shipments per block.
-const SHIPMENTS_PER_BLOCK: usize = 40;
 /// The benchmark fails if the light node is not synced by then.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
-
-pub(super) fn bench_error(what: impl std::fmt::Display) -> UserError {
-    UserError::new(ErrorCode::BenchBroken).with("what", what)
-}
-
-/// A generated chain and the node that serves it.
-pub(super) struct ServedChain {
-    pub genesis: Genesis,
-    pub descriptor: ValidatorDescriptor,
-    pub node: Arc<Node>,
-    pub network: Network,
-    pub shipments: Vec<Subject>,
-}
 
 /// `bench light`: a chain of `blocks` blocks.
 pub fn run(blocks: u64) -> Result<Value, UserError> {
@@ -59,15 +34,14 @@ pub fn run(blocks: u64) -> Result<Value, UserError> {
 }
 
 fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
-    let served = serve_chain(path, blocks)?;
-    let height = served.node.head().map_or(0, |head| head.height);
+    let (served, shipments) = serve_chain(path, blocks)?;
+    let height = served.height();
     let anchor = Trusted::from_anchor(&Anchor::of(served.genesis.clone()));
     let from_anchor = sync_light_node(&path.join("anchor"), &served, &anchor, &[])?;
     let checkpoint = middle_checkpoint(&served)?;
     let from_checkpoint = sync_light_node(&path.join("checkpoint"), &served, &checkpoint, &[])?;
-    let caught = sync_light_node(&path.join("following"), &served, &checkpoint, &served.shipments)?;
-    served.network.stop();
-    served.node.close();
+    let caught = sync_light_node(&path.join("following"), &served, &checkpoint, &shipments)?;
+    served.stop();
     Ok(json!({
         "blocks": height,
         "set_changes": SET_CHANGES,
@@ -83,7 +57,7 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
 
 /// A checkpoint in the middle of the chain, as an older invitation would carry.
 fn middle_checkpoint(served: &ServedChain) -> Result<Trusted, UserError> {
-    let mut height = served.node.head().map_or(0, |head| head.height) / 2;
+    let mut height = served.height() / 2;
     loop {
         let block = served.node.block(height)?.ok_or_else(|| bench_error("no block"))?;
         let (header, commit) = (
@@ -99,112 +73,26 @@ fn middle_checkpoint(served: &ServedChain) -> Result<Trusted, UserError> {
     }
 }
 
-/// Generates the chain and serves it as one of its validators. Not measured.
-pub(super) fn serve_chain(path: &Path, blocks: u64) -> Result<ServedChain, UserError> {
-    let folder = DataFolder::open(path.join("validator"))?;
-    let span = i64::try_from(blocks).unwrap_or(i64::MAX / BLOCK_INTERVAL_MILLIS) * BLOCK_INTERVAL_MILLIS;
-    let start = SystemClock.now().plus_millis(-span - 60_000);
-    let keys: Vec<SecretKey> = (0..VALIDATOR_COUNT).map(vote_key).collect();
-    // Parties do not depend on the network id, so they can be derived before the genesis.
-    let parties = Traffic::new(ledger::Hash::of(b""), start, 1)?.operators(VALIDATOR_COUNT);
-    let validator = |(key, party): (&SecretKey, &ledger::Party)| Validator {
-        key: key.public(),
-        party: *party,
-        weight: 1,
-    };
-    let set = ValidatorSet::new(keys.iter().zip(&parties).map(validator).collect()).map_err(bench_error)?;
-    let genesis = Genesis::new(
-        "Bench",
-        Profile::Alliance,
-        GenesisClock::System,
-        start,
-        node::random()?,
-        set,
-    )
-    .map_err(bench_error)?;
-    let shipments = generate_chain(&folder, &genesis, &keys, blocks, start)?;
-    let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
-    let options = Options {
-        views: false,
-        follow_only: true,
-        ..Options::new(None, Arc::new(SystemClock))
-    };
-    let node = Arc::new(Node::open_with(&folder, options)?);
-    let descriptor = |address| {
-        ValidatorDescriptor::new(
-            "V0".to_owned(),
-            parties[0],
-            keys[0].public(),
-            node_key(0).public(),
-            vec![address],
-        )
-    };
-    let membership = NetworkConfig {
-        key: node_key(0),
-        listen: Some(address),
-        validators: vec![descriptor(Address::from(address))],
-        party: None,
-        device: None,
-        workers: 1,
-        limits: Limits::default(),
-        proxy: None,
-    };
-    let network = Network::start(&node, membership)?;
-    let address = network
-        .address()
-        .ok_or_else(|| bench_error("the node is not listening"))?;
-    Ok(ServedChain {
-        genesis,
-        descriptor: descriptor(Address::from(address)),
-        node,
-        network,
-        shipments,
-    })
-}
-
-/// Generates firms, shipments and then empty blocks with [`SET_CHANGES`] validator set changes. Returns the shipments'
-/// subjects.
-fn generate_chain(
-    folder: &DataFolder,
-    genesis: &Genesis,
-    keys: &[SecretKey],
-    blocks: u64,
-    start: Time,
-) -> Result<Vec<Subject>, UserError> {
-    let mut fixture = ChainFixture::create(folder, genesis)?;
-    let mut traffic = Traffic::new(genesis.network(), start, 1)?;
-    let block = |fixture: &mut ChainFixture, records: Vec<Record>| {
-        let height = i64::try_from(fixture.height()).unwrap_or(0) + 1;
-        fixture.append_block(start.plus_millis(height * BLOCK_INTERVAL_MILLIS), records, keys)
-    };
-    for records in traffic.alliance_setup_records(VALIDATOR_COUNT)? {
-        block(&mut fixture, records)?;
-    }
-    let mut shipments = BTreeSet::new();
-    let count = FOLLOWED_RECORDS.div_ceil(RECORDS_PER_SHIPMENT).div_ceil(FIRM_COUNT) * FIRM_COUNT;
-    for first in (0..count).step_by(SHIPMENTS_PER_BLOCK) {
-        let mut records = Vec::new();
-        for number in first..count.min(first + SHIPMENTS_PER_BLOCK) {
-            records.extend(traffic.shipment_records(number)?);
-        }
-        shipments.extend(records.iter().flat_map(Record::subjects).cloned());
-        block(&mut fixture, records)?;
-    }
-    let between = (blocks.saturating_sub(fixture.height()) / (SET_CHANGES + 1)).max(4);
+/// Serves a chain of one firm's shipments, followed by empty blocks with [`SET_CHANGES`] validator set changes. Also
+/// returns the shipments' subjects. Not measured.
+pub(super) fn serve_chain(path: &Path, blocks: u64) -> Result<(ServedChain, Vec<Subject>), UserError> {
+    let mut chain = ChainBuilder::new(path, blocks, RuleSet::NEWEST)?;
+    let records = chain.append_shipments(&[READER], FOLLOWED_RECORDS)?;
+    let shipments: BTreeSet<&Subject> = records.iter().flat_map(Record::subjects).collect();
+    let between = (blocks.saturating_sub(chain.height()) / (SET_CHANGES + 1)).max(4);
     for change in 0..SET_CHANGES {
-        let weight = 1 + (change + 1) % 2;
-        for records in traffic.change_weight(VALIDATOR_COUNT, &keys[0].public(), weight, change)? {
-            block(&mut fixture, records)?;
+        let (key, weight) = (vote_key(0).public(), 1 + (change + 1) % 2);
+        for records in chain.traffic.change_weight(VALIDATOR_COUNT, &key, weight, change)? {
+            chain.append(records)?;
         }
         for _ in 2..between {
-            block(&mut fixture, Vec::new())?;
+            chain.append(Vec::new())?;
         }
     }
-    while fixture.height() < blocks {
-        block(&mut fixture, Vec::new())?;
+    while chain.height() < blocks {
+        chain.append(Vec::new())?;
     }
-    fixture.finish()?;
-    Ok(shipments.into_iter().collect())
+    Ok((chain.serve()?, shipments.into_iter().cloned().collect()))
 }
 
 /// The time and bytes that a light node's sync took.
@@ -223,33 +111,14 @@ fn sync_light_node(
     trusted: &Trusted,
     follow: &[Subject],
 ) -> Result<SyncCost, UserError> {
-    let proxy = CountingProxy::start(
-        served
-            .network
-            .address()
-            .ok_or_else(|| bench_error("the node is not listening"))?,
-    )?;
-    let mut descriptor = served.descriptor.clone();
-    descriptor.addresses = vec![Address::from(proxy.address)];
-    let invitation = Invitation::new(served.genesis.clone(), vec![descriptor]).to_text();
+    let proxy = CountingProxy::start(served.address)?;
     let started = Instant::now();
-    let invitation = Invitation::parse(invitation.as_bytes())?;
     let folder = DataFolder::open(path)?;
     Node::prepare_light(&folder, trusted)?;
     let node = Arc::new(Node::open_with(&folder, Options::new(None, Arc::new(SystemClock)))?);
     node.follow(follow.to_vec())?;
-    let membership = NetworkConfig {
-        key: SecretKey::from_seed(&node::random()?),
-        listen: None,
-        validators: invitation.seats,
-        party: None,
-        device: None,
-        workers: 1,
-        limits: Limits::default(),
-        proxy: None,
-    };
-    let network = Network::start(&node, membership)?;
-    let newest = served.node.head().map_or(0, |head| head.height);
+    let network = served.connect(&node, proxy.address, None)?;
+    let newest = served.height();
     wait_until(started, || Ok(node.head().is_some_and(|head| head.height >= newest)))?;
     let (ms, bytes) = (rounded_elapsed_ms(started), proxy.bytes.load(Ordering::Relaxed));
     let records = || Ok::<_, UserError>(node.records_between(None, None, None, 0, 0)?.1);

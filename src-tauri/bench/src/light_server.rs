@@ -1,15 +1,15 @@
 //! Benchmarks the cost of serving light nodes, and the bandwidth that an idle light node uses.
 
-use super::light::{CountingProxy, ServedChain, bench_error, serve_chain, wait_until};
+use super::light::{CountingProxy, serve_chain, wait_until};
 use super::measure::{cpu_ms, round_to_thousandths};
-use super::network::vote_key;
+use super::network::{bench_error, vote_key};
+use super::served_chain::ServedChain;
 use super::solo::scratch_path;
 use app::UserError;
 use ledger::light::page::{HeadersAsked, Known, PageAsked};
 use ledger::{Anchor, Party, SecretKey, Subject, Trusted};
 use node::sans_io::{Driver, DriverConfig, Timeouts};
-use node::transport::{Address, Limits};
-use node::{Clock, DataFolder, Network, NetworkConfig, Node, Options, SystemClock};
+use node::{Clock, DataFolder, Node, Options, SystemClock};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::sync::Arc;
@@ -32,11 +32,10 @@ pub fn run(blocks: u64) -> Result<Value, UserError> {
 }
 
 fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
-    let served = serve_chain(path, blocks)?;
+    let (served, shipments) = serve_chain(path, blocks)?;
     let idle = measure_idle(&path.join("idle"), &served)?;
-    served.network.stop();
-    served.node.close();
-    let party = served.genesis.validators().validators()[0].party;
+    served.stop();
+    let party = served.reader;
     let mut driver = Driver::open(DriverConfig {
         folder: path.join("validator"),
         vote_key: Some(Arc::new(vote_key(9))),
@@ -48,11 +47,8 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
     let top = driver.height();
     let full = fullest_block(&driver)?;
     let headers = |from: u64| HeadersAsked { from, known: None };
-    let followed: Vec<Subject> = served.shipments.iter().take(64).cloned().collect();
-    let one = served
-        .shipments
-        .iter()
-        .find(|one| one.as_str().starts_with("shipment:"));
+    let followed: Vec<Subject> = shipments.iter().take(64).cloned().collect();
+    let one = shipments.iter().find(|one| one.as_str().starts_with("shipment:"));
     let one = one.cloned().ok_or_else(|| bench_error("no shipment"))?;
     let empty = newest_empty_block(&driver, top)?;
     let cases = [
@@ -198,29 +194,12 @@ fn measure_cpu(mut answer: impl FnMut() -> Result<Vec<u8>, UserError>) -> Result
 /// Measures one sync round of an idle, synced light node over HTTPS: bytes in both directions and CPU time of both
 /// ends.
 fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
-    let wire = CountingProxy::start(
-        served
-            .network
-            .address()
-            .ok_or_else(|| bench_error("the node is not listening"))?,
-    )?;
-    let mut descriptor = served.descriptor.clone();
-    descriptor.addresses = vec![Address::from(wire.address)];
+    let wire = CountingProxy::start(served.address)?;
     let folder = DataFolder::open(path)?;
     Node::prepare_light(&folder, &Trusted::from_anchor(&Anchor::of(served.genesis.clone())))?;
     let node = Arc::new(Node::open_with(&folder, Options::new(None, Arc::new(SystemClock)))?);
-    let membership = NetworkConfig {
-        key: SecretKey::from_seed(&node::random()?),
-        listen: None,
-        validators: vec![descriptor],
-        party: Some(unrelated_party()),
-        device: None,
-        workers: 1,
-        limits: Limits::default(),
-        proxy: None,
-    };
-    let network = Network::start(&node, membership)?;
-    let newest = served.node.head().map_or(0, |head| head.height);
+    let network = served.connect(&node, wire.address, Some(unrelated_party()))?;
+    let newest = served.height();
     wait_until(Instant::now(), || {
         Ok(node.head().is_some_and(|head| head.height >= newest))
     })?;

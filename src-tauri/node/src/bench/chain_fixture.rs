@@ -10,11 +10,13 @@ use crate::types::Outcome;
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::{CommitCertificate, Genesis, Record, SecretKey, Time};
 use std::path::PathBuf;
+use systems::RuleSet;
 
 /// A chain under construction.
 pub struct ChainFixture {
     folder: PathBuf,
     chain: Chain,
+    rules: RuleSet,
 }
 
 impl ChainFixture {
@@ -28,8 +30,14 @@ impl ChainFixture {
         chain.store.connection.pragma_update(None, "synchronous", "OFF")?;
         Ok(Self {
             folder: folder.path().to_path_buf(),
+            rules: chain.next_rules(),
             chain,
         })
+    }
+
+    /// Builds the following blocks under this rule set; before the first block, any set may be chosen.
+    pub const fn set_rules(&mut self, rules: RuleSet) {
+        self.rules = rules;
     }
 
     /// Height of the newest block.
@@ -44,7 +52,7 @@ impl ChainFixture {
     /// On storage errors, or if a record is refused; the error names the violation.
     pub fn append_block(&mut self, time: Time, records: Vec<Record>, keys: &[SecretKey]) -> Result<(), NodeError> {
         let candidates: Vec<Candidate> = records.into_iter().map(Candidate::parse).collect();
-        let (outcomes, prepared) = self.chain.build(self.chain.next_rules(), time, &candidates, true)?;
+        let (outcomes, prepared) = self.chain.build(self.rules, time, &candidates, true)?;
         if let Some(Outcome::Refused(violation)) = outcomes.iter().find(|one| matches!(one, Outcome::Refused(_))) {
             return Err(NodeError::Unknown(violation.to_string()));
         }
