@@ -42,7 +42,8 @@ pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
 pub use maintenance::repair::{
     RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, reset_after_fork,
 };
-pub use membership::{BadInvitation, Invitation, VALIDATOR_FILE, ValidatorDescriptor};
+pub use membership::{BadInvitation, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
+pub use p2p::{Applicant, Application, ApplicationAnswer, Applications, ApplyResponse, Purpose, short_code};
 pub use p2p::{ContactStatus, Network, NetworkConfig};
 pub use private::attachments::{
     ATTACHMENT_PREFIX, Attachment, AttachmentIndex, DeliveryStatus, DocumentMetadata, normalize_media_type,
@@ -78,5 +79,6 @@ pub mod sans_io {
 pub mod fuzzing {
     pub use crate::bft::message::parse_records;
     pub use crate::exchange::{ExchangeMessage, OpeningVerdict};
+    pub use crate::p2p::ApplyRequest;
     pub use crate::p2p::ChunkRequest;
 }

@@ -65,10 +65,26 @@ pub struct Invitation {
     /// period.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checkpoint: Option<Checkpoint>,
+    /// The member that another of its devices is invited to join.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub firm: Option<InvitedFirm>,
     /// The network's genesis document.
     pub genesis: Genesis,
+    /// The number of the rule set in force, from 2 on, which tells the recipient who will see its records.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rules: Option<u32>,
     /// The validators' descriptors.
     pub seats: Vec<ValidatorDescriptor>,
+}
+
+/// The firm that an invitation for another device names.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct InvitedFirm {
+    /// Its name, for display.
+    pub name: String,
+    /// Its party.
+    pub party: Party,
 }
 
 /// Why an invitation is invalid.
@@ -130,7 +146,9 @@ impl Invitation {
         Self {
             form: InvitationForm::One,
             checkpoint: None,
+            firm: None,
             genesis,
+            rules: None,
             seats: validators,
         }
     }
@@ -202,11 +220,16 @@ impl Invitation {
         Self::parse(&bytes).map(Some).map_err(damaged)
     }
 
-    /// Saves it in a data folder.
+    /// Saves it in a data folder, without the members that are meant only for its recipient.
     ///
     /// # Errors
     /// The file cannot be written.
     pub fn save(&self, folder: &Path) -> Result<()> {
-        crate::folder::write_atomic(&folder.join(INVITATION_FILE), self.to_text().as_bytes())
+        let stored = Self {
+            firm: None,
+            rules: None,
+            ..self.clone()
+        };
+        crate::folder::write_atomic(&folder.join(INVITATION_FILE), stored.to_text().as_bytes())
     }
 }

@@ -1,5 +1,6 @@
 //! Routes peers' requests to the node and builds the responses.
 
+use super::applications::Applications;
 use super::contacts::Contacts;
 use super::documents;
 use super::validators::ValidatorDirectory;
@@ -21,12 +22,14 @@ pub struct RequestHandler {
     validators: Arc<ValidatorDirectory>,
     /// The contacts; a desktop serves only these.
     contacts: Arc<Contacts>,
+    pub applications: Arc<Applications>,
 }
 
 impl RequestHandler {
     /// Creates a handler that recognises these validators and contacts.
-    pub const fn new(node: Weak<Node>, validators: Arc<ValidatorDirectory>, contacts: Arc<Contacts>) -> Self {
+    pub fn new(node: Weak<Node>, validators: Arc<ValidatorDirectory>, contacts: Arc<Contacts>) -> Self {
         Self {
+            applications: Arc::new(Applications::new(Weak::clone(&node), Arc::clone(&validators))),
             node,
             validators,
             contacts,
@@ -97,12 +100,14 @@ impl PeerService for RequestHandler {
             Path::Consensus => self.handle_consensus(&node, from, &request.body),
             Path::Records => submit_records(&node, &request.body),
             Path::RecordStatus => record_status(&node, &request.body),
+            Path::Apply => (self.applications.handle(&node, &from, &request))
+                .map(|reply| reply.unwrap_or_else(|| malformed_reply("application"))),
             Path::Head => serve_head(&node),
             Path::Blocks => serve_blocks(&node, &request.query),
             Path::Evidence => serve_evidence(&node, &request.query),
             Path::Light => serve_headers(&node, &request.body),
             Path::Follow => serve_page(&node, &request.body),
-            Path::RecordsWanted | Path::Peers | Path::Mailbox | Path::Attest | Path::Apply => {
+            Path::RecordsWanted | Path::Peers | Path::Mailbox | Path::Attest => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
         };

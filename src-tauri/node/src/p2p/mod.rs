@@ -1,6 +1,7 @@
 //! The peer-to-peer protocols on top of the transport: sends the node's messages over links and serves peers' requests
 //! from the ledger.
 
+mod applications;
 mod broadcast;
 mod connection;
 mod contacts;
@@ -13,6 +14,9 @@ mod requester;
 mod send_window;
 mod validators;
 
+pub use applications::{
+    Applicant, Application, ApplicationAnswer, Applications, ApplyRequest, ApplyResponse, Purpose, short_code,
+};
 pub use documents::ChunkRequest;
 
 use crate::error::{NodeError, Result};
@@ -68,6 +72,7 @@ pub struct Network {
     device: Mutex<Option<DeviceCertificate>>,
     poll_signal: Arc<WakeSignal>,
     contacts: Arc<Contacts>,
+    applications: Arc<Applications>,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
 
@@ -81,6 +86,7 @@ impl Network {
         let contacts = Arc::new(Contacts::default());
         let validators = Arc::new(ValidatorDirectory::new(key, membership.validators.clone()));
         let handler = RequestHandler::new(Arc::downgrade(node), Arc::clone(&validators), Arc::clone(&contacts));
+        let applications = Arc::clone(&handler.applications);
         let config = TransportConfig {
             key: Arc::new(membership.key),
             network: node.network(),
@@ -136,6 +142,7 @@ impl Network {
             device: Mutex::new(membership.device),
             poll_signal: polling,
             contacts,
+            applications,
             threads: Mutex::new(threads),
         })
     }
@@ -209,6 +216,27 @@ impl Network {
     /// Enables disclosing private fields to their readers, and serving and fetching the attached documents.
     pub fn enable_disclosure(&self, attachments: Arc<AttachmentIndex>, private: Arc<PrivateFields>) {
         self.contacts.enable_disclosure(attachments, private);
+    }
+
+    /// Starts to exchange applications for `party`. A validator stores them in `store`, sealed to its reading key.
+    ///
+    /// # Errors
+    /// If the store cannot be read or the thread cannot be started.
+    pub fn enable_applications(
+        &self,
+        party: Party,
+        store: Arc<crate::store::local_store::LocalStore>,
+        reading: &ledger::sealing::RecipientSecret,
+    ) -> Result<()> {
+        let thread = self.applications.start(&self.transport, party, store, reading)?;
+        self.threads.lock().push(thread);
+        Ok(())
+    }
+
+    /// Our application to join, and those of others.
+    #[must_use]
+    pub fn applications(&self) -> &Applications {
+        &self.applications
     }
 
     /// Fetches a product picture from the seller's desktop. `None` if the seller is not a contact, is unreachable or
@@ -285,6 +313,7 @@ impl Network {
     pub fn stop(&self) {
         self.links.stop();
         self.poll_signal.stop();
+        self.applications.signal.stop();
         self.contacts.exchange_signal.stop();
         self.contacts.fetch_signal.stop();
         self.transport.stop();
