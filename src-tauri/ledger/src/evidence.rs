@@ -21,6 +21,7 @@ use crate::text::{integer, is_strictly_ascending, positive};
 use crate::validators::{Genesis, ValidatorSet};
 
 mod checks;
+pub mod disclosure;
 mod report;
 pub use report::{AsOf, Check, NotProved, Report, Trust, Verdict, verify};
 
@@ -240,11 +241,7 @@ impl Evidence {
     /// If the value of an opening has no canonical form.
     pub fn to_bytes(&self) -> Result<Vec<u8>, DocumentError> {
         let mut file = format!(r#"{{"about":"{}","blocks":["#, self.about).into_bytes();
-        write_list(&mut file, &self.blocks, |out, block| {
-            out.extend_from_slice(br#"{"header":"#);
-            out.extend_from_slice(&block.header.to_bytes());
-            out.extend_from_slice(format!(r#","path":{}}}"#, hashes_json(&block.path)).as_bytes());
-        });
+        write_list(&mut file, &self.blocks, write_block);
         file.extend_from_slice(br#"],"commit":"#);
         file.extend_from_slice(&self.commit.to_bytes());
         let form = if self.sets.is_empty() { 1 } else { 2 };
@@ -255,16 +252,7 @@ impl Evidence {
         file.extend_from_slice(br#","openings":"#);
         file.extend_from_slice(&canonical::to_bytes(&self.openings)?);
         file.extend_from_slice(br#","records":["#);
-        write_list(&mut file, &self.records, |out, shown| {
-            let place = (shown.height, shown.index, hashes_json(&shown.path));
-            let head = format!(
-                r#"{{"height":{},"index":{},"path":{},"record":"#,
-                place.0, place.1, place.2
-            );
-            out.extend_from_slice(head.as_bytes());
-            out.extend_from_slice(shown.record.bytes());
-            out.push(b'}');
-        });
+        write_list(&mut file, &self.records, write_record);
         if !self.sets.is_empty() {
             file.extend_from_slice(br#"],"sets":["#);
             write_list(&mut file, &self.sets, |out, change| {
@@ -357,6 +345,19 @@ fn write_list<T>(file: &mut Vec<u8>, items: &[T], write: impl Fn(&mut Vec<u8>, &
 fn hashes_json(list: &[Hash]) -> String {
     let quoted: Vec<String> = list.iter().map(|hash| format!("\"{hash}\"")).collect();
     format!("[{}]", quoted.join(","))
+}
+
+fn write_block(out: &mut Vec<u8>, block: &ShownBlock) {
+    out.extend_from_slice(br#"{"header":"#);
+    out.extend_from_slice(&block.header.to_bytes());
+    out.extend_from_slice(format!(r#","path":{}}}"#, hashes_json(&block.path)).as_bytes());
+}
+
+fn write_record(out: &mut Vec<u8>, shown: &ShownRecord) {
+    let (height, index, path) = (shown.height, shown.index, hashes_json(&shown.path));
+    out.extend_from_slice(format!(r#"{{"height":{height},"index":{index},"path":{path},"record":"#).as_bytes());
+    out.extend_from_slice(shown.record.bytes());
+    out.push(b'}');
 }
 
 fn write_subject(out: &mut Vec<u8>, shown: &ShownSubject) {

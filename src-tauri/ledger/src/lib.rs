@@ -48,6 +48,7 @@ pub use canonical::CanonicalError;
 pub use commit::CommitCertificate;
 pub use commitment::{Commitment, Opening};
 pub use device::DeviceCertificate;
+pub use evidence::disclosure;
 pub use evidence::{Evidence, Report, Trust, Verdict, verify};
 pub use hash::Hash;
 pub use ids::{IdError, Kind, Party, Subject, SubjectParts, Time, TimeError};

@@ -2,12 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Evidence, ShownRecord, ShownSubject, Trust};
+use super::disclosure::Disclosure;
+use super::{AsOf, Evidence, ShownRecord, ShownSubject, Trust};
 use crate::anchor::Anchor;
+use crate::attestation::Attestation;
+use crate::block::DocumentError;
 use crate::hash::Hash;
 use crate::ids::{Subject, Time};
 use crate::validators::ValidatorSet;
 use crate::{history, mandate};
+
+mod attested;
 
 /// The verifier's trusted anchors and freshness requirement.
 pub(super) struct Requirements<'a> {
@@ -36,11 +41,17 @@ const CHECKS: [(&str, CheckFn); 11] = [
 ];
 
 /// An evidence file that has passed every check; only [`run`] can construct one.
-pub(super) struct VerifiedEvidence(Evidence);
+pub(super) struct VerifiedEvidence(Evidence, Option<Attestation>);
 
 impl VerifiedEvidence {
+    /// The file; of form 3, the members that all forms share.
     pub(super) const fn file(&self) -> &Evidence {
         &self.0
+    }
+
+    /// The attestation, if the file is of form 3.
+    pub(super) const fn attestation(&self) -> Option<&Attestation> {
+        self.1.as_ref()
     }
 }
 
@@ -49,43 +60,60 @@ pub(super) struct CheckFailure {
     pub(super) passed: Vec<&'static str>,
     pub(super) name: &'static str,
     pub(super) reason: String,
-    /// The file, if it could be parsed.
-    pub(super) file: Option<Box<Evidence>>,
+    /// The file's head, if it could be parsed.
+    pub(super) head: Option<AsOf>,
 }
 
-/// Runs the checks in order until one fails.
+const FIRST_CHECK: &str = "canonical bytes";
+
+/// Runs the checks of the file's form in order until one fails.
 pub(super) fn run(
     bytes: &[u8],
     requirements: &Requirements<'_>,
 ) -> Result<(VerifiedEvidence, Vec<&'static str>), CheckFailure> {
-    let mut passed = Vec::with_capacity(12);
-    let file = match Evidence::parse(bytes) {
-        Ok(file) => file,
-        Err(error) => {
-            return Err(CheckFailure {
-                passed,
-                name: "canonical bytes",
-                reason: error.to_string(),
-                file: None,
-            });
-        }
+    let malformed = |error: DocumentError| CheckFailure {
+        passed: Vec::new(),
+        name: FIRST_CHECK,
+        reason: error.to_string(),
+        head: None,
     };
-    passed.push("canonical bytes");
-    for (name, check) in CHECKS {
+    if Disclosure::is_form(bytes) {
+        let file = Disclosure::parse(bytes).map_err(malformed)?;
+        let proofs = file.proofs();
+        let passed = run_in_order(&proofs, requirements, &attested::CHECKS, |step| match step {
+            attested::Step::Shared(check) => check(&proofs, requirements),
+            attested::Step::Stated(check) => check(&file, &proofs, requirements),
+        })?;
+        return Ok((VerifiedEvidence(proofs, Some(file.attestation)), passed));
+    }
+    let file = Evidence::parse(bytes).map_err(malformed)?;
+    let passed = run_in_order(&file, requirements, &CHECKS, |check| check(&file, requirements))?;
+    Ok((VerifiedEvidence(file, None), passed))
+}
+
+/// Runs the checks after the first and returns the names of all that passed.
+fn run_in_order<C: Copy>(
+    file: &Evidence,
+    requirements: &Requirements<'_>,
+    checks: &[(&'static str, C)],
+    run_one: impl Fn(C) -> CheckResult,
+) -> Result<Vec<&'static str>, CheckFailure> {
+    let mut passed = vec![FIRST_CHECK];
+    for &(name, check) in checks {
         if name == "network" && !matches!(requirements.trust, Trust::Expect(_)) {
             continue;
         }
-        if let Err(reason) = check(&file, requirements) {
+        if let Err(reason) = run_one(check) {
             return Err(CheckFailure {
                 passed,
                 name,
                 reason,
-                file: Some(Box::new(file)),
+                head: Some(super::report::as_of(file)),
             });
         }
         passed.push(name);
     }
-    Ok((VerifiedEvidence(file), passed))
+    Ok(passed)
 }
 
 /// Returns whether a file without records proves its subjects' current states in the anchor's network.

@@ -86,6 +86,10 @@ pub enum NotProved {
     LaterThanAsOf,
     /// The subject had no record up to the head.
     NotRecorded,
+    /// The file is for an audience: what it withholds is covered only by the validators' statement.
+    DetailsWithheld,
+    /// All validators that attested the statement belong to one party.
+    AttestedByOne,
 }
 
 /// The verification result. Only [`verify`] constructs it, so *accepted* and *consistent* imply that every check
@@ -100,7 +104,7 @@ pub struct Report {
     not_proved: Vec<NotProved>,
 }
 
-/// Verifies an evidence file. `not_before` is the minimum height of its head, if required.
+/// Verifies an evidence file of any form. `not_before` is the minimum height of its head, if required.
 #[must_use]
 pub fn verify(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Report {
     let readable =
@@ -125,7 +129,7 @@ fn passed_checks(names: &[&'static str]) -> Vec<Check> {
         .collect()
 }
 
-fn as_of(file: &Evidence) -> AsOf {
+pub(super) fn as_of(file: &Evidence) -> AsOf {
     AsOf {
         height: file.head.height,
         time: file.head.time,
@@ -156,7 +160,7 @@ impl Report {
         Self {
             verdict: Verdict::Refused,
             network: None,
-            as_of: failed.file.as_deref().filter(|_| head_certified).map(as_of),
+            as_of: failed.head.filter(|_| head_certified),
             first_failed: Some(failed.name),
             checks,
             not_proved: Vec::new(),
@@ -177,7 +181,7 @@ impl Report {
             as_of: Some(as_of(file)),
             first_failed: None,
             checks: passed_checks(names),
-            not_proved: not_proved(file, known),
+            not_proved: not_proved(all, known),
         }
     }
 
@@ -218,7 +222,11 @@ impl Report {
     }
 }
 
-fn not_proved(file: &Evidence, known: bool) -> Vec<NotProved> {
+fn not_proved(verified: &VerifiedEvidence, known: bool) -> Vec<NotProved> {
+    let file = verified.file();
+    let signatures = verified.attestation().into_iter().flat_map(|one| &one.signatures);
+    let signers = signatures.filter_map(|one| file.validators(file.head.height).get(&one.key));
+    let attesters: BTreeSet<Party> = signers.map(|validator| validator.party).collect();
     let subject_records = || {
         let records = file.records.iter();
         records.filter(|shown| shown.record.subjects().contains(&file.about))
@@ -239,6 +247,8 @@ fn not_proved(file: &Evidence, known: bool) -> Vec<NotProved> {
         (file.genesis.clock() == Clock::Simulated, NotProved::SimulatedClock),
         (true, NotProved::LaterThanAsOf),
         (absent, NotProved::NotRecorded),
+        (verified.attestation().is_some(), NotProved::DetailsWithheld),
+        (attesters.len() == 1, NotProved::AttestedByOne),
     ]
     .into_iter()
     .filter_map(|(applies, code)| applies.then_some(code))
