@@ -3,6 +3,7 @@
 //! There is one copy of the rules. Where a later set differs, the code asks [`Alliance::rules`](crate::Alliance::rules).
 
 use crate::Payload;
+use crate::parties::sealed::profile_of;
 use crate::shared::context::{Result, require};
 use ledger::{Hash, Kind};
 use serde::{Deserialize, Deserializer};
@@ -86,14 +87,15 @@ pub(crate) fn deserialize_later_member<'de, D: Deserializer<'de>, T: Deserialize
 }
 
 /// Whether a body of a kind of set 1 has a member that came with set 2.
-const fn has_later_members(payload: &Payload) -> bool {
+fn has_later_members(payload: &Payload) -> bool {
     match payload {
         Payload::ProductDefined(product) => product.tariff.is_some(),
         Payload::Ordered(ordered) => ordered.order.is_some(),
         Payload::OrderEntered(entered) => entered.quotation.is_some(),
         Payload::EventCaptured(event) => event.retracts.is_some(),
         Payload::ShipmentPlanned(plan) => plan.needs_set_2(),
-        _ => false,
+        Payload::PartnerNamed(partner) if partner.id.is_some() => true,
+        other => profile_of(other).is_some_and(|profile| profile.visibility.is_some() || profile.contacts.is_some()),
     }
 }
 

@@ -7,6 +7,7 @@ use crate::shared::amendment::Lifecycle;
 use crate::shared::context::{Entry, Lookup};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::places;
+use crate::shared::row::name_or_neutral;
 use crate::shared::state_parts::{StoredPlace, subject_number, subject_of};
 use crate::supply_chain::state::{GoodsStatus, first_link};
 use crate::{Payload, State};
@@ -45,11 +46,11 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
     };
     match entry.state.as_ref() {
         State::Party(party) => {
-            row.name = party.name.clone();
+            row.name = name_or_neutral(&party.name, subject);
             row.country = Some(party.country.clone());
         }
         State::Partner(partner) => {
-            row.name = partner.name.clone();
+            row.name = name_or_neutral(&partner.name, subject);
             row.country = Some(partner.country.clone()).filter(|country| !country.is_empty());
         }
         State::Product(product) => {

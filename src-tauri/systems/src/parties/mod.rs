@@ -19,6 +19,8 @@
 //! partner:P:N     partner-named ──► partner-linked
 //! ```
 //!
+//! From rule set 2 on, names, addresses and contact persons may be [`sealed`]; [`introductions`] says who needs them.
+//!
 //! Roles describe what a company does. They are self-declared and grant no rights; the alliance decides which parties
 //! are authorities.
 //!
@@ -26,8 +28,10 @@
 //! Council Directive 2006/112/EC, Article 215 (VAT numbers); Commission Delegated Regulation (EU) 2015/2446 (EORI);
 //! requirements R26, R53 and R67.
 
+pub mod introductions;
 pub mod records;
 pub mod rules;
+pub mod sealed;
 pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;

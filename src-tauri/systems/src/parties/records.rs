@@ -1,5 +1,6 @@
 //! Record bodies for parties, partners, keys and mandates.
 
+use crate::rule_set::deserialize_later_member;
 use crate::shared::amendment::{Amendable, Lifecycle};
 use crate::shared::check;
 use crate::shared::codes::{EuVat, Gln, Lei, Uscc};
@@ -13,6 +14,8 @@ use ts_rs::TS;
 
 /// Kinds per mandate.
 const MAX_MANDATE_KINDS: usize = 20;
+/// Contact persons per profile. Each takes one of a record's 32 commitments.
+pub const MAX_CONTACTS: usize = 20;
 
 /// A public identifier of a firm, checked by the rules of its scheme.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
@@ -66,6 +69,46 @@ pub enum Role {
     Lender,
 }
 
+/// How much of a profile stands on the ledger in clear. The rest is in private fields.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+#[ts(rename = "ProfileVisibility")]
+pub enum Visibility {
+    /// Everything but the contact persons. A record expresses this by omitting `visibility`.
+    Public,
+    /// Name, identifiers, country and roles.
+    Listed,
+    /// Only country and roles.
+    Unlisted,
+}
+
+/// A person to contact at a firm.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct ContactPerson {
+    /// Full name, 1–100 code points.
+    pub name: String,
+    /// Job title or department, 1–100 code points.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub position: Option<String>,
+    /// E-mail address, 1–200 code points.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// Telephone number, 1–50 code points.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+}
+
+impl ContactPerson {
+    fn validate(&self) -> Result<()> {
+        check::text(&self.name, 1, 100, "name")?;
+        check::optional_text(self.position.as_ref(), 1, 100, "position")?;
+        check::optional_text(self.email.as_ref(), 1, 200, "email")?;
+        check::optional_text(self.phone.as_ref(), 1, 50, "phone")
+    }
+}
+
 /// Name, country, identifiers and roles of a firm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -83,15 +126,62 @@ pub struct Profile {
     pub identifiers: Vec<Identifier>,
     /// Sorted, no repeats, at least one.
     pub roles: Vec<Role>,
+    /// From rule set 2 on: what is sealed before signing. Without it the profile is public.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub visibility: Option<Visibility>,
+    /// At most 20. They are always sealed before signing, so no record has this member.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub contacts: Option<Vec<ContactPerson>>,
 }
 
 impl Profile {
+    /// Whether its name is sealed.
+    #[must_use]
+    pub fn is_unlisted(&self) -> bool {
+        self.visibility == Some(Visibility::Unlisted)
+    }
+
+    /// What a record holds of it.
+    #[must_use]
+    pub fn public_part(&self) -> Self {
+        let mut public = Self {
+            visibility: self.visibility.filter(|visibility| *visibility != Visibility::Public),
+            contacts: None,
+            ..self.clone()
+        };
+        if public.visibility.is_some() {
+            public.address = None;
+        }
+        if public.is_unlisted() {
+            (public.name, public.identifiers) = (LocalText::default(), Vec::new());
+        }
+        public
+    }
+
     fn validate(&self) -> Result<()> {
         self.validate_with(true)
     }
 
     fn validate_with(&self, has_country: bool) -> Result<()> {
-        check::local_text(&self.name, 200, "profile.name")?;
+        if !self.is_unlisted() || self.name != LocalText::default() {
+            check::local_text(&self.name, 200, "profile.name")?;
+        }
+        let contacts = self.contacts.as_deref().unwrap_or_default();
+        check::list(contacts, 0, MAX_CONTACTS, "profile.contacts")?;
+        for (i, contact) in contacts.iter().enumerate() {
+            let at = format!("profile.contacts.{i}");
+            contact.validate().map_err(|violation| violation.with_prefix(&at))?;
+        }
         if has_country {
             check::country(&self.country, "profile.country")?;
         }
@@ -306,8 +396,16 @@ impl RecordBody for RecoveryNamed {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct PartnerNamed {
-    /// Our own number for it; the subject is `partner:<us>:<number>`.
+    /// Our own number for it; the subject is `partner:<us>:<number>`, unless there is an `id`.
     pub number: String,
+    /// Of an opened partner whose number is sealed: what its records have as `number`. No record has this member.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub id: Option<String>,
     /// Its profile.
     pub profile: Profile,
     /// Provenance, if it was migrated from another ledger.
@@ -319,11 +417,12 @@ pub struct PartnerNamed {
 impl RecordBody for PartnerNamed {
     fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
+        check::optional_text(self.id.as_ref(), 1, 60, "id")?;
         self.profile.validate_with(!self.profile.country.is_empty())
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.creates(own_subject("partner", author, &self.number)?);
+        access.creates(own_subject("partner", author, self.number())?);
         Ok(())
     }
 
@@ -337,7 +436,7 @@ impl Amendable for PartnerNamed {
     const INACTIVE: Lifecycle = Lifecycle::Archived;
 
     fn number(&self) -> &str {
-        &self.number
+        self.id.as_deref().unwrap_or(&self.number)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Stateful validation of party records, and the mandate check that every record must pass.
 
 use super::records::{MandateGranted, MandateRevoked, PartnerLinked, RecoveryNamed, RootReplaced};
+use super::sealed::{PROFILE_FIELD, profile_of};
 use super::state::{Mandate, PartyState};
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
@@ -59,6 +60,7 @@ pub(crate) fn revokes_own_key(author: &Subject, payload: &Payload, ctx: &Context
 
 /// Validates a party record against the current state.
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
+    check_sealed(meta, payload)?;
     match payload {
         Payload::MandateGranted(record) => check_mandate_granted(meta, record, ctx),
         Payload::MandateRevoked(record) => check_mandate_revoked(meta, record, ctx),
@@ -68,6 +70,19 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::PartnerLinked(record) => check_partner_linked(meta, record, ctx),
         _ => Ok(()),
     }
+}
+
+/// Requires that a body holds nothing that its profile calls sealed, and that a sealed name is committed to. Only the
+/// amendment of a partner may do without, so that an erased one can be archived.
+fn check_sealed(meta: &RecordMeta<'_>, payload: &Payload) -> Result<()> {
+    let Some(profile) = profile_of(payload) else {
+        return Ok(());
+    };
+    let is_sealed = *profile == profile.public_part() && payload.partner().is_none_or(|partner| partner.id.is_none());
+    require(is_sealed, "parties.sealed", "profile")?;
+    let needs_name = profile.is_unlisted() && !matches!(payload, Payload::PartnerAmended(_));
+    let has_name = meta.commitment(PROFILE_FIELD).is_some();
+    require(!needs_name || has_name, "shared.name-missing", "profile.name")
 }
 
 fn check_mandate_granted(meta: &RecordMeta<'_>, record: &MandateGranted, ctx: &Context<'_>) -> Result<()> {
@@ -163,6 +178,11 @@ pub const RULES: &[Rule] = &[
         "parties.identifier",
         "An identifier must pass its register's own check.",
         "GB 32100-2015; ISO 17442-1:2020; GS1 General Specifications, check digit; Regulation (EU) 2015/2446 (EORI); EU VAT Directive 2006/112/EC Article 215"
+    ),
+    rule!(
+        "parties.sealed",
+        "What a profile calls sealed, and every contact person, is in private fields and not in the body.",
+        "protocol section 27; Regulation (EU) 2016/679, Articles 17 and 25"
     ),
     rule!(
         "parties.kinds-pattern",

@@ -1,6 +1,7 @@
 //! Scenario tests for profiles, mandates and partners.
 
 mod keys;
+mod sealed;
 
 use crate::testing::{Scenario, Step, party, profile, run_scenario};
 use serde_json::{Value, json};
@@ -244,6 +245,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         mandate_scenario(),
         partner_scenario(),
         mandate_size_limit(),
+        sealed::scenario(),
     ];
     all.extend(keys::scenarios());
     all

@@ -1,9 +1,10 @@
 //! Builds the view of a party or partner with its mandates.
 
 use super::records::{Holder, Profile};
+use super::sealed::{name_or_neutral, profile_of};
 use super::state::Mandate;
+use crate::State;
 use crate::shared::context::{CommittedRecord, Entry};
-use crate::{Payload, State};
 use ledger::Subject;
 use serde::Serialize;
 use ts_rs::TS;
@@ -19,6 +20,10 @@ pub struct PartyView {
     pub profile: Profile,
     /// Its mandates, oldest first; empty for a partner.
     pub mandates: Vec<MandateView>,
+    /// True if its name is sealed and was not opened to us, or was erased; the profile then has a neutral one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub undisclosed: Option<bool>,
 }
 
 /// One mandate.
@@ -45,11 +50,8 @@ pub struct MandateView {
 /// Builds the view of a party or partner from its state and its records, oldest first; `None` if they hold no profile.
 #[must_use]
 pub fn party_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<PartyView> {
-    let profile = committed.iter().rev().find_map(|committed| match committed.payload {
-        Payload::Registered(record) => Some(&record.profile),
-        Payload::Updated(record) => Some(&record.profile),
-        other => other.partner().map(|record| &record.profile),
-    })?;
+    let mut newest_first = committed.iter().rev();
+    let profile = newest_first.find_map(|committed| profile_of(committed.payload))?;
     let (party, mandates) = match entry.state.as_ref() {
         State::Party(party) => (subject.owner(), party.keys.iter().map(mandate_view).collect()),
         State::Partner(partner) => (partner.linked, Vec::new()),
@@ -59,8 +61,12 @@ pub fn party_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
     Some(PartyView {
         subject: subject.to_string(),
         party,
-        profile: profile.clone(),
+        profile: Profile {
+            name: name_or_neutral(&profile.name, subject),
+            ..profile.clone()
+        },
         mandates,
+        undisclosed: profile.name.texts().next().is_none().then_some(true),
     })
 }
 

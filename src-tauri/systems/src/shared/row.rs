@@ -3,7 +3,7 @@
 use super::context::{Lookup, owned_by, type_of};
 use super::goods::{LocalText, Quantity};
 use super::state_parts::subject_number;
-use ledger::{Party, Subject};
+use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -167,6 +167,27 @@ pub struct Discrepancy {
 #[must_use]
 pub fn name_of(subject: &Subject, lookup: &Lookup<'_>) -> LocalText {
     lookup(subject)
-        .and_then(|state| state.name().cloned())
+        .and_then(|state| Some(name_or_neutral(state.name()?, subject)))
         .unwrap_or_default()
+}
+
+/// A name, or the neutral one if it is sealed.
+#[must_use]
+pub fn name_or_neutral(name: &LocalText, subject: &Subject) -> LocalText {
+    match name.texts().next() {
+        Some(_) => name.clone(),
+        None => neutral_name(subject),
+    }
+}
+
+/// What stands for a party or partner whose sealed name is not opened to us: a label with a short id.
+#[must_use]
+pub fn neutral_name(subject: &Subject) -> LocalText {
+    let labels = match type_of(subject) {
+        "partner" => ["Partner", "往来单位", "Partner"],
+        _ => ["Unlisted company", "未公开企业", "Nicht gelistetes Unternehmen"],
+    };
+    let id = Hash::of(subject.as_str().as_bytes()).to_string();
+    let [en, zh, de] = labels.map(|label| Some(format!("{label} {}", id.get(..8).unwrap_or_default())));
+    LocalText { en, zh, de }
 }

@@ -25,6 +25,8 @@ pub fn minimal_profile(name: &str, country: &str, role: Role) -> Profile {
         address: None,
         identifiers: Vec::new(),
         roles: vec![role],
+        visibility: None,
+        contacts: None,
     }
 }
 

@@ -144,12 +144,15 @@ fn new_partner(name: &str, role: Role, country: String) -> PartnerNamed {
     };
     PartnerNamed {
         number,
+        id: None,
         profile: Profile {
             name: local,
             country,
             address: None,
             identifiers: vec![],
             roles: vec![role],
+            visibility: None,
+            contacts: None,
         },
         brought: None,
     }

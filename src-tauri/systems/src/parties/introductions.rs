@@ -1,0 +1,109 @@
+//! Determines who needs which sealed profiles once a record is signed (`docs/protocol.md`, section 27).
+//!
+//! Only a firm's own records introduce it. Otherwise anybody could learn an unlisted name by sending an enquiry.
+
+use crate::shared::context::{Lookup, type_of};
+use crate::shared::disclosure::resolve_party;
+use crate::shared::goods::PartyRef;
+use crate::shared::state_parts::subject_of;
+use crate::{Payload, State};
+use ledger::{Party, Subject};
+
+/// A profile that the author of a record opens to another firm.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Introduction {
+    /// The party or partner.
+    pub profile: Subject,
+    /// The firm that needs it.
+    pub reader: Party,
+    /// Whether that firm needs the contact persons too.
+    pub contacts: bool,
+}
+
+/// The introductions that follow from a record by `author`. `lookup` returns the states after it.
+#[must_use]
+pub fn introductions(payload: &Payload, author: &Party, lookup: &Lookup<'_>) -> Vec<Introduction> {
+    if is_refusal(payload) {
+        return Vec::new();
+    }
+    let access = payload.access_set(author).unwrap_or_default();
+    let written = access.subjects();
+    let sides = written.iter().flat_map(|subject| sides_of(subject, lookup));
+    let mut readers = payload.readers(author, lookup);
+    readers.extend(sides.filter_map(|who| resolve_party(&who, lookup)));
+    if payload.kind_text().starts_with("credit.") {
+        // The firm that is asked about, guaranteed for or asked for a loan.
+        let named = access.reads.iter().filter(|subject| type_of(subject) == "party");
+        readers.extend(named.filter_map(Subject::owner));
+    }
+    let mut found = Vec::new();
+    if let Some((shipment, reader, contacts)) = handler_of_goods(payload, &written, lookup) {
+        readers.insert(reader);
+        let state = lookup(&shipment);
+        let ends = state.as_deref().and_then(State::shipment);
+        let ends = ends.into_iter().flat_map(|facts| [facts.consignor, facts.consignee]);
+        found.extend(ends.map(|end| Introduction {
+            profile: subject_of(end),
+            reader,
+            contacts: contacts && subject_of(end).owner() == Some(*author),
+        }));
+    }
+    if let Payload::PartnerLinked(linked) = payload {
+        readers.insert(linked.party);
+    }
+    if let Payload::GrantGiven(grant) = payload {
+        readers.insert(grant.reader);
+    }
+    found.extend(readers.into_iter().map(|reader| Introduction {
+        profile: Subject::party(author),
+        reader,
+        contacts: true,
+    }));
+    found.retain(|one| one.reader != *author && one.profile.owner() != Some(one.reader));
+    found
+}
+
+/// Whether a record turns down what another firm proposed.
+const fn is_refusal(payload: &Payload) -> bool {
+    match payload {
+        Payload::OrderDeclined(_) | Payload::ContractDeclined(_) | Payload::HandoverEnded(_) => true,
+        Payload::CreditAnswered(answer) => !answer.consent,
+        _ => false,
+    }
+}
+
+/// The firms that deal with each other in a subject.
+fn sides_of(subject: &Subject, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+    let Some(state) = lookup(subject) else {
+        return Vec::new();
+    };
+    let mut sides = match type_of(subject) {
+        "order" | "shipment" | "filing" | "contract" | "guarantee" | "finance" => {
+            Vec::from_iter(subject.owner().map(PartyRef::Party))
+        }
+        _ => return Vec::new(),
+    };
+    if let Some(order) = state.order() {
+        sides.extend([order.buyer, order.seller].map(PartyRef::clone));
+    }
+    if let Some(shipment) = state.shipment() {
+        sides.extend([shipment.consignor, shipment.consignee, shipment.holder].map(PartyRef::clone));
+    }
+    sides
+}
+
+/// The shipment whose consignor and consignee a record introduces, to whom, and whether with their contact persons.
+fn handler_of_goods(payload: &Payload, written: &[Subject], lookup: &Lookup<'_>) -> Option<(Subject, Party, bool)> {
+    match payload {
+        Payload::HandoverOffered(offer) => Some((offer.shipment.clone(), resolve_party(&offer.to, lookup)?, true)),
+        Payload::CustodyStated(stated) => Some((stated.shipment.clone(), resolve_party(&stated.to, lookup)?, true)),
+        // A customs broker is granted the shipment before it declares.
+        Payload::GrantGiven(grant) => Some((grant.subject.clone(), grant.reader, false)),
+        Payload::FilingMade(_) | Payload::FilingAmended(_) => {
+            let state = lookup(written.iter().find(|subject| type_of(subject) == "filing")?)?;
+            let filing = state.filing()?;
+            Some((filing.shipment.clone(), filing.authority?, false))
+        }
+        _ => None,
+    }
+}
