@@ -55,13 +55,14 @@ pub use runtime::credit_reports::{CreditQuestion, CreditStatement};
 pub use runtime::light::client::LightStatus;
 pub use runtime::metrics::NodeMetrics;
 pub use runtime::node::{Node, Options};
+pub use runtime::profiles::RecordCursor;
 pub use runtime::receipt::{BatchTicket, Receipt, Ticket};
 pub use store::blob_store::{BlobStore, picture_type, seal};
 pub use store::local_store::{FRESH_VOTE_MARKER, LocalStore};
 pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
 pub use transport;
 pub use types::{CommitEvent, Head, Outcome};
-pub use views::{RowPage, RowQuery, Tables};
+pub use views::{OpenedName, RowPage, RowQuery, Tables};
 
 /// The driver without threads or I/O: one event at a time, with time passed in. Simulations run the same code as a real
 /// network.

@@ -9,6 +9,7 @@ pub mod metrics;
 pub mod node;
 pub mod offline_evidence;
 mod prepare;
+pub mod profiles;
 mod queries;
 pub mod receipt;
 mod retry;

@@ -172,6 +172,14 @@ impl LocalStore {
         Ok(transaction.commit()?)
     }
 
+    /// Removes deleted and replaced values from the bytes of the file and its log.
+    ///
+    /// # Errors
+    /// If the write fails, or another process keeps reading the file.
+    pub fn scrub(&self) -> Result<()> {
+        super::scrub::scrub(&self.connection())
+    }
+
     /// Deletes all keys of a namespace.
     ///
     /// # Errors

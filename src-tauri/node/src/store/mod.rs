@@ -11,6 +11,7 @@ pub mod local_store;
 mod offers;
 mod pending;
 mod rule_sets;
+pub mod scrub;
 mod sql;
 mod subjects;
 mod tree;

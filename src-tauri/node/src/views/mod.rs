@@ -1,15 +1,18 @@
 //! Maintains `views.db`: tables and a search index that a background thread derives from the ledger. The file can be
 //! deleted at any time.
 
+pub mod names;
 mod offers;
 mod outbox;
 mod query;
 mod recalls;
+mod renaming;
 mod rows;
 mod short;
 mod snapshots;
 mod terms;
 
+pub use names::OpenedName;
 pub use outbox::Tables;
 pub use query::{RowPage, RowQuery};
 
@@ -80,6 +83,7 @@ pub fn code_hash() -> String {
             env!("CARGO_PKG_VERSION"),
             include_str!("views.sql"),
             include_str!("mod.rs"),
+            include_str!("names.rs"),
             include_str!("offers.rs"),
             include_str!("recalls.rs"),
             include_str!("rows.rs"),

@@ -1,7 +1,7 @@
 //! Writes the table row and search text of each changed subject to the views.
 
 use super::terms::{join_languages, search_text};
-use super::{VIEWS_FILE, offers, recalls};
+use super::{VIEWS_FILE, names, offers, recalls};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
@@ -12,9 +12,10 @@ use std::sync::Arc;
 use systems::logistics::plan::plan_of;
 use systems::logistics::state::ShipmentState;
 use systems::logistics::summary;
+use systems::parties::sealed::{has_sealed_name, is_sealed_partner};
 use systems::shared::goods::PartyRef;
 use systems::view::{Row, has_generated_number, is_fully_packed, name_of, packing_of};
-use systems::{Entry, Payload, State};
+use systems::{Entry, KindId, Payload, State};
 
 /// SQL condition for rows on which no party can act any more.
 const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
@@ -40,6 +41,10 @@ pub struct RowWriter<'a> {
     ledger: &'a Store,
     /// Cache of referenced subjects' states: many rows name the same few firms and products.
     state_cache: RefCell<BTreeMap<Subject, Option<Arc<State>>>>,
+    /// Cache of the states whose names are sealed, with the opened names.
+    named_cache: RefCell<BTreeMap<Subject, Arc<State>>>,
+    /// Firms that the current row shows and whose names are sealed.
+    sealed: RefCell<BTreeSet<Subject>>,
     /// Subjects that the current row refers to and that are not stored locally.
     missing: RefCell<BTreeSet<Subject>>,
     /// Subjects whose rows are out of date because a recall began or ended elsewhere.
@@ -56,6 +61,8 @@ impl<'a> RowWriter<'a> {
             views,
             ledger,
             state_cache: RefCell::new(BTreeMap::new()),
+            named_cache: RefCell::new(BTreeMap::new()),
+            sealed: RefCell::new(BTreeSet::new()),
             missing: RefCell::new(BTreeSet::new()),
             stale: RefCell::new(BTreeSet::new()),
             outbox: BTreeMap::new(),
@@ -75,6 +82,12 @@ impl<'a> RowWriter<'a> {
             self.state_cache.get_mut().insert(subject.clone(), state);
         }
         self
+    }
+
+    /// Rewrites those of these subjects' rows that exist.
+    pub fn rewrite(&self, subjects: BTreeSet<Subject>) -> Result<()> {
+        self.stale.replace(subjects);
+        self.write(&TouchedSubjects::new())
     }
 
     /// Rewrites the row of each subject, then the rows that depend on them.
@@ -159,13 +172,28 @@ impl<'a> RowWriter<'a> {
         if found.is_none() && self.ledger.light {
             self.missing.borrow_mut().insert(subject.clone());
         }
-        found
+        let found = found?;
+        if !has_sealed_name(&found) {
+            return Some(found);
+        }
+        self.sealed.borrow_mut().insert(subject.clone());
+        let mut cache = self.named_cache.borrow_mut();
+        if !cache.contains_key(subject) {
+            cache.insert(subject.clone(), names::named_state(self.views, subject, found).ok()?);
+        }
+        cache.get(subject).cloned()
     }
 
     /// Subjects whose rows refer to a touched subject that was amended, or was missing when they were written. A light
     /// node receives listings before their product and seller; a full node never sees a reference before its target.
     fn referring_subjects(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>> {
         let mut referring = self.affected_by_renames(touched)?;
+        for (subject, (_, last)) in touched {
+            // An unlisted firm may have published its name.
+            if last.kind().as_str() == KindId::Updated.text() {
+                referring.extend(names::rows_showing(self.views, subject)?);
+            }
+        }
         for subject in touched.keys().filter(|_| self.ledger.light) {
             let sql = "DELETE FROM awaited WHERE missing = ?1 RETURNING subject";
             let found: Vec<String> = self.views.query_column(sql, [subject.as_str()])?;
@@ -219,6 +247,7 @@ impl<'a> RowWriter<'a> {
     /// Writes one row; returns its search text if that changed.
     fn write_row(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<SearchTextChange>> {
         self.missing.borrow_mut().clear();
+        self.sealed.borrow_mut().clear();
         let existing: Option<(i64, String, String)> = self
             .views
             .query_first(
@@ -230,7 +259,7 @@ impl<'a> RowWriter<'a> {
         if existing.is_none() {
             recalls::link_sources(self.views, subject, &entry.state)?;
         }
-        let mut row = systems::view::row(subject, entry, last, &|other| self.state(other));
+        let mut row = names::named_row(self.views, subject, entry, last, &|other| self.state(other))?;
         row.pending = self.outbox.contains_key(&last.id()).then_some(true);
         let mut terms = Vec::new();
         match &*entry.state {
@@ -244,7 +273,7 @@ impl<'a> RowWriter<'a> {
                 terms.extend(current.and_then(|current| current.product()?.tariff.clone()));
                 row.hs = terms.first().cloned().or(row.hs);
             }
-            State::Partner(_) => {
+            State::Partner(_) if !is_sealed_partner(subject) => {
                 let generated = self
                     .creating_payload(subject)?
                     .as_ref()
@@ -266,13 +295,28 @@ impl<'a> RowWriter<'a> {
             offers::write_filters(self.views, id, subject, listing, &|other| self.state(other))?;
         }
         self.save_participants(id, &participants(subject, &entry.state))?;
-        for missing in &*self.missing.borrow() {
-            let sql = "INSERT OR IGNORE INTO awaited(missing, subject) VALUES(?1, ?2)";
-            let named = [missing.as_str(), subject.as_str()];
-            self.views.execute_cached(sql, named)?;
-        }
+        self.save_dependencies(subject)?;
         let before = existing.map(|(_, words, _)| words);
         Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange { row: id, before, after }))
+    }
+
+    /// Notes what the row that was just written lacks or may show differently later.
+    fn save_dependencies(&self, subject: &Subject) -> Result<()> {
+        for (sql, others) in [
+            (
+                "INSERT OR IGNORE INTO awaited(missing, subject) VALUES(?1, ?2)",
+                &self.missing,
+            ),
+            (
+                "INSERT OR IGNORE INTO shown(firm, subject) VALUES(?1, ?2)",
+                &self.sealed,
+            ),
+        ] {
+            for other in &*others.borrow() {
+                self.views.execute_cached(sql, [other.as_str(), subject.as_str()])?;
+            }
+        }
+        Ok(())
     }
 
     /// Adds the details that only its records hold to a shipment's row. Returns extra search terms: its parties' names

@@ -34,6 +34,10 @@ CREATE TABLE backed(
   offer INTEGER NOT NULL, evidence TEXT NOT NULL, about TEXT NOT NULL, since TEXT NOT NULL, until TEXT NOT NULL);
 CREATE INDEX backed_offer ON backed(offer);
 CREATE INDEX backed_evidence ON backed(evidence);
+-- The sealed names that were opened to this firm. The app derives them from its private fields.
+CREATE TABLE opened(subject TEXT PRIMARY KEY, name TEXT NOT NULL) WITHOUT ROWID;
+-- The rows that show a party or partner whose name is sealed.
+CREATE TABLE shown(firm TEXT NOT NULL, subject TEXT NOT NULL, PRIMARY KEY(firm, subject)) WITHOUT ROWID;
 -- Trigrams match parts of numbers, and Chinese without word breaks; words also holds short forms (short.rs). Written with
 -- the rows, not by triggers: a statement with triggers makes FTS5 flush its tables after every row.
 CREATE VIRTUAL TABLE search USING fts5(words, content='rows', content_rowid='id', tokenize='trigram');

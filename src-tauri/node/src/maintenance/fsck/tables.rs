@@ -121,9 +121,9 @@ fn row_matches(views: &Connection, store: &Store, subject: &Subject, written: &S
         let entry = store.subject(other).ok()??.entry;
         // A row is written with its subject and is not updated when a firm it names is renamed.
         later.set(later.get() || entry.changed > written.changed);
-        Some(entry.state)
+        views::names::named_state(views, other, entry.state).ok()
     };
-    let mut expected = systems::view::row(subject, &stored.entry, &last, &lookup);
+    let mut expected = views::names::named_row(views, subject, &stored.entry, &last, &lookup)?;
     let found = views
         .query_first(
             "SELECT row, type, number, name, status, at, due, code FROM rows WHERE subject = ?1",
