@@ -15,6 +15,7 @@ use std::any::{Any, TypeId};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use systems::parties::sealed;
 
 /// An open ledger with its keystore, local store and caches.
 pub struct Workspace {
@@ -174,14 +175,26 @@ impl Workspace {
         self.try_state(subject).ok()?
     }
 
-    /// The confirmed state of a subject; a failure to read it is an error.
+    /// The confirmed state of a subject, with its name if that is sealed; a failure to read it is an error.
     pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
-        Ok(self.node.entry(subject)?.map(|entry| entry.state))
+        let entry = self.node.entry(subject)?;
+        entry.map(|entry| self.named_state(subject, entry.state)).transpose()
     }
 
     /// The state of a subject with the records of the outbox applied.
     pub(crate) fn pending_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
-        Ok(self.node.pending_entry(subject)?.map(|entry| entry.state))
+        let entry = self.node.pending_entry(subject)?;
+        entry.map(|entry| self.named_state(subject, entry.state)).transpose()
+    }
+
+    /// Fills in a sealed name: the opened one, or else the neutral one.
+    pub(crate) fn named_state(&self, subject: &Subject, state: Arc<systems::State>) -> Result<Arc<systems::State>> {
+        if !sealed::has_sealed_name(&state) {
+            return Ok(state);
+        }
+        let opened = self.node.opened_name(subject)?;
+        let name = opened.map_or_else(|| sealed::neutral_name(subject), |opened| opened.name);
+        Ok(Arc::new(sealed::with_name(&state, name)))
     }
 
     /// The height of the newest block; 0 before the first.

@@ -173,6 +173,7 @@ fn fold_records(
         for stored in page.into_iter().take(usize::try_from(count - at).unwrap_or(usize::MAX)) {
             let decoded = timeline::decode(stored)?;
             let after = Arc::new(decoded.state_after(workspace, subject, state.as_deref())?);
+            let after = workspace.named_state(subject, after)?;
             let before = state.replace(Arc::clone(&after));
             let id = decoded.stored.record.id();
             if wanted.contains(&id) {

@@ -17,6 +17,7 @@ use node::PrivateValue;
 use parking_lot::Mutex;
 use std::collections::BTreeSet;
 use systems::Payload;
+use systems::parties::sealed;
 
 /// Maximum open reviews; older ones are no longer on screen and are evicted.
 const MAX_OPEN_REVIEWS: usize = 16;
@@ -139,7 +140,7 @@ fn review_record(
     attachments: Option<&ReviewAttachments>,
     salted: &SaltedFields,
 ) -> Result<ReviewRecord> {
-    let payload = Payload::parse(record.kind(), record.body_json())?;
+    let mut payload = Payload::parse(record.kind(), record.body_json())?;
     let mut subjects = Vec::new();
     for subject in record.subjects() {
         subjects.push(names::row(workspace, subject)?);
@@ -152,7 +153,20 @@ fn review_record(
         })
         .and_then(|bytes| String::from_utf8(bytes).ok())
         .ok_or(ErrorCode::BadRecord)?;
-    let private_fields = review_fields(workspace, record, salted)?;
+    let mut private_fields = review_fields(workspace, record, salted)?;
+    if let Some(private) = private_fields
+        .as_mut()
+        .filter(|_| sealed::profile_of(&payload).is_some())
+    {
+        // A profile is reviewed as it was entered; the effects say which parts are sealed.
+        sealed::open(&mut payload, record.party(), &private.fields);
+        private.fields.retain(|name, _| !sealed::is_sealed_field(name));
+    }
+    if let (Payload::PartnerNamed(partner), [row]) = (&payload, subjects.as_mut_slice())
+        && partner.id.is_some()
+    {
+        (row.name, row.number, row.generated_number) = (partner.profile.name.clone(), partner.number.clone(), None);
+    }
     let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
     let consequences = business::sign_preview(workspace, record.party(), &payload, fields)?;
     Ok(ReviewRecord {

@@ -5,6 +5,7 @@ use crate::business;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::records::compose::{Composer, PrivateValues, SaltedFields};
+use crate::records::private;
 use crate::records::submit::{sign_all, signed_from_receipts};
 use ledger::{Record, RecordDraft};
 use systems::Payload;
@@ -53,14 +54,16 @@ pub(crate) fn find_problems(workspace: &Workspace, records: &[Record]) -> Result
     Ok(problems)
 }
 
-/// Signs payloads for submission in the given order.
+/// Signs payloads for submission in the given order. The openings of their private fields are stored, unless the records
+/// would be refused.
 pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<Record>> {
     let identity = workspace.identity();
-    sign_all(
-        workspace,
-        &identity,
-        &compose_all(workspace, &identity, payloads, &[])?.0,
-    )
+    let (drafts, salted) = compose_all(workspace, &identity, payloads, &[])?;
+    let records = sign_all(workspace, &identity, &drafts)?;
+    if salted.iter().any(|fields| !fields.is_empty()) && find_problems(workspace, &records)?.is_empty() {
+        private::store_openings(workspace, &records, salted)?;
+    }
+    Ok(records)
 }
 
 /// Signs and submits without a review, for ledger creation and scripted stories.

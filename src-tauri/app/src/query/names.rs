@@ -8,6 +8,7 @@ use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
+use systems::parties::sealed::{is_sealed_partner, neutral_name};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
 
@@ -17,6 +18,12 @@ pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
         return Ok(row.for_reader(&workspace.party()));
     }
     let mut row = Row::from_subject(subject);
+    if is_sealed_partner(subject) {
+        let opened = workspace.node.opened_name(subject)?;
+        let opened = opened.and_then(|opened| Some((opened.name, opened.number?, opened.generated_number)));
+        let (name, number, is_generated) = opened.unwrap_or((neutral_name(subject), row.number, true));
+        (row.name, row.number, row.generated_number) = (name, number, is_generated.then_some(true));
+    }
     if let SubjectParts::Code { .. } = subject.parts() {
         row.r#type = "code".to_owned();
     }

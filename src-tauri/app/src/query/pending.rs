@@ -69,7 +69,7 @@ impl<'a> PendingView<'a> {
     pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
         self.workspace.state(subject).or_else(|| {
             let entry = self.pending_entries().ok()?.get(subject)?;
-            Some(Arc::clone(&entry.state))
+            self.workspace.named_state(subject, Arc::clone(&entry.state)).ok()
         })
     }
 
@@ -109,6 +109,9 @@ impl<'a> PendingView<'a> {
         let mut records = views::view_records(self.workspace, subject, &entry)?;
         let confirmed = records.len();
         records.extend(pending_records);
+        if records.len() > confirmed {
+            timeline::open_profiles(self.workspace, &mut records)?;
+        }
         Ok(Some(PendingSubject {
             entry,
             records,

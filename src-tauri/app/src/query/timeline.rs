@@ -7,10 +7,11 @@ use crate::core::keys;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::records::compose::PrivateValues;
-use crate::records::private;
+use crate::records::{private, profiles};
 use ledger::{Hash, Record, Subject};
 use node::{ATTACHMENT_PREFIX, StoredRecord};
 use std::collections::BTreeMap;
+use systems::parties::sealed::{self, PROFILE_FIELD};
 use systems::shared::goods::LocalText;
 use systems::view::CommittedRecord;
 use systems::{Alliance, BlockContext, Payload, State};
@@ -166,15 +167,32 @@ pub(crate) fn build_entry(workspace: &Workspace, decoded: &DecodedRecord) -> Res
 pub(crate) fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload: Payload) -> Result<TimelineEntry> {
     let mut entry = base_entry(record, payload, names::party_name(workspace, record.party())?);
     if !entry.committed.is_empty() {
-        reveal_private_fields(&mut entry, private::readable_fields(workspace, &record.id())?);
+        let mut fields = private::readable_fields(workspace, &record.id())?;
+        if sealed::profile_of(&entry.payload).is_some() {
+            fields.extend(profiles::field_values(&profiles::held_openings(workspace, record)?));
+        }
+        reveal_private_fields(&mut entry, fields);
     }
     Ok(entry)
 }
 
-/// Adds the disclosed private fields to an entry.
+/// Adds the disclosed private fields to an entry. Those of a sealed profile go into its payload.
 pub(crate) fn reveal_private_fields(entry: &mut TimelineEntry, private: PrivateValues) {
     entry.private_closed.retain(|name| !private.contains_key(name));
     entry.private = private;
+    if let (Some(_), Ok(author)) = (sealed::profile_of(&entry.payload), entry.party.parse()) {
+        sealed::open(&mut entry.payload, &author, &entry.private);
+        entry.private.retain(|name, _| !sealed::is_sealed_field(name));
+        entry
+            .private_closed
+            .retain(|name| name == PROFILE_FIELD || !sealed::is_sealed_field(name));
+    }
+}
+
+/// Opens the sealed profiles among one subject's records, which are oldest first.
+pub(crate) fn open_profiles(workspace: &Workspace, records: &mut [DecodedRecord]) -> Result<()> {
+    let records = records.iter_mut().map(|one| (&one.stored.record, &mut one.payload));
+    profiles::open_with(records, |record| profiles::held_openings(workspace, record))
 }
 
 /// Builds an entry from the record alone, without ledger lookups.

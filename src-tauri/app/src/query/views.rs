@@ -24,7 +24,11 @@ pub(crate) fn view_with_pending(workspace: &Workspace, subject: &Subject) -> Res
 pub(crate) fn view_records(workspace: &Workspace, subject: &Subject, entry: &Entry) -> Result<Vec<DecodedRecord>> {
     match &*entry.state {
         State::Listing(listing) => listing_history(workspace, subject, entry, listing),
-        _ => timeline::history(workspace, subject),
+        _ => {
+            let mut records = timeline::history(workspace, subject)?;
+            timeline::open_profiles(workspace, &mut records)?;
+            Ok(records)
+        }
     }
 }
 

@@ -11,6 +11,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::parties::records::{Profile, Registered};
+use systems::parties::sealed;
 use systems::{Access, AccessSet, Alliance, BlockContext, Payload, State, Violation};
 
 /// How long a signed record stays valid while unconfirmed: a week, since an office may be offline that long (at most 30
@@ -83,13 +84,15 @@ impl<'a> Composer<'a> {
         }
     }
 
-    /// Drafts the record of `payload` by `party`, with the ledger clock's time as claimed time.
+    /// Drafts the record of `payload` by `party`, with the ledger clock's time as claimed time. The openings of a
+    /// sealed profile are discarded, so such a record is only good for validation.
     pub(crate) fn draft(&mut self, party: &Party, payload: &Payload) -> Result<RecordDraft> {
-        self.draft_at(party, payload, self.clock.now())
+        let (draft, _) = self.draft_with_private(party, payload, &PrivateValues::new(), self.clock.now())?;
+        Ok(draft)
     }
 
     /// Drafts the record of `payload` by `party` at `claimed`, with commitments to its private fields. Also returns
-    /// their salts and values.
+    /// their salts and values. A profile is sealed as its visibility says.
     pub fn draft_with_private(
         &mut self,
         party: &Party,
@@ -97,6 +100,17 @@ impl<'a> Composer<'a> {
         private: &PrivateValues,
         claimed: Time,
     ) -> Result<(RecordDraft, SaltedFields)> {
+        let split = match sealed::profile_of(payload) {
+            Some(_) => {
+                let (sealed, fields) = sealed::seal(payload, party, self.alliance.rules, node::random()?)?;
+                Some((
+                    sealed,
+                    private.clone().into_iter().chain(fields).collect::<PrivateValues>(),
+                ))
+            }
+            None => None,
+        };
+        let (payload, private) = split.as_ref().map_or((payload, private), |(sealed, all)| (sealed, all));
         // The readers depend on the states before this record.
         let readers = match private.is_empty() {
             true => BTreeSet::new(),
@@ -213,7 +227,7 @@ pub(crate) fn check_profile(profile: &Profile) -> Result<()> {
         profile: profile.clone(),
     })
     .access_set(&Party::of(throwaway_key))?;
-    Ok(())
+    Ok(sealed::check_name(&profile.name)?)
 }
 
 impl From<Violation> for UserError {

@@ -2,5 +2,6 @@
 
 pub mod compose;
 pub(crate) mod private;
+pub(crate) mod profiles;
 pub mod subjects;
 pub(crate) mod submit;

@@ -2,6 +2,7 @@
 //! (`docs/protocol.md`, section 19).
 
 use super::compose::{self, PrivateValues, SaltedFields};
+use super::profiles;
 use super::subjects::{created_subjects, parse_payload};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
@@ -10,6 +11,7 @@ use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::parties::sealed::PROFILE_FIELD;
 
 /// The field that forwards the private fields of several other records.
 pub(crate) const ENCLOSED_FIELD: &str = "enclosed";
@@ -80,15 +82,24 @@ pub(crate) fn store_openings(workspace: &Workspace, records: &[Record], salted: 
     };
     let opened = records.iter().zip(salted);
     let openings = opened.flat_map(|(record, salted)| compose::record_openings(record.id(), salted));
-    Ok(workspace.private.save_own(author, openings.collect())?)
+    workspace.private.save_own(author, openings.collect())?;
+    // The rows of these records then show their sealed names from the start.
+    let sealed = records.iter().filter_map(profiles::sealed_subject).cloned();
+    profiles::refresh_names(workspace, &sealed.collect(), records)
 }
 
 /// Deletes the openings of the records that were refused.
 pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<()> {
+    let mut had_profile = false;
     for receipt in receipts {
         if matches!(receipt.outcome, Outcome::Refused(_)) {
+            let openings = workspace.private.openings(&receipt.id)?;
+            had_profile |= openings.iter().any(|opening| opening.name == PROFILE_FIELD);
             workspace.private.withdraw(&receipt.id)?;
         }
+    }
+    if had_profile {
+        profiles::restore_names(workspace)?;
     }
     Ok(())
 }

@@ -79,7 +79,8 @@ fn money_decimal(amount: i64, currency: &str) -> Decimal {
 
 /// A firm's name, number and address as the documents of `side` state them.
 pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
-    let Some(party) = views::party_view(workspace, &names::subject_of(who))? else {
+    let party = views::party_view(workspace, &names::subject_of(who))?;
+    let Some(party) = party.filter(|party| party.undisclosed.is_none()) else {
         return Ok(NamedParty::default());
     };
     let registers: &[IdentifierScheme] = match side {

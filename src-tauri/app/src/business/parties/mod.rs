@@ -12,14 +12,24 @@ mod tests;
 
 use super::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{Result, UserError};
+use crate::records::profiles;
 use systems::Payload;
+use systems::parties::records::PartnerNamed;
+
+/// Rows examined for a partner's number; those with exactly that number come first.
+const MAX_SAME_NUMBER: u32 = 100;
 
 /// The parties system.
 pub(super) struct Parties;
 
 impl BusinessSystem for Parties {
+    fn on_open(&self, workspace: &Workspace) {
+        warn_on_error("restore the sealed names", profiles::restore_names(workspace));
+    }
+
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         actions::available_actions(view, viewer)
     }
@@ -27,6 +37,7 @@ impl BusinessSystem for Parties {
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         match payload {
             Payload::RecoveryNamed(named) => kit::require_tested(workspace, &named.key),
+            Payload::PartnerNamed(named) if named.profile.is_unlisted() => require_free_number(workspace, named),
             _ => Ok(()),
         }
     }
@@ -42,5 +53,22 @@ impl BusinessSystem for Parties {
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::signing_effects(signing)
+    }
+}
+
+/// The rules cannot see a sealed number, so its uniqueness is checked here.
+fn require_free_number(workspace: &Workspace, named: &PartnerNamed) -> Result<()> {
+    let ours = format!("partner:{}:", workspace.party());
+    let rows = workspace
+        .node
+        .with_outbox(|tables| tables.search(&named.number, MAX_SAME_NUMBER))?;
+    match rows
+        .iter()
+        .find(|row| row.number == named.number && row.subject.starts_with(&ours))
+    {
+        Some(row) => Err(UserError::relayed("shared.already-exists")
+            .at("number")
+            .with("subject", &row.subject)),
+        None => Ok(()),
     }
 }

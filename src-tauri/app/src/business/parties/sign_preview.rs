@@ -5,6 +5,8 @@ use crate::business::effects::{effect_message, party_effect};
 use crate::business::system::SigningContext;
 use crate::error::Result;
 use systems::Payload;
+use systems::parties::records::Visibility;
+use systems::parties::sealed::profile_of;
 use systems::shared::goods::PartyRef;
 
 /// The effects of signing one of our kinds.
@@ -19,6 +21,20 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::MandateRevoked(_) => effect_message("consequence.key-ends", []),
         Payload::RootReplaced(_) => effect_message("consequence.root-changes", []),
         Payload::RecoveryNamed(_) => effect_message("consequence.kit-changes", []),
-        _ => return Ok(Vec::new()),
+        other => return Ok(profile_effects(other)),
     }])
+}
+
+/// Says who will read a profile.
+fn profile_effects(payload: &Payload) -> Vec<SigningEffect> {
+    let code = match (
+        payload.partner(),
+        profile_of(payload).and_then(|profile| profile.visibility),
+    ) {
+        (Some(_), Some(Visibility::Unlisted)) => "consequence.partner-sealed",
+        (None, Some(Visibility::Unlisted)) => "consequence.unlisted",
+        (None, Some(Visibility::Listed)) => "consequence.listed",
+        _ => return Vec::new(),
+    };
+    vec![effect_message(code, [])]
 }

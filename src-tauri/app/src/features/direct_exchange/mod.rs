@@ -401,14 +401,16 @@ impl<'a> PageContext<'a> {
                 .parse()
                 .ok()
                 .map(|subject: Subject| latest_record_id(self.workspace, &subject));
+            let payload = Payload::parse(one.record.kind(), one.record.body_json())?;
+            let opened = crate::query::timeline::unconfirmed_entry(self.workspace, &one.record, payload)?;
             lines.push(RejectedRecordLine {
                 id: one.record.id().to_string(),
-                payload: Payload::parse(one.record.kind(), one.record.body_json())?,
+                payload: opened.payload,
                 subject,
                 why: parse_violation(&one.violation),
                 at: one.at.to_string(),
                 instead: history.transpose()?.flatten().map(|id| id.to_string()),
-                private: private::readable_fields(self.workspace, &one.record.id())?,
+                private: opened.private,
             });
         }
         Ok(lines)
