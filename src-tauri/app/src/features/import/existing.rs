@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
 use systems::logistics::state::Stage;
 use systems::parties::records::PartnerNamed;
-use systems::shared::amendment::Lifecycle;
+use systems::shared::amendment::{Amendable as _, Lifecycle};
 use systems::shared::goods::{Mode, PartyRef};
 use systems::{Payload, RuleSet, State};
 
@@ -45,7 +45,7 @@ pub(super) fn reconcile(
     report: &mut ImportReport,
 ) -> Result<(Vec<ValidRow>, Vec<ExistingRow>)> {
     let (party, pending) = (workspace.party(), PendingView::new(workspace));
-    let directory = match rows.iter().any(|row| !row.partners.is_empty()) {
+    let mut directory = match rows.iter().any(|row| !row.partners.is_empty()) {
         true => PartnerDirectory::load(workspace, language)?,
         false => PartnerDirectory::default(),
     };
@@ -66,7 +66,7 @@ pub(super) fn reconcile(
         let current = found
             .as_ref()
             .and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
-        let ambiguous = directory.resolve(&mut row, current.as_ref().and_then(plan_of), language);
+        let ambiguous = directory.resolve(&mut row, current.as_ref().and_then(plan_of), language)?;
         report.doubtful.extend(ambiguous);
         // For scripts, the first ETA is the date promised to the customer; later ones do not change it.
         if let Payload::ShipmentPlanned(plan) = &mut row.payload
@@ -158,7 +158,7 @@ impl Reconciler<'_> {
             let firms = plan_of(&amendment).map(|plan| [&plan.consignor, &plan.consignee]);
             let party = self.workspace.party();
             row.partners.retain(|partner| {
-                let who = Subject::owned("partner", &party, &partner.number).map(PartyRef::Partner);
+                let who = Subject::owned("partner", &party, partner.number()).map(PartyRef::Partner);
                 who.is_ok_and(|who| firms.is_some_and(|firms| firms.contains(&&who)))
             });
             row.payload = amendment;
@@ -308,7 +308,7 @@ fn apply_and_diff(
 /// Fills in a partner's name from the row, since a partner that loses a conflict is never created.
 fn with_partner_name(mut value: ImportValue, partners: &[PartnerNamed]) -> ImportValue {
     if let ImportValue::Firm { subject, name, country } = &mut value
-        && let Some(partner) = partners.iter().find(|partner| subject.ends_with(&partner.number))
+        && let Some(partner) = partners.iter().find(|partner| subject.ends_with(partner.number()))
     {
         (*name, *country) = (partner.profile.name.clone(), partner.profile.country.clone());
     }

@@ -8,12 +8,15 @@ use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::i18n::{self, Language};
 use crate::reference::spelling;
-use ledger::Subject;
+use ledger::{Party, Subject};
 use node::RowQuery;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
+use systems::parties::records::{PartnerNamed, Visibility};
+use systems::parties::sealed::partner_id;
 use systems::shared::goods::PartyRef;
+use systems::{Payload, RuleSet};
 
 const PARTNER_AMBIGUOUS: &str = "import.partner-ambiguous";
 
@@ -29,6 +32,12 @@ pub(super) struct PartnerDirectory {
     firms: BTreeMap<PartyRef, KnownParty>,
     /// By the [`spelling::key`] of each current name and of each partner's number.
     by_key: BTreeMap<String, BTreeSet<PartyRef>>,
+    /// Our partners by their exact number, which the subject of a sealed one does not show.
+    by_number: BTreeMap<String, PartyRef>,
+    /// Our party, if new partners are sealed.
+    sealing_party: Option<Party>,
+    /// The random ids of the partners that this file creates, by number.
+    new_ids: BTreeMap<String, String>,
 }
 
 impl PartnerDirectory {
@@ -40,7 +49,10 @@ impl PartnerDirectory {
             ..RowQuery::default()
         };
         workspace.node.wait_for_views();
-        let mut all = Self::default();
+        let mut all = Self {
+            sealing_party: (workspace.node.rule_status().current >= RuleSet::Two).then_some(us),
+            ..Self::default()
+        };
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
             let subject = parse_subject(&row.subject)?;
             let name = in_language(&row.name, language);
@@ -59,6 +71,7 @@ impl PartnerDirectory {
             {
                 all.by_key.entry(key).or_default().insert(who.clone());
             }
+            all.by_number.insert(number.to_owned(), who.clone());
             let archived = row.status == "archived";
             all.firms.insert(who, KnownParty { label, archived });
         }
@@ -82,14 +95,14 @@ impl PartnerDirectory {
     /// Substitutes known firms into a shipment and leaves in `row.partners` only those to be created. A firm of the
     /// `stored` shipment is preferred if it matches. Returns a warning for each ambiguous name.
     pub(super) fn resolve(
-        &self,
+        &mut self,
         row: &mut ValidRow,
         stored: Option<&ShipmentPlanned>,
         language: Language,
-    ) -> Vec<RowProblem> {
+    ) -> Result<Vec<RowProblem>> {
         let mut warnings = Vec::new();
         let Payload::ShipmentPlanned(plan) = &mut row.payload else {
-            return warnings;
+            return Ok(warnings);
         };
         let ends = [
             (&mut plan.consignor, stored.map(|plan| &plan.consignor)),
@@ -97,6 +110,9 @@ impl PartnerDirectory {
         ];
         for ((side, (who, stored)), partner) in SHIPMENT_SIDES.iter().zip(ends).zip(std::mem::take(&mut row.partners)) {
             let name = any_language(&partner.profile.name);
+            if let Some(known) = self.by_number.get(&partner.number) {
+                who.clone_from(known);
+            }
             match self.candidates(name, who, stored).as_slice() {
                 [] => {}
                 [(only, _)] => *who = (*only).clone(),
@@ -120,9 +136,23 @@ impl PartnerDirectory {
                 row.warnings
                     .retain(|warning| warning.field != side.country_field || warning.code != COUNTRY_NEEDED);
             } else {
-                row.partners.push(partner);
+                row.partners.push(self.seal(partner, who)?);
             }
         }
-        warnings
+        Ok(warnings)
+    }
+
+    /// Under rule set 2, makes a new partner unlisted and gives it a random id, to which `who` then refers.
+    fn seal(&mut self, mut partner: PartnerNamed, who: &mut PartyRef) -> Result<PartnerNamed> {
+        let Some(us) = self.sealing_party else {
+            return Ok(partner);
+        };
+        let id = match self.new_ids.entry(partner.number.clone()) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(partner_id(node::random()?)),
+        };
+        *who = PartyRef::Partner(parse_subject(&format!("partner:{us}:{id}"))?);
+        (partner.id, partner.profile.visibility) = (Some(id.clone()), Some(Visibility::Unlisted));
+        Ok(partner)
     }
 }

@@ -25,6 +25,7 @@ mod route;
 mod rows;
 mod run;
 mod shipment;
+mod streets;
 mod table;
 pub mod template;
 #[cfg(test)]
@@ -187,6 +188,7 @@ pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImpor
     let importer = Importer {
         party,
         today: NaiveDate::default(),
+        seals_addresses: true,
     };
     let read = rows::read(
         sheet,
@@ -436,6 +438,7 @@ fn current_importer(workspace: &Workspace) -> Result<Importer> {
     Ok(Importer {
         party,
         today: now.date_naive(),
+        seals_addresses: workspace.node.rule_status().current >= systems::RuleSet::Two,
     })
 }
 

@@ -8,6 +8,7 @@ use crate::error::Result;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
+use systems::shared::amendment::Amendable as _;
 use systems::shared::goods::LocalText;
 
 /// Maximum rows shown per group.
@@ -68,7 +69,7 @@ fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [Import
     let party = workspace.party();
     let mut known: BTreeMap<String, (LocalText, String)> = BTreeMap::new();
     for partner in plan.partners.iter().filter_map(systems::Payload::partner) {
-        if let Ok(subject) = Subject::owned("partner", &party, &partner.number) {
+        if let Ok(subject) = Subject::owned("partner", &party, partner.number()) {
             known.insert(
                 subject.to_string(),
                 (partner.profile.name.clone(), partner.profile.country.clone()),
@@ -101,11 +102,8 @@ fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [Import
 /// The name and country of a firm; empty if it is not stored.
 pub(super) fn stored_profile(workspace: &Workspace, subject: &str) -> Result<(LocalText, String)> {
     let subject = subject.parse::<Subject>().ok();
-    let entry = subject
-        .map(|subject| workspace.node.pending_entry(&subject))
-        .transpose()?
-        .flatten();
-    Ok(match entry.as_ref().map(|entry| entry.state.as_ref()) {
+    let state = subject.map(|subject| workspace.pending_state(&subject)).transpose()?;
+    Ok(match state.flatten().as_deref() {
         Some(State::Party(party)) => (party.name.clone(), party.country.clone()),
         Some(State::Partner(partner)) => (partner.name.clone(), partner.country.clone()),
         _ => Default::default(),

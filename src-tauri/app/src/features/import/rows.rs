@@ -5,7 +5,7 @@ use super::fields::{CellType, Field, SheetKind, lacks_agreed_date};
 use super::partners::PartnerCountries;
 use super::table::{self, Cell, Table};
 use super::values::{self, Decimal};
-use super::{product, shipment};
+use super::{product, shipment, streets};
 use crate::api::{CorrectedCell, ImportOptions, ImportQuestion, Mapping};
 use crate::records::compose::PrivateValues;
 use chrono::NaiveDate;
@@ -89,6 +89,8 @@ pub(crate) struct Importer {
     pub(crate) party: Party,
     /// The day of the import.
     pub(crate) today: NaiveDate,
+    /// Whether a street address in a place goes into a private field.
+    pub(crate) seals_addresses: bool,
 }
 
 /// The cells of one row by field.
@@ -137,6 +139,9 @@ pub(crate) fn read(
         for cell in corrections.iter().filter(|cell| cell.row == number) {
             let is_eta = eta_is_due && cell.field == "due";
             row.apply_correction(if is_eta { "eta" } else { &cell.field }, &cell.value);
+        }
+        if importer.seals_addresses {
+            row.seal_addresses();
         }
         row
     };
@@ -276,6 +281,20 @@ impl<'a> RowParser<'a> {
             self.cells.entry(*field).or_insert_with(|| cell.clone());
         }
         is_variant
+    }
+
+    /// Leaves only the town of a street address in a place, and moves the whole text to a private field.
+    fn seal_addresses(&mut self) {
+        for (place, private) in [("from", "from_address"), ("to", "to_address")] {
+            let Some(cell) = self.cells.get(place).filter(|cell| !cell.broken) else {
+                continue;
+            };
+            if let Some(town) = streets::town_of_address(&cell.text) {
+                let address = cell.clone();
+                self.cells.insert(place, Cell::from_text(&town));
+                self.cells.entry(private).or_insert(address);
+            }
+        }
     }
 
     /// Applies a user's correction; an empty value clears the cell.

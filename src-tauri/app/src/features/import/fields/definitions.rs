@@ -39,6 +39,8 @@ pub(super) const SHIPMENT_FIELDS: &[Field] = &[
     private_field("notify_party", Text),
     private_field("customer", Text),
     private_field("remarks", Text),
+    private_field("from_address", Text),
+    private_field("to_address", Text),
 ];
 
 /// The fields of a product row.
