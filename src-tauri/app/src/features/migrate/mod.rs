@@ -11,9 +11,9 @@ use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::evidence;
-use crate::records::compose::{Composer, Signer};
-use crate::records::submit;
-use ledger::{Party, Record, Subject};
+use crate::records::compose::{Composer, PrivateValues};
+use crate::records::{private, submit};
+use ledger::{Record, Subject};
 use node::{BlobStore, Outcome};
 use source::{CreationRecord, SourceLedger};
 use systems::shared::goods::Quantity;
@@ -40,11 +40,10 @@ pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPr
 }
 
 fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview> {
-    let us = workspace.party();
     let mut lines = Vec::with_capacity(source.rows.len());
     for row in &source.rows {
         let old = parse_subject(&row.subject)?;
-        let migrated = is_migrated(workspace, source, &us, &old)?;
+        let migrated = is_migrated(workspace, source, &old)?;
         let skip_reason = if migrated {
             Some("here")
         } else {
@@ -65,8 +64,10 @@ fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<Migrati
             state: skip_reason.unwrap_or("ready").to_owned(),
             amount: amount.map(|(lot, amount)| Quantity::from_millionths(*amount, lot.unit)),
             along: others
-                .map(systems::view::Row::from_subject)
-                .map(|row| row.number)
+                .map(|other| match source.partners.get(other) {
+                    Some(partner) => partner.number.clone(),
+                    None => systems::view::Row::from_subject(other).number,
+                })
                 .collect(),
         });
     }
@@ -77,10 +78,10 @@ fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<Migrati
 }
 
 /// Whether a subject of the source ledger exists here, confirmed or pending.
-fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &Subject) -> Result<bool> {
+fn is_migrated(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<bool> {
     Ok(workspace
         .node
-        .pending_entry(&rewrite::map_subject(source, us, old)?)?
+        .pending_entry(&rewrite::map_subject(workspace, source, old)?)?
         .is_some())
 }
 
@@ -134,7 +135,7 @@ fn sign_batch(
         let Some(about) = migrating.first() else { continue };
         let mut missing = false;
         for old in &migrating {
-            missing |= !is_migrated(workspace, source, &identity.party, old)?;
+            missing |= !is_migrated(workspace, source, old)?;
         }
         if !missing {
             continue;
@@ -152,11 +153,14 @@ fn sign_batch(
             record: creation.stored.record.id(),
             time: creation.stored.time,
         };
-        let payload = rewrite::migrated_payload(source, &identity.party, creation, provenance)?;
-        drafts.push(composer.draft(&identity.party, &payload)?);
+        let payload = rewrite::migrated_payload(workspace, source, creation, provenance)?;
+        let (none, now) = (PrivateValues::new(), workspace.clock.now());
+        drafts.push(composer.draft_with_private(&identity.party, &payload, &none, now)?);
     }
-    let signer = Signer::new(workspace, &identity);
-    drafts.into_iter().map(|draft| signer.sign(draft)).collect()
+    let (drafts, salted): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
+    let records = submit::sign_all(workspace, &identity, &drafts)?;
+    private::store_openings(workspace, &records, salted)?;
+    Ok(records)
 }
 
 fn migration_refusal(about: &Subject, why: UserError) -> MigrationRefusal {

@@ -2,12 +2,15 @@
 //! identifier.
 
 use super::source::{CreationRecord, SourceLedger};
+use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use ledger::{Party, Subject};
-use systems::Payload;
-use systems::shared::goods::{Place, Quantity};
+use systems::parties::records::{PartnerNamed, Visibility};
+use systems::shared::amendment::Amendable as _;
+use systems::shared::goods::{PartyRef, Place, Quantity};
 use systems::shared::provenance::Provenance;
 use systems::supply_chain::state::LotState;
+use systems::{Payload, RuleSet};
 
 /// Replaces the old party identifier in a text with the new one.
 pub(super) fn replace_party(source: &SourceLedger, us: &Party, text: &str) -> String {
@@ -15,16 +18,33 @@ pub(super) fn replace_party(source: &SourceLedger, us: &Party, text: &str) -> St
 }
 
 /// Maps one of our subjects to its identifier under the new party.
-pub(super) fn map_subject(source: &SourceLedger, us: &Party, old: &Subject) -> Result<Subject> {
-    let bad = |_| ErrorCode::BadSubject.at("subject").with("value", old);
-    replace_party(source, us, old.as_str()).parse().map_err(bad)
+pub(super) fn map_subject(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<Subject> {
+    let us = workspace.party();
+    let mapped = match migrated_partner(workspace, source, old)? {
+        Some(partner) => Subject::owned("partner", &us, partner.number()).ok(),
+        None => replace_party(source, &us, old.as_str()).parse().ok(),
+    };
+    mapped.ok_or_else(|| ErrorCode::BadSubject.at("subject").with("value", old))
 }
 
-/// A product or partner as it was last amended, if it was.
+/// A partner for the target ledger: sealed, unless the rules lack that or its number is there in clear already.
+fn migrated_partner(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<Option<PartnerNamed>> {
+    let Some(mut partner) = source.partners.get(old).cloned() else {
+        return Ok(None);
+    };
+    let clear = Subject::owned("partner", &workspace.party(), &partner.number).ok();
+    let clear = clear.map(|clear| workspace.node.pending_entry(&clear)).transpose()?;
+    match clear.flatten().is_some() || workspace.node.rule_status().current < RuleSet::Two {
+        true => partner.id = None,
+        false => partner.profile.visibility = Some(Visibility::Unlisted),
+    }
+    Ok(Some(partner))
+}
+
+/// A product as it was last amended, if it was.
 fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<Payload>> {
     let subject = match original {
         Payload::ProductDefined(product) => Subject::owned("product", &source.party, &product.number).ok(),
-        Payload::PartnerNamed(partner) => Subject::owned("partner", &source.party, &partner.number).ok(),
         _ => None,
     };
     let entry = subject
@@ -41,7 +61,6 @@ fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<P
             .map(|one| one.payload)
         {
             Some(Payload::ProductAmended(amendment)) => Some(Payload::ProductDefined(amendment.details)),
-            Some(Payload::PartnerAmended(amendment)) => Some(Payload::PartnerNamed(amendment.details)),
             _ => None,
         },
     )
@@ -49,8 +68,8 @@ fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<P
 
 /// The payload for the target ledger.
 pub(super) fn migrated_payload(
+    workspace: &Workspace,
     source: &SourceLedger,
-    us: &Party,
     creation: &CreationRecord,
     provenance: Provenance,
 ) -> Result<Payload> {
@@ -64,8 +83,20 @@ pub(super) fn migrated_payload(
     }
     match &mut payload {
         Payload::ProductDefined(product) => product.brought = Some(provenance),
-        Payload::PartnerNamed(partner) => partner.brought = Some(provenance),
+        Payload::PartnerNamed(partner) => {
+            let current = creation
+                .created
+                .first()
+                .map(|old| migrated_partner(workspace, source, old));
+            if let Some(current) = current.transpose()?.flatten() {
+                *partner = current;
+            }
+            partner.brought = Some(provenance);
+        }
         Payload::LotMade(lot_made) => {
+            if let Some(PartyRef::Partner(maker)) = &mut lot_made.maker {
+                *maker = map_subject(workspace, source, maker)?;
+            }
             if let Some((state, amount)) = lot(&lot_made.number) {
                 if reduce_quantity(&mut lot_made.quantity, &mut lot_made.net_grams, amount, true) {
                     lot_made.serials = None;
@@ -91,7 +122,7 @@ pub(super) fn migrated_payload(
     }
     let bad = |error: serde_json::Error| ErrorCode::BadRecord.with("what", error);
     let text = serde_json::to_string(&payload).map_err(bad)?;
-    serde_json::from_str(&replace_party(source, us, &text)).map_err(bad)
+    serde_json::from_str(&replace_party(source, &workspace.party(), &text)).map_err(bad)
 }
 
 /// Reduces a quantity to the migrated amount and scales its mass. Input mass is rounded up and output mass down, so the

@@ -4,13 +4,16 @@ use crate::business::alliance::connect::{self, NodeOptions};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::founder;
 use crate::error::{ErrorCode, Result};
+use crate::records::profiles;
 use crate::records::subjects::created_subjects;
 use ledger::validators::Clock as GenesisClock;
-use ledger::{Party, Subject};
-use node::{Clock, DataFolder, Invitation, Node, RowQuery, StoredRecord, SystemClock};
+use ledger::{Hash, Party, Subject};
+use node::{Clock, DataFolder, Invitation, LocalStore, Node, PrivateFields, RowQuery, StoredRecord, SystemClock};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
+use systems::parties::records::PartnerNamed;
+use systems::parties::sealed::{name_or_neutral, partner_id};
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::state::LotState;
 use systems::view::Row;
@@ -38,6 +41,8 @@ pub(super) struct SourceLedger {
     /// Index into `creations` by subject.
     index_by_subject: BTreeMap<Subject, usize>,
     pub(super) lots: BTreeMap<Subject, LotState>,
+    /// The current details of each partner, opened, with the id that it has when it is sealed.
+    pub(super) partners: BTreeMap<Subject, PartnerNamed>,
     /// Amount to migrate per lot, in millionths of its unit: the remaining stock plus what went into other migrated
     /// lots.
     pub(super) amounts: BTreeMap<Subject, i64>,
@@ -71,18 +76,21 @@ impl SourceLedger {
             return Err(not_solo());
         }
         node.wait_for_views();
+        let local_store = Arc::new(LocalStore::open(&folder)?);
         let mut source = Self {
             party: founder(&node).ok_or_else(not_solo)?,
             node,
             creations: Vec::new(),
             index_by_subject: BTreeMap::new(),
             lots: BTreeMap::new(),
+            partners: BTreeMap::new(),
             amounts: BTreeMap::new(),
             rows: Vec::new(),
             skip_reason: BTreeMap::new(),
             _folder: folder,
         };
         source.load_goods()?;
+        source.load_partners(&PrivateFields::new(source.party, local_store))?;
         source.calculate_amounts();
         source.group_lots();
         Ok(source)
@@ -136,6 +144,27 @@ impl SourceLedger {
         for (at, creation) in self.creations.iter().enumerate() {
             self.index_by_subject
                 .extend(creation.created.iter().map(|subject| (subject.clone(), at)));
+        }
+        Ok(())
+    }
+
+    fn load_partners(&mut self, private: &PrivateFields) -> Result<()> {
+        for creation in self.creations.iter().filter(|one| one.payload.partner().is_some()) {
+            let Some(subject) = creation.created.first() else {
+                continue;
+            };
+            let mut versions = profiles::confirmed_versions(&self.node, subject)?;
+            let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
+            profiles::open_with(records, |record| Ok(private.openings(&record.id())?))?;
+            let Some(mut partner) = versions.last().and_then(|(_, newest)| newest.partner()).cloned() else {
+                continue;
+            };
+            // Derived from a record with a random nonce, so that a repeated migration finds the partner.
+            let derived = Hash::of_parts(&[b"sealroad-partner-id.1", creation.stored.record.bytes()]);
+            let random = std::array::from_fn(|index| derived.0[index]);
+            partner.id.get_or_insert_with(|| partner_id(random));
+            partner.profile.name = name_or_neutral(&partner.profile.name, subject);
+            self.partners.insert(subject.clone(), partner);
         }
         Ok(())
     }
