@@ -2,7 +2,8 @@
 
 use crate::api::Call;
 use crate::attachments::{self, attach};
-use crate::business::alliance::{page, upgrade};
+use crate::business::alliance::application::Offer;
+use crate::business::alliance::{decisions, page, upgrade};
 use crate::business::marketplace::pictures;
 use crate::business::parties::{kit, mandates};
 use crate::business::{contracts, credit, customs};
@@ -73,15 +74,27 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             profile,
             passphrase,
             invitation,
+            contact,
+            validator,
         } => to_json(run_logged("set up", || {
-            session::set_up(app, profile, passphrase, invitation.as_deref())
+            let offer = Offer { contact, validator };
+            session::set_up(app, profile, passphrase, invitation.as_deref(), &offer)
+        })?),
+        Call::FoundNetwork {
+            name,
+            profile,
+            passphrase,
+            address,
+        } => to_json(run_logged("found network", || {
+            validator_setup::found_network(app, name.as_deref(), profile, passphrase, &address)
         })?),
         Call::JoinFirm {
             invitation,
             party,
             passphrase,
+            label,
         } => to_json(run_logged("join firm", || {
-            session::join_firm(app, &invitation, &party, passphrase)
+            session::join_firm(app, &invitation, &party, passphrase, label.as_deref())
         })?),
         Call::Restore { folder } => to_json(run_logged("restore backup", || session::restore(app, &folder))?),
         Call::LoadSample {} => to_json(run_logged("load sample", || session::load_sample(app))?),
@@ -230,7 +243,13 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::SeatMake { name, address } => to_json(run_logged("become validator", || {
             validator_setup::create_validator_file(app, &name, &address)
         })?),
-        Call::Invite {} => to_json(page::invite(&*workspace()?)?),
+        Call::Invite { device } => to_json(page::invite(&*workspace()?, device == Some(true))?),
+        Call::Applications { fresh } => to_json(decisions::page(&*workspace()?, fresh == Some(true))?),
+        Call::Apply { contact, validator } => {
+            run_logged("apply", || validator_setup::apply(app, &Offer { contact, validator }))?;
+            to_json(decisions::page(&*workspace()?, false)?)
+        }
+        Call::Decide { ids, answer } => to_json(crate::features::admission::decide(&*workspace()?, &ids, answer)?),
         Call::Trust { invitation } => {
             repair::trust_invitation(app, &decode_base64(&invitation, "invitation")?)?;
             to_json(page::network_page(&*workspace()?)?)

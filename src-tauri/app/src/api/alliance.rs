@@ -46,7 +46,7 @@ pub struct NetworkPage {
     pub pending: Option<Vec<ValidatorView>>,
     /// Proposals that can be voted on, oldest first.
     pub proposals: Vec<ProposalView>,
-    /// Parties that were voted on, sorted by party; empty if the indexes are disabled.
+    /// Parties that were voted on, sorted by party.
     pub members: Vec<MemberLine>,
     /// Known peers, sorted by key.
     pub peers: Vec<PeerLine>,

@@ -31,6 +31,25 @@ pub enum Call {
         #[serde(default)]
         #[ts(optional)]
         invitation: Option<String>,
+        /// With an invitation: whom the operators can call about the application, at most 200 characters.
+        #[serde(default)]
+        #[ts(optional)]
+        contact: Option<String>,
+        /// With an invitation: also offer to run a validator here, which others reach at this `host:port`.
+        #[serde(default)]
+        #[ts(optional)]
+        validator: Option<String>,
+    },
+    /// First run: found a network with our firm as its only validator; others apply by its invitation. → [`Session`]
+    FoundNetwork {
+        /// The network's name, 1–100 characters; none: the firm's.
+        name: Option<String>,
+        /// The firm.
+        profile: systems::parties::records::Profile,
+        /// Encrypts the keystore, as in `set-up`.
+        passphrase: Option<String>,
+        /// Where others reach this machine, `host:port`.
+        address: String,
     },
     /// First run: add this machine to a firm that is already on a network. Its key is generated here and gets its
     /// mandate from the firm's root key ([`KeysPage`]) or recovery kit (`recover`). → [`Session`]
@@ -41,6 +60,10 @@ pub enum Call {
         party: String,
         /// Encrypts the keystore, as in `set-up`.
         passphrase: Option<String>,
+        /// The name under which this machine asks the firm for a mandate.
+        #[serde(default)]
+        #[ts(optional)]
+        label: Option<String>,
     },
     /// First run: restore a backup. Its keys stay locked until the passphrase is given or the recovery kit replaces
     /// them. → [`Session`]
@@ -331,7 +354,33 @@ pub enum Call {
         address: String,
     },
     /// Create an invitation to our network. → [`InvitationReply`]
-    Invite {},
+    Invite {
+        /// For another device of our own firm, which the invitation then names.
+        #[serde(default)]
+        #[ts(optional)]
+        device: Option<bool>,
+    },
+    /// Our application, and the applicants and votes that await our decision. → [`ApplicationsPage`]
+    Applications {
+        /// Wait for the validators' answers, instead of showing their last ones.
+        #[serde(default)]
+        #[ts(optional)]
+        fresh: Option<bool>,
+    },
+    /// Apply again, or offer to run a validator. → [`ApplicationsPage`]
+    Apply {
+        /// Whom the operators can call, at most 200 characters; none: as before.
+        contact: Option<String>,
+        /// Offer to run a validator here, which others reach at this `host:port`.
+        validator: Option<String>,
+    },
+    /// Answer pending decisions, signing the votes without a review. → [`SignResult`]
+    Decide {
+        /// From [`PendingDecision`].
+        ids: Vec<String>,
+        /// Our answer to all of them.
+        answer: DecisionAnswer,
+    },
     /// Trust the checkpoint of a new invitation to our network, after more than the trusting period without a validator. → [`NetworkPage`]
     Trust {
         /// The invitation file, base64.

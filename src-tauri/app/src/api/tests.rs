@@ -93,6 +93,7 @@ fn render_bindings() -> String {
     collector.visit::<PartyView>();
     collector.visit::<Template>();
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
+    visit!(ApplicationsPage);
     visit!(FilingDraft, CustomsCase, CebExport);
     // Types of private fields.
     collector.visit::<Prices>();

@@ -1,5 +1,6 @@
 //! Use cases that span the business systems.
 
+pub(crate) mod admission;
 pub(crate) mod connection;
 pub(crate) mod detail;
 pub(crate) mod direct_exchange;

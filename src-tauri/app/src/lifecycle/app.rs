@@ -1,7 +1,8 @@
 //! The running application: its data folder and its ledger's lifecycle state.
 
-use super::startup;
+use super::{promotion, startup};
 use crate::business::alliance::connect::NodeOptions;
+use crate::core::background::BackgroundTask;
 use crate::core::listeners::{Listener, Listeners};
 use crate::core::logging::run_logged;
 use crate::core::workspace::Workspace;
@@ -31,17 +32,21 @@ pub(crate) enum Stage {
 
 /// The running application. It holds an exclusive lock on its data folder.
 pub struct App {
-    pub(crate) folder: DataFolder,
+    pub(crate) folder: Arc<DataFolder>,
     /// Settings, pinned networks and the drafts of our own ledger.
     pub(crate) local_store: Arc<LocalStore>,
-    pub(crate) stage: RwLock<Stage>,
+    pub(crate) stage: Arc<RwLock<Stage>>,
     pub(crate) listeners: Listeners,
     /// Node options for an alliance ledger.
     pub(crate) node_options: NodeOptions,
+    /// The thread that may reopen the ledger; `None` in the handle that this thread holds.
+    promotion: Option<BackgroundTask>,
 }
 
 impl Drop for App {
     fn drop(&mut self) {
+        let Some(promotion) = self.promotion.take() else { return };
+        promotion.stop();
         // Close the ledger before the folder's lock is released, even if others still hold a reference.
         if let Stage::Ready(workspace) = &*self.stage.read() {
             workspace.close();
@@ -94,13 +99,16 @@ impl App {
             startup::initial_stage(&folder, &local_store, &listeners, node_options)
         })
         .or_else(on_error)?;
-        Ok(Self {
-            folder,
-            local_store,
-            stage: RwLock::new(stage),
-            listeners,
+        let (folder, stage) = (Arc::new(folder), Arc::new(RwLock::new(stage)));
+        let handle = |promotion| Self {
+            folder: Arc::clone(&folder),
+            local_store: Arc::clone(&local_store),
+            stage: Arc::clone(&stage),
+            listeners: listeners.clone(),
             node_options,
-        })
+            promotion,
+        };
+        Ok(handle(Some(promotion::start(handle(None))?)))
     }
 
     /// Calls `listener` with an object after every change: `{"event":"touched","height":…,"subjects":[…]}`,

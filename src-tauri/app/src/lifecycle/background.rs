@@ -4,7 +4,7 @@
 use super::offline_evidence;
 use crate::business::alliance::connect::NodeOptions;
 use crate::business::alliance::local_state::{NAMESPACE, PROFILE_KEY};
-use crate::business::alliance::{validator_watch, validators};
+use crate::business::alliance::{application, validator_watch, validators};
 use crate::core::background::BackgroundTask;
 use crate::core::device;
 use crate::core::logging::warn_on_error;
@@ -54,6 +54,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             warn_on_error("renew the device certificate", device::renew_certificate(&workspace));
             // A failure is retried on a later tick.
             let refreshed = validator_watch::refresh_validators(&workspace, node_options);
+            let refreshed = refreshed.and(application::advance(&workspace, node_options));
             // A lasting failure is logged once.
             if !std::mem::replace(&mut refresh_failed, refreshed.is_err()) {
                 warn_on_error("follow validator changes", refreshed);

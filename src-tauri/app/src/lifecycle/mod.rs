@@ -3,6 +3,7 @@
 pub(crate) mod app;
 pub(crate) mod background;
 pub(crate) mod offline_evidence;
+mod promotion;
 pub(crate) mod recover;
 pub(crate) mod repair;
 pub(crate) mod session;

@@ -3,6 +3,7 @@
 use super::app::{App, Stage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use crate::api::{PinnedNetwork, Session};
+use crate::business::alliance::application::{self, MAX_LABEL_CHARS, Offer};
 use crate::business::alliance::setup::{self, JoinAs};
 use crate::business::alliance::validators;
 use crate::business::parties::mandates;
@@ -22,6 +23,7 @@ use std::sync::Arc;
 use systems::Payload;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::view::PartyView;
+use systems::shared::goods::LocalText;
 
 /// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
 const MIN_PASSPHRASE_CHARS: usize = 8;
@@ -44,10 +46,10 @@ fn join_by_invitation(
     stage: &mut Stage,
     lock: KeyLock,
     invitation: &str,
-    join_as: JoinAs<'_>,
+    join: impl FnOnce(&KeyLock, &Invitation) -> Result<()>,
 ) -> Result<()> {
     let invitation = Invitation::parse(&decode_base64(invitation, "invitation")?)?;
-    setup::join(&app.folder, &app.local_store, &lock, &invitation, join_as)?;
+    join(&lock, &invitation)?;
     let (folder, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
     *stage = Stage::Ready(startup::open(
         folder,
@@ -61,13 +63,23 @@ fn join_by_invitation(
 }
 
 /// Joins an existing firm on a network with a new key that has no mandate yet.
-pub(crate) fn join_firm(app: &App, invitation: &str, party: &str, passphrase: Option<String>) -> Result<Session> {
+pub(crate) fn join_firm(
+    app: &App,
+    invitation: &str,
+    party: &str,
+    passphrase: Option<String>,
+    label: Option<&str>,
+) -> Result<Session> {
     let lock = choose_key_lock(passphrase)?;
+    let label = application::checked_text(label.unwrap_or_default(), MAX_LABEL_CHARS, "label")?;
     let known = party.trim().parse();
     let party = known.map_err(|_| ErrorCode::KeysNotAFirm.at("party").with("value", party))?;
     {
         let mut stage = lock_first_run(app)?;
-        join_by_invitation(app, &mut stage, lock, invitation, JoinAs::Existing(party))?;
+        join_by_invitation(app, &mut stage, lock, invitation, |lock, invitation| {
+            setup::join(&app.folder, &app.local_store, lock, invitation, JoinAs::Existing(party))?;
+            application::amend(&app.local_store, |own| own.name = LocalText::in_all_languages(&label))
+        })?;
     }
     notify_session_changed(app)
 }
@@ -87,38 +99,46 @@ pub(crate) fn restore(app: &App, folder: &str) -> Result<Session> {
     notify_session_changed(app)
 }
 
-/// Creates our own ledger and registers the firm on it, or joins the network of an invitation.
+/// Creates our own ledger and registers the firm on it, or applies to the network of an invitation.
 pub(crate) fn set_up(
     app: &App,
     profile: Profile,
     passphrase: Option<String>,
     invitation: Option<&str>,
+    offer: &Offer,
 ) -> Result<Session> {
     let lock = choose_key_lock(passphrase)?;
-    let name = any_language(&profile.name).to_owned();
-    {
+    if let Some(invitation) = invitation {
         let mut stage = lock_first_run(app)?;
         compose::check_profile(&profile)?;
-        if let Some(invitation) = invitation {
-            join_by_invitation(app, &mut stage, lock, invitation, JoinAs::New(&profile))?;
-            drop(stage);
-            return notify_session_changed(app);
-        }
-        let founding = NewLedger {
-            name: &name,
-            lock,
-            roots: &[ROOT_KEY_NAME],
-        };
-        let workspace = startup::create(
-            LedgerFolder::Own(&app.folder),
-            Arc::clone(&app.local_store),
-            &app.listeners,
-            founding,
-        )?;
-        sign::sign_without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
-        *stage = Stage::Ready(workspace);
+        join_by_invitation(app, &mut stage, lock, invitation, |lock, invitation| {
+            setup::join_with_offer(&app.folder, &app.local_store, lock, invitation, (&profile, offer)).map(drop)
+        })?;
+    } else {
+        let name = any_language(&profile.name).to_owned();
+        create_own_ledger(app, &name, profile, lock)?;
     }
     notify_session_changed(app)
+}
+
+/// Creates a solo ledger of this name and registers the firm on it.
+pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: KeyLock) -> Result<()> {
+    let mut stage = lock_first_run(app)?;
+    compose::check_profile(&profile)?;
+    let founding = NewLedger {
+        name,
+        lock,
+        roots: &[ROOT_KEY_NAME],
+    };
+    let workspace = startup::create(
+        LedgerFolder::Own(&app.folder),
+        Arc::clone(&app.local_store),
+        &app.listeners,
+        founding,
+    )?;
+    sign::sign_without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
+    *stage = Stage::Ready(workspace);
+    Ok(())
 }
 
 /// Unlocks the keystore and reopens our ledger with its keys.

@@ -3,27 +3,109 @@
 
 use super::app::{App, Stage};
 use super::session;
-use crate::api::GeneratedFile;
-use crate::business::alliance::connect::listen_address;
-use crate::business::alliance::local_state::{NAMESPACE, PARTY_KEY, parse_address, save_validator};
+use crate::api::{GeneratedFile, KeyAuthority, Session};
+use crate::business::alliance::application::{self, Offer, checked_text, new_application};
+use crate::business::alliance::candidacy;
+use crate::business::alliance::connect::{bind_address, listen_address};
+use crate::business::alliance::local_state::{
+    NAMESPACE, PARTY_KEY, PROFILE_KEY, parse_address, read_validator_file, save_validator,
+};
 use crate::business::alliance::setup;
-use crate::business::alliance::validators::current_validators;
-use crate::business::parties::kit;
+use crate::business::alliance::validators::{current_validators, validator_change};
+use crate::business::parties::{kit, mandates};
 use crate::core::convert::{encode_base64, saturating_u32};
 use crate::core::settings;
 use crate::core::workspace::{Workspace, founder};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::sign;
 use crate::i18n;
+use crate::query::views;
 use ledger::{Evidence, Subject};
 use node::transport::Address;
-use node::{Invitation, NodeError, ValidatorDescriptor};
+use node::{Applicant, Invitation, NodeError, Purpose, ValidatorDescriptor};
 use parking_lot::RwLockWriteGuard;
 use serde_json::json;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
 use systems::Payload;
-use systems::alliance::records::{ValidatorChange, ValidatorEndpoint, ValidatorsProposed};
+use systems::alliance::records::ValidatorsProposed;
+use systems::parties::records::Profile;
+use systems::shared::goods::LocalText;
+
+/// Maximum length of a network's name (protocol section 6).
+const MAX_NETWORK_NAME_CHARS: usize = 100;
+
+/// Creates our ledger and opens it to others. If the second step fails, a solo ledger remains, which can be opened
+/// later.
+pub(crate) fn found_network(
+    app: &App,
+    name: Option<&str>,
+    profile: Profile,
+    passphrase: Option<String>,
+    at: &str,
+) -> Result<Session> {
+    let lock = session::choose_key_lock(passphrase)?;
+    let mut name = checked_text(name.unwrap_or_default(), MAX_NETWORK_NAME_CHARS, "network")?;
+    if name.is_empty() {
+        name = setup::validator_label(&profile.name);
+    }
+    ensure_port_free(bind_address(&parse_address(at)?, app.node_options.port)?)?;
+    session::create_own_ledger(app, &name, profile, lock)?;
+    open_to_others(app, at)?;
+    session::current_session(app)
+}
+
+/// Our firm's name and country: as registered, or as it will register once it is admitted.
+fn own_identity(workspace: &Workspace) -> Result<Option<(LocalText, String)>> {
+    let registered = views::party_view(workspace, &Subject::party(&workspace.party()))?;
+    let waiting = workspace.local_store.get(NAMESPACE, PROFILE_KEY)?;
+    let waiting = waiting.and_then(|profile| serde_json::from_value::<Profile>(profile).ok());
+    let profile = registered.map(|view| view.profile).or(waiting);
+    Ok(profile.map(|profile| (profile.name, profile.country)))
+}
+
+/// Makes a new application, with a new code: the last one again, or the offer of a validator.
+pub(crate) fn apply(app: &App, offer: &Offer) -> Result<()> {
+    let contact = offer.checked_contact()?;
+    let workspace = lock_workspace(app)?.1;
+    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
+    let device = network.device().ok_or(ErrorCode::NoKey)?;
+    let before = application::load(&app.local_store)?.map(|own| own.application);
+    let lacks_mandate = mandates::own_key(&workspace)?.is_some_and(|own| matches!(own.standing, KeyAuthority::Waiting));
+    let mut next = match (&before, own_identity(&workspace)?.filter(|_| !lacks_mandate)) {
+        (Some(before), _) => new_application(before.name.clone(), &before.country, before.purpose.clone()),
+        (None, Some((name, country))) => new_application(name, &country, Purpose::Member),
+        (None, None) => new_application(LocalText::default(), "", Purpose::Device),
+    };
+    next.contact = contact.or(before.map(|before| before.contact)).unwrap_or_default();
+    if let Some(at) = &offer.validator {
+        let own = read_validator_file(&workspace.path)?;
+        let set = current_validators(&workspace.node)?;
+        if next.purpose == Purpose::Device || own.is_some_and(|own| set.get(&own.vote).is_some()) {
+            return Err(ErrorCode::ApplyNeedless.into());
+        }
+        let bound = bind_address(&parse_address(at)?, app.node_options.port)?;
+        if network.address().is_none_or(|now| now.port() != bound.port()) {
+            ensure_port_free(bound)?;
+        }
+        // The ledger is about to be reopened.
+        drop(workspace);
+        create_validator_file(app, &setup::validator_label(&next.name), at)?;
+        let offered = read_validator_file(app.folder.path())?.ok_or(ErrorCode::NoKey)?;
+        next.purpose = Purpose::Validator(Box::new(offered));
+    }
+    let applicant = Applicant {
+        application: next,
+        key: device.key,
+        party: device.party,
+    };
+    let workspace = app.workspace()?;
+    if applicant.is_granted(&workspace.node)? {
+        return Err(ErrorCode::ApplyNeedless.into());
+    }
+    application::save(&app.local_store, &applicant)?;
+    application::advance(&workspace, app.node_options)
+}
 
 /// Opens our solo ledger to others, who reach this machine at `at`. It remains the same ledger, so existing evidence
 /// stays valid.
@@ -42,7 +124,9 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
         ensure_not_halted(&workspace)?;
         let party = workspace.party();
         app.local_store.put(NAMESPACE, PARTY_KEY, &json!(party.to_string()))?;
-        let descriptor = create_descriptor(&workspace, workspace.node.genesis().name(), at)?;
+        let name = own_identity(&workspace)?.map(|(name, _)| setup::validator_label(&name));
+        let name = name.unwrap_or_else(|| workspace.node.genesis().name().to_owned());
+        let descriptor = create_descriptor(&workspace, &name, at)?;
         ensure_port_free(listen_address(&descriptor, app.node_options.port)?)?;
         enable_membership_check(app, &workspace, &descriptor)?;
         session::reopen(app, &mut stage, workspace, |workspace| {
@@ -55,8 +139,8 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
     Ok(())
 }
 
-/// Creates our validator file for an alliance ledger, to be sent to one of its operators. The node becomes a full node,
-/// so it can vote as soon as it joins the set. For a validator already in the set, this changes its address.
+/// Creates our validator file for an alliance ledger, to be sent to one of its operators. The node becomes a full node
+/// as soon as it can get whole blocks. For a validator already in the set, this changes its address.
 pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<GeneratedFile> {
     let at = parse_address(at)?;
     {
@@ -67,6 +151,9 @@ pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<G
     let json = {
         let (mut stage, workspace) = lock_workspace(app)?;
         kit::require_retest(&workspace)?;
+        if workspace.node.is_light()? && !candidacy::are_blocks_public(&workspace.node) {
+            candidacy::begin(&workspace.local_store)?;
+        }
         let descriptor = create_descriptor(&workspace, name, at)?;
         let json = setup::descriptor_json(&descriptor)?;
         if current_validators(&workspace.node)?.get(&descriptor.vote).is_some() {
@@ -111,7 +198,7 @@ fn ensure_can_become_full_node(workspace: &Workspace) -> Result<()> {
         return Err(UserError::new(ErrorCode::NotInAnAlliance));
     }
     ensure_not_halted(workspace)?;
-    let light = workspace.node.is_light()?;
+    let light = workspace.node.is_light()? && candidacy::are_blocks_public(&workspace.node);
     let Some(founder) = founder(&workspace.node).filter(|_| light) else {
         return Ok(());
     };
@@ -152,18 +239,9 @@ fn enable_membership_check(app: &App, workspace: &Workspace, descriptor: &Valida
         return Ok(());
     }
     let current = current_validators(&workspace.node)?;
-    let change = ValidatorChange {
-        key: descriptor.vote,
-        party: descriptor.party,
-        weight: current.get(&descriptor.vote).map_or(1, |validator| validator.weight),
-        seat: Some(ValidatorEndpoint {
-            addresses: descriptor.addresses.iter().map(ToString::to_string).collect(),
-            name: descriptor.name.clone(),
-            node: descriptor.node,
-        }),
-    };
+    let weight = current.get(&descriptor.vote).map_or(1, |validator| validator.weight);
     let proposed = ValidatorsProposed {
-        changes: vec![change],
+        changes: vec![validator_change(descriptor, weight)],
         reason: i18n::translate(settings::language(&app.local_store)?, "network.opened", &[]),
     };
     sign::sign_without_review(workspace, vec![Payload::ValidatorsProposed(proposed)]).map(drop)

@@ -184,6 +184,14 @@ impl Node {
         Ok(found.unwrap_or_else(|| self.genesis().validators().clone()))
     }
 
+    /// Up to `limit` of the stored subjects of the scheme `alliance`; it needs no views.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn governance_subjects(&self, limit: u32) -> Result<Vec<Subject>> {
+        self.read(|store| store.governance_subjects(limit))
+    }
+
     /// The pending records, oldest first.
     ///
     /// # Errors

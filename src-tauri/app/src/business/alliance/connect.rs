@@ -1,11 +1,12 @@
 //! Opens an alliance ledger's node and connects it to its peers.
 
 use super::local_state::{
-    FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, is_full_node, read_validator_file, stored_party, upsert_validator,
+    FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, is_candidate, is_full_node, read_validator_file, stored_party,
+    upsert_validator,
 };
 use super::validators::current_validators;
 use crate::core::device;
-use crate::core::keys::{NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
+use crate::core::keys::{DECRYPTION_KEY, NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::logging::warn_on_error;
 use crate::core::proxy;
 use crate::error::{ErrorCode, Result};
@@ -45,7 +46,7 @@ impl Default for NodeOptions {
 /// connects out.
 pub(crate) fn open(
     folder: &DataFolder,
-    local_store: &LocalStore,
+    local_store: &Arc<LocalStore>,
     mut invitation: Invitation,
     keys: &mut Keystore,
     clock: &Arc<dyn Clock>,
@@ -54,10 +55,10 @@ pub(crate) fn open(
 ) -> Result<(Arc<Node>, Network)> {
     let vote = keys.take(VOTE_KEY);
     let voter = vote.as_ref().map(ledger::SecretKey::public);
-    if read_validator_file(folder.path())?.is_some() {
+    let stays_light = is_candidate(local_store)?;
+    if read_validator_file(folder.path())?.is_some() && !stays_light {
         let fresh_key = local_store.get(NAMESPACE, FRESH_VOTE_KEY)?;
         let fresh = fresh_key.is_some() && fresh_key == voter.map(|key| json!(key.to_string()));
-        // A node that may be voted in as a validator must be a full node.
         Node::convert_to_full_node(folder, fresh)?;
         if fresh {
             local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
@@ -73,7 +74,7 @@ pub(crate) fn open(
     let node_key = key.public();
     let set = current_validators(&node)?;
     add_local_validator(folder.path(), &mut invitation, &node_key, |vote| {
-        voter == Some(*vote) && set.get(vote).is_some()
+        !stays_light && voter == Some(*vote) && set.get(vote).is_some()
     })?;
     let is_validator = invitation.seats.iter().any(|descriptor| descriptor.node == node_key);
     let membership = NetworkConfig {
@@ -87,6 +88,9 @@ pub(crate) fn open(
         proxy: proxy::load(local_store, keys)?,
     };
     let network = Network::start(&node, membership)?;
+    if let Some(reading) = keys.recipient_secret(DECRYPTION_KEY) {
+        network.enable_applications(party, Arc::clone(local_store), &reading)?;
+    }
     // The port may be in use. The ledger is still usable, and the background task retries.
     warn_on_error(
         "listen as validator",
@@ -183,8 +187,13 @@ pub(crate) fn open_read_only(
 /// The address a validator binds: loopback if its advertised address is loopback, otherwise all interfaces, since the
 /// advertised address may be a router's.
 pub(crate) fn listen_address(descriptor: &ValidatorDescriptor, port: Option<u16>) -> Result<SocketAddr> {
+    let missing = || ErrorCode::BadAddress.at("address").with("value", "");
+    bind_address(descriptor.addresses.first().ok_or_else(missing)?, port)
+}
+
+/// Like [`listen_address`], for one advertised address.
+pub(crate) fn bind_address(address: &node::transport::Address, port: Option<u16>) -> Result<SocketAddr> {
     let bad = |text: String| ErrorCode::BadAddress.at("address").with("value", text);
-    let address = descriptor.addresses.first().ok_or_else(|| bad(String::new()))?;
     let text = address.to_string();
     let advertised_port = text.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
     let port = port.or(advertised_port).ok_or_else(|| bad(text.clone()))?;

@@ -14,6 +14,9 @@ pub(crate) const NAMESPACE: &str = "alliance";
 /// Set if this is a full node although no validator file was created here.
 pub(crate) const FULL_NODE: &str = "whole";
 
+/// Set while a folder with a validator file stays a light node.
+pub(crate) const CANDIDATE: &str = "candidate";
+
 /// The vote key that was generated in this folder and has not signed yet.
 pub(crate) const FRESH_VOTE_KEY: &str = node::FRESH_VOTE_MARKER;
 
@@ -28,7 +31,13 @@ pub(crate) const VALIDATOR_FILE: &str = node::VALIDATOR_FILE;
 
 /// Whether the folder belongs to a full node rather than a light node.
 pub fn is_full_node(folder: &DataFolder, local_store: &LocalStore) -> Result<bool> {
-    Ok(read_validator_file(folder.path())?.is_some() || local_store.get(NAMESPACE, FULL_NODE)? == Some(json!(true)))
+    let is_validator = read_validator_file(folder.path())?.is_some() && !is_candidate(local_store)?;
+    Ok(is_validator || local_store.get(NAMESPACE, FULL_NODE)? == Some(json!(true)))
+}
+
+/// Whether this folder's validator waits to be voted in, as a light node.
+pub(crate) fn is_candidate(local_store: &LocalStore) -> Result<bool> {
+    Ok(local_store.get(NAMESPACE, CANDIDATE)?.is_some())
 }
 
 /// Parses an address such as `validator.example:4747`.

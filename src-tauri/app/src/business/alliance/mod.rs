@@ -1,6 +1,9 @@
 //! Alliance ledgers, which several firms operate together: creating, joining and opening one, and reporting its status.
 
+pub mod application;
+pub(crate) mod candidacy;
 pub mod connect;
+pub(crate) mod decisions;
 pub mod local_state;
 pub mod page;
 pub mod setup;

@@ -1,17 +1,17 @@
 //! Builds the network status page and invitations.
 
 use super::local_state::read_validator_file;
-use super::validators::{current_validators, is_reachable};
+use super::validators::{current_validators, is_reachable, quorum_weight};
 use crate::api::{
     GeneratedFile, InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine,
 };
-use crate::core::convert::{parse_subject, saturating_u32};
+use crate::core::convert::{any_language, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::timeline::{self, DecodedRecord};
 use ledger::{Checkpoint, CommitCertificate, Party, Subject, Time, Validator, ValidatorSet};
 use node::transport::{BanStatus, PeerView};
-use node::{Clock as _, Invitation, LightStatus, RowQuery, SystemClock, ValidatorDescriptor};
+use node::{Clock as _, Invitation, InvitedFirm, LightStatus, SystemClock, ValidatorDescriptor};
 use qrcode::render::unicode;
 use qrcode::{EcLevel, QrCode};
 use std::collections::BTreeMap;
@@ -19,7 +19,7 @@ use std::time::Duration;
 use systems::alliance::state::is_operator;
 use systems::alliance::view;
 use systems::shared::goods::LocalText;
-use systems::{Payload, State};
+use systems::{Payload, RuleSet, State};
 
 /// Maximum members listed; an alliance admits each by a manual vote.
 const MAX_MEMBERS: u32 = 500;
@@ -124,7 +124,7 @@ fn certificate_quorum(set: &ValidatorSet, certificate: Option<&CommitCertificate
     Quorum {
         weight: saturating_u32(weight),
         of: saturating_u32(set.weight()),
-        needed: saturating_u32(set.weight() * 2 / 3 + 1),
+        needed: saturating_u32(quorum_weight(set)),
     }
 }
 
@@ -182,25 +182,31 @@ fn removed_offenders(
 
 /// The party's registered name, read from its state so that it works without indexes; otherwise the name in its
 /// validator file.
-fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) -> Result<LocalText> {
+pub(super) fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) -> Result<LocalText> {
     if let Some(State::Party(state)) = workspace.try_state(&Subject::party(party))?.as_deref() {
         return Ok(state.name.clone());
     }
     Ok(descriptor.map_or_else(LocalText::default, LocalText::in_all_languages))
 }
 
+/// The name of a validator's operator.
+pub(super) fn validator_name(workspace: &Workspace, validator: &Validator) -> Result<LocalText> {
+    let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
+    let descriptor = descriptors.iter().find(|descriptor| descriptor.vote == validator.key);
+    party_name(workspace, &validator.party, descriptor.map(|one| one.name.as_str()))
+}
+
+/// The subjects of the parties that were voted on, sorted.
+pub(super) fn member_subjects(workspace: &Workspace) -> Result<Vec<Subject>> {
+    let mut subjects = workspace.node.governance_subjects(MAX_MEMBERS)?;
+    subjects.retain(|subject| subject.as_str().starts_with("alliance:member/"));
+    subjects.sort();
+    Ok(subjects)
+}
+
 fn member_lines(workspace: &Workspace) -> Result<Vec<MemberLine>> {
-    let rows = workspace.node.rows(&RowQuery {
-        type_filter: vec!["alliance".to_owned()],
-        chip: "all".to_owned(),
-        sort: "number".to_owned(),
-        limit: MAX_MEMBERS,
-        now: workspace.clock.now().to_string(),
-        ..RowQuery::default()
-    })?;
     let mut members = Vec::new();
-    for row in rows.rows {
-        let subject = parse_subject(&row.subject)?;
+    for subject in member_subjects(workspace)? {
         let Some(entry) = workspace.node.entry(&subject)? else {
             continue;
         };
@@ -250,10 +256,18 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
     }
 }
 
-/// Creates an invitation to our network, as a file and as a QR code.
-pub(crate) fn invite(workspace: &Workspace) -> Result<InvitationReply> {
+/// Creates an invitation to our network, as a file and as a QR code. One `for_device` names our firm.
+pub(crate) fn invite(workspace: &Workspace, for_device: bool) -> Result<InvitationReply> {
     let mut invitation = Invitation::load(&workspace.path)?.ok_or(ErrorCode::NotInAnAlliance)?;
     invitation.checkpoint = latest_checkpoint(workspace)?;
+    // Earlier versions refuse unknown members, and can join only under set 1.
+    let rules = workspace.node.rule_status().current;
+    invitation.rules = (workspace.height() > 0 && rules > RuleSet::One).then(|| rules.number());
+    if for_device {
+        let party = workspace.party();
+        let name = any_language(&crate::query::names::party_name(workspace, &party)?).to_owned();
+        invitation.firm = Some(InvitedFirm { name, party });
+    }
     let set = current_validators(&workspace.node)?;
     let is_validator = |descriptor: &ValidatorDescriptor| set.get(&descriptor.vote).is_some();
     if invitation.checkpoint.is_some() && invitation.seats.iter().any(is_validator) {
@@ -293,7 +307,8 @@ fn latest_checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>> {
 /// The compact invitation as a QR code (ISO/IEC 18004:2024): up to 2,953 bytes at the lowest error correction. The
 /// checkpoint does not fit, so the new member starts from the genesis, which is trusted until the returned time.
 pub(crate) fn qr_code(invitation: &Invitation, now: Time) -> Result<(Option<String>, Time)> {
-    let invitation = Invitation::new(invitation.genesis.clone(), invitation.seats.clone());
+    let mut invitation = invitation.clone();
+    invitation.checkpoint = None;
     let until = invitation.trusted_state()?.good_until();
     if now > until {
         return Ok((None, until));

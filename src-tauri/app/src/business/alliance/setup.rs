@@ -1,5 +1,7 @@
 //! Creates an alliance ledger or joins an existing one.
 
+use super::application::{self, Offer, new_application};
+use super::candidacy;
 use super::local_state::{
     self, FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, PROFILE_KEY, VALIDATOR_FILE, parse_address,
 };
@@ -10,7 +12,8 @@ use ledger::validators::{Clock as GenesisClock, Profile as Kept};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
 use node::transport::Address;
 use node::{
-    Clock as _, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Node, SystemClock, ValidatorDescriptor,
+    Applicant, Clock as _, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Node, Purpose, SystemClock,
+    ValidatorDescriptor,
 };
 use serde_json::json;
 use std::path::Path;
@@ -100,10 +103,10 @@ pub enum JoinAs<'a> {
     Existing(Party),
 }
 
-/// Joins a network and returns our party: generates missing keys, prepares the ledger and saves the invitation. A
-/// folder with a validator file or a vote key becomes a full node, any other a light node. A vote key from elsewhere,
-/// such as a keystore copy after a disk failure, may have signed before, so it signs nothing until peers have reported
-/// the ledger's height.
+/// Joins a network and returns our party: generates missing keys, prepares the ledger, and saves the invitation and our
+/// application. A validator of the invitation becomes a full node, any other folder a light node. A vote key from
+/// elsewhere, such as a keystore copy after a disk failure, may have signed before, so it signs nothing until peers have
+/// reported the ledger's height.
 pub fn join(
     folder: &DataFolder,
     local_store: &LocalStore,
@@ -131,7 +134,18 @@ pub fn join(
         local_store.note_ledger_lost()?;
     }
     let (root, _node) = (keys.get_or_create(ROOT_KEY_NAME)?, keys.get_or_create(NODE_KEY)?);
-    local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
+    let own = local_state::read_validator_file(folder.path())?;
+    let is_listed = |vote| {
+        invitation.genesis.validators().get(&vote).is_some() || invitation.seats.iter().any(|one| one.vote == vote)
+    };
+    let offered = own.clone().filter(|own| !may_have_signed && !is_listed(own.vote));
+    if offered.is_some() {
+        candidacy::begin(local_store)?;
+    } else {
+        candidacy::end(local_store)?;
+        local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
+    }
+    let is_full = own.is_some() && offered.is_none();
     let party = match join_as {
         JoinAs::New(_) => keys.party(root),
         JoinAs::Existing(party) => party,
@@ -141,16 +155,67 @@ pub fn join(
     if let JoinAs::New(profile) = join_as {
         local_store.put(NAMESPACE, PROFILE_KEY, &json!(profile))?;
     }
+    if !is_full {
+        let application = match (join_as, offered) {
+            (JoinAs::Existing(_), _) => new_application(LocalText::default(), "", Purpose::Device),
+            (JoinAs::New(profile), offered) => {
+                let purpose = offered.map_or(Purpose::Member, |offered| Purpose::Validator(Box::new(offered)));
+                new_application(profile.name.clone(), &profile.country, purpose)
+            }
+        };
+        application::save(
+            local_store,
+            &Applicant {
+                application,
+                key: root,
+                party,
+            },
+        )?;
+    }
     // Last step: from here on the folder has a ledger.
     if may_have_signed {
         local_store.put(NAMESPACE, FULL_NODE, &json!(true))?;
         node::recreate_missing_ledger(folder)?;
-    } else if folder.path().join(VALIDATOR_FILE).exists() {
+    } else if is_full {
         Node::prepare(folder, &invitation.genesis)?;
     } else {
         Node::prepare_light(folder, &invitation.trusted_state()?)?;
     }
     Ok(party)
+}
+
+/// Like [`join`] for a new firm, with a contact for the operators and the offer of a validator.
+pub fn join_with_offer(
+    folder: &DataFolder,
+    local_store: &LocalStore,
+    lock: &KeyLock,
+    invitation: &Invitation,
+    (profile, offer): (&Profile, &Offer),
+) -> Result<Party> {
+    let contact = offer.checked_contact()?.unwrap_or_default();
+    if let Some(at) = offer.validator.as_deref().filter(|_| !folder.has_ledger()) {
+        // Everything is checked first, because a validator file would outlast a failed attempt.
+        let at = parse_address(at).map_err(|error| error.at("validator"))?;
+        compose::check_profile(profile)?;
+        invitation.trusted_state()?;
+        let mut keys = open_or_create_keystore(folder, lock)?;
+        create_validator_with(
+            folder.path(),
+            local_store,
+            &mut keys,
+            &validator_label(&profile.name),
+            vec![at],
+        )?;
+    }
+    let party = join(folder, local_store, lock, invitation, JoinAs::New(profile))?;
+    application::amend(local_store, |application| application.contact = contact)?;
+    Ok(party)
+}
+
+/// A firm's name, cut to the 100 code points that the name of a validator or a network may have.
+pub(crate) fn validator_label(name: &LocalText) -> String {
+    let cut: String = crate::core::convert::any_language(name).chars().take(100).collect();
+    cut.trim_end().to_owned()
 }
 
 #[cfg(test)]

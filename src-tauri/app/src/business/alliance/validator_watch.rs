@@ -25,6 +25,10 @@ pub(crate) fn refresh_validators(workspace: &Workspace, node_options: NodeOption
     let Some(mut invitation) = Invitation::load(&workspace.path)? else {
         return Ok(());
     };
+    if super::candidacy::is_due(workspace)? {
+        // It must not serve others as a validator before it is a full node.
+        return Ok(());
+    }
     let set = current_validators(&workspace.node)?;
     add_local_validator(&workspace.path, &mut invitation, network.key(), |vote| {
         set.get(vote).is_some()
@@ -132,7 +136,7 @@ fn changes_validator_set(workspace: &Workspace, height: u64) -> Result<bool> {
 }
 
 /// The descriptor in a change; `None` if it has none or no valid address.
-fn descriptor_from_change(change: &ValidatorChange) -> Option<ValidatorDescriptor> {
+pub(super) fn descriptor_from_change(change: &ValidatorChange) -> Option<ValidatorDescriptor> {
     let descriptor = change.seat.as_ref()?;
     let addresses: Vec<Address> = descriptor
         .addresses

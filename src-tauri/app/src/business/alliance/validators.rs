@@ -3,9 +3,10 @@
 use crate::core::convert::saturating_u32;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use ledger::{CommitCertificate, Profile, PublicKey, Subject, ValidatorSet};
-use node::Node;
+use ledger::{CommitCertificate, Party, Profile, PublicKey, Subject, ValidatorSet};
 use node::transport::Presence;
+use node::{Node, ValidatorDescriptor};
+use systems::alliance::records::{ValidatorChange, ValidatorEndpoint};
 
 /// Maximum difference between a block's time and our clock, in milliseconds.
 const MAX_CLOCK_SKEW_MILLIS: i64 = 15_000;
@@ -20,7 +21,8 @@ pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool> {
         return Ok(true);
     };
     let height = workspace.height();
-    let is_only_validator = current_validators(&workspace.node)?.validators().len() == 1;
+    let set = current_validators(&workspace.node)?;
+    let is_only_validator = matches!(set.validators(), [only] if only.party == workspace.party());
     Ok(is_only_validator || (peers.reporting > 0 && height >= peers.highest))
 }
 
@@ -28,6 +30,36 @@ pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool> {
 pub(crate) fn current_validators(node: &Node) -> Result<ValidatorSet> {
     let next = node.head().map_or(0, |head| head.height) + 1;
     Ok(node.validators_of(next)?)
+}
+
+/// The weight of the validators whose operator satisfies `counts`.
+pub(crate) fn weight_of(set: &ValidatorSet, counts: impl Fn(&Party) -> bool) -> u64 {
+    let counted = set.validators().iter().filter(|one| counts(&one.party));
+    counted.map(|one| one.weight).sum()
+}
+
+/// The weight that admits a member: more than a third.
+pub(crate) fn admission_weight(set: &ValidatorSet) -> u64 {
+    set.weight() / 3 + 1
+}
+
+/// The weight of a quorum: more than two thirds.
+pub(crate) fn quorum_weight(set: &ValidatorSet) -> u64 {
+    set.weight() * 2 / 3 + 1
+}
+
+/// The change that gives a validator this weight and publishes its address.
+pub(crate) fn validator_change(descriptor: &ValidatorDescriptor, weight: u64) -> ValidatorChange {
+    ValidatorChange {
+        key: descriptor.vote,
+        party: descriptor.party,
+        weight,
+        seat: Some(ValidatorEndpoint {
+            addresses: descriptor.addresses.iter().map(ToString::to_string).collect(),
+            name: descriptor.name.clone(),
+            node: descriptor.node,
+        }),
+    }
 }
 
 /// Returns the number of reachable validators and the size of the current set.

@@ -1,5 +1,6 @@
 //! Tests of alliance ledgers.
 
+mod applications;
 mod joining;
 mod light_update;
 mod solo_to_alliance;

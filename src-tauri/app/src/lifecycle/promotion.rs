@@ -1,0 +1,52 @@
+//! Reopens a candidate validator as a full node once it is voted in, since the network may be waiting for its vote.
+
+use super::app::{App, Stage};
+use super::session;
+use crate::business::alliance::candidacy;
+use crate::core::background::BackgroundTask;
+use crate::core::logging::{run_logged, warn_on_error};
+use crate::core::workspace::Workspace;
+use crate::error::Result;
+use std::sync::Arc;
+use std::sync::mpsc::RecvTimeoutError;
+use std::time::Duration;
+
+/// Interval between checks.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Starts the thread. The ledger's own background thread cannot do this, because reopening stops it.
+pub(super) fn start(app: App) -> Result<BackgroundTask> {
+    BackgroundTask::spawn("promotion", move |shutdown| {
+        while shutdown.recv_timeout(CHECK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            let is_due = app
+                .stage
+                .try_read()
+                .is_some_and(|stage| due_workspace(&stage).is_some());
+            if is_due {
+                warn_on_error("become a full node", promote(&app));
+            }
+        }
+    })
+}
+
+fn due_workspace(stage: &Stage) -> Option<Arc<Workspace>> {
+    match stage {
+        // A failed read is repeated by the next check.
+        Stage::Ready(workspace) if candidacy::is_due(workspace).unwrap_or(false) => Some(Arc::clone(workspace)),
+        _ => None,
+    }
+}
+
+fn promote(app: &App) -> Result<()> {
+    let promoted = {
+        let mut stage = app.stage.write();
+        let Some(workspace) = due_workspace(&stage) else {
+            return Ok(());
+        };
+        run_logged("reopen as full node", || {
+            session::reopen(app, &mut stage, workspace, |closed| candidacy::end(&closed.local_store))
+        })
+    };
+    app.listeners.emit_session_changed();
+    promoted
+}
