@@ -1,7 +1,7 @@
 //! `sealroad status` and the governance commands: votes on members, validators and rule sets.
 
 use super::client::Client;
-use super::{CliContext, maintenance, print_json, print_output, read_file};
+use super::{CliContext, applications, maintenance, print_json, print_output, read_file};
 use crate::output::outln;
 use app::business::alliance::local_state::parse_validator_file;
 use app::{ErrorCode, Result, UserError};
@@ -18,7 +18,7 @@ pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Arguments of a vote on a party.
 #[derive(Debug, Args)]
 pub(super) struct MemberVoteArgs {
-    /// did:key of the party.
+    /// Name or did:key of the party.
     party: String,
     /// The reason; visible to all members.
     #[arg(long)]
@@ -42,7 +42,7 @@ pub(super) struct ValidatorChangeArgs {
     /// KEY=W changes a validator's weight; W alone is the weight of those added; repeatable.
     #[arg(long, value_name = "KEY=W", group = "what")]
     weight: Vec<String>,
-    /// Vote on this proposal.
+    /// Vote on this proposal: its id, or its number in `network pending`.
     #[arg(long, num_args = 2, value_names = ["PROPOSAL", "yes|no"], conflicts_with_all = ["add", "remove", "weight"], group = "what")]
     vote: Vec<String>,
     /// The reason; visible to all members.
@@ -106,7 +106,7 @@ pub(super) fn list_field<'a>(value: &'a Value, name: &str) -> impl Iterator<Item
 }
 
 /// A name in the CLI's language, falling back to any other.
-fn localized_name(context: &CliContext, value: &Value) -> String {
+pub(super) fn localized_name(context: &CliContext, value: &Value) -> String {
     let languages = [context.language.tag(), "en", "zh", "de"];
     let name = languages
         .into_iter()
@@ -202,9 +202,14 @@ fn format_counts(codes: &Map<String, Value>) -> String {
 /// Votes on a party's membership and prints the vote's status.
 pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, membership: &str) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
-    let body = json!({ "party": member.party, "standing": membership, "reason": member.reason });
-    let receipt = submit(&client, json!({ "kind": "alliance.member-voted.1", "body": body }))?;
+    let party = applications::resolve_party(&client, &member.party)?;
+    let receipt = submit_member_vote(&client, &party, membership, &member.reason)?;
     print_receipt(context, &receipt, member.json)
+}
+
+pub(super) fn submit_member_vote(client: &Client, party: &str, standing: &str, reason: &str) -> Result<Value> {
+    let body = json!({ "party": party, "standing": standing, "reason": reason });
+    submit(client, json!({ "kind": "alliance.member-voted.1", "body": body }))
 }
 
 pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8> {
@@ -231,6 +236,10 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
                         .with("value", choice)
                         .with("expected", "yes, no"));
                 }
+            };
+            let proposal = match proposal.parse::<ledger::Hash>() {
+                Ok(_) => proposal.clone(),
+                Err(_) => applications::pending_field(&client, "proposal", proposal, "id")?,
             };
             json!({ "kind": "alliance.validators-voted.1", "body": { "proposal": proposal, "approve": approve } })
         }
@@ -294,7 +303,12 @@ pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value> {
         return Err(serde_json::from_value(problem.clone()).unwrap_or_else(UserError::bad_reply));
     }
     let signed = client.call(json!({ "call": "sign", "review": text_field(review, "review"), "draft": null }))?;
-    let first = |place: usize| signed["records"][0][place].as_str().unwrap_or_default().to_owned();
+    await_receipt(client, &signed["records"][0])
+}
+
+/// Waits briefly for a signed record, given as its id and status, to be confirmed.
+pub(super) fn await_receipt(client: &Client, signed: &Value) -> Result<Value> {
+    let first = |place: usize| signed[place].as_str().unwrap_or_default().to_owned();
     let (record, mut status) = (first(0), first(1));
     let until = Instant::now() + DECISION_TIMEOUT;
     while status != "confirmed" && Instant::now() < until {

@@ -3,7 +3,7 @@
 use super::client::{self, Client};
 use super::governance::{self, text_field};
 use super::network::JsonFlag;
-use super::{CliContext, absolute_path, file_error, keys_output, maintenance, print_output, read_file};
+use super::{CliContext, absolute_path, applications, file_error, keys_output, maintenance, print_output, read_file};
 use app::business::parties::phrase;
 use app::core::convert::encode_base64;
 use app::{ErrorCode, Result};
@@ -30,13 +30,16 @@ pub(super) enum KeysCommand {
     /// Recover with the printed kit, whose words are read from standard input: a new root key is created here and
     /// replaces the old one.
     Recover(RecoverArgs),
-    /// Join an existing firm from this machine: creates a key and shows it, so that it can be granted a mandate.
+    /// Join an existing firm from this machine: creates a key and asks the firm for its mandate.
     Join {
         /// The network's invitation.
         file: PathBuf,
-        /// did:key of the firm.
+        /// did:key of the firm, unless the invitation was made with `network invite --device`.
         #[arg(long)]
-        party: String,
+        party: Option<String>,
+        /// The name under which this machine asks.
+        #[arg(long)]
+        label: Option<String>,
         /// Print JSON.
         #[arg(long)]
         json: bool,
@@ -108,7 +111,7 @@ pub(super) struct RevocationArgs {
 /// Arguments of `keys grant`.
 #[derive(Debug, Args)]
 pub(super) struct GrantArgs {
-    /// did:key.
+    /// did:key, or the number, name or code of a machine in `network pending`.
     key: String,
     /// A label such as "Clerk 2" or "Scanner gate 4"; it is public, so use no personal names.
     #[arg(long)]
@@ -133,13 +136,22 @@ pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8> {
         KeysCommand::Show(JsonFlag { json }) => show_keys(context, json),
         KeysCommand::Kit { command } => run_kit(context, &command),
         KeysCommand::Recover(recover) => run_recover(context, &recover),
-        KeysCommand::Join { file, party, json } => join(context, &file, &party, json),
+        KeysCommand::Join {
+            file,
+            party,
+            label,
+            json,
+        } => join(context, &file, party, label.as_deref(), json),
         KeysCommand::Grant(grant) => {
             let mut kinds = grant.kind.clone();
             kinds.sort();
             kinds.dedup();
             let holder = if grant.device { "device" } else { "clerk" };
-            let body = json!({ "key": grant.key, "label": grant.label, "holder": holder, "kinds": kinds });
+            let key = match applications::is_did_key(&grant.key) {
+                true => grant.key.clone(),
+                false => applications::pending_field(&Client::open_unlocked(context)?, "device", &grant.key, "key")?,
+            };
+            let body = json!({ "key": key, "label": grant.label, "holder": holder, "kinds": kinds });
             submit(
                 context,
                 "parties.mandate-granted.1",
@@ -244,18 +256,41 @@ fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>> {
     Ok(typed)
 }
 
-fn join(context: &CliContext, file: &std::path::Path, party: &str, as_json: bool) -> Result<u8> {
+fn join(
+    context: &CliContext,
+    file: &std::path::Path,
+    party: Option<String>,
+    label: Option<&str>,
+    as_json: bool,
+) -> Result<u8> {
+    let invited = node::Invitation::parse(&read_file(file)?)?.firm;
+    let party = party.or(invited.map(|firm| firm.party.to_string()));
+    let party = party.ok_or(ErrorCode::KeysWhichFirm)?;
     let client = Client::open(context)?;
-    join_with_invitation(context, &client, file, party)?;
-    let page = client.request("keys")?;
-    print_output(&page, as_json, |page| keys_output::print_own_key_with_qr(context, page))
+    join_with_invitation(context, &client, file, &party, label)?;
+    let (page, applications) = (client.request("keys")?, client.request("applications")?);
+    print_output(&page, as_json, |page| {
+        keys_output::print_own_key_with_qr(context, page);
+        if applications["own"].is_object() {
+            context.print_fields("terminal.application-code", &applications["own"], &["code"]);
+        }
+    })
 }
 
-fn join_with_invitation(context: &CliContext, client: &Client, file: &std::path::Path, party: &str) -> Result<()> {
+fn join_with_invitation(
+    context: &CliContext,
+    client: &Client,
+    file: &std::path::Path,
+    party: &str,
+    label: Option<&str>,
+) -> Result<()> {
     let folder = context.folder()?;
     let passphrase = client::new_passphrase(context, &folder)?;
     let invitation = encode_base64(&read_file(file)?);
-    client.call(json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase }))?;
+    client.call(
+        json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase,
+        "label": label }),
+    )?;
     Ok(())
 }
 
@@ -268,7 +303,7 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
         let file = recover.invitation.as_ref().ok_or(ErrorCode::FirstRun)?;
         let of = read.owner.map(|(_, party)| party.to_string());
         let party = recover.party.clone().or(of).ok_or(ErrorCode::KeysWhichFirm)?;
-        join_with_invitation(context, &client, file, &party)?;
+        join_with_invitation(context, &client, file, &party, None)?;
     } else if let Client::Local(app) = &client {
         match client::unlock_if_known(context, app) {
             // Recovery then creates new keys.

@@ -1,5 +1,6 @@
 //! The `sealroad` command line. Command syntax and exit codes are stable, because scripts rely on them.
 
+mod applications;
 mod client;
 mod contract;
 mod credit;
@@ -273,6 +274,7 @@ pub fn run() -> ExitCode {
     };
     let log_folder = match arguments.command {
         Command::Serve { .. } => context.folder().ok(),
+        Command::Network { ref command } if command.keeps_running() => context.folder().ok(),
         // A mistyped folder is an error, and must not be created for the log.
         Command::Validator { .. } => context.folder().ok().filter(|folder| folder.is_dir()),
         _ => None,

@@ -1,8 +1,11 @@
 //! `sealroad network`: creates an alliance, joins one, and invites or admits others.
 
+use super::applications::{self, AdmitArgs, EntryArgs, OfferArgs};
 use super::client::Client;
-use super::{CliContext, client, governance, maintenance, migrate, print_json, read_file, write_file};
+use super::{CliContext, client, governance, maintenance, migrate, print_json, read_file, validator, write_file};
 use crate::output::outln;
+use app::business::alliance::application::{self, Offer};
+use app::business::alliance::connect::NodeOptions;
 use app::business::alliance::local_state::{parse_validator_file, save_validator};
 use app::business::alliance::setup;
 use app::business::alliance::setup::JoinAs;
@@ -33,8 +36,10 @@ pub(super) enum NetworkCommand {
         /// Use this invitation instead of the ledger.
         invitation: Option<PathBuf>,
     },
-    /// Print your own party id, which validators need to admit you.
+    /// Print your own party id.
     Party,
+    /// Found a network with your firm as its only validator, and write the invitation with which others apply.
+    Found(FoundArgs),
     /// Create a network: with all validators on this machine, or from validator files made with `network seat`.
     New(NewNetworkArgs),
     /// Open your own ledger to others, who may then join it and validate too; this cannot be undone.
@@ -45,8 +50,18 @@ pub(super) enum NetworkCommand {
     },
     /// Create your validator's keys if they are missing, and the validator file to give to the founders or an operator.
     Seat(ValidatorFileArgs),
-    /// Join the network of an invitation: as the validator whose keys are in the data folder, else as a member.
+    /// Apply to the network of an invitation, or join it as the validator whose keys are in the data folder.
     Join(JoinArgs),
+    /// Apply again, or offer to run a validator.
+    Apply {
+        #[command(flatten)]
+        offer: OfferArgs,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Show your own application, and the applicants and votes that await your decision.
+    Pending(JsonFlag),
     /// Migrate products and lots from a solo ledger to this one; each record keeps its provenance.
     Bring(migrate::MigrateArgs),
     /// Save the address of a validator that was added or has moved; it takes effect within seconds, also in your
@@ -62,6 +77,9 @@ pub(super) enum NetworkCommand {
         /// File to write.
         #[arg(long, value_name = "FILE", default_value = "invitation.json")]
         out: PathBuf,
+        /// For another computer of your own firm, which joins with `keys join`.
+        #[arg(long)]
+        device: bool,
         /// Print JSON.
         #[arg(long)]
         json: bool,
@@ -71,20 +89,56 @@ pub(super) enum NetworkCommand {
         /// The invitation.
         file: PathBuf,
     },
-    /// Vote to admit a party to this ledger; it takes more than a third of the validators' weight.
-    Admit {
-        #[command(flatten)]
-        member: governance::MemberVoteArgs,
-        /// As an authority, which can hold goods; that takes more than two thirds.
-        #[arg(long)]
-        authority: bool,
-    },
+    /// Vote for entries of `network pending`, or to admit a party given as did:key; admission takes more than a third of
+    /// the validators' weight.
+    Admit(AdmitArgs),
+    /// Decline applicants, or vote against proposals.
+    Decline(EntryArgs),
     /// Vote to suspend a party; it takes more than two thirds of the validators' weight.
     Suspend(governance::MemberVoteArgs),
     /// Propose another validator set, or vote on a proposal; more than two thirds of the weight decide.
     SetValidators(governance::ValidatorChangeArgs),
     /// Approve the newest rule set, after a backup; it comes into force once more than two thirds of the weight have approved.
     ApproveRules(JsonFlag),
+}
+
+impl NetworkCommand {
+    /// Whether it goes on to run a validator.
+    pub(super) const fn keeps_running(&self) -> bool {
+        matches!(
+            self,
+            Self::Found(FoundArgs { run: true, .. }) | Self::Join(JoinArgs { run: true, .. })
+        )
+    }
+}
+
+/// Arguments of `network found`.
+#[derive(Debug, Args)]
+pub(super) struct FoundArgs {
+    /// The firm's name.
+    #[arg(long)]
+    name: String,
+    /// The firm's country, ISO 3166-1 alpha-2.
+    #[arg(long, value_name = "XX")]
+    country: String,
+    /// The firm's role in trade.
+    #[arg(long, value_enum, default_value_t = RoleArg::Exporter)]
+    role: RoleArg,
+    /// The address at which others reach this machine.
+    #[arg(long, value_name = "HOST:PORT")]
+    address: String,
+    /// The network's name; by default the firm's.
+    #[arg(long, value_name = "NAME")]
+    network: Option<String>,
+    /// The invitation file to write.
+    #[arg(long, value_name = "FILE", default_value = "invitation.json")]
+    out: PathBuf,
+    /// Go on as `sealroad validator`.
+    #[arg(long)]
+    run: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
 }
 
 /// Whether to print JSON.
@@ -149,6 +203,11 @@ pub(super) struct JoinArgs {
     /// The firm's role in trade.
     #[arg(long, value_enum, default_value_t = RoleArg::Exporter)]
     role: RoleArg,
+    #[command(flatten)]
+    offer: OfferArgs,
+    /// Go on as `sealroad validator`.
+    #[arg(long)]
+    run: bool,
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -192,11 +251,13 @@ pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
         NetworkCommand::Bring(args) => migrate::run(context, &args),
         NetworkCommand::Know { seat: path } => save_validator_address(context, &path),
         NetworkCommand::Status(JsonFlag { json }) => governance::show_status(context, json),
-        NetworkCommand::Invite { out, json } => invite(context, &out, json),
+        NetworkCommand::Invite { out, device, json } => invite(context, &out, device, json),
         NetworkCommand::Trust { file } => trust_invitation(context, &file),
-        NetworkCommand::Admit { member, authority } => {
-            governance::vote_on_member(context, &member, if authority { "authority" } else { "admitted" })
-        }
+        NetworkCommand::Found(args) => found_network(context, &args),
+        NetworkCommand::Apply { offer, json } => applications::apply(context, &offer, json),
+        NetworkCommand::Pending(JsonFlag { json }) => applications::show_pending(context, json),
+        NetworkCommand::Admit(args) => applications::admit(context, &args),
+        NetworkCommand::Decline(entries) => applications::decide(context, &entries, "no"),
         NetworkCommand::Suspend(member) => governance::vote_on_member(context, &member, "suspended"),
         NetworkCommand::ApproveRules(JsonFlag { json }) => governance::approve_rules(context, json),
         NetworkCommand::SetValidators(change) => governance::change_validators(context, &change),
@@ -342,15 +403,70 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
     let folder = DataFolder::open(context.folder()?)?;
     let local_store = node::LocalStore::open(&folder)?;
     let lock = client::new_key_lock(context, folder.path())?;
-    let party = setup::join(&folder, &local_store, &lock, &invitation, JoinAs::New(&profile))?.to_string();
+    let offer = Offer {
+        contact: join.offer.contact.clone(),
+        validator: join.offer.validator.clone(),
+    };
+    let party = setup::join_with_offer(&folder, &local_store, &lock, &invitation, (&profile, &offer))?.to_string();
+    let code = application::load(&local_store)?.map(|own| own.code(&invitation.genesis.network()));
     let network = invitation.genesis.network().to_string();
     if join.json {
-        print_json(&json!({ "party": party, "network": network, "folder": folder.path() }))?;
+        print_json(&json!({ "party": party, "network": network, "folder": folder.path(), "code": code }))?;
     } else {
         let name = invitation.genesis.name();
         context.print("terminal.joined", &[("network", name), ("party", &party)]);
+        if let Some(code) = &code {
+            print_terms(context, &invitation);
+            context.print("terminal.application-code", &[("code", code)]);
+        }
     }
-    Ok(0)
+    drop((local_store, folder));
+    run_validator_if(context, join.run)
+}
+
+/// Prints who validates and what they will see. Nothing has been sent yet.
+fn print_terms(context: &CliContext, invitation: &Invitation) {
+    let names: Vec<&str> = invitation.seats.iter().map(|one| one.name.as_str()).collect();
+    context.print("terminal.application-validators", &[("names", &names.join(", "))]);
+    let terms: &[&str] = match (invitation.rules, &invitation.checkpoint) {
+        (Some(2..), _) => &["confidential", "hidden", "members"],
+        (_, Some(_)) => &["open", "hidden-open"],
+        (_, None) => &["unknown", "hidden-open"],
+    };
+    for term in terms {
+        context.print(&format!("joining.sees.{term}"), &[]);
+    }
+}
+
+fn run_validator_if(context: &CliContext, run: bool) -> Result<u8> {
+    let node_options = NodeOptions {
+        port: None,
+        views: false,
+    };
+    match run {
+        true => validator::run(context, node_options, false, None),
+        false => Ok(0),
+    }
+}
+
+fn found_network(context: &CliContext, args: &FoundArgs) -> Result<u8> {
+    let client = Client::open(context)?;
+    let passphrase = client::new_passphrase(context, &context.folder()?)?;
+    let profile = setup::minimal_profile(&args.name, &args.country, args.role.into());
+    let session = client.call(
+        json!({ "call": "found-network", "name": args.network, "profile": profile,
+        "passphrase": passphrase, "address": args.address }),
+    )?;
+    write_invitation(&client, &args.out, false)?;
+    drop(client);
+    let network = governance::text_field(&session["network"], "network");
+    if args.json {
+        print_json(&json!({ "network": network, "party": session["party"], "invitation": args.out }))?;
+    } else {
+        let path = args.out.display().to_string();
+        context.print("terminal.network-founded", &[("network", &network), ("path", &path)]);
+    }
+    run_validator_if(context, args.run)
 }
 
 fn trust_invitation(context: &CliContext, file: &Path) -> Result<u8> {
@@ -362,12 +478,20 @@ fn trust_invitation(context: &CliContext, file: &Path) -> Result<u8> {
     Ok(0)
 }
 
-fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8> {
-    let (client, _copy) = maintenance::open_existing(context)?;
-    let invited = client.request("invite")?;
+fn write_invitation(client: &Client, out: &Path, for_device: bool) -> Result<Value> {
+    let invited = match for_device {
+        true => client.call(json!({ "call": "invite", "device": true }))?,
+        false => client.request("invite")?,
+    };
     let content = invited.pointer("/file/content").and_then(Value::as_str);
     let content = content.ok_or(ErrorCode::BadReply)?;
     write_file(out, &decode_base64(content, "invitation")?)?;
+    Ok(invited)
+}
+
+fn invite(context: &CliContext, out: &Path, for_device: bool, json: bool) -> Result<u8> {
+    let (client, _copy) = maintenance::open_existing(context)?;
+    let invited = write_invitation(&client, out, for_device)?;
     let qr = invited["qr"].as_str();
     if json {
         return print_json(&json!({ "path": out, "qr": qr })).map(|()| 0);

@@ -1,0 +1,250 @@
+//! The commands for applications and pending votes: `network pending`, `apply`, `admit` and `decline`.
+
+use super::client::Client;
+use super::governance::{self, DECISION_TIMEOUT, POLL_INTERVAL, list_field, localized_name, text_field};
+use super::{CliContext, print_output};
+use crate::output::outln;
+use app::{ErrorCode, Result};
+use clap::Args;
+use serde_json::{Value, json};
+use std::time::Instant;
+
+/// The entries of `network pending` that a command is about.
+#[derive(Debug, Args)]
+pub(super) struct EntryArgs {
+    /// Number, name or code of an entry of `network pending`; repeatable.
+    #[arg(required = true, value_name = "WHO")]
+    who: Vec<String>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Arguments of `network admit`.
+#[derive(Debug, Args)]
+pub(super) struct AdmitArgs {
+    #[command(flatten)]
+    entries: EntryArgs,
+    /// The reason; visible to all members. With it, or with a did:key, the vote is on membership only.
+    #[arg(long)]
+    reason: Option<String>,
+    /// As an authority, which can hold goods; that takes more than two thirds.
+    #[arg(long)]
+    authority: bool,
+    /// Admit the firm, and leave its offer to run a validator open.
+    #[arg(long)]
+    member_only: bool,
+}
+
+/// What a firm adds to its application.
+#[derive(Debug, Args)]
+pub(super) struct OfferArgs {
+    /// Whom the operators can call about the application.
+    #[arg(long)]
+    pub(super) contact: Option<String>,
+    /// Offer to run a validator on this machine, which others reach at this address.
+    #[arg(long, value_name = "HOST:PORT")]
+    pub(super) validator: Option<String>,
+}
+
+/// Whether a text is an identifier rather than a name.
+pub(super) fn is_did_key(text: &str) -> bool {
+    text.starts_with("did:key:")
+}
+
+/// Finds the one entry that has this number, id, code or name, or else this part of a name.
+fn find<'a>(entries: &[&'a Value], who: &str) -> Result<&'a Value> {
+    let wanted = who.trim().to_lowercase();
+    let has_name = |entry: &Value, fits: &dyn Fn(&str) -> bool| {
+        let names = entry["name"].as_object().into_iter().flat_map(|names| names.values());
+        names.filter_map(Value::as_str).any(|name| fits(&name.to_lowercase()))
+    };
+    let is_number = wanted.parse::<u32>().is_ok();
+    let bare = |text: &str| text.replace(' ', "");
+    let by_handle =
+        |entry: &Value| text_field(entry, "number") == wanted || bare(&text_field(entry, "id")) == bare(&wanted);
+    // An applicant may have chosen a number as its name.
+    let by_name = |entry: &Value| !is_number && has_name(entry, &|name| name == wanted);
+    let by_part = |entry: &Value| !is_number && has_name(entry, &|name| name.contains(&wanted));
+    let tests: [&dyn Fn(&Value) -> bool; 3] = [&by_handle, &by_name, &by_part];
+    for test in tests.into_iter().filter(|_| !wanted.is_empty()) {
+        let found: Vec<&'a Value> = entries.iter().copied().filter(|entry| test(entry)).collect();
+        match found.as_slice() {
+            [] => {}
+            [only] => return Ok(*only),
+            _ => return Err(ErrorCode::ApplyAmbiguous.with("value", who)),
+        }
+    }
+    Err(ErrorCode::ApplyGone.with("value", who))
+}
+
+fn fresh_page(client: &Client) -> Result<Value> {
+    client.call(json!({ "call": "applications", "fresh": true }))
+}
+
+/// A member of the pending entry of this kind that `who` names.
+pub(super) fn pending_field(client: &Client, kind: &str, who: &str, field: &str) -> Result<String> {
+    let page = fresh_page(client)?;
+    let entries: Vec<&Value> = list_field(&page, "pending").filter(|one| one["kind"] == kind).collect();
+    Ok(text_field(find(&entries, who)?, field))
+}
+
+/// The did:key of the applicant or member that `who` names.
+pub(super) fn resolve_party(client: &Client, who: &str) -> Result<String> {
+    if is_did_key(who) {
+        return Ok(who.to_owned());
+    }
+    let (page, network) = (fresh_page(client)?, client.request("network")?);
+    let about_a_firm = |entry: &&Value| entry["kind"] != "proposal" && entry["kind"] != "device";
+    let mut entries: Vec<&Value> = list_field(&page, "pending").filter(about_a_firm).collect();
+    for member in list_field(&network, "members") {
+        if entries.iter().all(|entry| entry["party"] != member["party"]) {
+            entries.push(member);
+        }
+    }
+    Ok(text_field(find(&entries, who)?, "party"))
+}
+
+/// Prints our own application, and what awaits our decision.
+pub(super) fn show_pending(context: &CliContext, as_json: bool) -> Result<u8> {
+    print_page(context, &Client::open_unlocked(context)?, as_json)
+}
+
+/// Applies again or offers a validator, and prints where the application stands.
+pub(super) fn apply(context: &CliContext, offer: &OfferArgs, as_json: bool) -> Result<u8> {
+    let client = Client::open_unlocked(context)?;
+    client.call(json!({ "call": "apply", "contact": offer.contact, "validator": offer.validator }))?;
+    print_page(context, &client, as_json)
+}
+
+fn print_page(context: &CliContext, client: &Client, as_json: bool) -> Result<u8> {
+    let until = Instant::now() + DECISION_TIMEOUT;
+    while Instant::now() < until && client.request("applications")?["own"]["stage"] == "sending" {
+        std::thread::sleep(POLL_INTERVAL);
+    }
+    print_output(&fresh_page(client)?, as_json, |page| {
+        print_own(context, &page["own"]);
+        if list_field(page, "pending").next().is_none() {
+            context.print("terminal.pending-none", &[]);
+        }
+        print_entries(context, page);
+    })
+}
+
+fn print_own(context: &CliContext, own: &Value) {
+    if own.is_null() {
+        return;
+    }
+    let stage = format!("joining.stage.{}", text_field(own, "stage"));
+    context.print_fields(&stage, own, &["received", "validators"]);
+    if own["needed"] != 0 {
+        context.print_fields("joining.votes", own, &["votes", "needed"]);
+    }
+    for name in list_field(own, "declined_by") {
+        let names = localized_name(context, &json!({ "name": name }));
+        context.print("joining.declined-by", &[("names", &names)]);
+    }
+    context.print_fields("terminal.application-code", own, &["code"]);
+}
+
+fn print_entries(context: &CliContext, page: &Value) {
+    for entry in list_field(page, "pending") {
+        let addresses = list_field(entry, "addresses")
+            .filter_map(Value::as_str)
+            .map(str::to_owned);
+        let mut parts = vec![
+            localized_name(context, entry),
+            context.translate(&format!("joining.kind.{}", text_field(entry, "kind")), &[]),
+        ];
+        parts.extend(["code", "country", "contact"].map(|name| text_field(entry, name)));
+        parts.extend(addresses);
+        if entry["needed"] != 0 {
+            let [votes, needed] = ["votes", "needed"].map(|name| text_field(entry, name));
+            parts.push(context.translate("joining.votes", &[("votes", &votes), ("needed", &needed)]));
+        }
+        if entry["voted"] == true {
+            parts.push(context.translate("joining.voted", &[]));
+        }
+        parts.retain(|part| !part.is_empty());
+        outln!("{:>3}  {}", text_field(entry, "number"), parts.join(" · "));
+    }
+    if list_field(page, "pending").any(|entry| entry["code"].is_string()) {
+        context.print("joining.compare", &[]);
+    }
+}
+
+/// Votes for pending entries, or on the membership of any party.
+pub(super) fn admit(context: &CliContext, args: &AdmitArgs) -> Result<u8> {
+    let EntryArgs { who, json } = &args.entries;
+    if args.reason.is_none() && !args.authority && !who.iter().any(|one| is_did_key(one)) {
+        return decide(
+            context,
+            &args.entries,
+            if args.member_only { "member-only" } else { "yes" },
+        );
+    }
+    let standing = if args.authority { "authority" } else { "admitted" };
+    let reason = args.reason.clone();
+    let reason = reason.unwrap_or_else(|| context.translate("joining.reason", &[]));
+    let client = Client::open_unlocked(context)?;
+    let parties: Vec<String> = who
+        .iter()
+        .map(|one| resolve_party(&client, one))
+        .collect::<Result<_>>()?;
+    for party in parties {
+        let receipt = governance::submit_member_vote(&client, &party, standing, &reason)?;
+        governance::print_receipt(context, &receipt, *json)?;
+    }
+    Ok(0)
+}
+
+/// Gives one answer to pending entries, and prints the status of the last record that this signed.
+pub(super) fn decide(context: &CliContext, args: &EntryArgs, answer: &str) -> Result<u8> {
+    let client = Client::open_unlocked(context)?;
+    let page = fresh_page(&client)?;
+    let entries: Vec<&Value> = list_field(&page, "pending").collect();
+    let chosen: Vec<&Value> = args.who.iter().map(|who| find(&entries, who)).collect::<Result<_>>()?;
+    let ids: Vec<&Value> = chosen.iter().map(|entry| &entry["id"]).collect();
+    let signed = client.call(json!({ "call": "decide", "ids": ids, "answer": answer }))?;
+    match list_field(&signed, "records").last() {
+        Some(record) => governance::print_receipt(context, &governance::await_receipt(&client, record)?, args.json),
+        None => print_output(&json!({ "declined": ids }), args.json, |_| {
+            context.print("terminal.declined", &[]);
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn entry_is_found_only_if_it_is_unambiguous() {
+        let entry = |number: u32, name: &str| json!({ "number": number, "id": format!("abcd 000{number}"), "name": { "zh": name } });
+        let list = [
+            entry(1, "Wien"),
+            entry(2, "Wien Süd"),
+            entry(4, "3"),
+            entry(5, "Graz"),
+            entry(6, "graz"),
+        ];
+        let entries: Vec<&Value> = list.iter().collect();
+        let number = |who| {
+            find(&entries, who)
+                .map(|found| text_field(found, "number"))
+                .unwrap_or_else(|error| error.code)
+        };
+        let cases = [
+            ("2", "2"),
+            ("wien", "1"),
+            ("SÜD", "2"),
+            ("ABCD0005", "5"),
+            ("3", "apply.gone"),
+            ("", "apply.gone"),
+            ("Graz", "apply.ambiguous"),
+        ];
+        for (who, expected) in cases {
+            assert_eq!(number(who), expected, "{who}");
+        }
+    }
+}
