@@ -2,6 +2,7 @@
 //! against it still work.
 
 mod interface;
+mod reading;
 mod upgrade;
 
 use crate::processes::sealroad_command;

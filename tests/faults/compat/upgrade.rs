@@ -25,7 +25,7 @@ fn read_headers(folder: &Path) -> Vec<Header> {
 }
 
 /// The rule sets that a ledger has used, in order.
-fn rule_set_history(folder: &Path) -> Vec<RuleSet> {
+pub fn rule_set_history(folder: &Path) -> Vec<RuleSet> {
     let named = |header: &Header| RuleSet::from_hash(&header.rules).unwrap();
     let mut sets: Vec<RuleSet> = read_headers(folder).iter().map(named).collect();
     sets.dedup();
@@ -131,8 +131,8 @@ fn replaying_released_blocks_yields_identical_headers() {
 }
 
 /// Extracts the fixture alliance and moves it to free ports.
-fn alliance_fixture() -> ScratchDir {
-    let (scratch, first) = (extract_fixtures("released-lane"), reserve_range(4));
+pub fn alliance_fixture(name: &str) -> ScratchDir {
+    let (scratch, first) = (extract_fixtures(name), reserve_range(4));
     for at in 0..VALIDATORS {
         for name in ["network.json", "seat.json"] {
             let file = Path::new(&validator_dir(scratch.path(), at)).join(name);
@@ -149,7 +149,7 @@ fn alliance_fixture() -> ScratchDir {
 /// The validators start on the binary that `SEALROAD_RELEASED_BUILD` names, or else on this build.
 #[test]
 fn alliance_upgrades_one_validator_at_a_time() {
-    let scratch = alliance_fixture();
+    let scratch = alliance_fixture("released-lane");
     let dir_of = |at: usize| validator_dir(scratch.path(), at);
     let sets_of = |at: usize| rule_set_history(Path::new(&dir_of(at)));
     let released = std::env::var("SEALROAD_RELEASED_BUILD").ok();
