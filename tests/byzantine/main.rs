@@ -12,6 +12,7 @@ mod handshake_flood;
 mod headers;
 mod hints;
 mod link_faults;
+mod outsiders;
 mod pages;
 mod processes;
 mod proxy;

@@ -4,6 +4,7 @@ use crate::double_vote::vote_twice;
 use crate::testnet::TempFolder;
 use ledger::{Party, SecretKey};
 use node::{DataFolder, Invitation, KeyLock, Keystore};
+use sealroad_tests::desktop::PASSPHRASE;
 use sealroad_tests::peer_client::PeerClient;
 use sealroad_tests::ports::reserve_range;
 use serde_json::Value;
@@ -12,7 +13,6 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-const PASSPHRASE: &str = "only to try it out";
 const OFFENDER: usize = 3;
 /// Generous, because each status query spawns a process and the machine may be loaded.
 const TIMEOUT: Duration = Duration::from_secs(120);
@@ -28,18 +28,19 @@ fn cli_command(arguments: &[&str]) -> Command {
 }
 
 /// Runs a command that must succeed and returns its JSON output.
-fn run_json(arguments: &[&str]) -> Value {
+pub fn run_json(arguments: &[&str]) -> Value {
     let output = cli_command(arguments).output().unwrap();
     assert!(output.status.success(), "{arguments:?}: {output:?}");
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
 /// A validator or a desktop as a process.
-struct Process(Child);
+pub struct Process(Child);
 
 impl Process {
-    fn start(subcommand: &str, data: &str) -> Self {
-        let mut child = cli_command(&[subcommand, "--data", data])
+    pub fn start(command: &str, data: &str) -> Self {
+        let arguments: Vec<&str> = command.split(' ').chain(["--data", data]).collect();
+        let mut child = cli_command(&arguments)
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()

@@ -1,0 +1,161 @@
+//! Makes every reading call of the application about every target.
+
+use super::marks::{Marks, USED};
+use super::target::Target;
+use super::trade::{CONTAINER, now};
+use ledger::Subject;
+use sealroad_tests::desktop::Desktop;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+/// The calls that read nothing from the ledger, or that change something.
+const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample step-into unlock tariff places locate \
+    save-draft drafts discard-draft sign verify pin-network unpin-network pinned import-preview import-template \
+    import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
+    approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
+    aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about";
+
+/// The names that the application lists when it is given an unknown one.
+fn known_names(desktop: &Desktop, call: Value) -> Vec<String> {
+    let error = desktop.try_call(call).unwrap_err();
+    let (_, names) = error["values"]["what"]
+        .as_str()
+        .unwrap()
+        .split_once("expected one of")
+        .unwrap();
+    names.split('`').skip(1).step_by(2).map(str::to_owned).collect()
+}
+
+fn list_call(table: &str) -> Value {
+    json!({ "call": "list", "table": table, "text": "", "chip": "all", "sort": "number", "descending": false,
+        "offset": 0, "limit": 500 })
+}
+
+fn general_calls(desktop: &Desktop) -> Vec<Value> {
+    let pages = [
+        "session",
+        "home",
+        "parties",
+        "network",
+        "invite",
+        "desks",
+        "documents",
+        "keys",
+    ];
+    let mut calls = Vec::from(pages.map(|call| json!({ "call": call })));
+    calls.extend(
+        known_names(desktop, list_call("?"))
+            .iter()
+            .map(|table| list_call(table)),
+    );
+    calls.extend([USED, CONTAINER, "Duvet"].map(|text| json!({ "call": "search", "text": text, "limit": 100 })));
+    calls.extend([
+        json!({ "call": "verify-code", "code": CONTAINER }),
+        json!({ "call": "blocks", "below": null, "limit": 200 }),
+        json!({ "call": "records", "from": null, "to": null, "height": null, "offset": 0, "limit": 500 }),
+        json!({ "call": "customs-check", "typed": null, "filing": null }),
+    ]);
+    calls
+}
+
+fn subject_calls(subject: &Subject) -> Vec<Value> {
+    let late = json!({ "when": { "short": {} }, "owes": { "in-proportion": { "times": 10_000, "cap": 2_000 } } });
+    let mut calls = vec![
+        json!({ "call": "open", "subject": subject }),
+        json!({ "call": "trace", "subject": subject }),
+        json!({ "call": "search", "text": subject, "limit": 100 }),
+        json!({ "call": "verify-code", "code": subject }),
+    ];
+    for form in ["evidence", "epcis", "credential"] {
+        calls.push(json!({ "call": "export", "subject": subject, "record": null, "as": form }));
+    }
+    let paper = |paper: &str| json!({ "call": "paper", "paper": paper, "subject": subject, "language": "en" });
+    let inspection = json!({ "kind": "supply-chain.inspected.1",
+        "body": { "about": subject, "outcome": "passed", "at": now() } });
+    calls.extend(match subject.as_str().split(':').next().unwrap() {
+        "lot" => vec![
+            json!({ "call": "check", "payload": inspection }),
+            json!({ "call": "review", "payloads": [inspection] }),
+        ],
+        "order" => vec![
+            paper("quotation"),
+            paper("order-confirmation"),
+            json!({ "call": "contract-templates", "order": subject }),
+            json!({ "call": "contract-clause", "order": subject, "clause": late }),
+        ],
+        "contract" => vec![
+            paper("contract"),
+            paper("penalties"),
+            json!({ "call": "contract-replay", "contract": subject, "height": null }),
+        ],
+        "shipment" => vec![
+            paper("packing-list"),
+            json!({ "call": "filing-draft", "shipment": subject, "regime": null }),
+        ],
+        "filing" => vec![
+            paper("customs-case"),
+            json!({ "call": "customs-check", "typed": null, "filing": subject }),
+            json!({ "call": "ceb-export", "filing": subject, "particulars": null }),
+        ],
+        "invoice" => vec![paper("invoice")],
+        _ => Vec::new(),
+    });
+    calls
+}
+
+fn calls_about(desktop: &Desktop, target: &Target) -> Vec<Value> {
+    match target {
+        Target::Any => general_calls(desktop),
+        Target::Subject(subject) | Target::Published(subject) => subject_calls(subject),
+        Target::Record(id) => vec![
+            json!({ "call": "record", "id": id }),
+            json!({ "call": "consequences", "record": id }),
+            json!({ "call": "export", "subject": null, "record": id, "as": "vc" }),
+            json!({ "call": "document-save", "record": id, "place": "document.1", "to": desktop.folder.with_extension("txt") }),
+            json!({ "call": "picture", "hash": id, "seller": desktop.party }),
+        ],
+        Target::Party(party) => {
+            let subject = Subject::party(party);
+            vec![
+                json!({ "call": "credit", "about": party }),
+                json!({ "call": "paper", "paper": "credit-report", "subject": subject, "language": "en" }),
+            ]
+        }
+    }
+}
+
+/// The reply or the error, as text.
+fn send(desktop: &Desktop, call: Value) -> String {
+    match desktop.try_call(call.clone()) {
+        // The rest of a review is random.
+        Ok(review) if call["call"] == "review" => review["problems"].to_string(),
+        Ok(reply) => reply.to_string(),
+        Err(error) => {
+            assert_ne!(error["code"], "bad-call", "{call}: {error}");
+            error.to_string()
+        }
+    }
+}
+
+/// Fails if the application has a call that is neither made here nor known to read nothing.
+pub fn assert_no_call_is_forgotten(desktop: &Desktop, targets: &[Target]) {
+    let calls = targets.iter().flat_map(|target| calls_about(desktop, target));
+    let mut covered: BTreeSet<String> = calls.map(|call| call["call"].as_str().unwrap().to_owned()).collect();
+    covered.extend(OTHER_CALLS.split_whitespace().map(str::to_owned));
+    let mut all = known_names(desktop, json!({ "call": "?" }));
+    all.retain(|call| !covered.contains(call));
+    assert_eq!(all, [""; 0], "make these calls here, or list them as reading nothing");
+}
+
+/// What the replies give away, by target.
+pub fn survey(desktop: &Desktop, targets: &[Target], marks: &Marks) -> Vec<(Target, String)> {
+    let mut findings = Vec::new();
+    for target in targets {
+        for (at, call) in calls_about(desktop, target).iter().enumerate() {
+            let ask = |target: &Target| send(desktop, calls_about(desktop, target).swap_remove(at));
+            let found = target.disclosed_by(marks, ask);
+            findings.extend(found.map(|what| (target.clone(), format!("{} {what}", call["call"]))));
+        }
+    }
+    findings
+}

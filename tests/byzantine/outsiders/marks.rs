@@ -1,0 +1,137 @@
+//! The marked values of the trade, and the search for them in replies and files.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
+use ledger::Subject;
+use std::io::ErrorKind;
+use std::path::Path;
+
+/// Every number that the two firms choose begins with this.
+pub const USED: &str = "HUSHED";
+/// The numbers of the subjects that do not exist begin with this.
+pub const UNUSED: &str = "ABSENT";
+
+/// The buyer publishes a review, which names its order.
+pub const ORDER_NUMBER: &str = "HUSHED-order";
+/// The seller's own number for its supplier.
+pub const SUPPLIER_NUMBER: &str = "HUSHED-supplier";
+
+// The amounts have so many digits that no hash holds one by chance.
+pub const PRICE: i64 = 73_915_172_846;
+pub const FREIGHT: i64 = 48_206_139_571;
+pub const AMOUNT: i64 = PRICE + FREIGHT;
+pub const SELLER_CONTACT: &str = "Zhao Minghua";
+pub const BUYER_CONTACT: &str = "Katrin Vogelsang";
+pub const BUYER_NAME: &str = "Rheinbett Handelshaus";
+pub const BUYER_ADDRESS: &str = "Hafenkante 12, 47119 Duisburg";
+pub const SUPPLIER_NAME: &str = "Baishan Spinning Mill";
+pub const SUPPLIER_ADDRESS: &str = "7 Hunjiang Street, Baishan";
+pub const PHONE: &str = "+49 203 555 0142";
+pub const NOTE: &str = "Could the zips be white";
+pub const DOCUMENT: &str = "Pay to account DE02120300000000202051";
+
+pub const QUANTITY: i64 = 48_621;
+pub const MILL: &str = "Qingshui weaving shed";
+pub const ORIGIN: &str = "Changchun siding nine";
+pub const DESTINATION: &str = "Ruhrort quay four";
+pub const FORUM: &str = "Arbitration in Hamburg";
+pub const TRAIN: &str = "X8085 wagon 33";
+
+/// What not even a validator may hold.
+pub fn private_values() -> Vec<String> {
+    let people = [SELLER_CONTACT, BUYER_CONTACT, PHONE, NOTE, DOCUMENT];
+    let firms = [
+        BUYER_NAME,
+        BUYER_ADDRESS,
+        SUPPLIER_NAME,
+        SUPPLIER_ADDRESS,
+        SUPPLIER_NUMBER,
+    ];
+    let texts = people.into_iter().chain(firms).map(str::to_owned);
+    texts
+        .chain([PRICE, FREIGHT, AMOUNT].map(|amount| amount.to_string()))
+        .collect()
+}
+
+/// What the rules need, so that validators hold it, and no other firm may.
+pub fn ledger_values() -> Vec<String> {
+    let texts = [MILL, ORIGIN, DESTINATION, FORUM, TRAIN].map(str::to_owned);
+    texts.into_iter().chain([format!("\"value\":{QUANTITY}")]).collect()
+}
+
+/// The part of a subject's id that no other id has.
+pub fn telling_part(subject: &Subject) -> String {
+    match subject.as_str().rsplit(':').next() {
+        Some("self") | None => subject.to_string(),
+        Some(number) => number.to_owned(),
+    }
+}
+
+/// A value as text, in hexadecimal, and in both kinds of base64 at each of the three alignments.
+fn encodings(value: &str) -> Vec<String> {
+    let bytes = value.as_bytes();
+    let mut all = vec![value.to_owned(), hex(bytes)];
+    for skipped in 0..3 {
+        let whole_groups = bytes[skipped..].as_chunks::<3>().0.concat();
+        all.extend([
+            STANDARD_NO_PAD.encode(&whole_groups),
+            URL_SAFE_NO_PAD.encode(&whole_groups),
+        ]);
+    }
+    // A shorter text occurs by chance.
+    all.retain(|encoded| encoded == value || encoded.len() >= 8);
+    all
+}
+
+pub fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Values to search for.
+pub struct Marks(Vec<(String, Vec<String>)>);
+
+impl Marks {
+    pub fn new(values: impl IntoIterator<Item = String>) -> Self {
+        let encode = |value: String| (value.clone(), encodings(&value));
+        Self(values.into_iter().map(encode).collect())
+    }
+
+    /// The values that a text holds.
+    pub fn in_text(&self, text: &str) -> Vec<String> {
+        let holds = |encodings: &[String]| encodings.iter().any(|encoded| text.contains(encoded.as_str()));
+        let found = self.0.iter().filter(|(_, encodings)| holds(encodings));
+        found.map(|(value, _)| value.clone()).collect()
+    }
+
+    /// The values in the files under a path, each with its file.
+    pub fn in_files(&self, path: &Path) -> Vec<String> {
+        if path.is_dir() {
+            let entries = std::fs::read_dir(path).unwrap();
+            return entries
+                .flat_map(|entry| self.in_files(&entry.unwrap().path()))
+                .collect();
+        }
+        let bytes = match std::fs::read(path) {
+            // A running desktop has replaced a temporary file.
+            Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
+            read => read.unwrap(),
+        };
+        // Most of a database is zeros, and every value is ASCII.
+        let runs = bytes.split(|byte| !(b' '..=b'~').contains(byte));
+        let text = runs.filter(|run| run.len() > 5).collect::<Vec<_>>().join(&b'\n');
+        let found = self.in_text(std::str::from_utf8(&text).unwrap()).into_iter();
+        found.map(|value| format!("{}: {value}", path.display())).collect()
+    }
+}
+
+#[test]
+fn encoded_values_are_found() {
+    let marks = Marks::new([BUYER_CONTACT.to_owned()]);
+    for before in ["", "a", "ab"] {
+        let text = format!("{before}{BUYER_CONTACT}, Duisburg");
+        for encoded in [STANDARD_NO_PAD.encode(&text), hex(text.as_bytes()), text] {
+            assert_eq!(marks.in_text(&encoded), [BUYER_CONTACT], "{encoded}");
+        }
+    }
+    assert!(marks.in_text(SELLER_CONTACT).is_empty());
+}

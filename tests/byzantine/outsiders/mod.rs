@@ -1,0 +1,225 @@
+//! Tests that no route of a validator and no call of the application gives an outsider anything of two other firms'
+//! trade, and that the validators hold none of its private values.
+//!
+//! The outsiders are a competing member, a suspended member, the holder of an invitation and a revoked device. The same
+//! requests by a party to the trade are the control.
+
+mod calls;
+mod intrusions;
+mod lane;
+mod marks;
+mod routes;
+mod target;
+mod trade;
+
+use lane::{Lane, VALIDATORS, profile};
+use ledger::{Party, Subject};
+use marks::{BUYER_ADDRESS, BUYER_CONTACT, BUYER_NAME, Marks, ORDER_NUMBER, PHONE};
+use node::transport::Path;
+use routes::{Asker, Finding, Survey};
+use sealroad_tests::desktop::Desktop;
+use sealroad_tests::peer_client::random_key;
+use serde_json::json;
+use std::collections::BTreeSet;
+use target::Target;
+use trade::{CONTAINER, Firms, Trade};
+
+/// A finished trade, and what is asked about it.
+struct Case {
+    lane: Lane,
+    trade: Trade,
+    targets: Vec<Target>,
+    /// What the trade's records say.
+    contents: Marks,
+    /// The same, and the ids of its subjects.
+    everything: Marks,
+}
+
+impl Case {
+    fn new(lane: Lane, trade: Trade) -> Self {
+        let mut targets = vec![Target::Any];
+        targets.extend(trade.subjects().into_iter().map(Target::Subject));
+        targets.extend(trade.records.iter().map(|(_, id)| Target::Record(*id)));
+        let parties = [trade.seller, trade.buyer, trade.carrier, trade.lender];
+        targets.extend(parties.map(Target::Party));
+        let mut published = vec![trade.published("product"), trade.published("listing")];
+        published.extend(parties.iter().map(Subject::party));
+        published.push(Subject::code("container", CONTAINER).unwrap());
+        targets.extend(published.into_iter().map(Target::Published));
+        let mut contents = [marks::private_values(), marks::ledger_values()].concat();
+        contents.extend(trade.records.iter().map(|(_, id)| id.to_string()));
+        let ids = trade
+            .subjects()
+            .into_iter()
+            .map(|subject| marks::telling_part(&subject));
+        Self {
+            everything: Marks::new(ids.chain(contents.clone())),
+            contents: Marks::new(contents),
+            lane,
+            trade,
+            targets,
+        }
+    }
+
+    fn ask_routes(&self, asker: &Asker, at: usize) -> Vec<Finding> {
+        let survey = Survey {
+            asker,
+            network: self.lane.invitation.genesis.network(),
+            validator: &self.lane.invitation.seats[at],
+            height: self.lane.height(),
+            audiences: &[self.trade.seller, self.trade.buyer],
+        };
+        survey.run(&self.targets, &self.everything)
+    }
+
+    /// The control: the parties' own requests bring every subject and record, on every route that serves them.
+    fn assert_parties_are_served(&self, parties: [&Asker; 2]) {
+        let findings: Vec<Finding> = parties.iter().flat_map(|asker| self.ask_routes(asker, 0)).collect();
+        let secret = self.targets.iter().filter(|target| target.absent_twin().is_some());
+        let unseen: Vec<&Target> = secret
+            .filter(|target| findings.iter().all(|found| found.target != **target))
+            .collect();
+        assert!(unseen.is_empty(), "not even the parties get {unseen:?}");
+        let routes: BTreeSet<Path> = findings.iter().map(|found| found.path).collect();
+        let serving = [Path::RecordStatus, Path::Follow, Path::Evidence, Path::Attest];
+        assert!(serving.iter().all(|path| routes.contains(path)), "{routes:?}");
+    }
+
+    /// The control for the calls.
+    fn assert_seller_sees_trade(&self, seller: &Desktop) {
+        calls::assert_no_call_is_forgotten(seller, &self.targets);
+        let subjects = ["lot", "order", "contract", "shipment", "filing", "invoice", "finance"];
+        let mut targets = Vec::from(subjects.map(|one| Target::Subject(self.trade.subject(one))));
+        targets.extend([Target::Any, Target::Record(self.trade.record("marketplace.quoted"))]);
+        let findings = calls::survey(seller, &targets, &self.contents);
+        targets.retain(|target| findings.iter().all(|(found, _)| found != target));
+        assert!(targets.is_empty(), "not even the seller sees {targets:?}");
+    }
+
+    /// Waits until the desktops have had a whole round of sync with each validator.
+    fn wait_for_rounds(&self, desktops: &[(&str, Desktop)]) {
+        for _ in 0..=VALIDATORS {
+            self.lane.admit(&Party::of(random_key().public()));
+            let height = self.lane.height();
+            for (_, desktop) in desktops {
+                desktop.wait_until(&json!({ "call": "network" }), |page| {
+                    page["height"].as_u64() >= Some(height)
+                });
+            }
+        }
+    }
+
+    /// What running desktops are sent unasked, and what their calls bring.
+    fn leaks_in_calls(&self, desktops: &[(&str, Desktop)]) -> Vec<String> {
+        let mut leaks = Vec::new();
+        self.wait_for_rounds(desktops);
+        for (name, desktop) in desktops {
+            let mut held = self.everything.in_files(&desktop.folder);
+            held.retain(|found| !found.ends_with(ORDER_NUMBER));
+            leaks.extend(held.iter().map(|found| format!("{name} was sent {found}")));
+            // The first calls make the desktop request what it lacks.
+            calls::survey(desktop, &self.targets, &self.contents);
+        }
+        self.wait_for_rounds(desktops);
+        for (name, desktop) in desktops {
+            let findings = calls::survey(desktop, &self.targets, &self.contents).into_iter();
+            leaks.extend(findings.map(|(target, what)| format!("{name}: {target:?}: {what}")));
+            let held = self.contents.in_files(&desktop.folder).into_iter();
+            leaks.extend(held.map(|found| format!("{name} has fetched {found}")));
+        }
+        leaks
+    }
+
+    fn leaks_in_routes(&self, asker: &Asker) -> Vec<String> {
+        let findings = (0..VALIDATORS).flat_map(|at| self.ask_routes(asker, at));
+        let describe = |Finding { path, target, what }| format!("{}: {path:?}: {target:?}: {what}", asker.name);
+        let leaks: BTreeSet<String> = findings.map(describe).collect();
+        leaks.into_iter().collect()
+    }
+
+    /// The private values in the validators' files, which include their logs.
+    fn leaks_in_validators(&mut self) -> Vec<String> {
+        self.lane.stop();
+        let mut leaks = Vec::new();
+        for data in (0..VALIDATORS).map(|at| self.lane.data(at)) {
+            // The controls: the search finds what a validator does hold, and there is a detailed log.
+            assert!(!Marks::new(marks::ledger_values()).in_files(&data).is_empty());
+            assert!(!Marks::new(["DEBUG".to_owned()]).in_files(&data.join("logs")).is_empty());
+            leaks.extend(Marks::new(marks::private_values()).in_files(&data));
+        }
+        leaks
+    }
+}
+
+fn asker(name: &'static str, desktop: &Desktop) -> Asker {
+    Asker {
+        name,
+        party: desktop.party,
+        key: Some(desktop.signing_key()),
+    }
+}
+
+fn join_firms(lane: &Lane) -> Firms {
+    let mut buyer = profile(BUYER_NAME, "DE", "buyer");
+    buyer["visibility"] = json!("unlisted");
+    buyer["address"] = json!(BUYER_ADDRESS);
+    buyer["contacts"] = json!([{ "name": BUYER_CONTACT, "phone": PHONE }]);
+    Firms {
+        seller: lane.join("seller", profile("Jilin Home Textiles", "CN", "exporter")),
+        buyer: lane.join("buyer", buyer),
+        carrier: lane.join("carrier", profile("Eurasia Rail", "PL", "carrier")),
+        lender: lane.join("lender", profile("Elbe Bank", "DE", "lender")),
+    }
+}
+
+#[test]
+fn outsiders_learn_nothing_of_a_trade() {
+    let lane = Lane::start();
+    let mut firms = join_firms(&lane);
+    let competitor = lane.join("competitor", profile("Hebei Linen", "CN", "exporter"));
+    let suspended = lane.join("suspended", profile("Shady Trading", "DE", "buyer"));
+    lane.suspend(&suspended.party);
+    let mut invited = lane.invite("invited", profile("Curious", "DE", "buyer"));
+    invited.stop();
+    let clerk = lane.add_clerk(&mut firms.seller);
+    let trade = Trade::run(&mut firms);
+    let mut case = Case::new(lane, trade);
+    let mut desktops = [
+        ("competitor", competitor),
+        ("suspended", suspended),
+        ("invited", invited),
+        ("revoked", clerk),
+    ];
+    let mut askers = Vec::from(desktops.each_ref().map(|(name, desktop)| asker(name, desktop)));
+
+    // Until it is revoked, the clerk's key reads for the seller.
+    case.assert_parties_are_served([&askers[3], &asker("buyer", &firms.buyer)]);
+    firms.seller.run(|seller| {
+        case.assert_seller_sees_trade(seller);
+        let key = askers[3].key.as_ref().unwrap().public();
+        seller.sign(
+            "parties.mandate-revoked",
+            json!({ "key": key, "reason": "left the firm" }),
+        );
+    });
+
+    desktops.iter_mut().for_each(|(_, desktop)| desktop.start());
+    let mut leaks = case.leaks_in_calls(&desktops);
+    let network = case.lane.invitation.genesis.network();
+    let client = askers[0].connect(network, &case.lane.invitation.seats[0]);
+    let revealed = intrusions::intrude(&askers[0], &desktops[0].1, &client, &case.trade, network);
+    leaks.extend(
+        revealed
+            .iter()
+            .map(|subject| format!("a record about {subject} shows that it exists")),
+    );
+    desktops.iter_mut().for_each(|(_, desktop)| desktop.stop());
+    askers.push(Asker {
+        name: "without a certificate",
+        party: askers[2].party,
+        key: None,
+    });
+    leaks.extend(askers.iter().flat_map(|asker| case.leaks_in_routes(asker)));
+    leaks.extend(case.leaks_in_validators());
+    assert!(leaks.is_empty(), "{} leaks:\n{}", leaks.len(), leaks.join("\n"));
+}
