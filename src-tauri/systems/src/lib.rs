@@ -18,6 +18,7 @@ pub mod logistics;
 pub mod marketplace;
 pub mod parties;
 mod payload;
+pub mod projection;
 #[cfg(test)]
 mod properties_tests;
 mod rule_set;

@@ -272,6 +272,11 @@ impl Payload {
         parties.chain([*author]).collect()
     }
 
+    /// The firms that its private fields are meant for, including partners without a key.
+    pub(crate) fn recipients(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<crate::shared::goods::PartyRef> {
+        self.record_body().readers(author, lookup)
+    }
+
     /// The details of a product, as defined or amended.
     #[must_use]
     pub const fn product(&self) -> Option<&supply_chain::records::ProductDefined> {

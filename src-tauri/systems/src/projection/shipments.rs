@@ -1,0 +1,129 @@
+//! States the progress and contents of the shipments that an audience may see.
+
+use super::notices::notice_of;
+use super::{
+    AttestedContent, AttestedEvent, AttestedPlace, AttestedShipment, Committed, NoticeKind, Projector, Result,
+};
+use crate::logistics::records::{CorrectionReason, Packed};
+use crate::shared::goods::{EventTime, PartyRef, Place, Quantity};
+use crate::shared::state_parts::StoredPlace;
+use crate::{KindId, Payload, State};
+use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
+
+/// The shipment, time and place of a record that is an event of a journey.
+fn event_of(payload: &Payload) -> Option<(&Subject, &EventTime, Option<&Place>)> {
+    Some(match payload {
+        Payload::Packed(record) => (&record.shipment, &record.at, Some(&record.place)),
+        Payload::Departed(record) => (&record.shipment, &record.at, Some(&record.place)),
+        Payload::Arrived(record) => (&record.shipment, &record.at, Some(&record.place)),
+        Payload::Delivered(record) => (&record.shipment, &record.at, Some(&record.place)),
+        Payload::CustodyStated(record) => (&record.shipment, &record.at, Some(&record.place)),
+        Payload::ExceptionRaised(record) => (&record.shipment, &record.at, Some(&record.place)),
+        Payload::HandoverAccepted(record) => (&record.shipment, &record.at, None),
+        _ => return None,
+    })
+}
+
+impl Projector<'_> {
+    pub(super) fn state_shipments(&mut self) -> Result<()> {
+        let shown: Vec<Subject> = self.scope.deals.union(&self.scope.deliveries).cloned().collect();
+        let is_logistics = |kind: &KindId| kind.text().starts_with("logistics.");
+        let kinds: Vec<KindId> = KindId::ALL.iter().copied().filter(is_logistics).collect();
+        for subject in shown {
+            let state = self.require(&subject)?.state;
+            let State::Shipment(shipment) = &*state else { continue };
+            let mut records = self.source.records(&subject, Some(kinds.as_slice()))?;
+            // The consignee's own packings take from this shipment.
+            records.retain(|one| event_of(&one.payload).is_none_or(|(shipment, ..)| *shipment == subject));
+            let is_open = self.reader.is_some();
+            let [consignor, consignee] =
+                [&shipment.consignor, &shipment.consignee].map(|who| is_open.then(|| who.clone()));
+            self.firms.extend(consignor.iter().chain(&consignee).cloned());
+            let described = AttestedShipment {
+                consignee,
+                consignor,
+                contents: self.contents(&subject, &records),
+                destination: self.place(&shipment.destination),
+                events: self.events(&subject, &records),
+                exceptions: u32::try_from(shipment.exceptions.len()).unwrap_or(u32::MAX),
+                expected: shipment.current_eta(),
+                origin: self.place(&shipment.origin),
+                stage: shipment.stage,
+                subject,
+            };
+            self.facts.shipments.push(described);
+        }
+        Ok(())
+    }
+
+    fn place(&self, place: &StoredPlace) -> AttestedPlace {
+        AttestedPlace {
+            locode: place.locode.clone(),
+            name: self.reader.is_some().then(|| place.name.clone()),
+        }
+    }
+
+    /// The packed amounts. Those in the state fall as the consignee uses the goods.
+    fn contents(&self, shipment: &Subject, records: &[Committed]) -> Vec<AttestedContent> {
+        let packings = records.iter().filter_map(|one| match &one.payload {
+            Payload::Packed(packed) => Some(packed),
+            _ => None,
+        });
+        let packages = packings.flat_map(|packed: &Packed| &packed.packages);
+        let is_shown = |goods: &Subject| match self.scope.deliveries.contains(shipment) {
+            true => goods == self.about,
+            false => self.scope.goods.contains(goods),
+        };
+        let mut sums = BTreeMap::new();
+        for content in packages.flat_map(|package| &package.contents) {
+            if is_shown(&content.subject) {
+                let (sum, _) = sums.entry(&content.subject).or_insert((0_i64, content.quantity.unit));
+                *sum = sum.saturating_add(content.quantity.millionths().unwrap_or_default());
+            }
+        }
+        let content = sums.into_iter().map(|(goods, (sum, unit))| AttestedContent {
+            goods: goods.clone(),
+            quantity: self.reader.is_some().then(|| Quantity::from_millionths(sum, unit)),
+        });
+        content.collect()
+    }
+
+    fn events(&mut self, shipment: &Subject, records: &[Committed]) -> Vec<AttestedEvent> {
+        let mut events: Vec<(Hash, AttestedEvent)> = Vec::new();
+        for one in records {
+            self.reflect(one.height);
+            if let Some((_, at, place)) = event_of(&one.payload) {
+                let author = self.reader.is_some().then_some(*one.record.party());
+                self.firms.extend(author.map(PartyRef::Party));
+                let event = AttestedEvent {
+                    at: at.clone(),
+                    author,
+                    exception: match &one.payload {
+                        Payload::ExceptionRaised(raised) => Some(raised.code),
+                        _ => None,
+                    },
+                    kind: one.payload.kind_id().name().to_owned(),
+                    place: place.map(|place| self.place(&StoredPlace::from_place(place))),
+                };
+                events.push((one.record.id(), event));
+            }
+            let Payload::ShipmentCorrected(correction) = &one.payload else {
+                continue;
+            };
+            let mut notice = notice_of(NoticeKind::Correction, one);
+            notice.corrects = Some("movement".to_owned());
+            self.add_notice(one, notice, Some(shipment), shipment);
+            events.retain(|(id, _)| *id != correction.record || correction.reason != CorrectionReason::DidNotOccur);
+            for (_, event) in events.iter_mut().filter(|(id, _)| *id == correction.record) {
+                if let Some(at) = &correction.at {
+                    event.at = at.clone();
+                }
+                if let Some(place) = &correction.place {
+                    event.place = Some(self.place(&StoredPlace::from_place(place)));
+                }
+            }
+        }
+        events.into_iter().map(|(_, event)| event).collect()
+    }
+}

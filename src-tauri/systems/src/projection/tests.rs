@@ -1,0 +1,1 @@
+//! Tests what statements show and withhold.
