@@ -334,6 +334,8 @@ pub mod system_layers {
 }
 
 const SYSTEMS_DIR: &str = "src-tauri/systems/src/";
+/// The folder that, like the top-level files, composes the systems and is none itself.
+const PROJECTION: &str = "projection";
 
 fn check_system_layers(tree: &Tree) -> Vec<Offence> {
     let in_systems =
@@ -346,7 +348,7 @@ fn check_system_layers(tree: &Tree) -> Vec<Offence> {
                 .split_once('/')
                 .map(|(system, _)| system)
         })
-        .filter(|system| *system != "shared")
+        .filter(|system| !["shared", PROJECTION].contains(system))
         .collect();
     let mut found = Vec::new();
     for source in tree.rust_sources().filter(in_systems) {
@@ -470,6 +472,7 @@ pub mod state_variants_stay_private {
         for source in tree.rust_sources() {
             let inside = source.path.strip_prefix(super::SYSTEMS_DIR);
             let system = inside.and_then(|inside| Some(inside.split_once('/')?.0));
+            let system = system.filter(|system| *system != super::PROJECTION);
             if system.is_none() && source.path != EFFECTS_FILE {
                 continue;
             }
