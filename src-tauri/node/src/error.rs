@@ -86,6 +86,18 @@ pub enum NodeError {
     /// No full node responds.
     #[error("no validator answers")]
     Unreachable,
+    /// The validators attest nothing about this subject to this requester, or it does not exist.
+    #[error("the validators refuse to attest it")]
+    AttestationRefused,
+    /// Too few validators signed the same statement.
+    #[error("too few validators attested it")]
+    NotAttested,
+    /// A solo ledger attests with its vote key, which is locked or missing.
+    #[error("no vote key to attest with")]
+    NoAttestingKey,
+    /// The statement would exceed a limit.
+    #[error("too large for one statement")]
+    StatementTooLarge,
     /// The operating system's random number generator failed.
     #[error("the operating system has no randomness")]
     Randomness,
@@ -178,6 +190,10 @@ impl NodeError {
             Self::Busy => "node.busy",
             Self::Stopped => "node.stopped",
             Self::Unreachable => "node.unreachable",
+            Self::AttestationRefused => "node.attestation-refused",
+            Self::NotAttested => "node.not-attested",
+            Self::NoAttestingKey => "node.no-attesting-key",
+            Self::StatementTooLarge => "node.statement-too-large",
             Self::Randomness => "node.randomness",
             Self::Unknown(_) => "node.unknown",
         }
@@ -210,6 +226,10 @@ impl NodeError {
             | Self::PassphraseTooShort
             | Self::Busy
             | Self::Stopped
+            | Self::AttestationRefused
+            | Self::NotAttested
+            | Self::NoAttestingKey
+            | Self::StatementTooLarge
             | Self::Unreachable
             | Self::Randomness => {
                 vec![]
@@ -226,7 +246,7 @@ impl NodeError {
     pub const fn is_retryable(&self) -> bool {
         matches!(
             self,
-            Self::InUse { .. } | Self::DiskFull | Self::Io { .. } | Self::Busy | Self::Unreachable
+            Self::InUse { .. } | Self::NotAttested | Self::DiskFull | Self::Io { .. } | Self::Busy | Self::Unreachable
         )
     }
 }

@@ -51,6 +51,7 @@ pub use private::attachments::{
 };
 pub use private::fields::{PrivateFields, PrivateValue};
 pub use random::random;
+pub use runtime::attest::{Attested, Question};
 pub use runtime::credit_reports::{CreditQuestion, CreditStatement};
 pub use runtime::light::client::LightStatus;
 pub use runtime::metrics::NodeMetrics;
@@ -82,4 +83,5 @@ pub mod fuzzing {
     pub use crate::exchange::{ExchangeMessage, OpeningVerdict};
     pub use crate::p2p::ApplyRequest;
     pub use crate::p2p::ChunkRequest;
+    pub use crate::runtime::attest::{AttestRequest, AttestResponse};
 }

@@ -64,25 +64,7 @@ fn attach_proofs(
         })
         .collect::<Result<Vec<_>>>()?;
     let records = prove_records(&chain.store, &contents.records)?;
-    let heights: BTreeSet<u64> = contents
-        .records
-        .values()
-        .map(|stored| stored.height)
-        .filter(|height| *height != head.height)
-        .collect();
-    let blocks = heights
-        .into_iter()
-        .map(|height| {
-            let found = chain.store.block(height)?;
-            let header = found
-                .ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("block {height} is missing")))?
-                .header;
-            Ok(ShownBlock {
-                header,
-                path: chain.store.history_path(head.height - 1, height)?,
-            })
-        })
-        .collect::<Result<Vec<_>>>()?;
+    let blocks = prove_blocks(&chain.store, head.height, &contents.records)?;
     let evidence = Evidence {
         about: about.clone(),
         blocks,
@@ -146,8 +128,25 @@ fn collect_contents(store: &Store, about: &Subject) -> Result<EvidenceContents> 
     Ok(contents)
 }
 
+/// Proves the blocks of the records, other than the head, under the head's history root.
+pub fn prove_blocks(store: &Store, head: u64, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownBlock>> {
+    let heights: BTreeSet<u64> = records.values().map(|stored| stored.height).collect();
+    let prove = |height: u64| {
+        let missing = || NodeError::damaged(LEDGER_FILE, format!("block {height} is missing"));
+        Ok(ShownBlock {
+            header: store.block(height)?.ok_or_else(missing)?.header,
+            path: store.history_path(head - 1, height)?,
+        })
+    };
+    heights
+        .into_iter()
+        .filter(|height| *height != head)
+        .map(prove)
+        .collect()
+}
+
 /// Builds each record's inclusion proof, reading each block's leaves once.
-fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>> {
+pub fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>> {
     let mut leaves: (u64, Vec<Hash>) = (0, Vec::new());
     records
         .values()

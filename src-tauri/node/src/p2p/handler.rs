@@ -7,6 +7,7 @@ use super::validators::ValidatorDirectory;
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
 use crate::error::{NodeError, Result};
 use crate::runtime::Node;
+use crate::runtime::attest::AttestRequest;
 use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
@@ -64,6 +65,14 @@ impl RequestHandler {
         Ok(Reply::whole(Bytes::new()))
     }
 
+    fn serve_attestation(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
+        let Some(asked) = AttestRequest::parse(&request.body) else {
+            return Ok(malformed_reply("question"));
+        };
+        let requester = super::requester::Requester::identify(node, &self.validators, from, &request.credentials)?;
+        super::attest::serve(node, &requester, &asked)
+    }
+
     /// Serves a document chunk to a contact.
     fn serve_document(&self, from: &PublicKey, query: &str) -> Result<Reply> {
         match (self.contacts.get(from), self.contacts.attachments()) {
@@ -102,12 +111,13 @@ impl PeerService for RequestHandler {
             Path::RecordStatus => record_status(&node, &request.body),
             Path::Apply => (self.applications.handle(&node, &from, &request))
                 .map(|reply| reply.unwrap_or_else(|| malformed_reply("application"))),
+            Path::Attest => self.serve_attestation(&node, &from, &request),
             Path::Head => serve_head(&node),
             Path::Blocks => serve_blocks(&node, &request.query),
             Path::Evidence => serve_evidence(&node, &request.query),
             Path::Light => serve_headers(&node, &request.body),
             Path::Follow => serve_page(&node, &request.body),
-            Path::RecordsWanted | Path::Peers | Path::Mailbox | Path::Attest => {
+            Path::RecordsWanted | Path::Peers | Path::Mailbox => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
         };

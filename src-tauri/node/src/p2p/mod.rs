@@ -2,6 +2,7 @@
 //! from the ledger.
 
 mod applications;
+mod attest;
 mod broadcast;
 mod connection;
 mod contacts;
@@ -106,6 +107,7 @@ impl Network {
         let (links, fetching) = ValidatorLinks::start(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators))?;
         let links = Arc::new(links);
         node.set_broadcast(Arc::clone(&links) as Arc<dyn crate::runtime::workers::Broadcast>)?;
+        attest::connect(node, &net, &validators);
         let mut threads = vec![fetching];
         if let Some(party) = membership.party {
             node.set_party(party)?;

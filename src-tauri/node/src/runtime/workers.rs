@@ -98,11 +98,22 @@ pub trait ProofProvider: Send + Sync {
     fn state_proof(&self, subject: &ledger::Subject) -> Result<Vec<u8>>;
 }
 
+/// Sends requests for attestations.
+pub trait Attester: Send + Sync {
+    /// Asks the validator with this vote key, and waits for its response.
+    ///
+    /// # Errors
+    /// If it refuses or cannot be reached.
+    fn ask(&self, vote: &PublicKey, request: Vec<u8>) -> Result<Vec<u8>, transport::RequestError>;
+}
+
 /// The driver state that is shared with other threads.
 #[derive(Default)]
 pub struct SharedState {
     /// Set once, when a light node can reach its peers.
     pub proof_provider: OnceLock<Arc<dyn ProofProvider>>,
+    /// Set once, when validators can be reached.
+    pub attester: OnceLock<Arc<dyn Attester>>,
     pub head: RwLock<Option<Head>>,
     pub halt: RwLock<Option<Halt>>,
     pub rules: RwLock<crate::RuleStatus>,

@@ -1,0 +1,12 @@
+//! Attestations: validators compute a statement from states that the requester may not read, and sign it (protocol
+//! section 25).
+
+mod client;
+mod disclosure;
+mod message;
+mod server;
+mod source;
+
+pub use client::Attested;
+pub use message::{AttestRequest, AttestResponse, Question};
+pub use server::{Asker, Declined};
