@@ -165,6 +165,7 @@ error_codes! {
     NodeNoLedger = "node.no-ledger",
     NodeUnknown = "node.unknown",
     NodeUnreachable = "node.unreachable",
+    NodeWithheld = "node.withheld",
     NodeWrongPassphrase = "node.wrong-passphrase",
     NotAPicture = "not-a-picture",
     NotASeat = "not-a-seat",

@@ -82,6 +82,7 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "logistics",
     "marketplace",
     "parties",
+    "reading",
     "sealed",
     "supply-chain",
     "cli",

@@ -104,6 +104,9 @@ pub enum NodeError {
     /// The requested item is unknown.
     #[error("unknown: {0}")]
     Unknown(String),
+    /// The subject does not exist, or its evidence holds a subject that the requester may not read.
+    #[error("withheld: {0}")]
+    Withheld(String),
 }
 
 /// Why a node that could confirm records does not.
@@ -196,6 +199,7 @@ impl NodeError {
             Self::StatementTooLarge => "node.statement-too-large",
             Self::Randomness => "node.randomness",
             Self::Unknown(_) => "node.unknown",
+            Self::Withheld(_) => "node.withheld",
         }
     }
 
@@ -220,7 +224,7 @@ impl NodeError {
             Self::NoKeychain(reason) => vec![("reason", reason.clone())],
             Self::BadInvitation(bad) => bad.values(),
             Self::Halted(halt) => vec![("halt", halt.code().to_owned())],
-            Self::Unknown(what) => vec![("value", what.clone())],
+            Self::Unknown(what) | Self::Withheld(what) => vec![("value", what.clone())],
             Self::DiskFull
             | Self::WrongPassphrase
             | Self::PassphraseTooShort

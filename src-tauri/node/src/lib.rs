@@ -4,8 +4,8 @@
 //! `ledger` verifies proofs; this crate runs both and persists the results. [`Node`] is the only public interface to
 //! the ledger.
 //!
-//! The folders are layers, each importing only those before it: `store`, `chain`, then `views`, `bft` and `light`,
-//! `runtime`, `exchange`, `private`, `p2p`, and on top `maintenance` and `bench`.
+//! The folders are layers, each importing only those before it: `store`, `chain`, `reading`, then `views`, `bft` and
+//! `light`, `runtime`, `exchange`, `private`, `p2p`, and on top `maintenance` and `bench`.
 
 mod bench;
 mod bft;
@@ -22,6 +22,7 @@ mod membership;
 mod p2p;
 mod private;
 mod random;
+mod reading;
 mod runtime;
 mod store;
 mod types;
@@ -72,6 +73,7 @@ pub mod sans_io {
     pub use crate::bft::{BftAction, BftEvent, HaltReason, Now, Recipient};
     pub use crate::chain::execute::Candidate;
     pub use crate::light::core_subjects;
+    pub use crate::reading::{ReaderPage, ReadingNotices, RefusedRecord, Standing, WithheldSubject};
     pub use crate::runtime::driver::{Driver, DriverConfig};
     pub use crate::runtime::light::sync::{SyncRequest, SyncRound, SyncStep};
     pub use consensus::{Message, ProposedHeader, Timeouts};

@@ -5,6 +5,7 @@
 //! result. Payloads come from [`Payload::parse`] or serde; [`check`] accepts only a [`ValidatedPayload`], which has
 //! passed stateless validation.
 
+pub mod access;
 pub mod alliance;
 #[cfg(test)]
 mod amendment_tests;
@@ -24,6 +25,8 @@ mod properties_tests;
 mod rule_set;
 pub mod rules;
 pub mod shared;
+mod stake_facts;
+mod stakes;
 mod state;
 pub mod supply_chain;
 #[cfg(test)]
@@ -34,7 +37,7 @@ pub mod view;
 
 pub use payload::{KINDS, KindId, Payload};
 pub use rule_set::RuleSet;
-pub use rules::{ValidatedPayload, authority_subjects, check, rules};
+pub use rules::{ValidatedPayload, Withheld, authority_subjects, check, check_except, rules};
 pub use shared::context::{
     Access, AccessSet, Alliance, BlockContext, CommittedRecord, Context, Entry, Lookup, Rule, Violation, Write,
 };

@@ -5,6 +5,10 @@ use crate::shared::rules as common;
 use crate::shared::{amendment, propagation, provenance};
 use crate::{Payload, alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain};
 use ledger::{Party, Record, Subject};
+use std::collections::BTreeMap;
+
+/// Subjects that are left out of a check because their states may not be read here, each with its subscribers.
+pub type Withheld = BTreeMap<Subject, Vec<Subject>>;
 
 /// A record's body that has passed stateless validation, so that this runs only once.
 #[derive(Clone, Debug)]
@@ -53,6 +57,23 @@ impl ValidatedPayload {
     pub fn advances_turns(&self) -> impl Iterator<Item = bool> {
         self.accesses.iter().map(|access| *access == Access::Exclusive)
     }
+
+    /// Whether `record` can be signed without the state of `subject`: other firms' goods that it cites, and, if their
+    /// subscribers are known, the subjects that it only notifies.
+    #[must_use]
+    pub fn can_do_without(&self, record: &Record, subject: &Subject, knows_subscribers: bool) -> bool {
+        let position = record.subjects().binary_search(subject).ok();
+        let is_reference = crate::access::is_reference(subject) && subject.owner() != Some(*record.party());
+        match position.and_then(|at| self.accesses.get(at)) {
+            Some(Access::Create | Access::Exclusive | Access::Upsert) => false,
+            Some(Access::Notify) => is_reference || knows_subscribers,
+            // An inspection names the contract that it notifies.
+            Some(Access::Commuting) => {
+                is_reference || (knows_subscribers && matches!(self.payload, Payload::Inspected(_)))
+            }
+            None => is_reference,
+        }
+    }
 }
 
 /// The subjects that authorise an author: its party (keys), its membership and the validators. The [`Context`] must
@@ -72,6 +93,31 @@ pub fn authority_subjects(author: &Party) -> [Subject; 3] {
 /// # Errors
 /// The first violated rule. [`rules`] lists them all.
 pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -> Result<()> {
+    check_except(record, validated, ctx, &Withheld::new())
+}
+
+/// Like [`check`], where `ctx` lacks the `withheld` subjects. It assumes that they exist, and ends without a violation
+/// at the first rule that needs one of their states; the validators judge the rest.
+///
+/// # Errors
+/// The first violated rule.
+pub fn check_except(
+    record: &Record,
+    validated: &ValidatedPayload,
+    ctx: &Context<'_>,
+    withheld: &Withheld,
+) -> Result<()> {
+    let needs_withheld = |violation: &Violation| {
+        let missing = violation.values.get("subject").map(String::as_str);
+        violation.rule == "shared.no-such-subject" && withheld.keys().any(|subject| Some(subject.as_str()) == missing)
+    };
+    match check_in_order(record, validated, ctx, withheld) {
+        Err(violation) if needs_withheld(&violation) => Ok(()),
+        checked => checked,
+    }
+}
+
+fn check_in_order(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>, withheld: &Withheld) -> Result<()> {
     let ValidatedPayload { payload, accesses } = validated;
     ctx.alliance.rules.check_payload(payload)?;
     let [author, membership, validators] = authority_subjects(record.party());
@@ -80,9 +126,9 @@ pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -
         alliance::rules::require_membership(&meta, &membership, &validators, ctx)?;
     }
     parties::rules::require_mandate(record, &author, payload, ctx)?;
-    common::check_existence(record, accesses, ctx)?;
+    common::check_existence(record, accesses, ctx, withheld)?;
     common::check_turns(record, accesses, ctx)?;
-    propagation::check(record, accesses, payload.propagates(), ctx)?;
+    propagation::check(record, accesses, payload.propagates(), ctx, withheld)?;
     common::check_event_time(payload, ctx)?;
     provenance::check(record, payload)?;
     parties::rules::check(&meta, payload, ctx)?;

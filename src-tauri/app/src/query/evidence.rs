@@ -22,11 +22,11 @@ pub(crate) fn build(node: &Node, subject: &Subject, mut openings: Vec<Opening>) 
     Err(ErrorCode::ExportDoesNotHold.with("subject", subject).with("what", what))
 }
 
-/// Verifies a subject's evidence before it is exported in another format. A history too long for one evidence file is
-/// still exported.
+/// Verifies a subject's evidence before it is exported in another format. A history too long for one evidence file, or
+/// one that leads to subjects we may not read, is still exported.
 pub(crate) fn verify_subject(workspace: &Workspace, subject: &Subject) -> Result<()> {
     match build(&workspace.node, subject, Vec::new()) {
-        Err(error) if error.code != ErrorCode::NodeUnknown => Err(error),
+        Err(error) if error.code != ErrorCode::NodeUnknown && error.code != ErrorCode::NodeWithheld => Err(error),
         _ => Ok(()),
     }
 }

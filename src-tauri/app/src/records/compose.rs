@@ -66,6 +66,13 @@ impl<'a> Composer<'a> {
         Some(state)
     }
 
+    /// A subject's subscribers; for one that we may not read, those that were named to us.
+    fn subscribers(&self, subject: &Subject) -> Option<Vec<Subject>> {
+        let state = self.state(subject);
+        let named = self.node.withheld_subscribers(subject, state.is_some()).ok().flatten();
+        named.or_else(|| Some(state?.subscribers().to_vec()))
+    }
+
     /// Previews the written states to track their subscribers, which only creating or propagating records can change.
     fn preview_states(&self, party: &Party, payload: &Payload, access_set: &AccessSet, time: Time) {
         let context = BlockContext {
@@ -76,7 +83,10 @@ impl<'a> Composer<'a> {
         for write in &access_set.writes {
             let before = match write.access {
                 Access::Create => None,
-                _ if payload.propagates() => self.state(&write.subject),
+                _ if payload.propagates() => match self.state(&write.subject) {
+                    None if write.access != Access::Upsert => continue,
+                    known => known,
+                },
                 _ => continue,
             };
             let state = systems::preview(before.as_deref(), &write.subject, party, payload, &context);
@@ -122,8 +132,7 @@ impl<'a> Composer<'a> {
     }
 
     fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft> {
-        let access_set =
-            payload.access_set_with_subscribers(party, |subject| Some(self.state(subject)?.subscribers().to_vec()))?;
+        let access_set = payload.access_set_with_subscribers(party, |subject| self.subscribers(subject))?;
         self.preview_states(party, payload, &access_set, claimed);
         let mut seen = BTreeMap::new();
         for write in &access_set.writes {

@@ -201,6 +201,9 @@ struct WirePage {
     blocks: Vec<WireBlock>,
     head: Certified,
     heard: Hints,
+    /// A validator's unproved notices, which the node reads by itself.
+    #[serde(default, skip_serializing, rename = "reading")]
+    _reading: serde::de::IgnoredAny,
     records: Vec<WireRecord>,
     subjects: Vec<WireSubject>,
 }
@@ -252,6 +255,7 @@ impl Page {
             blocks: blocks.collect(),
             head: self.head.clone(),
             heard: self.heard.clone(),
+            _reading: serde::de::IgnoredAny,
             records: records.collect::<Result<_, _>>()?,
             subjects: subjects.collect::<Result<_, _>>()?,
         };

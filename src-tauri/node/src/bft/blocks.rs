@@ -2,7 +2,7 @@
 
 use super::bodies::BodyLookup;
 use super::message::PeerMessage;
-use super::{BftAction, BftNode, MAX_BUILD_ATTEMPTS, MAX_CLOCK_SKEW_MILLIS, Now, Recipient};
+use super::{BftAction, BftNode, MAX_BUILD_ATTEMPTS, MAX_CLOCK_SKEW_MILLIS, Now, Recipient, RefusedByRule};
 use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock};
 use crate::error::Result;
@@ -84,6 +84,13 @@ impl BftNode {
             };
             if done {
                 self.mempool.remove(&leaf);
+                if let Outcome::Refused(violation) = &outcome {
+                    self.refused.add(RefusedByRule {
+                        record: candidate.record.clone(),
+                        violation: violation.clone(),
+                        height: chain.height(),
+                    });
+                }
                 settled.push((id, outcome));
             }
         }

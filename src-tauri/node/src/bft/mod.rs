@@ -11,6 +11,7 @@ mod double_sign_guard;
 pub mod message;
 mod pacing;
 mod preproposal;
+mod refused;
 
 use crate::chain::Chain;
 use crate::chain::execute::Candidate;
@@ -23,10 +24,12 @@ use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, Party, PublicKey, Record, SecretKey, Time};
 use message::PeerMessage;
 use preproposal::Preproposals;
+use refused::RecentRefusals;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 pub use block_sync::{BlockSync, PeerHeights, decided_blocks};
+pub use refused::RefusedByRule;
 
 /// Maximum skew between a proposer's clock and ours, in milliseconds; beyond it a fresh proposal gets no vote.
 const MAX_CLOCK_SKEW_MILLIS: i64 = 10_000;
@@ -146,6 +149,7 @@ pub struct BftNode {
     /// Reasons why recent blocks from peers were invalid, newest last.
     pub invalid_block_reasons: VecDeque<String>,
     pub approvals: Approvals,
+    pub refused: RecentRefusals,
     /// A quorum has certified the next block under a rule set that this program lacks.
     pub outdated: bool,
 }
@@ -161,6 +165,7 @@ impl BftNode {
         Ok(Self {
             key: key.public(),
             approvals: Approvals::new(Arc::clone(&key)),
+            refused: RecentRefusals::default(),
             outdated: false,
             signing_floor,
             recovering,

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::num::NonZeroUsize;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
-use systems::{BlockContext, Context, Entry, State, ValidatedPayload, Violation};
+use systems::{BlockContext, Context, Entry, State, ValidatedPayload, Violation, Withheld};
 
 /// Subjects cached in memory between blocks.
 const CACHE_CAPACITY: NonZeroUsize = match NonZeroUsize::new(8_192) {
@@ -150,8 +150,9 @@ impl Overlay {
                 None => drop(self.absent.put(subject, ())),
             }
         }
+        let withheld = take_withheld(store, record, payload, &mut entries)?;
         let outcome = catch_unwind(AssertUnwindSafe(|| {
-            systems::check(
+            systems::check_except(
                 record,
                 payload,
                 &Context {
@@ -160,8 +161,9 @@ impl Overlay {
                     alliance: at.alliance,
                     entries: &entries,
                 },
+                &withheld,
             )?;
-            Ok(compute_new_states(record, payload, &entries, at))
+            Ok(compute_new_states(record, payload, (&entries, &withheld), at))
         }));
         match outcome {
             Ok(Ok(states)) => states
@@ -304,14 +306,36 @@ struct NewState {
     moves_turn: bool,
 }
 
+/// On a light node, the record's subjects that are withheld and that it can do without. Any outdated state of theirs is
+/// removed from `entries`.
+fn take_withheld(
+    store: &Store,
+    record: &Record,
+    payload: &ValidatedPayload,
+    entries: &mut BTreeMap<Subject, Entry>,
+) -> Result<Withheld> {
+    let mut withheld = Withheld::new();
+    for subject in record.subjects().iter().chain(record.reads()).filter(|_| store.light) {
+        if let Some(mark) = store.withheld_mark(subject)?
+            && mark.applies(entries.contains_key(subject))
+            && payload.can_do_without(record, subject, mark.subscribers.is_some())
+        {
+            entries.remove(subject);
+            withheld.insert(subject.clone(), mark.subscribers.unwrap_or_default());
+        }
+    }
+    Ok(withheld)
+}
+
 fn compute_new_states(
     record: &Record,
     payload: &ValidatedPayload,
-    entries: &BTreeMap<Subject, Entry>,
+    (entries, withheld): (&BTreeMap<Subject, Entry>, &Withheld),
     at: &BlockContext<'_>,
 ) -> Vec<NewState> {
     let written = record.subjects().iter().zip(payload.advances_turns());
     written
+        .filter(|(subject, _)| !withheld.contains_key(*subject))
         .map(|(subject, moves_turn)| {
             let before = entries.get(subject).map(|entry| &*entry.state);
             let state = systems::apply(before, subject, record, payload.payload(), at);

@@ -53,6 +53,18 @@ impl Chain {
         Ok(())
     }
 
+    /// Stores a record unless it is stored already, within the caller's transaction. Returns its number.
+    pub fn import_record(&mut self, record: &Record, place: &RecordPosition) -> Result<u64> {
+        if let Some(number) = self.store.record_number(&record.id())? {
+            return Ok(number);
+        }
+        let number = self.next_record;
+        self.next_record += 1;
+        self.store.insert_records(number, std::slice::from_ref(record))?;
+        self.store.save_position(number, place)?;
+        Ok(number)
+    }
+
     /// Stores a subject's state after `records`, its newest records, and any of those that are missing, within the
     /// caller's transaction. Returns the records' outcomes.
     pub fn import_records(
@@ -68,19 +80,9 @@ impl Chain {
             .saturating_sub(u64::try_from(records.len()).unwrap_or(0));
         let mut outcomes = Vec::with_capacity(records.len());
         for (at, (record, place)) in (previous_count..).zip(records) {
-            let id = record.id();
-            let number = match self.store.record_number(&id)? {
-                Some(number) => number,
-                None => {
-                    let number = self.next_record;
-                    self.next_record += 1;
-                    self.store.insert_records(number, std::slice::from_ref(record))?;
-                    self.store.save_position(number, place)?;
-                    number
-                }
-            };
+            let number = self.import_record(record, place)?;
             self.store.save_touches(number, &[vec![(row.number, at)]])?;
-            outcomes.push((id, place.outcome()));
+            outcomes.push((record.id(), place.outcome()));
         }
         // The subject was numbered earlier, so it may or may not be stored already.
         self.store

@@ -132,6 +132,11 @@ impl Chain {
         &self.validators
     }
 
+    /// The validator set of the block after the next.
+    pub const fn next_validators(&self) -> &ValidatorSet {
+        &self.next_validators
+    }
+
     /// The profile, validators and rule set that govern the next block.
     fn alliance(&self, rules: RuleSet) -> Alliance {
         Alliance {

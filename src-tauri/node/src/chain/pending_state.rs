@@ -182,9 +182,14 @@ impl Chain {
                 if systems::is_sink(&next) || !known.insert(next.clone()) {
                     continue;
                 }
-                match chain.overlay.entry(&chain.store, &next)? {
-                    Some(entry) => open.extend(entry.state.subscribers().iter().cloned()),
-                    None => drop(unknown.insert(next)),
+                let entry = chain.overlay.entry(&chain.store, &next)?;
+                let mark = chain.store.withheld_mark(&next)?;
+                match (mark.filter(|mark| mark.applies(entry.is_some())), entry) {
+                    (Some(mark), _) if mark.subscribers.is_some() || systems::access::is_reference(&next) => {
+                        open.extend(mark.subscribers.into_iter().flatten());
+                    }
+                    (_, Some(entry)) => open.extend(entry.state.subscribers().iter().cloned()),
+                    (_, None) => drop(unknown.insert(next)),
                 }
             }
             Ok(unknown)
@@ -244,9 +249,8 @@ impl Chain {
             record.subjects().binary_search(subscriber).is_ok() || systems::is_optional_subscriber(subscriber)
         };
         for subject in record.subjects() {
-            let row = self.store.subject(subject)?;
-            let mut subscribers = row.iter().flat_map(|row| row.entry.state.subscribers());
-            if let Some(subscriber) = subscribers.find(|subscriber| !named(subscriber)) {
+            let subscribers = self.store.known_subscribers(subject)?;
+            if let Some(subscriber) = subscribers.iter().flatten().find(|subscriber| !named(subscriber)) {
                 // Many record kinds do not propagate.
                 let validated = Candidate::parse(record.clone()).payload;
                 let propagates = validated.is_ok_and(|validated| validated.payload().propagates());

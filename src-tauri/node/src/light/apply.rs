@@ -1,7 +1,9 @@
 //! Stores the verified pages that a light node receives.
 
 use super::offers::is_public;
-use super::{AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, StagedRecords, member_party, read_state};
+use super::{
+    AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, StagedRecords, WeighedNotices, member_party, read_state,
+};
 use crate::chain::Chain;
 use crate::chain::execute::node_violation;
 use crate::error::Result;
@@ -24,7 +26,7 @@ impl LightClient {
         now: Time,
         peer: &PublicKey,
         page: &Page,
-        taken: Vec<VerifiedSubject>,
+        (taken, notices): (Vec<VerifiedSubject>, Option<WeighedNotices>),
     ) -> Result<AppliedPage> {
         let mut applied = AppliedPage::default();
         chain.store.begin()?;
@@ -43,6 +45,10 @@ impl LightClient {
                 }
             })
         });
+        let written = written.and_then(|()| match &notices {
+            Some(notices) => self.apply_notices(chain, (now, peer), page, notices, &mut applied),
+            None => Ok(()),
+        });
         if let Err(error) = written {
             chain.store.roll_back()?;
             chain.reset_numbering()?;
@@ -51,7 +57,7 @@ impl LightClient {
         }
         let ids = applied.outcomes.iter().map(|(id, _)| *id);
         chain.store.clear_committed(ids)?;
-        let rejection = self.reject_unconfirmable(chain, now);
+        let rejection = self.reject_unconfirmable(chain, now, notices.as_ref().map(|notices| (peer, notices)));
         match rejection.and_then(|ids| chain.store.commit().map(|()| ids)) {
             Ok(ids) => applied.outcomes.extend(ids),
             Err(error) => {
@@ -64,6 +70,30 @@ impl LightClient {
             self.step = step;
         }
         Ok(applied)
+    }
+
+    /// Marks what the peer withheld, and stores our own records that came without a subject.
+    fn apply_notices(
+        &mut self,
+        chain: &mut Chain,
+        (now, peer): (Time, &PublicKey),
+        page: &Page,
+        notices: &WeighedNotices,
+        applied: &mut AppliedPage,
+    ) -> Result<()> {
+        let shown: BTreeSet<&usize> = page.subjects.iter().flat_map(|shown| &shown.records).collect();
+        for (at, placed) in page.records.iter().enumerate() {
+            if !shown.contains(&at) && Some(*placed.record.party()) == self.party {
+                let place = RecordPosition {
+                    height: placed.height,
+                    index: placed.index,
+                    path: placed.path.clone(),
+                };
+                chain.import_record(&placed.record, &place)?;
+                applied.outcomes.push((placed.record.id(), place.outcome()));
+            }
+        }
+        self.note_withheld(&chain.store, now, peer, notices)
     }
 
     /// All of a subject's records from this peer so far, with the then-trusted headers of their blocks.
@@ -217,10 +247,13 @@ impl LightClient {
     /// Whether to store a subject: it is followed already, or it was hinted at and concerns us.
     fn should_store(&mut self, store: &Store, subject: &Subject, records: &[(Record, RecordPosition)]) -> Result<bool> {
         self.wanted.remove(subject);
+        self.refusals.forget(subject);
+        store.delete_withheld_mark(subject)?;
         if !self.hinted.remove(subject) || store.synced_height(subject)?.is_some() {
             return Ok(true);
         }
-        let relevant = self.is_relevant(subject, records) && store.count_followed()?.0 < MAX_FOLLOWED;
+        let relevant = self.is_relevant(subject, records) || self.names_our_partner(store, records)?;
+        let relevant = relevant && store.count_followed()?.0 < MAX_FOLLOWED;
         if let Some(party) = member_party(subject).filter(|_| relevant) {
             // A member's profile is in its party subject.
             store.follow(&Subject::party(&party))?;
@@ -229,33 +262,40 @@ impl LightClient {
     }
 
     /// Removes records that can no longer be confirmed from the outbox.
-    fn reject_unconfirmable(&self, chain: &mut Chain, now: Time) -> Result<Vec<(Hash, Outcome)>> {
+    fn reject_unconfirmable(
+        &mut self,
+        chain: &mut Chain,
+        now: Time,
+        notices: Option<(&PublicKey, &WeighedNotices)>,
+    ) -> Result<Vec<(Hash, Outcome)>> {
         let lapsed = self.expired_records(&chain.store)?;
         let mut ids = chain.reject_pending(lapsed, self.party.as_ref(), now)?;
         let superseded = chain.superseded_records()?;
         ids.extend(chain.reject_pending(superseded, self.party.as_ref(), now)?);
+        if let Some((peer, notices)) = notices {
+            let refused = self.refused_records(chain, peer, notices)?;
+            ids.extend(chain.reject_pending(refused, self.party.as_ref(), now)?);
+        }
         chain.store.prune_exchange_state()?;
         Ok(ids)
     }
 
-    /// Our expired records: the trusted header is past their deadline, and their first subject is synced up to it
-    /// without them.
-    fn expired_records(&self, store: &Store) -> Result<Vec<(Record, Violation)>> {
+    /// Our expired records: the trusted header is past their deadline, and one of their subjects is synced up to it
+    /// without them. If all are withheld, a quorum that knows who we are must have scanned that far without naming them.
+    fn expired_records(&mut self, store: &Store) -> Result<Vec<(Record, Violation)>> {
+        let (before, height) = (std::mem::take(&mut self.overdue_since), self.trusted.height());
         let mut lapsed = Vec::new();
         for record in store.pending_records()? {
             if record.until() >= self.trusted.time() {
                 continue;
             }
-            let Some(subject) = record
-                .subjects()
-                .iter()
-                .find(|subject| !self.is_foreign_credit_file(subject))
-            else {
-                continue;
-            };
-            if store.synced_height(subject)? == Some(self.trusted.height())
-                && store.record_number(&record.id())?.is_none()
-            {
+            let since = before.get(&record.id()).copied().unwrap_or(height);
+            self.overdue_since.insert(record.id(), since);
+            let mut is_missing = store.listed_standing()? > 0 && store.scanned_height()? >= since;
+            for subject in record.subjects() {
+                is_missing |= store.synced_height(subject)? == Some(height);
+            }
+            if is_missing && store.record_number(&record.id())?.is_none() {
                 let refused = node_violation("node.too-late", "until", &record.until().to_string());
                 lapsed.push((record, refused));
             }

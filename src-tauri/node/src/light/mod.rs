@@ -6,9 +6,11 @@ mod apply;
 pub mod evidence_cache;
 mod high_water_mark;
 mod offers;
+mod refusals;
 
 pub use high_water_mark::HighWaterMark;
 pub use offers::store_offers;
+pub use refusals::WeighedNotices;
 
 use crate::chain::Chain;
 use crate::error::{Halt, NodeError, Result};
@@ -19,6 +21,7 @@ use ledger::history::Frontier;
 use ledger::light::Certified;
 use ledger::light::page::{Follower, HeadersRequest, HeadersResponse, Known, PageRequest, SUBJECTS};
 use ledger::{Fork, Genesis, Hash, Header, LightError, Party, PublicKey, Record, Subject, Time, Trusted, ValidatorSet};
+use refusals::Refusals;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use systems::{RuleSet, State};
@@ -69,6 +72,9 @@ pub struct LightClient {
     /// Our party; records that name it concern us.
     party: Option<Party>,
     step: u64,
+    refusals: Refusals,
+    /// For each pending record whose deadline has passed, the trusted height at which that was first seen.
+    overdue_since: BTreeMap<Hash, u64>,
 }
 
 impl LightClient {
@@ -101,11 +107,19 @@ impl LightClient {
             return Ok(None);
         };
         chain.store.retry_too_new()?;
+        let mut wanted = BTreeSet::new();
+        for subject in chain.store.marked_withheld()? {
+            if chain.store.withheld_mark(&subject)?.is_none_or(|mark| !mark.settled) {
+                wanted.insert(subject);
+            }
+        }
         Ok(Some(Self {
             high_water_mark: HighWaterMark::open(folder)?,
             fork: chain.store.fork()?,
             staged: BTreeMap::new(),
-            wanted: BTreeSet::new(),
+            wanted,
+            refusals: Refusals::default(),
+            overdue_since: BTreeMap::new(),
             hinted: BTreeSet::new(),
             party: None,
             step: chain.store.response_sequence()?,
@@ -243,13 +257,14 @@ impl LightClient {
         self.save_trusted(chain, &[trusted])
     }
 
-    /// Follows these subjects and requests them next.
+    /// Follows these subjects and requests them next, even if they were withheld.
     ///
     /// # Errors
     /// On storage errors.
     pub fn follow(&mut self, store: &Store, subjects: impl IntoIterator<Item = Subject>) -> Result<()> {
         for subject in subjects {
             store.follow(&subject)?;
+            self.refusals.forget(&subject);
             self.wanted.insert(subject);
         }
         Ok(())
@@ -265,7 +280,10 @@ impl LightClient {
     /// # Errors
     /// On storage errors.
     pub fn subjects_to_request(&self, store: &Store, peer: &PublicKey, now: Time) -> Result<Vec<Follower>> {
-        let first = self.wanted.iter().chain(&self.hinted);
+        let wanted = self.wanted.iter();
+        let first = wanted
+            .filter(|subject| !self.refusals.has_refused(peer, subject))
+            .chain(&self.hinted);
         let mut subjects: Vec<Subject> = first.take(SUBJECTS).cloned().collect();
         let remaining = u32::try_from(SUBJECTS - subjects.len()).unwrap_or(0);
         let never = store.followed_before(Time::MIN.plus_millis(1), remaining)?;
@@ -295,11 +313,12 @@ impl LightClient {
     ///
     /// # Errors
     /// On storage errors.
-    pub fn add_hints(&mut self, store: &Store, touched: &[Subject]) -> Result<bool> {
+    pub fn add_hints(&mut self, store: &Store, peer: &PublicKey, touched: &[Subject]) -> Result<bool> {
         if self.hinted.len() > MAX_HINTED {
             return Ok(false);
         }
         for subject in touched {
+            self.refusals.forget_one(peer, subject);
             match store.synced_height(subject)? {
                 Some(_) => drop(self.wanted.insert(subject.clone())),
                 None if self.is_foreign_credit_file(subject) => {}
@@ -321,6 +340,18 @@ impl LightClient {
         subject.as_str().starts_with("alliance:") || party.is_some_and(named)
     }
 
+    /// Whether one of the records names a partner that is linked to us.
+    fn names_our_partner(&self, store: &Store, records: &[(Record, RecordPosition)]) -> Result<bool> {
+        let reads = records.iter().flat_map(|(record, _)| record.reads());
+        for partner in reads.filter(|read| read.as_str().starts_with("partner:")) {
+            let linked = store.subject(partner)?.and_then(|row| row.entry.state.linked_party());
+            if linked.is_some() && linked == self.party {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
     /// Whether a subject is another firm's credit file. It covers all of that firm's trade, so it is followed only on
     /// request.
     fn is_foreign_credit_file(&self, subject: &Subject) -> bool {
@@ -334,12 +365,20 @@ impl LightClient {
     pub fn watch_outbox(&mut self, store: &Store) -> Result<()> {
         // Follow every subject a record writes; once it is confirmed, any omitted one would be stale.
         let pending = store.pending_records()?;
-        let subjects = pending.iter().flat_map(Record::subjects);
-        let subjects: Vec<Subject> = subjects
-            .filter(|subject| !self.is_foreign_credit_file(subject))
-            .take(SUBJECTS)
-            .cloned()
-            .collect();
+        let written = pending
+            .iter()
+            .flat_map(|record| record.subjects().iter().map(move |subject| (record, subject)));
+        let mut subjects = Vec::new();
+        for (record, subject) in written.filter(|(_, subject)| !self.is_foreign_credit_file(subject)) {
+            if subjects.len() == SUBJECTS {
+                break;
+            }
+            // A subject that the record creates is withheld until then. For the others a hint says when to ask again.
+            let may_appear = subject.owner() == Some(*record.party()) && record.until() >= self.trusted.time();
+            if may_appear || store.withheld_mark(subject)?.is_none() {
+                subjects.push(subject.clone());
+            }
+        }
         self.follow(store, subjects)
     }
 }

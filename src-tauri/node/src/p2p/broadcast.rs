@@ -1,6 +1,6 @@
 //! Outgoing consensus traffic: an ordered link to every other validator, and a thread that fetches missed blocks.
 
-use super::validators::ValidatorDirectory;
+use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
 use crate::bft::Recipient;
 use crate::bft::message::PeerMessage;
 use crate::error::{NodeError, Result};
@@ -15,7 +15,7 @@ use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::Instant;
 use tracing::{debug, warn};
-use transport::{Link, Path, Presence, Transport, decode_frames};
+use transport::{Link, Path, Presence, RequestError, Transport, decode_frames};
 
 /// Maximum queued block requests; further ones are dropped and retried later.
 const MAX_QUEUED_FETCHES: usize = 4;
@@ -47,8 +47,8 @@ impl ValidatorLinks {
         let thread = std::thread::Builder::new()
             .name("fetch".to_owned())
             .spawn({
-                let net = Arc::clone(&net);
-                move || fetch_loop(&node, &net, &wanted)
+                let (net, validators) = (Arc::clone(&net), Arc::clone(&validators));
+                move || fetch_loop(&node, &net, &validators, &wanted)
             })
             .map_err(NodeError::io("start the thread fetch"))?;
         let links = Self {
@@ -87,6 +87,9 @@ impl ValidatorLinks {
 
 impl Broadcast for ValidatorLinks {
     fn send(&self, to: Recipient, message: PeerMessage) {
+        // A former validator is only told the height, from which it finds out that it is one.
+        let is_height = matches!(message, PeerMessage::Height(_));
+        let may_receive = |peer: &PublicKey| is_height || self.validators.is_seated(peer);
         match (to, message) {
             (Recipient::One(peer), PeerMessage::GetBlocks(from)) => {
                 let fetch = self.fetch.lock();
@@ -98,14 +101,14 @@ impl Broadcast for ValidatorLinks {
             // A non-validator sends no consensus messages; it submits its records by polling.
             _ if !self.validators.includes_self() => {}
             (Recipient::One(peer), message) => {
-                if let Some(link) = self.links.lock().get(&peer) {
+                if let Some(link) = self.links.lock().get(&peer).filter(|_| may_receive(&peer)) {
                     // Our messages never exceed a link's size limit.
                     let _unsendable = link.send(Bytes::from(message.to_bytes()));
                 }
             }
             (Recipient::All, message) => {
                 let bytes = Bytes::from(message.to_bytes());
-                for link in self.links.lock().values() {
+                for (_, link) in self.links.lock().iter().filter(|(peer, _)| may_receive(peer)) {
                     let _unsendable = link.send(bytes.clone());
                 }
             }
@@ -135,11 +138,19 @@ impl Broadcast for ValidatorLinks {
     }
 }
 
-fn fetch_loop(node: &Weak<Node>, net: &Transport, wanted: &Receiver<(PublicKey, u64)>) {
+fn fetch_loop(
+    node: &Weak<Node>,
+    net: &Transport,
+    validators: &ValidatorDirectory,
+    wanted: &Receiver<(PublicKey, u64)>,
+) {
     while let Ok((peer, from)) = wanted.recv() {
         let query = format!("from={from}");
         debug!(%peer, from, "requesting blocks");
-        let Ok(body) = net.request_blocking(peer, Path::Blocks, &query, Bytes::new()) else {
+        let answer = net.request_blocking(peer, Path::Blocks, &query, Bytes::new());
+        let is_refused = matches!(&answer, Err(RequestError::Refused { code, .. }) if code == VALIDATORS_ONLY);
+        validators.note_refusal(peer, is_refused);
+        let Ok(body) = answer else {
             continue; // block sync tries another peer
         };
         let Some(node) = node.upgrade() else { return };

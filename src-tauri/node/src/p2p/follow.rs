@@ -67,7 +67,7 @@ impl Poller {
         });
         let body = self
             .transport
-            .request_blocking(peer, Path::Follow, "", Bytes::from(request.to_bytes()));
+            .request_blocking(peer, Path::Follow, "reading=1", Bytes::from(request.to_bytes()));
         match &body {
             Ok(_) => self.page_windows.grow(&peer),
             Err(error) if error.is_slow() => self.page_windows.shrink(peer, MAX_PAGE_BYTES),
@@ -104,7 +104,7 @@ impl ProofClient {
         let node = self.node.upgrade().ok_or(NodeError::Stopped)?;
         let first = self.rotation.fetch_add(1, Ordering::Relaxed);
         let validators = self.validators.other_node_keys();
-        let mut answered = false;
+        let (mut answered, mut withheld) = (false, false);
         for at in 0..validators.len() {
             let Some(peer) = validators.get((first + at) % validators.len()) else {
                 break;
@@ -123,6 +123,7 @@ impl ProofClient {
                 }
                 Err(error) => {
                     answered |= error.is_application_refusal();
+                    withheld |= error.code() == "node.withheld";
                     continue;
                 }
             };
@@ -139,6 +140,7 @@ impl ProofClient {
             self.transport.book().penalise(*peer, code, points, Instant::now());
         }
         Err(match answered {
+            true if withheld => NodeError::Withheld(subject.to_string()),
             true => NodeError::Unknown(subject.to_string()),
             false => NodeError::Unreachable,
         })

@@ -3,11 +3,13 @@
 use super::applications::Applications;
 use super::contacts::Contacts;
 use super::documents;
-use super::validators::ValidatorDirectory;
+use super::requester::Requester;
+use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
 use crate::error::{NodeError, Result};
 use crate::runtime::Node;
 use crate::runtime::attest::AttestRequest;
+use crate::runtime::reading::Asking;
 use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
@@ -69,8 +71,26 @@ impl RequestHandler {
         let Some(asked) = AttestRequest::parse(&request.body) else {
             return Ok(malformed_reply("question"));
         };
-        let requester = super::requester::Requester::identify(node, &self.validators, from, &request.credentials)?;
+        let requester = Requester::identify(node, &self.validators, from, &request.credentials)?;
         super::attest::serve(node, &requester, &asked)
+    }
+
+    /// Serves the routes that give records, states, evidence or hints.
+    fn serve_reader(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
+        let asking = match !node.checks_reading() || self.validators.is_seated(from) {
+            true => Asking::Validator,
+            false => Asking::Reader(Requester::identify(node, &self.validators, from, &request.credentials)?.party()),
+        };
+        match request.path {
+            Path::RecordStatus => record_status(node, asking, &request.body),
+            Path::Blocks => serve_blocks(node, (asking, self.validators.vote_key(from)), &request.query),
+            Path::Evidence => serve_evidence(node, asking, &request.query),
+            // A program from before the reading rules would take a withheld subject for one that did not fit.
+            _ if asking == Asking::Reader(None) && query_param(&request.query, "reading").is_none() => Ok(
+                Reply::refused(403, "reading.update-required", "update Sealroad to read this network"),
+            ),
+            _ => serve_page(node, asking, &request.body),
+        }
     }
 
     /// Serves a document chunk to a contact.
@@ -108,15 +128,14 @@ impl PeerService for RequestHandler {
             Path::Documents => self.serve_document(&from, &request.query),
             Path::Consensus => self.handle_consensus(&node, from, &request.body),
             Path::Records => submit_records(&node, &request.body),
-            Path::RecordStatus => record_status(&node, &request.body),
+            Path::RecordStatus | Path::Blocks | Path::Evidence | Path::Follow => {
+                self.serve_reader(&node, &from, &request)
+            }
             Path::Apply => (self.applications.handle(&node, &from, &request))
                 .map(|reply| reply.unwrap_or_else(|| malformed_reply("application"))),
             Path::Attest => self.serve_attestation(&node, &from, &request),
             Path::Head => serve_head(&node),
-            Path::Blocks => serve_blocks(&node, &request.query),
-            Path::Evidence => serve_evidence(&node, &request.query),
             Path::Light => serve_headers(&node, &request.body),
-            Path::Follow => serve_page(&node, &request.body),
             Path::RecordsWanted | Path::Peers | Path::Mailbox => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
@@ -128,7 +147,7 @@ impl PeerService for RequestHandler {
 fn error_reply(error: &NodeError) -> Reply {
     let status = match error {
         NodeError::Busy | NodeError::Stopped | NodeError::DiskFull => 503,
-        NodeError::Unknown(_) => 404,
+        NodeError::Unknown(_) | NodeError::Withheld(_) => 404,
         _ => 500,
     };
     // Do not reveal details of our storage errors.
@@ -149,15 +168,13 @@ fn submit_records(node: &Node, body: &Bytes) -> Result<Reply> {
 }
 
 /// Returns each RecordId's height and block index, or null.
-fn record_status(node: &Node, body: &Bytes) -> Result<Reply> {
+fn record_status(node: &Node, asking: Asking, body: &Bytes) -> Result<Reply> {
     let (ids, over) = body.as_chunks::<32>();
     if !over.is_empty() {
         return Ok(malformed_reply("ids"));
     }
-    let mut places = Vec::with_capacity(ids.len());
-    for id in ids {
-        places.push(node.record_position(&Hash(*id))?);
-    }
+    let ids: Vec<Hash> = ids.iter().copied().map(Hash).collect();
+    let places = node.record_positions_for(asking, &ids)?;
     let body = serde_json::to_vec(&places).map_err(|error| NodeError::Unknown(error.to_string()))?;
     Ok(Reply::whole(body))
 }
@@ -185,11 +202,27 @@ pub fn query_param<'a>(query: &'a str, name: &str) -> Option<&'a str> {
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-fn serve_blocks(node: &Node, query: &str) -> Result<Reply> {
+/// Serves whole blocks. `vote`: the peer's vote key, if it is or was a validator.
+fn serve_blocks(node: &Node, (asking, vote): (Asking, Option<PublicKey>), query: &str) -> Result<Reply> {
     let Some(from) = query_param(query, "from").and_then(|text| text.parse().ok()) else {
         return Ok(malformed_reply("from"));
     };
-    let decided = node.read(|store| crate::bft::decided_blocks(store, from))?;
+    let mut until = u64::MAX;
+    if let Asking::Reader(party) = asking {
+        // One that was voted out gets the blocks of its term, from which it learns that.
+        until = vote.map_or(Ok(0), |vote| node.end_of_term(&vote, from))?;
+        if until <= from {
+            let set = node.validators_of(u64::MAX)?;
+            let is_operator = party.is_some_and(|party| systems::alliance::state::is_operator(&party, &set));
+            let code = match is_operator && vote.is_none() {
+                true => "reading.unknown-validator",
+                false => VALIDATORS_ONLY,
+            };
+            return Ok(Reply::refused(403, code, "whole blocks are for validators"));
+        }
+    }
+    let mut decided = node.read(|store| crate::bft::decided_blocks(store, from))?;
+    decided.retain(|block| block.header.height < until);
     let frames: Vec<Bytes> = decided
         .into_iter()
         .map(|one| Bytes::from(PeerMessage::Block(Box::new(one)).to_bytes()))
@@ -206,7 +239,7 @@ fn serve_headers(node: &Node, body: &Bytes) -> Result<Reply> {
     Ok(Reply::whole(body))
 }
 
-fn serve_page(node: &Node, body: &Bytes) -> Result<Reply> {
+fn serve_page(node: &Node, asking: Asking, body: &Bytes) -> Result<Reply> {
     let request = serde_json::from_slice::<PageRequest>(body).ok();
     let fits = |request: &PageRequest| {
         request.subjects.len() <= SUBJECTS && request.parties.len() <= PARTIES && request.keys.len() <= 8 * KEYS
@@ -214,18 +247,17 @@ fn serve_page(node: &Node, body: &Bytes) -> Result<Reply> {
     let Some(request) = request.filter(fits) else {
         return Ok(malformed_reply("question"));
     };
-    let Some(page) = crate::runtime::light::server::serve_page(node, request)? else {
+    let Some(page) = crate::runtime::light::server::serve_page(node, asking, request)? else {
         return Ok(Reply::refused(503, "net.no-block", "no block yet"));
     };
-    let body = page.to_bytes().map_err(|error| NodeError::Unknown(error.to_string()))?;
-    Ok(Reply::whole(body))
+    Ok(Reply::whole(page.to_bytes()?))
 }
 
-fn serve_evidence(node: &Node, query: &str) -> Result<Reply> {
+fn serve_evidence(node: &Node, asking: Asking, query: &str) -> Result<Reply> {
     let subject_param = |name: &str| query_param(query, name).and_then(|text| text.parse::<Subject>().ok());
     let file = match (subject_param("subject"), subject_param("standing")) {
-        (Some(subject), _) => node.evidence(&subject, Vec::new())?,
-        (None, Some(subject)) => node.state_proof(&subject)?,
+        (Some(subject), _) => node.evidence_for(asking, &subject, false)?,
+        (None, Some(subject)) => node.evidence_for(asking, &subject, true)?,
         (None, None) => return Ok(malformed_reply("subject")),
     };
     Ok(Reply::whole(file))

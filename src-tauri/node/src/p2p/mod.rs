@@ -85,7 +85,8 @@ impl Network {
     pub fn start(node: &Arc<Node>, membership: NetworkConfig) -> Result<Self> {
         let key = membership.key.public();
         let contacts = Arc::new(Contacts::default());
-        let validators = Arc::new(ValidatorDirectory::new(key, membership.validators.clone()));
+        let validators = ValidatorDirectory::new(key, membership.validators.clone());
+        let validators = Arc::new(validators.with_seated(Arc::clone(&node.shared.seated)));
         let handler = RequestHandler::new(Arc::downgrade(node), Arc::clone(&validators), Arc::clone(&contacts));
         let applications = Arc::clone(&handler.applications);
         let config = TransportConfig {
@@ -201,6 +202,12 @@ impl Network {
         let nodes = self.validators.node_keys();
         let node = nodes.get(vote).filter(|node| **node != self.key);
         node.is_some_and(|node| self.validators.is_behind(node))
+    }
+
+    /// Whether the validators refuse this full node their blocks, so that it must become a light node to go on.
+    #[must_use]
+    pub fn is_refused_blocks(&self) -> bool {
+        self.validators.refuses_blocks()
     }
 
     /// Replaces the contacts with which records are exchanged directly.

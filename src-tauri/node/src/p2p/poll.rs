@@ -211,6 +211,9 @@ impl Poller {
     fn run_round(&mut self) -> Option<Duration> {
         let node = self.node.upgrade()?;
         let light = node.is_light().ok()?;
+        if !light && self.validators.includes_self() {
+            warn_on_error("index the readers", node.update_reader_index());
+        }
         if !light && (self.validators.other_node_keys().is_empty() || self.validators.is_reachable()) {
             // The validators push to us, but a single one could be hiding the others, so poll the head anyway.
             self.poll_head(&node);

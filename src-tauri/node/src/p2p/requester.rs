@@ -11,7 +11,7 @@ use systems::parties::state::Mandate;
 /// Who sent a request to a validator.
 #[derive(Clone, Debug)]
 pub struct Requester {
-    /// Whether its TLS key is another validator's.
+    /// Whether its TLS key is that of another validator in force or voted in.
     pub is_validator: bool,
     /// The firm's device, if it presented a certificate that counts.
     pub device: Option<Device>,
@@ -40,7 +40,7 @@ impl Requester {
             None => None,
         };
         Ok(Self {
-            is_validator: validators.has(peer),
+            is_validator: validators.is_seated(peer),
             device,
         })
     }

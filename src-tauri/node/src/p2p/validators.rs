@@ -1,10 +1,14 @@
 //! The thread-safe directory of validators' addresses and reported heights, updated as validators are voted in and out.
 
 use crate::membership::ValidatorDescriptor;
+use crate::runtime::workers::SeatedKeys;
 use ledger::PublicKey;
 use parking_lot::{RwLock, RwLockReadGuard};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
+
+/// The code with which blocks are refused to a node that is not a validator.
+pub const VALIDATORS_ONLY: &str = "reading.validators-only";
 
 /// A head this many blocks below ours may have been current when it was reported.
 const MAX_LAG_BLOCKS: u64 = 5;
@@ -26,17 +30,58 @@ pub struct ValidatorDirectory {
     reports: RwLock<BTreeMap<PublicKey, HeightReport>>,
     /// When another validator last sent us a consensus request.
     last_inbound: RwLock<Option<Instant>>,
+    seated: SeatedKeys,
+    /// The validators whose last answer to a request for blocks was that we are none of them.
+    refusing: RwLock<BTreeSet<PublicKey>>,
 }
 
 impl ValidatorDirectory {
     /// Creates the directory of the node with key `own`.
-    pub const fn new(own: PublicKey, descriptors: Vec<ValidatorDescriptor>) -> Self {
+    pub fn new(own: PublicKey, descriptors: Vec<ValidatorDescriptor>) -> Self {
         Self {
             own,
             descriptors: RwLock::new(descriptors),
             reports: RwLock::new(BTreeMap::new()),
             last_inbound: RwLock::new(None),
+            seated: SeatedKeys::default(),
+            refusing: RwLock::default(),
         }
+    }
+
+    /// Makes the directory tell the validators in force from former ones, which stay listed.
+    pub fn with_seated(self, seated: SeatedKeys) -> Self {
+        Self { seated, ..self }
+    }
+
+    /// The vote key of the other validator with this node key; the newest if it has had several.
+    pub fn vote_key(&self, node: &PublicKey) -> Option<PublicKey> {
+        let descriptors = self.descriptors();
+        let found = descriptors
+            .iter()
+            .rfind(|validator| validator.node == *node && *node != self.own);
+        found.map(|validator| validator.vote)
+    }
+
+    /// Whether another validator that may have whole blocks has this node key.
+    pub fn is_seated(&self, node: &PublicKey) -> bool {
+        let (seated, descriptors) = (self.seated.read(), self.descriptors());
+        let mut listed = descriptors.iter().filter(|validator| validator.node == *node);
+        *node != self.own && listed.any(|validator| seated.as_ref().is_none_or(|keys| keys.contains(&validator.vote)))
+    }
+
+    /// Records whether a validator refused us blocks because we are none.
+    pub fn note_refusal(&self, node: PublicKey, refused: bool) {
+        match refused {
+            true => self.refusing.write().insert(node),
+            false => self.refusing.write().remove(&node),
+        };
+    }
+
+    /// Whether more than a third of the other validators refuse us blocks.
+    pub fn refuses_blocks(&self) -> bool {
+        let others = self.other_node_keys();
+        let refusing = self.refusing.read();
+        others.iter().filter(|node| refusing.contains(*node)).count() > others.len() / 3
     }
 
     fn descriptors(&self) -> RwLockReadGuard<'_, Vec<ValidatorDescriptor>> {

@@ -10,6 +10,7 @@ use crate::clock::Clock;
 use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::failpoint::Failpoint;
 use crate::light::LightClient;
+use crate::reading::ReaderIndex;
 use crate::runtime::solo::SoloVoter;
 use crate::store::{REFETCHED_KEY, Store, StoredBlock, VoteStore};
 use crate::types::Outcome;
@@ -69,6 +70,7 @@ pub struct Driver {
     pub(crate) settled: Vec<(Hash, Outcome)>,
     /// The party whose refused records are stored for review; `None` if no party is set.
     party: Option<Party>,
+    pub(crate) reader_index: Arc<ReaderIndex>,
     pub(crate) config: DriverConfig,
 }
 
@@ -130,6 +132,7 @@ impl Driver {
             mode: light.map_or(Mode::Solo(None), |light| Mode::Light(Box::new(light))),
             settled: Vec::new(),
             party: None,
+            reader_index: Arc::new(ReaderIndex::in_folder(&config.folder)),
             config,
         };
         if matches!(driver.mode, Mode::Solo(_)) && (driver.is_solo() || driver.lacks_own_certificate()?) {
@@ -321,7 +324,18 @@ impl Driver {
 
     /// Validates records as in the next block; nothing is stored.
     pub fn check(&mut self, candidates: &[Candidate]) -> Result<Vec<Result<(), systems::Violation>>> {
-        self.chain.check(self.config.clock.now(), candidates)
+        let checked = self.chain.check(self.config.clock.now(), candidates)?;
+        if self.light().is_some() && self.checks_reading() {
+            // The answer brings the subject or shows that it is withheld; either lets a later check go further.
+            let mut unknown = Vec::new();
+            for subject in checked.iter().filter_map(|one| missing_subject(one.as_ref().err()?)) {
+                if subject.owner() != self.party && self.chain.store.synced_height(&subject)?.is_none() {
+                    unknown.push(subject);
+                }
+            }
+            self.follow(unknown)?;
+        }
+        Ok(checked)
     }
 
     /// Rejects our pending records that no block can include any more: they have expired, or a subject they advance has
@@ -398,4 +412,13 @@ impl Driver {
     pub fn flush(&mut self) -> Result<()> {
         self.chain.flush()
     }
+}
+
+/// The subject that a violation reports as missing.
+fn missing_subject(violation: &Violation) -> Option<ledger::Subject> {
+    let named = violation.values.get("subject");
+    named
+        .filter(|_| violation.rule == "shared.no-such-subject")?
+        .parse()
+        .ok()
 }

@@ -12,6 +12,7 @@ pub mod offline_evidence;
 mod prepare;
 pub mod profiles;
 mod queries;
+pub mod reading;
 pub mod receipt;
 mod retry;
 mod solo;

@@ -6,6 +6,7 @@ use crate::error::{Halt, NodeError, Result};
 use crate::failpoint::Failpoint;
 use crate::folder::DataFolder;
 use crate::light::evidence_cache::EvidenceCache;
+use crate::reading::ReaderIndex;
 use crate::runtime::credit_reports::CreditCache;
 use crate::runtime::driver::{Driver, DriverConfig};
 use crate::runtime::offline_evidence::reload_proved_states;
@@ -62,6 +63,17 @@ impl Options {
             follow_only: false,
         }
     }
+
+    fn into_driver_config(self, folder: PathBuf) -> DriverConfig {
+        DriverConfig {
+            folder,
+            vote_key: self.vote_key.map(Arc::new),
+            clock: self.clock,
+            failpoint: self.failpoint,
+            timeouts: self.timeouts,
+            follow_only: self.follow_only,
+        }
+    }
 }
 
 /// Maximum records awaiting signature verification; further remote ones are refused.
@@ -79,6 +91,8 @@ pub struct Node {
     pub(super) credit: CreditCache,
     has_views: bool,
     evidence_cache: EvidenceCache,
+    pub(crate) reader_index: Arc<ReaderIndex>,
+    pub(crate) clock: Arc<dyn Clock>,
     backlog: Arc<AtomicUsize>,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
@@ -108,20 +122,14 @@ impl Node {
     pub fn open_with(folder: &DataFolder, options: Options) -> Result<Self> {
         let path = folder.path().to_path_buf();
         let has_views = options.views;
-        let mut driver = Driver::open(DriverConfig {
-            folder: path.clone(),
-            vote_key: options.vote_key.map(Arc::new),
-            clock: options.clock,
-            failpoint: options.failpoint,
-            timeouts: options.timeouts,
-            follow_only: options.follow_only,
-        })?;
+        let mut driver = Driver::open(options.into_driver_config(path.clone()))?;
         driver.confirm_pending()?;
         let evidence_cache = EvidenceCache::for_folder(&path);
         if driver.light().is_some() {
             reload_proved_states(&mut driver, &evidence_cache)?;
         }
         let genesis = driver.chain.genesis.clone();
+        let (reader_index, clock) = (Arc::clone(&driver.reader_index), Arc::clone(&driver.config.clock));
         info!(folder = %path.display(), network = %genesis.network(), height = driver.height(), mode = driver.mode.name(), "node started");
         let shared = Arc::new(SharedState::default());
         publish_status(&driver, &shared);
@@ -172,6 +180,8 @@ impl Node {
             credit: CreditCache::default(),
             has_views,
             evidence_cache,
+            reader_index,
+            clock,
             backlog,
             threads: Mutex::new(threads),
         })

@@ -56,11 +56,12 @@ impl Node {
     }
 }
 
-/// Fetches a subject's evidence, or a state-only proof if its history is too long to cache.
+/// Fetches a subject's evidence, or a state-only proof if its history is too long to cache or includes subjects that
+/// we may not read.
 fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Vec<u8>> {
     match provider.evidence(subject, Vec::new()) {
         Ok(file) if file.len() > evidence_cache::MAX_FILE_BYTES => provider.state_proof(subject),
-        Err(NodeError::Unknown(_)) => provider.state_proof(subject),
+        Err(NodeError::Unknown(_) | NodeError::Withheld(_)) => provider.state_proof(subject),
         fetched => fetched,
     }
 }

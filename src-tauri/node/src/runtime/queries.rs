@@ -222,15 +222,6 @@ impl Node {
         self.with_driver(move |driver| crate::chain::evidence::build(&driver.chain, driver.halt, &subject, openings))
     }
 
-    /// A proof of a subject's state without its records; full nodes only.
-    ///
-    /// # Errors
-    /// On storage errors, or if the subject has no records.
-    pub(crate) fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>> {
-        let subject = subject.clone();
-        self.with_driver(move |driver| crate::chain::evidence::build_state_proof(&driver.chain, driver.halt, &subject))
-    }
-
     /// A record's inclusion proof, with its block's header and certificate.
     ///
     /// # Errors

@@ -107,6 +107,9 @@ pub trait Attester: Send + Sync {
     fn ask(&self, vote: &PublicKey, request: Vec<u8>) -> Result<Vec<u8>, transport::RequestError>;
 }
 
+/// The vote keys that may have whole blocks; `None` if anybody may.
+pub type SeatedKeys = Arc<RwLock<Option<std::collections::BTreeSet<PublicKey>>>>;
+
 /// The driver state that is shared with other threads.
 #[derive(Default)]
 pub struct SharedState {
@@ -118,6 +121,7 @@ pub struct SharedState {
     pub halt: RwLock<Option<Halt>>,
     pub rules: RwLock<crate::RuleStatus>,
     pub gauges: RwLock<Gauges>,
+    pub seated: SeatedKeys,
     /// Set once, when other nodes can be reached.
     pub broadcast: OnceLock<Arc<dyn Broadcast>>,
 }
@@ -145,6 +149,7 @@ fn publish_gauges(driver: &Driver, shared: &SharedState) {
 /// Publishes the driver's head, halt reason, rule status and gauges.
 pub fn publish_status(driver: &Driver, shared: &SharedState) {
     publish_gauges(driver, shared);
+    *shared.seated.write() = driver.seated_keys();
     *shared.head.write() = driver.chain.head;
     let before = std::mem::replace(&mut *shared.halt.write(), driver.halt);
     match driver.halt {

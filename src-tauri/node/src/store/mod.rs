@@ -17,6 +17,7 @@ mod subjects;
 mod tree;
 mod validator_sets;
 mod votes;
+mod withheld;
 
 pub use blocks::{BlockRow, StoredBlock, StoredRecord, split_records};
 pub use exchange::{ConflictingRecord, RejectedRecord};
@@ -25,6 +26,7 @@ pub(crate) use sql::Sql;
 pub use subjects::{HashedSubject, SubjectRow};
 pub use tree::TreeCache;
 pub use votes::{Vote, VoteStore};
+pub use withheld::WithheldMark;
 
 use crate::error::{NodeError, Result};
 use hash_index::HashIndex;

@@ -9,7 +9,7 @@
 //! knows of it.
 
 use super::context::{Access, Context, Result, Violation, type_of};
-use crate::State;
+use crate::{State, Withheld};
 use ledger::{Record, Subject};
 
 /// The transitive subscribers of `about`, excluding `about` itself; sorted. `subscribers_of` returns a subject's direct
@@ -52,7 +52,13 @@ pub fn is_optional_subscriber(subject: &Subject) -> bool {
 
 /// Requires that the record notifies exactly its subscribers. A filing may be omitted, and a withdrawn one may still be
 /// listed.
-pub(crate) fn check(record: &Record, accesses: &[Access], propagates: bool, ctx: &Context<'_>) -> Result<()> {
+pub(crate) fn check(
+    record: &Record,
+    accesses: &[Access],
+    propagates: bool,
+    ctx: &Context<'_>,
+    withheld: &Withheld,
+) -> Result<()> {
     let subjects_where = |notified: bool| {
         let written = record.subjects().iter().zip(accesses);
         let found = written.filter(move |(_, access)| (**access == Access::Notify) == notified);
@@ -63,7 +69,10 @@ pub(crate) fn check(record: &Record, accesses: &[Access], propagates: bool, ctx:
         return Ok(());
     }
     let about = subjects_where(false);
-    let subscribers = transitive_subscribers(&about, |subject| ctx.state(subject).map(State::subscribers));
+    let subscribers = transitive_subscribers(&about, |subject| {
+        let known = ctx.state(subject).map(State::subscribers);
+        known.or_else(|| withheld.get(subject).map(Vec::as_slice))
+    });
     if subscribers == named {
         return Ok(());
     }

@@ -2,7 +2,7 @@
 
 use super::context::{Access, AccessSet, Context, Result, Rule, Violation, owned_by, require};
 use super::propagation::is_sink;
-use crate::Payload;
+use crate::{Payload, Withheld};
 use ledger::{Record, Subject};
 
 /// How far ahead of the witnessed time an event may claim to be: 24 hours, since clocks of devices on the way are set to
@@ -30,9 +30,14 @@ pub(crate) fn check_access_lists(record: &Record, access_set: &AccessSet, propag
 }
 
 /// Checks that created subjects are new and the author's own, and that written and read subjects exist.
-pub(crate) fn check_existence(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<()> {
+pub(crate) fn check_existence(
+    record: &Record,
+    accesses: &[Access],
+    ctx: &Context<'_>,
+    withheld: &Withheld,
+) -> Result<()> {
     for (subject, access) in record.subjects().iter().zip(accesses) {
-        let exists = ctx.entries.contains_key(subject);
+        let exists = ctx.entries.contains_key(subject) || withheld.contains_key(subject);
         match access {
             Access::Create if exists => {
                 return Err(Violation::new("shared.already-exists", "").with("subject", subject));
@@ -51,6 +56,7 @@ pub(crate) fn check_existence(record: &Record, accesses: &[Access], ctx: &Contex
     record
         .reads()
         .iter()
+        .filter(|subject| !withheld.contains_key(*subject))
         .try_for_each(|subject| ctx.require_state(subject, "").map(|_| ()))
 }
 

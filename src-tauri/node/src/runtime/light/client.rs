@@ -2,7 +2,7 @@
 
 use crate::chain::Chain;
 use crate::error::{Halt, NodeError, Result};
-use crate::light::LightClient;
+use crate::light::{LightClient, WeighedNotices};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
 use ledger::light::page::{Follower, HeadersRequest, HeadersResponse, Page, VerifiedSubject};
@@ -13,7 +13,7 @@ use ledger::{Fork, Hash, LightError, Party, PublicKey, Record, Subject, Time, Tr
 pub struct LightStatus {
     /// The number of followed subjects, excluding marketplace offers.
     pub subjects: u64,
-    /// How many of those have not been fetched yet.
+    /// How many of those have been neither fetched nor withheld yet.
     pub waiting: u64,
     /// The end of the trusting period.
     pub trusted_until: Time,
@@ -42,7 +42,7 @@ impl Node {
             let (subjects, waiting) = store.count_followed()?;
             Ok(Some(LightStatus {
                 subjects,
-                waiting,
+                waiting: waiting.saturating_sub(store.count_never_served()?),
                 trusted_until: trusted.good_until(),
                 fork: store.fork()?,
             }))
@@ -171,9 +171,15 @@ impl Driver {
     }
 
     /// Queues a peer's hints. Returns false if they must be requested again later.
-    pub(crate) fn add_hints(&mut self, touched: &[Subject]) -> Result<bool> {
+    pub(crate) fn add_hints(&mut self, peer: &PublicKey, touched: &[Subject]) -> Result<bool> {
         let (light, chain) = light_and_chain(self)?;
-        light.add_hints(&chain.store, touched)
+        light.add_hints(&chain.store, peer, touched)
+    }
+
+    /// Asks a peer again about all withheld subjects.
+    pub(crate) fn retry_withheld(&mut self, peer: &PublicKey) -> Result<()> {
+        let (light, chain) = light_and_chain(self)?;
+        light.retry_withheld(&chain.store, peer)
     }
 
     /// Whether no subject is queued for a request.
@@ -225,10 +231,16 @@ impl Driver {
     }
 
     /// Stores a verified page.
-    pub(crate) fn apply_page(&mut self, peer: &PublicKey, page: &Page, taken: Vec<VerifiedSubject>) -> Result<()> {
+    pub(crate) fn apply_page(
+        &mut self,
+        peer: &PublicKey,
+        page: &Page,
+        taken: Vec<VerifiedSubject>,
+        notices: Option<WeighedNotices>,
+    ) -> Result<()> {
         let now = self.wall_time();
         let (light, chain) = light_and_chain(self)?;
-        let applied = light.apply_page(chain, now, peer, page, taken)?;
+        let applied = light.apply_page(chain, now, peer, page, (taken, notices))?;
         self.settled.extend(applied.outcomes);
         Ok(())
     }
@@ -293,7 +305,7 @@ mod tests {
             let (_, followers) = driver.subjects_to_request(keys[1].public(), true).unwrap();
             followers.into_iter().map(|follower| follower.subject).collect()
         };
-        assert!(driver.add_hints(&subjects).unwrap());
+        assert!(driver.add_hints(&keys[1].public(), &subjects).unwrap());
         assert_eq!(requested(&mut driver), [own]);
         driver.follow(vec![foreign]).unwrap();
         assert_eq!(requested(&mut driver), subjects);

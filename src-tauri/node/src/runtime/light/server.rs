@@ -1,23 +1,25 @@
 //! Serves light nodes' requests for headers and proved records from a full node's ledger.
 
+use super::hints::Scan;
+use super::restricted::{readable_offers, refused_records, withhold};
+use crate::bft::RefusedByRule;
 use crate::error::{NodeError, Result};
+use crate::reading::{Gate, ReaderIndex, ReaderPage, ReadingNotices};
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
+use crate::runtime::reading::Asking;
 use crate::store::Store;
 use ledger::evidence::ShownBlock;
 use ledger::light::Certified;
 use ledger::light::page::{
-    CHANGES, HeadersRequest, HeadersResponse, Hints, Known, Page, PageRequest, PlacedRecord, Proved, Shown, TOUCHED,
+    CHANGES, HeadersRequest, HeadersResponse, Hints, Known, Offer, Page, PageRequest, PlacedRecord, Proved, Shown,
+    TOUCHED,
 };
-use ledger::{Hash, Record, Subject, merkle};
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use ledger::{Hash, Party, Subject, Time, merkle};
+use std::collections::BTreeMap;
 
 /// A response ends at about this many bytes, or at the requester's own limit.
 pub const MAX_PAGE_BYTES: usize = 2 << 20;
-/// Maximum blocks scanned per response.
-const MAX_SCANNED_BLOCKS: u64 = 256;
-/// Maximum records scanned per response.
-const MAX_SCANNED_RECORDS: u64 = 16_384;
 
 /// The validator set changes and newest header that take a light node from its trusted height to the head.
 ///
@@ -57,16 +59,37 @@ impl Driver {
         headers_response(&self.chain.store, request)
     }
 
-    /// As [`page`].
+    /// A page as a validator gets it, without the reading rules.
     ///
     /// # Errors
     /// On storage errors.
     pub fn page_for(&mut self, request: &PageRequest) -> Result<Option<Page>> {
-        match prove_subjects(self, request.subjects.clone())? {
-            Some(proved) => build_page(&self.chain.store, proved, request).map(Some),
+        match prove_subjects(self, request.subjects.clone(), Asking::Validator)? {
+            Some(proofs) => Ok(Some(
+                build_page(&self.chain.store, &self.reader_index, proofs, request)?.page,
+            )),
             None => Ok(None),
         }
     }
+
+    /// A page as a party's device gets it, or a key without a certificate.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn page_for_reader(&mut self, reader: Option<&Party>, request: &PageRequest) -> Result<Option<ReaderPage>> {
+        let proofs = prove_subjects(self, request.subjects.clone(), Asking::Reader(reader.copied()))?;
+        let build = |proofs| build_page(&self.chain.store, &self.reader_index, proofs, request);
+        proofs.map(build).transpose()
+    }
+}
+
+/// What the driver contributes to a page.
+struct Proofs {
+    head: Certified,
+    subjects: Vec<ProvedSubject>,
+    /// The reader's party and the time, if the reading rules apply.
+    reader: Option<(Option<Party>, Time)>,
+    refused: Vec<RefusedByRule>,
 }
 
 /// A requested subject with its index proof and the first record wanted.
@@ -82,34 +105,100 @@ struct ProvedSubject {
 ///
 /// # Errors
 /// On storage errors.
-pub fn serve_page(node: &Node, request: PageRequest) -> Result<Option<Page>> {
+pub fn serve_page(node: &Node, asking: Asking, request: PageRequest) -> Result<Option<ReaderPage>> {
     let known = request.subjects.clone();
-    let Some(proved) = node.with_driver(move |driver| prove_subjects(driver, known))? else {
+    let Some(proofs) = node.with_driver(move |driver| prove_subjects(driver, known, asking))? else {
         return Ok(None);
     };
-    node.read(|store| build_page(store, proved, &request).map(Some))
+    node.read(|store| build_page(store, &node.reader_index, proofs, &request).map(Some))
 }
 
-fn build_page(store: &Store, (head, proved): (Certified, Vec<ProvedSubject>), request: &PageRequest) -> Result<Page> {
-    let mut hints = match request.from {
-        Some(from) => scan_blocks(store, from, head.header.height, request)?,
-        None => Hints::default(),
+fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &PageRequest) -> Result<ReaderPage> {
+    let (height, party) = (proofs.head.header.height, proofs.reader.and_then(|(party, _)| party));
+    let scan = request
+        .from
+        .map(|from| Scan::run(store, request, (from, height), party));
+    let mut scan = scan.transpose()?;
+    let extras = match proofs.reader {
+        // The index is brought up to the stored ledger, which is not behind the head.
+        Some(reader) => index.with_gate(store, reader, |gate| {
+            restrict(store, gate, &mut proofs, scan.as_mut(), request)
+        })?,
+        None => Extras {
+            offers: request
+                .offers
+                .as_ref()
+                .map_or(Ok(Vec::new()), |offers| store.offers(offers))?,
+            ..Extras::default()
+        },
     };
-    if let Some(request) = &request.offers {
-        hints.offers = store.offers(request)?;
-    }
+    let mut hints = scan.map_or_else(|| Ok(Hints::default()), |scan| scan.into_hints(store))?;
+    hints.offers = extras.offers;
+    hints.touched.extend(extras.held);
     let max_bytes = request.most.and_then(|max_bytes| usize::try_from(max_bytes).ok());
-    PageBuilder::new(
-        store,
-        head,
-        max_bytes.map_or(MAX_PAGE_BYTES, |max_bytes| max_bytes.clamp(1, MAX_PAGE_BYTES)),
-    )
-    .finish(proved, hints)
+    let max_bytes = max_bytes.map_or(MAX_PAGE_BYTES, |max_bytes| max_bytes.clamp(1, MAX_PAGE_BYTES));
+    let mut builder = PageBuilder::new(store, proofs.head, max_bytes);
+    for number in extras.loose {
+        if builder.bytes < MAX_PAGE_BYTES {
+            builder.add_record(number)?;
+        }
+    }
+    Ok(ReaderPage {
+        page: builder.finish(proofs.subjects, hints)?,
+        reading: extras.notices,
+    })
+}
+
+/// The parts of a page besides its subjects and its scan.
+#[derive(Default)]
+struct Extras {
+    offers: Vec<Offer>,
+    /// The reader's subjects, if it asked for the list of them.
+    held: Vec<Subject>,
+    /// The numbers of the reader's records that have no readable subject.
+    loose: Vec<u64>,
+    notices: Option<ReadingNotices>,
+}
+
+/// Takes all that the reader may not read out of the proofs and the scan.
+fn restrict(
+    store: &Store,
+    gate: &Gate<'_>,
+    proofs: &mut Proofs,
+    scan: Option<&mut Scan<'_>>,
+    request: &PageRequest,
+) -> Result<Extras> {
+    let mut withheld = Vec::new();
+    for one in std::mem::take(&mut proofs.subjects) {
+        // A proof of absence would tell absent from forbidden, and shows the key of another subject.
+        let exists = one.number.is_some();
+        match gate.is_whole(&one.known.subject)? && exists {
+            true => proofs.subjects.push(one),
+            false => withheld.push(withhold(gate, one.known.subject, exists)?),
+        }
+    }
+    let offers = request
+        .offers
+        .as_ref()
+        .map(|offers| readable_offers(store, gate, offers));
+    Ok(Extras {
+        offers: offers.transpose()?.unwrap_or_default(),
+        held: match request.from.is_none() && !request.parties.is_empty() {
+            true => gate.held_after(request.after.as_ref(), TOUCHED)?,
+            false => Vec::new(),
+        },
+        loose: scan.map_or(Ok(Vec::new()), |scan| scan.restrict(gate))?,
+        notices: Some(ReadingNotices {
+            refused: refused_records(store, gate, &proofs.refused)?,
+            standing: gate.standing(),
+            withheld,
+        }),
+    })
 }
 
 /// Proves the subjects' states against the newest header. Runs on the driver, which alone has the index tree as of that
 /// header.
-fn prove_subjects(driver: &mut Driver, known: Vec<Known>) -> Result<Option<(Certified, Vec<ProvedSubject>)>> {
+fn prove_subjects(driver: &mut Driver, known: Vec<Known>, asking: Asking) -> Result<Option<Proofs>> {
     let chain = &driver.chain;
     let Some(head) = chain
         .store
@@ -137,8 +226,17 @@ fn prove_subjects(driver: &mut Driver, known: Vec<Known>) -> Result<Option<(Cert
             proved: Proved { present, proof },
         })
     });
-    let proved = proved.collect::<Result<_>>()?;
-    Ok(Some((head, proved)))
+    let reader = match asking {
+        Asking::Reader(party) if driver.checks_reading() => Some((party, driver.reading_time())),
+        Asking::Reader(_) | Asking::Validator => None,
+    };
+    let author = reader.and_then(|(party, _)| party).zip(driver.bft());
+    Ok(Some(Proofs {
+        head,
+        subjects: proved.collect::<Result<_>>()?,
+        reader,
+        refused: author.map_or_else(Vec::new, |(party, bft)| bft.refused.of(&party)),
+    }))
 }
 
 /// Builds a page of subjects' records with their proofs.
@@ -254,68 +352,4 @@ impl<'a> PageBuilder<'a> {
         self.blocks.insert(height, ShownBlock { header, path });
         Ok(())
     }
-}
-
-/// Scans blocks above `from` for subjects that may concern the requester. A block whose subjects do not fit in the rest
-/// of the response is left for the next request; one that exceeds a whole response is sent in ordered parts.
-fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageRequest) -> Result<Hints> {
-    let parties: Vec<String> = request.parties.iter().map(ToString::to_string).collect();
-    let keys: HashSet<[u8; 4]> = parse_key_prefixes(&request.keys);
-    let mut touched = BTreeSet::new();
-    if request.governing {
-        touched.extend(store.governance_subjects(u32::try_from(TOUCHED).unwrap_or(u32::MAX))?);
-    }
-    let (mut until, mut records) = (from.min(head), 0);
-    while until < head && until - from < MAX_SCANNED_BLOCKS && records < MAX_SCANNED_RECORDS {
-        let mut found = BTreeSet::new();
-        if let Some(block) = store.read_block_row(until + 1)?.filter(|block| block.count > 0) {
-            records += block.count;
-            store.for_each_line(block.first, block.count, |_, line| {
-                found.extend(relevant_subjects(line, &parties, &keys));
-            })?;
-        }
-        let sent_until = request.after.as_ref().filter(|_| until == from);
-        found.retain(|subject| !touched.contains(subject) && sent_until.is_none_or(|sent_until| subject > sent_until));
-        if touched.len() + found.len() > TOUCHED {
-            if until == from && touched.is_empty() {
-                touched.extend(found.into_iter().take(TOUCHED));
-            }
-            break;
-        }
-        touched.extend(found);
-        until += 1;
-    }
-    Ok(Hints {
-        offers: Vec::new(),
-        touched: touched.into_iter().collect(),
-        until,
-    })
-}
-
-/// The subjects of a record that names one of the parties, governs the network, or writes a watched subject; else none.
-fn relevant_subjects(line: &[u8], parties: &[String], keys: &HashSet<[u8; 4]>) -> Vec<Subject> {
-    let Ok(text) = std::str::from_utf8(line) else {
-        return Vec::new();
-    };
-    let named = parties.iter().any(|party| text.contains(party.as_str())) || text.contains("\"alliance:");
-    if !named && keys.is_empty() {
-        return Vec::new();
-    }
-    let Ok(record) = Record::parse(line) else {
-        return Vec::new();
-    };
-    let watched = |subject: &Subject| {
-        let [a, b, c, d, ..] = *subject.index_key().as_bytes();
-        keys.contains(&[a, b, c, d])
-    };
-    if named || record.subjects().iter().any(watched) {
-        record.subjects().to_vec()
-    } else {
-        Vec::new()
-    }
-}
-
-fn parse_key_prefixes(text: &str) -> HashSet<[u8; 4]> {
-    let bytes = hex::decode(text).unwrap_or_default();
-    bytes.as_chunks::<4>().0.iter().copied().collect()
 }

@@ -3,10 +3,12 @@
 //! Sans-IO, with no sockets, threads or clock: it returns requests and is fed responses. The simulation drives the same
 //! code.
 
+use super::listing::Listings;
 use super::offer_progress::OfferProgress;
 use super::quorum_height::quorum_height;
 use crate::error::Result;
-use crate::light::page_request;
+use crate::light::{WeighedNotices, page_request};
+use crate::reading::{ReadingNotices, Standing};
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
 use ledger::light::page::{
@@ -154,6 +156,10 @@ pub struct SyncRound {
     governance_requested: BTreeSet<PublicKey>,
     /// Each peer's progress in listing marketplace offers.
     offer_progress: OfferProgress,
+    /// Each peer's progress in naming all our subjects.
+    listings: Listings,
+    /// Whether a part of that list was requested in this round; one is enough, so that a peer cannot prolong it.
+    has_listed: bool,
     /// The head height of the last page, and our trusted height when it was requested.
     pub heads: Option<(u64, u64)>,
     active: Option<ActiveRound>,
@@ -172,6 +178,8 @@ impl SyncRound {
             last_full_scan: BTreeMap::new(),
             governance_requested: BTreeSet::new(),
             offer_progress: OfferProgress::new(),
+            listings: Listings::new(),
+            has_listed: false,
             heads: None,
             active: None,
         }
@@ -188,6 +196,7 @@ impl SyncRound {
     /// On storage errors, or on a full node.
     pub fn begin(&mut self, access: &mut impl DriverAccess, peer: PublicKey, waiting: bool) -> Result<SyncRequest> {
         self.active = None;
+        self.has_listed = false;
         self.request_headers(access, peer, waiting, false)
     }
 
@@ -267,12 +276,19 @@ impl SyncRound {
             ),
             _ => (None, None),
         };
-        let last = scan_start.is_none() && offers.is_none() && followers.is_empty();
+        let is_idle = scan_start.is_none() && followers.is_empty();
+        let listing = self.listings.cursor(&peer).filter(|_| is_idle && !self.has_listed);
+        let last = is_idle && offers.is_none() && listing.is_none();
         if last {
             followers = access.with_driver(move |driver| driver.offers_to_request(&peer))?;
         }
         let mut request = page_request(&followers);
         request.offers = offers;
+        if let Some(after) = listing {
+            self.has_listed = true;
+            request.after = after;
+            request.parties.extend(self.party);
+        }
         let all = scan_start.is_some_and(|(_, all)| all);
         if let Some((from, _)) = scan_start {
             request.from = Some(from);
@@ -336,13 +352,15 @@ impl SyncRound {
         pending: PendingPage,
         body: &[u8],
     ) -> Result<SyncStep> {
-        let Ok(mut page) = Page::parse(body) else {
+        let (Ok(mut page), Ok(notices)) = (Page::parse(body), ReadingNotices::parse(body)) else {
             return Ok(SyncStep::penalise("light.unreadable", UNREADABLE_PENALTY));
         };
+        let notices = notices.and_then(|notices| self.weigh(&peer, &pending, &page, notices));
+        let standing = notices.as_ref().map(|weighed| weighed.notices.standing);
         let (mut hints, head) = (std::mem::take(&mut page.heard), page.head.header.height);
-        let took = page.subjects.len();
+        let took = page.subjects.len() + notices.as_ref().map_or(0, |weighed| weighed.notices.withheld.len());
         self.heads = Some((head, pending.trusted.height()));
-        if let Err(step) = verify_and_apply(access, peer, &pending, page)? {
+        if let Err(step) = verify_and_apply(access, peer, &pending, page, notices)? {
             return Ok(step);
         }
         if let Some(request) = &pending.request.offers {
@@ -350,6 +368,9 @@ impl SyncRound {
                 .on_offers(access, peer, request, std::mem::take(&mut hints.offers), head)?;
         }
         self.on_hints(access, millis, peer, &pending, hints, head)?;
+        if let Some(standing) = standing {
+            self.on_standing(access, peer, standing)?;
+        }
         let round = pending.round + 1;
         // Only one page of offers per round, so that subjects that concern us are synced between them.
         let over = pending.offers_only && !access.with_driver(move |driver| driver.has_partial_subject(&peer))?;
@@ -357,6 +378,40 @@ impl SyncRound {
             return Ok(SyncStep::default());
         }
         self.request_page(access, millis, peer, false, round)
+    }
+
+    /// A page's notices about requested subjects that it does not show, with the peer's weight; none under rule set 1.
+    fn weigh(
+        &self,
+        peer: &PublicKey,
+        pending: &PendingPage,
+        page: &Page,
+        mut notices: ReadingNotices,
+    ) -> Option<WeighedNotices> {
+        if page.head.header.rules == systems::RuleSet::One.hash() {
+            return None;
+        }
+        let mut open: BTreeSet<&Subject> = pending.followers.iter().map(|follower| &follower.subject).collect();
+        for shown in &page.subjects {
+            open.remove(&shown.subject);
+        }
+        notices.withheld.retain(|withheld| open.remove(&withheld.subject));
+        let set = pending.trusted.validators().validators().iter();
+        let own = set.filter(|validator| self.validators.get(&validator.key) == Some(peer));
+        let weight = own.map(|validator| validator.weight).sum();
+        Some(WeighedNotices { notices, weight })
+    }
+
+    /// Asks again for what was refused before, if the peer now takes us for more.
+    fn on_standing(&mut self, access: &mut impl DriverAccess, peer: PublicKey, standing: Standing) -> Result<()> {
+        let stored = match self.listings.listed_rank(&peer) {
+            Some(rank) => rank,
+            None => access.with_driver(|driver| driver.chain.store.listed_standing())?,
+        };
+        if self.listings.note_standing(peer, standing, stored) {
+            access.with_driver(move |driver| driver.retry_withheld(&peer))?;
+        }
+        Ok(())
     }
 
     /// Queues a peer's hints and records how far it has scanned.
@@ -373,11 +428,17 @@ impl SyncRound {
         hints: Hints,
         head: u64,
     ) -> Result<()> {
-        let Some(from) = request.from else { return Ok(()) };
+        let Some(from) = request.from else {
+            let part = hints.touched.clone();
+            if !request.parties.is_empty() && access.with_driver(move |driver| driver.add_hints(&peer, &part))? {
+                self.listings.advance(peer, &hints.touched);
+            }
+            return Ok(());
+        };
         // Governance subjects get a response of their own if the first block has too many subjects.
         let cut = hints.until == from && !request.governing && hints.touched.len() == TOUCHED;
         let last = hints.touched.last().filter(|_| cut).cloned();
-        if !access.with_driver(move |driver| driver.add_hints(&hints.touched))? {
+        if !access.with_driver(move |driver| driver.add_hints(&peer, &hints.touched))? {
             return Ok(());
         }
         match last {
@@ -408,7 +469,15 @@ impl SyncRound {
         let named = quorum_height(&set, |vote| {
             self.offer_progress.listed_height(self.validators.get(vote)?)
         });
+        let listed = quorum_height(&set, |vote| self.listings.listed_rank(self.validators.get(vote)?));
         access.with_driver(move |driver| {
+            // First, so that a scan that was made for a stranger is never taken for a complete one.
+            if let Some(rank) = listed
+                && driver.is_queue_empty()?
+                && driver.chain.store.listed_standing()? != rank
+            {
+                driver.chain.store.save_listed_standing(rank)?;
+            }
             if let Some(mark) = searched
                 && driver.is_queue_empty()?
                 && driver.chain.store.scanned_height()? < mark
@@ -426,7 +495,7 @@ impl SyncRound {
 
 /// Whether a request asks for hints or offers, beyond the followed subjects.
 const fn wants_hints(request: &PageRequest) -> bool {
-    request.from.is_some() || request.offers.is_some()
+    request.from.is_some() || request.offers.is_some() || !request.parties.is_empty()
 }
 
 /// Verifies and stores a page. The inner error is the outcome if it was not stored.
@@ -435,6 +504,7 @@ fn verify_and_apply(
     peer: PublicKey,
     pending: &PendingPage,
     page: Page,
+    notices: Option<WeighedNotices>,
 ) -> Result<Result<(), SyncStep>> {
     let mut trusted = pending.trusted.clone();
     if page.head.header.height > trusted.height() {
@@ -461,7 +531,7 @@ fn verify_and_apply(
     let mut random = StdRng::from_seed(crate::random()?);
     match verify(&page, &trusted, &pending.followers, &mut random) {
         Ok(taken) => {
-            access.with_driver(move |driver| driver.apply_page(&peer, &page, taken))?;
+            access.with_driver(move |driver| driver.apply_page(&peer, &page, taken, notices))?;
             Ok(Ok(()))
         }
         // Another peer may have advanced our head meanwhile.

@@ -1,0 +1,178 @@
+//! Decides what one reader gets of a stored ledger.
+
+use super::index::{ReaderIndex, Stakes};
+use super::notices::Standing;
+use crate::error::Result;
+use crate::store::Store;
+use ledger::{Party, Profile, Record, Subject, Time};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use systems::access::{self, Reader, Reading};
+use systems::alliance::state::is_operator;
+use systems::{Entry, State};
+
+/// One reader's access to the ledger, for the length of one request.
+pub struct Gate<'a> {
+    stakes: &'a Stakes<'a>,
+    store: &'a Store,
+    /// States that replace the stored ones.
+    pending: &'a BTreeMap<Subject, Entry>,
+    reader: Option<Reader>,
+    /// The reader as the index names it.
+    holder: String,
+    now: Time,
+    decided: RefCell<BTreeMap<Subject, Reading>>,
+}
+
+impl ReaderIndex {
+    /// Runs `read` with the access of a party, or of anybody, to the stored ledger. It holds the index meanwhile.
+    pub fn with_gate<T>(
+        &self,
+        store: &Store,
+        (party, now): (Option<Party>, Time),
+        read: impl FnOnce(&Gate<'_>) -> Result<T>,
+    ) -> Result<T> {
+        self.query(store, |stakes| {
+            read(&Gate::new(stakes, store, &BTreeMap::new(), party, now)?)
+        })
+    }
+
+    /// Like [`Self::with_gate`], as if the outbox were confirmed and had led to the `pending` states.
+    pub fn with_pending_gate<T>(
+        &self,
+        store: &Store,
+        (party, now): (Party, Time),
+        (outbox, pending): (&[Record], &BTreeMap<Subject, Entry>),
+        read: impl FnOnce(&Gate<'_>) -> Result<T>,
+    ) -> Result<T> {
+        self.query_with_outbox(store, outbox, |stakes| {
+            read(&Gate::new(stakes, store, pending, Some(party), now)?)
+        })
+    }
+}
+
+fn is_member(store: &Store, party: &Party) -> Result<bool> {
+    let member = store.subject(&Subject::member(party))?;
+    if matches!(member.as_ref().map(|row| &*row.entry.state), Some(State::Member(member)) if member.standing.may_submit())
+    {
+        return Ok(true);
+    }
+    let Some(genesis) = store.genesis()? else {
+        return Ok(false);
+    };
+    let is_open = genesis.profile() == Profile::Solo && store.subject(&Subject::validators())?.is_none();
+    let set = store.validators_at(u64::MAX)?;
+    Ok(is_open || is_operator(party, set.as_ref().unwrap_or(genesis.validators())))
+}
+
+impl<'a> Gate<'a> {
+    fn new(
+        stakes: &'a Stakes<'a>,
+        store: &'a Store,
+        pending: &'a BTreeMap<Subject, Entry>,
+        party: Option<Party>,
+        now: Time,
+    ) -> Result<Self> {
+        let reader = match party {
+            Some(party) => Some(Reader {
+                party,
+                is_member: is_member(store, &party)?,
+            }),
+            None => None,
+        };
+        Ok(Self {
+            stakes,
+            store,
+            pending,
+            reader,
+            holder: party.map(|party| party.to_string()).unwrap_or_default(),
+            now,
+            decided: RefCell::default(),
+        })
+    }
+
+    /// The reader's party.
+    pub fn party(&self) -> Option<Party> {
+        self.reader.map(|reader| reader.party)
+    }
+
+    /// What the reader counts as.
+    pub const fn standing(&self) -> Standing {
+        match self.reader {
+            None => Standing::Stranger,
+            Some(Reader { is_member: false, .. }) => Standing::Party,
+            Some(Reader { is_member: true, .. }) => Standing::Member,
+        }
+    }
+
+    /// A subject's state, whoever may read it. One that cannot be read counts as absent, which allows nothing.
+    pub fn state(&self, subject: &Subject) -> Option<Arc<State>> {
+        match self.pending.get(subject) {
+            Some(entry) => Some(Arc::clone(&entry.state)),
+            None => Some(self.store.subject(subject).ok()??.entry.state),
+        }
+    }
+
+    /// What the reader may read of a subject, if it exists.
+    pub fn reading(&self, subject: &Subject) -> Result<Reading> {
+        if let Some(reading) = self.decided.borrow().get(subject) {
+            return Ok(*reading);
+        }
+        let stakes = || self.stakes.of(subject, &self.holder);
+        let lookup = |subject: &Subject| self.state(subject);
+        let reading = access::reading(self.reader.as_ref(), subject, stakes, self.now, &lookup)?;
+        self.decided.borrow_mut().insert(subject.clone(), reading);
+        Ok(reading)
+    }
+
+    /// Whether the reader may read a subject's state and records.
+    pub fn is_whole(&self, subject: &Subject) -> Result<bool> {
+        Ok(self.reading(subject)? == Reading::Whole)
+    }
+
+    /// Those of the subjects that the reader may read whole.
+    pub fn whole_among<'s>(&self, subjects: impl IntoIterator<Item = &'s Subject>) -> Result<Vec<Subject>> {
+        let mut whole = Vec::new();
+        for subject in subjects {
+            if self.is_whole(subject)? {
+                whole.push(subject.clone());
+            }
+        }
+        Ok(whole)
+    }
+
+    /// Whether the reader signed a record or may read one of its subjects.
+    pub fn may_read_record(&self, record: &Record) -> Result<bool> {
+        Ok(self.party() == Some(*record.party()) || !self.whole_among(record.subjects())?.is_empty())
+    }
+
+    /// The subjects about which the reader should ask again because of the block at this height.
+    pub fn gained_at(&self, height: u64) -> Result<Vec<Subject>> {
+        let mut gained = Vec::new();
+        for subject in self.stakes.gained_at(&self.holder, height)? {
+            if self.reading(&subject)? > Reading::None {
+                gained.push(subject);
+            }
+        }
+        Ok(gained)
+    }
+
+    /// The first `limit` subjects above `after` in which the reader has a stake and that it may read whole.
+    pub fn held_after(&self, after: Option<&Subject>, limit: usize) -> Result<Vec<Subject>> {
+        let (mut held, mut after) = (Vec::new(), after.cloned());
+        while held.len() < limit {
+            let cursor = after.as_ref().map_or("", Subject::as_str);
+            let next = self
+                .stakes
+                .held_after(&self.holder, cursor, u32::try_from(limit).unwrap_or(u32::MAX))?;
+            held.extend(self.whole_among(&next)?);
+            if next.len() < limit {
+                break;
+            }
+            after = next.last().cloned();
+        }
+        held.truncate(limit);
+        Ok(held)
+    }
+}

@@ -1,0 +1,10 @@
+//! Need-to-know reading (protocol section 23): applies `systems::access` to a stored ledger, and defines what a
+//! validator tells a light node about the subjects and records that it does not serve.
+
+mod gate;
+mod index;
+mod notices;
+
+pub use gate::Gate;
+pub use index::ReaderIndex;
+pub use notices::{MAX_REFUSED, ReaderPage, ReadingNotices, RefusedRecord, Standing, WithheldSubject};

@@ -1,0 +1,91 @@
+//! The parts of a page that differ by reader: offers, withheld subjects and the reasons of refused records.
+
+use crate::bft::RefusedByRule;
+use crate::error::Result;
+use crate::reading::{Gate, MAX_REFUSED, RefusedRecord, WithheldSubject};
+use crate::store::Store;
+use ledger::Subject;
+use ledger::light::page::{OFFERS, Offer, OffersRequest};
+use systems::access::{self, Reading};
+
+/// The requested offers that the reader may read.
+pub fn readable_offers(store: &Store, gate: &Gate<'_>, request: &OffersRequest) -> Result<Vec<Offer>> {
+    let (mut readable, mut request) = (Vec::new(), request.clone());
+    while readable.len() < OFFERS {
+        let next = store.offers(&request)?;
+        request.after = next.last().filter(|_| next.len() >= OFFERS).cloned();
+        for offer in next {
+            if gate.is_whole(&offer.subject)? {
+                readable.push(offer);
+            }
+        }
+        if request.after.is_none() {
+            break;
+        }
+    }
+    readable.truncate(OFFERS);
+    Ok(readable)
+}
+
+/// The notice for a subject that is not served. It is the same for one that does not exist.
+pub fn withhold(gate: &Gate<'_>, subject: Subject, exists: bool) -> Result<WithheldSubject> {
+    let is_routed = exists && gate.reading(&subject)? > Reading::None;
+    let state = is_routed.then(|| gate.state(&subject)).flatten();
+    Ok(WithheldSubject {
+        subscribers: state.map(|state| state.subscribers().to_vec()),
+        subject,
+    })
+}
+
+/// The refusals that the reader cannot foresee, because the records name subjects that it may not read.
+pub fn refused_records(store: &Store, gate: &Gate<'_>, refused: &[RefusedByRule]) -> Result<Vec<RefusedRecord>> {
+    let mut notices = Vec::new();
+    for one in refused {
+        if notices.len() < MAX_REFUSED && is_current(store, one)? {
+            notices.extend(notice(gate, one)?);
+        }
+    }
+    Ok(notices)
+}
+
+/// Whether nothing that the rules read has changed since the refusal.
+fn is_current(store: &Store, refused: &RefusedByRule) -> Result<bool> {
+    let record = &refused.record;
+    let authority = systems::authority_subjects(record.party());
+    let named = record.subjects().iter().chain(record.reads()).chain(&authority);
+    for subject in named.filter(|subject| !systems::is_sink(subject)) {
+        if store.changed_at(&subject.index_key())? > Some(refused.height) {
+            return Ok(false);
+        }
+    }
+    Ok(store.record_number(&record.id())?.is_none())
+}
+
+fn notice(gate: &Gate<'_>, RefusedByRule { record, violation, .. }: &RefusedByRule) -> Result<Option<RefusedRecord>> {
+    let quoted = access::named_subjects(record);
+    let (mut is_foreseeable, mut may_explain) = (true, true);
+    let named = record.subjects().iter().chain(record.reads());
+    for subject in named.filter(|subject| subject.owner().is_some() && !systems::is_sink(subject)) {
+        let reading = gate.reading(subject)?;
+        is_foreseeable &= reading == Reading::Whole;
+        may_explain &= match quoted.contains(subject) {
+            true => reading >= Reading::Disclosure,
+            false => reading >= Reading::Routing,
+        };
+    }
+    let unexplained = RefusedRecord {
+        field: String::new(),
+        id: record.id(),
+        rule: "node.refused".to_owned(),
+        values: std::collections::BTreeMap::new(),
+    };
+    Ok((!is_foreseeable).then(|| match may_explain {
+        true => RefusedRecord {
+            field: violation.field.clone(),
+            rule: violation.rule.to_owned(),
+            values: violation.values.clone(),
+            ..unexplained
+        },
+        false => unexplained,
+    }))
+}

@@ -1,0 +1,184 @@
+//! The reading rules on a running node: what a party may read of a full node, and what is withheld from a light node.
+
+use crate::chain::evidence;
+use crate::error::{NodeError, Result};
+use crate::reading::Gate;
+use crate::runtime::driver::Driver;
+use crate::runtime::node::Node;
+use crate::store::WithheldMark;
+use ledger::{Hash, Party, PublicKey, Subject, Time};
+use std::collections::BTreeSet;
+use systems::RuleSet;
+use systems::access::Reading;
+
+/// Blocks served at once to a former validator.
+const MAX_TERM_STEP: u64 = 64;
+
+/// Whom a validator serves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Asking {
+    /// A validator in force or voted in, which reads everything.
+    Validator,
+    /// A party's device, or a key without a certificate that counts.
+    Reader(Option<Party>),
+}
+
+impl Driver {
+    /// Whether the reading rules are in force.
+    pub(crate) fn checks_reading(&self) -> bool {
+        self.rule_status().current >= RuleSet::Two
+    }
+
+    /// The vote keys in force or voted in; `None` under rule set 1, where anybody may have blocks.
+    pub(crate) fn seated_keys(&self) -> Option<BTreeSet<PublicKey>> {
+        let sets = [self.chain.validators(), self.chain.next_validators()].into_iter();
+        let keys = sets.flat_map(|set| set.validators()).map(|validator| validator.key);
+        self.checks_reading().then(|| keys.collect())
+    }
+
+    /// The time at which grants are judged, so that they expire on an idle ledger too.
+    pub(crate) fn reading_time(&self) -> Time {
+        self.chain.next_block_time(self.wall_time())
+    }
+}
+
+impl Node {
+    /// Whether the reading rules are in force.
+    pub(crate) fn checks_reading(&self) -> bool {
+        self.rule_status().current >= RuleSet::Two
+    }
+
+    /// The time at which grants are judged.
+    pub(crate) fn reading_time(&self) -> Time {
+        let now = self.clock.now();
+        self.head().map_or(now, |head| head.time.max(now))
+    }
+
+    /// Runs `read` with the access of a party, or of anybody, to the confirmed ledger.
+    pub(crate) fn with_gate<T>(&self, reader: Option<Party>, read: impl FnOnce(&Gate<'_>) -> Result<T>) -> Result<T> {
+        self.read(|store| self.reader_index.with_gate(store, (reader, self.reading_time()), read))
+    }
+
+    /// Brings the index of readers up to date ahead of the next request.
+    pub(crate) fn update_reader_index(&self) -> Result<()> {
+        match self.checks_reading() {
+            true => self.read(|store| self.reader_index.update(store)),
+            false => Ok(()),
+        }
+    }
+
+    /// What a party, or anybody, may read of a subject on this full node; nothing if it does not exist. Under rule set 1
+    /// all subjects are read whole.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn may_read(&self, reader: Option<&Party>, subject: &Subject) -> Result<Reading> {
+        let reading = match self.checks_reading() {
+            true => self.with_gate(reader.copied(), |gate| gate.reading(subject))?,
+            false => Reading::Whole,
+        };
+        Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
+    }
+
+    /// The followed subjects that validators did not serve to this light node, sorted. They may not exist.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn withheld_subjects(&self) -> Result<Vec<Subject>> {
+        self.read(|store| {
+            let mut withheld = Vec::new();
+            for subject in store.marked_withheld()? {
+                if store.is_withheld(&subject)? {
+                    withheld.push(subject);
+                }
+            }
+            Ok(withheld)
+        })
+    }
+
+    /// Whether validators did not serve a subject to this light node. If it has a state here, that is not current.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn is_withheld(&self, subject: &Subject) -> Result<bool> {
+        self.read(|store| store.is_withheld(subject))
+    }
+
+    /// The subscribers of a withheld subject, as validators or a contact named them. `has_state`: a state of it is at
+    /// hand, which then counts unless validators agree that it is no longer current.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn withheld_subscribers(&self, subject: &Subject, has_state: bool) -> Result<Option<Vec<Subject>>> {
+        let mark = self.read(|store| store.withheld_mark(subject))?;
+        let mark = mark.filter(|mark: &WithheldMark| mark.applies(has_state));
+        Ok(mark.and_then(|mark| mark.subscribers))
+    }
+
+    /// The evidence about a subject, or with `state_only` the proof of its state, for a peer.
+    ///
+    /// # Errors
+    /// [`NodeError::Withheld`] if the subject does not exist or the file would hold one that the peer may not read.
+    pub(crate) fn evidence_for(&self, asking: Asking, subject: &Subject, state_only: bool) -> Result<Vec<u8>> {
+        // First, so that the writer does not wait for a long update.
+        self.update_reader_index()?;
+        let subject = subject.clone();
+        self.with_driver(move |driver| {
+            if let (Asking::Reader(party), true) = (asking, driver.checks_reading()) {
+                let (store, reader) = (&driver.chain.store, (party, driver.reading_time()));
+                let is_readable = |gate: &Gate<'_>| is_closure_readable(gate, &subject, state_only);
+                if !driver.reader_index.with_gate(store, reader, is_readable)? {
+                    return Err(NodeError::Withheld(subject.to_string()));
+                }
+            }
+            match state_only {
+                true => evidence::build_state_proof(&driver.chain, driver.halt, &subject),
+                false => evidence::build(&driver.chain, driver.halt, &subject, Vec::new()),
+            }
+        })
+    }
+
+    /// The first height from `from` on at which a key was not a validator's, looking no further than one response.
+    pub(crate) fn end_of_term(&self, vote: &PublicKey, from: u64) -> Result<u64> {
+        let mut height = from;
+        while height - from < MAX_TERM_STEP && height < u64::MAX && self.validators_of(height)?.get(vote).is_some() {
+            height += 1;
+        }
+        Ok(height)
+    }
+
+    /// The height and block index of each record that is confirmed and that the peer may read.
+    pub(crate) fn record_positions_for(&self, asking: Asking, ids: &[Hash]) -> Result<Vec<Option<(u64, u32)>>> {
+        let (Asking::Reader(party), true) = (asking, self.checks_reading()) else {
+            return ids.iter().map(|id| self.record_position(id)).collect();
+        };
+        let records = ids.iter().map(|id| self.record(id)).collect::<Result<Vec<_>>>()?;
+        self.with_gate(party, |gate| {
+            let mut positions = Vec::with_capacity(records.len());
+            for stored in &records {
+                positions.push(match stored {
+                    Some(stored) if gate.may_read_record(&stored.record)? => Some((stored.height, stored.index)),
+                    _ => None,
+                });
+            }
+            Ok(positions)
+        })
+    }
+}
+
+/// Whether a subject exists and may be read whole, and unless `alone` all that it links to. The rest of the closure,
+/// its authors' parties, is public.
+fn is_closure_readable(gate: &Gate<'_>, about: &Subject, alone: bool) -> Result<bool> {
+    let (mut open, mut seen) = (vec![about.clone()], BTreeSet::new());
+    while let Some(subject) = open.pop() {
+        if !seen.insert(subject.clone()) {
+            continue;
+        }
+        match (gate.is_whole(&subject)?, gate.state(&subject)) {
+            (true, Some(state)) if !alone => open.extend(state.links()),
+            (true, Some(_)) => {}
+            _ => return Ok(false),
+        }
+    }
+    Ok(true)
+}

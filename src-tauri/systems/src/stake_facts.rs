@@ -1,0 +1,222 @@
+//! Derives stakes and links from a record, without any state.
+//!
+//! Anybody can sign a record that names another firm's product, lot or contract. Naming a subject therefore gives no
+//! stake in it: a link counts only if the rules guarantee the author's part in both ends, or once a signer may read
+//! the far end itself.
+
+use crate::Payload;
+use crate::contracts::records::Condition;
+use crate::shared::amendment::Amendable;
+use crate::shared::context::{Access, AccessSet, type_of};
+use crate::stakes::{Basis, Role, Stake};
+use ledger::{Party, Record, Subject};
+use std::fmt;
+
+/// Who has a stake.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Stakeholder {
+    /// Anybody.
+    Anybody,
+    /// A party.
+    Party(Party),
+    /// Whichever party a partner is or will be linked to.
+    Partner(Subject),
+}
+
+impl fmt::Display for Stakeholder {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Anybody => f.write_str("*"),
+            Self::Party(party) => write!(f, "{party}"),
+            Self::Partner(partner) => write!(f, "{partner}"),
+        }
+    }
+}
+
+/// What a record adds to who may read what. Nothing is ever taken back; a stake ends only with its [`Basis`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fact {
+    /// The holder has this stake in the subject.
+    Stake(Subject, Stakeholder, Stake),
+    /// Stakes in the first subject pass on to the second.
+    Link(Subject, Subject),
+    /// Like [`Fact::Link`], if the author may read the second subject or it is endorsed later.
+    Reference(Subject, Subject),
+    /// The author endorses the subject's references to whatever it may read itself.
+    Endorsed(Subject),
+    /// The partner's stakes are the party's.
+    PartnerLinked(Subject, Party),
+    /// The subject's subscribers have changed.
+    Resubscribed(Subject),
+}
+
+fn parse(record: &Record) -> Option<(Payload, AccessSet)> {
+    let payload = Payload::parse(record.kind(), record.body_json()).ok()?;
+    let access = payload.access_set_unchecked(record.party()).ok()?;
+    Some((payload, access))
+}
+
+/// The subjects whose states a record's rules may quote: those its body writes or reads, except credit files and
+/// public codes, about which no rule reports.
+#[must_use]
+pub fn named_subjects(record: &Record) -> Vec<Subject> {
+    let access = parse(record).map(|(_, access)| access).unwrap_or_default();
+    let named = access.subjects().into_iter().chain(access.reads);
+    named
+        .filter(|subject| subject.owner().is_some() && !crate::is_sink(subject))
+        .collect()
+}
+
+/// The facts of a valid record.
+#[must_use]
+pub fn facts(record: &Record) -> Vec<Fact> {
+    let Some((payload, access)) = parse(record) else {
+        return Vec::new();
+    };
+    let mut found = Facts(Vec::new());
+    let created = access.writes.iter();
+    for write in created.filter(|write| matches!(write.access, Access::Create | Access::Upsert)) {
+        if let Some(owner) = write.subject.owner() {
+            found.stake(&write.subject, Stakeholder::Party(owner), Role::Party);
+        }
+    }
+    if let Payload::Processed(processed) = &payload {
+        for output in &processed.outputs {
+            if let Ok(lot) = Subject::owned("lot", record.party(), &output.number) {
+                found.0.push(Fact::Reference(lot, output.product.clone()));
+            }
+        }
+    } else if let Some(main) = main_subject(&payload, &access) {
+        access.reads.iter().for_each(|read| found.add_read(main, read));
+        found.add_goods(main, &payload, &access);
+        found.add_trade(main, record.party(), &payload);
+    }
+    found.0
+}
+
+/// The subject that a record is about.
+fn main_subject<'a>(payload: &'a Payload, access: &'a AccessSet) -> Option<&'a Subject> {
+    if let Payload::Inspected(inspected) = payload {
+        return Some(&inspected.about);
+    }
+    let owned = access.writes.iter();
+    let owned = owned.filter(|write| write.subject.owner().is_some() && !crate::is_sink(&write.subject));
+    let main = owned.min_by_key(|write| std::cmp::Reverse(write.access));
+    main.map(|write| &write.subject)
+}
+
+struct Facts(Vec<Fact>);
+
+impl Facts {
+    fn stake(&mut self, subject: &Subject, holder: Stakeholder, role: Role) {
+        self.stake_while(subject, holder, role, Basis::Trade);
+    }
+
+    fn stake_while(&mut self, subject: &Subject, holder: Stakeholder, role: Role, basis: Basis) {
+        self.0.push(Fact::Stake(subject.clone(), holder, Stake { basis, role }));
+    }
+
+    fn link(&mut self, from: &Subject, to: &Subject) {
+        self.0.push(Fact::Link(from.clone(), to.clone()));
+    }
+
+    fn link_both_ways(&mut self, one: &Subject, other: &Subject) {
+        self.link(one, other);
+        self.link(other, one);
+    }
+
+    /// A record reads the parties that it involves, and the goods and certificates that it cites.
+    fn add_read(&mut self, main: &Subject, read: &Subject) {
+        if crate::access::is_reference(read) {
+            self.0.push(Fact::Reference(main.clone(), read.clone()));
+        }
+        let holder = match (type_of(read), read.owner()) {
+            ("party", Some(party)) => Stakeholder::Party(party),
+            ("partner", _) => Stakeholder::Partner(read.clone()),
+            _ => return,
+        };
+        match type_of(main) {
+            "filing" => self.stake(main, holder, Role::Authority),
+            "lot" | "item" => self.stake(main, holder, Role::Recipient),
+            "product" => self.stake(main, holder, Role::Viewer),
+            "finance" => {
+                // A lender that was not chosen still sees that it was not.
+                self.stake(main, holder.clone(), Role::Party);
+                self.stake_while(main, holder, Role::Lender, Basis::Lending { finance: main.clone() });
+            }
+            _ => self.stake(main, holder, Role::Party),
+        }
+    }
+
+    fn add_goods(&mut self, main: &Subject, payload: &Payload, access: &AccessSet) {
+        // Only the codes that it claims: an amendment may list any code among those it gives up.
+        for code in payload.product().map(Amendable::codes).unwrap_or_default() {
+            self.link(main, &code);
+        }
+        match payload {
+            Payload::SerialMade(_) => {
+                let others = access.writes.iter().filter(|write| write.subject != *main);
+                others.for_each(|write| self.link(main, &write.subject));
+            }
+            Payload::Packed(packed) => {
+                let contents = packed.packages.iter().flat_map(|package| &package.contents);
+                contents.for_each(|content| self.link(main, &content.subject));
+            }
+            Payload::Listed(listed) => {
+                self.stake_while(main, Stakeholder::Anybody, Role::Viewer, Basis::Published);
+                self.link(main, &listed.product);
+            }
+            Payload::Certified(certified) => {
+                self.stake(main, Stakeholder::Party(certified.holder), Role::Party);
+                certified.scope.iter().for_each(|goods| self.link(goods, main));
+            }
+            _ => {}
+        }
+    }
+
+    fn add_trade(&mut self, main: &Subject, author: &Party, payload: &Payload) {
+        match payload {
+            Payload::PartnerLinked(linked) => self.0.push(Fact::PartnerLinked(main.clone(), linked.party)),
+            Payload::OrderAccepted(_) | Payload::OrderConfirmed(_) => {
+                self.0.push(Fact::Endorsed(main.clone()));
+                self.0.push(Fact::Resubscribed(main.clone()));
+            }
+            Payload::ChangeAnswered(answer) if answer.agreed.is_some() => self.0.push(Fact::Endorsed(main.clone())),
+            Payload::ShipmentPlanned(plan) => {
+                let orders = plan.orders.iter().flatten();
+                orders.for_each(|order| self.link_both_ways(main, order));
+            }
+            Payload::Invoiced(invoiced) => self.link_both_ways(main, &invoiced.order),
+            Payload::FilingMade(filed) => self.link_both_ways(main, &filed.shipment),
+            Payload::ContractOffered(offered) => {
+                for side in [offered.buyer, offered.seller] {
+                    self.stake(main, Stakeholder::Party(side), Role::Party);
+                }
+                for clause in &offered.clauses {
+                    if let Condition::Failed { inspector } = &clause.when {
+                        self.stake(main, Stakeholder::Party(*inspector), Role::Router);
+                    }
+                }
+                self.link(main, &offered.order);
+            }
+            Payload::ContractAccepted(accepted) => {
+                self.link(&accepted.order, &accepted.contract);
+                self.0.push(Fact::Resubscribed(accepted.order.clone()));
+            }
+            // Anybody can offer a guarantee, so only its acceptance opens the contract.
+            Payload::GuaranteeAccepted(accepted) => {
+                if let Some(guarantor) = accepted.guarantee.owner() {
+                    self.stake(&accepted.contract, Stakeholder::Party(guarantor), Role::Viewer);
+                }
+            }
+            Payload::FinanceAsked(asked) => self.link(main, &asked.invoice),
+            Payload::FinanceAccepted(accepted) => self.link(&accepted.invoice, &accepted.finance),
+            Payload::GrantGiven(given) if !crate::is_sink(&given.subject) => {
+                let (owner, subject) = (*author, given.subject.clone());
+                let reader = Stakeholder::Party(given.reader);
+                self.stake_while(&given.subject, reader, Role::Viewer, Basis::Grant { owner, subject });
+            }
+            _ => {}
+        }
+    }
+}
