@@ -5,6 +5,7 @@
 //! is checked again.
 
 mod applications;
+mod credit;
 mod documents;
 mod files;
 pub mod fixture;
@@ -62,6 +63,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "piece", description: "the question for a piece of a document", max_len: KIB, max_memory: MIB, run: messages::fuzz_chunk_request },
     Target { name: "invitation", description: "an invitation, a desktop's card", max_len: 32 * KIB, max_memory: 8 * MIB, run: files::fuzz_invitation },
     Target { name: "application", description: "an application to join, a list of applicants", max_len: 16 * KIB, max_memory: 8 * MIB, run: applications::fuzz_application },
+    Target { name: "credit", description: "a question for a credit report, its statement", max_len: 16 * KIB, max_memory: 8 * MIB, run: credit::fuzz_credit },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "sheet", description: "a file to import: CSV, XLSX, EPCIS", max_len: 32 * KIB, max_memory: 512 * MIB, run: files::fuzz_sheet },
     Target { name: "workbook", description: "the cells of a spreadsheet, as XML", max_len: 16 * KIB, max_memory: 512 * MIB, run: files::fuzz_workbook },

@@ -35,6 +35,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "exchange" => exchange_seeds(),
         "piece" => chunk_seeds(),
         "invitation" => invitation_seeds(),
+        "credit" => super::credit::seeds(),
         "application" => super::applications::seeds(),
         "label" => label_seeds(),
         "sheet" => import_file_seeds(),

@@ -1,5 +1,6 @@
 //! `sealroad credit score | rank`: prints a firm's credit score, or ranks parties by their mutual ratings.
 
+use super::client::{self, Client};
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::outln;
 use app::api::{CreditPage, CreditReport, CreditRole};
@@ -15,7 +16,7 @@ use systems::credit::rank;
 /// Credit subcommands.
 #[derive(Debug, Subcommand)]
 pub(super) enum CreditCommand {
-    /// The credit score of a firm, with a reason for every point.
+    /// The credit score of a firm, with a reason for every point. Another member's needs its consent.
     Score {
         /// did:key of the firm.
         party: Party,
@@ -40,7 +41,10 @@ pub(super) fn run(context: &CliContext, command: &CreditCommand) -> Result<u8> {
 
 fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    let page: CreditPage = client.call_as(json!({ "call": "credit", "about": party.to_string() }))?;
+    let page = fetch_page(context, &client, party)?;
+    if page.attested.is_some_and(|attested| !attested.current) {
+        context.eprint("terminal.credit-outdated", &[("time", &page.report.time)]);
+    }
     if page.missing > 0 {
         let count = page.missing.to_string();
         context.eprint("terminal.credit-missing", &[("count", &count)]);
@@ -53,7 +57,23 @@ fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8>
     let height = page.report.height.to_string();
     let values = [("height", height.as_str()), ("time", page.report.time.as_str())];
     context.print("terminal.credit-as-of", &values);
+    if let Some(attested) = page.attested {
+        context.print("terminal.credit-attested", &[("count", &attested.signers.to_string())]);
+    }
     Ok(0)
+}
+
+/// A firm's credit page. Only if the validators must give it is the folder unlocked, which connects to them.
+fn fetch_page(context: &CliContext, client: &Client, party: &Party) -> Result<CreditPage> {
+    let ask = || client.call_as::<CreditPage>(json!({ "call": "credit", "about": party.to_string() }));
+    let page = ask();
+    match client {
+        Client::Local(app) if !page.as_ref().is_ok_and(|page| page.attested.is_none()) => {
+            client::unlock_if_known(context, app)?;
+            ask()
+        }
+        _ => page,
+    }
 }
 
 /// The stable JSON format that scripts rely on.

@@ -7,7 +7,7 @@ use ts_rs::TS;
 
 pub use systems::credit::report::{CreditReport, CreditRole};
 
-/// A credit report calculated locally.
+/// A credit report, calculated here or attested by the validators.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct CreditPage {
     /// The report.
@@ -17,6 +17,19 @@ pub struct CreditPage {
     pub missing: u32,
     /// Our check of the report that answered the inquiry; null if there is none that we can read.
     pub answer: Option<ReportCheck>,
+    /// Present if the validators calculated the report.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub attested: Option<ReportAttestation>,
+}
+
+/// How validators with more than a third of the weight vouch for a report.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ReportAttestation {
+    /// The number of validators that signed it.
+    pub signers: u32,
+    /// False if they give no report now, and this is the last one that they gave.
+    pub current: bool,
 }
 
 /// Result of comparing a received report with our own records.

@@ -1,5 +1,5 @@
-//! Calculates credit reports from this node's records, for its own user and, as statements to be attested, for the
-//! firms that may have them (protocol section 26).
+//! Calculates credit reports from this node's records, for its own user and as statements to be attested, and says who
+//! may have them (protocol section 26).
 
 use super::credit_files::{CreditFileCache, FilesAtHeight};
 use super::node::Node;
@@ -10,17 +10,14 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::num::NonZeroUsize;
 use std::time::Duration;
-use systems::alliance::state::{MemberStatus, is_operator};
+use systems::alliance::state::is_operator;
 use systems::credit::records::credit_file;
 use systems::credit::report::{CreditReport, MAX_CITED_RECORDS};
 use systems::credit::score::{AsOf, TradeGraph};
 use systems::credit::state::InquiryStage;
 use systems::grants::{grant_subject, is_granted};
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 
-/// Maximum age of the block as of which a current report is attested: ten minutes. Older blocks would cost a replay of
-/// every file, and show a reader how the firm's trade developed before it consented.
-const MAX_BLOCK_AGE_MILLIS: i64 = 10 * 60 * 1000;
 /// Maximum records folded for one request. What was folded stays cached, so a repeated request gets further.
 const MAX_FOLDED_RECORDS: u64 = 250_000;
 /// Statements kept for repeated requests.
@@ -32,13 +29,8 @@ const QUEUE_TIMEOUT: Duration = Duration::from_secs(2);
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum CreditQuestion {
-    /// A firm's report as of a recent block.
-    Firm {
-        /// The block's height.
-        height: u64,
-        /// The firm.
-        party: Party,
-    },
+    /// A firm's current report.
+    Firm(Party),
     /// The report that answers this inquiry, as of the inquiry's block.
     Inquiry(Subject),
 }
@@ -121,7 +113,7 @@ impl Node {
     pub fn has_credit_consent(&self, reader: &Party, question: &CreditQuestion) -> Result<bool> {
         let state_of = |subject: &Subject| -> Result<_> { Ok(self.entry(subject)?.map(|entry| entry.state)) };
         Ok(match question {
-            CreditQuestion::Firm { party, .. } => {
+            CreditQuestion::Firm(party) => {
                 let grants = state_of(&grant_subject(party, reader))?;
                 let now = self.head().map_or(Time::MIN, |head| head.time);
                 party == reader || is_granted(party, reader, &credit_file(party), now, &|_| grants.clone())
@@ -136,53 +128,21 @@ impl Node {
         })
     }
 
-    /// The canonical bytes of the [`CreditStatement`] that a full node may sign for `reader`. `None` without consent,
-    /// which is checked first, so that a refusal does not show whether the firm or the inquiry exists.
+    /// The canonical bytes of a firm's [`CreditStatement`].
     ///
     /// # Errors
-    /// [`NodeError::Busy`] if the block is not here yet or the calculation must be repeated; on storage errors.
-    pub fn credit_statement(&self, reader: &Party, question: &CreditQuestion) -> Result<Option<Vec<u8>>> {
-        if self.rule_status().current < RuleSet::Two || !self.has_credit_consent(reader, question)? {
-            return Ok(None);
-        }
-        let target = match question {
-            CreditQuestion::Firm { height, party } if party == reader || self.is_in_good_standing(reader)? => {
-                self.recent_block(*height)?.map(|as_of| (*party, as_of))
-            }
-            CreditQuestion::Firm { .. } => None,
-            CreditQuestion::Inquiry(inquiry) => self.inquiry_target(inquiry)?,
-        };
-        let Some((party, as_of)) = target else {
-            return Ok(None);
-        };
+    /// [`NodeError::Busy`] if the request must be repeated; on storage errors.
+    pub(super) fn credit_statement(&self, party: Party, as_of: AsOf) -> Result<Vec<u8>> {
         let statements = self.credit.statements.try_lock_for(QUEUE_TIMEOUT);
         let mut statements = statements.ok_or(NodeError::Busy)?;
         if let Some(known) = statements.get(&(party, as_of.height)) {
-            return Ok(Some(known.clone()));
+            return Ok(known.clone());
         }
         let files = FilesAtHeight::new(self, as_of.height, &party, MAX_FOLDED_RECORDS)?;
         let (report, _) = self.calculate_report(files, &party, as_of)?;
         let statement = CreditStatement::Report(report.citing_at_most(MAX_CITED_RECORDS));
         let bytes = ledger::canonical::to_bytes(&statement).map_err(|error| NodeError::Unknown(error.to_string()))?;
         statements.put((party, as_of.height), bytes.clone());
-        Ok(Some(bytes))
-    }
-
-    /// Whether a firm is not suspended; a suspended one learns nothing new about others.
-    fn is_in_good_standing(&self, party: &Party) -> Result<bool> {
-        let member = self.entry(&Subject::member(party))?;
-        let state = member.as_ref().map(|entry| &*entry.state);
-        Ok(!matches!(state, Some(State::Member(member)) if member.standing == MemberStatus::Suspended))
-    }
-
-    /// The block at a height, unless it is too old for a current report.
-    fn recent_block(&self, height: u64) -> Result<Option<AsOf>> {
-        let head = self
-            .head()
-            .filter(|head| head.height >= height)
-            .ok_or(NodeError::Busy)?;
-        let time = self.block(height)?.map(|block| block.header.time);
-        let recent = time.filter(|time| time.plus_millis(MAX_BLOCK_AGE_MILLIS) >= head.time);
-        Ok(recent.map(|time| AsOf { height, time }))
+        Ok(bytes)
     }
 }

@@ -1,6 +1,7 @@
 //! Credit use cases: scores, inquiries, guarantees and invoice financing.
 
 mod actions;
+mod attested;
 pub(crate) mod pdf;
 pub mod report;
 mod sign_preview;

@@ -1,6 +1,6 @@
 //! Collects the data for a credit report PDF: the answer to an inquiry, or our own report.
 
-use super::report::{complete_report, inquiry_page, latest_block, require_complete};
+use super::report::{final_report, inquiry_page, require_complete};
 use crate::api::{CreditReport, CreditRole, ReportCheck, View};
 use crate::business::pdf_data::{PdfData, ShownFields, letterhead};
 use crate::core::convert::parse_party;
@@ -9,6 +9,7 @@ use crate::error::{ErrorCode, Result};
 use crate::pdf::{self, PdfContent, Reason, Score, ScoredRole};
 use crate::query::{names, views};
 use ledger::{Hash, Time};
+use node::CreditQuestion;
 use systems::credit::records::{Purpose, credit_file};
 use systems::shared::goods::LocalText;
 use systems::view::{CreditFileView, InquiryView};
@@ -16,8 +17,8 @@ use systems::view::{CreditFileView, InquiryView};
 /// Maximum records cited per reason; each is listed at the end.
 const MAX_CITED_RECORDS: usize = 8;
 
-/// The report that answered an inquiry, provided our own records give the same one. A firm's own claim is unverified,
-/// and a PDF would be taken as fact.
+/// The report that answered an inquiry, provided our records or the validators give the same one. A firm's own
+/// claim is unverified, and a PDF would be taken as fact.
 pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Result<PdfData> {
     let answer: Option<Hash> = view.report.as_ref().and_then(|record| record.parse().ok());
     let answer = answer.ok_or(ErrorCode::PaperTooEarly)?;
@@ -41,11 +42,7 @@ pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result
     if view.party != us.to_string() {
         return Err(ErrorCode::PaperOfAnother.at("subject"));
     }
-    build_report_pdf(
-        workspace,
-        complete_report(workspace, &us, latest_block(workspace))?,
-        None,
-    )
+    build_report_pdf(workspace, final_report(workspace, &CreditQuestion::Firm(us))?, None)
 }
 
 fn build_report_pdf(

@@ -1,5 +1,6 @@
-//! Calculates credit reports from the records alone, so that any recipient can reproduce them.
+//! Provides credit reports: calculated from the records held here, or by the validators if we may not read them.
 
+use super::attested;
 use crate::api::{CreditPage, CreditReport, DepositModelPage, ReportCheck, View};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
@@ -9,6 +10,7 @@ use crate::records::compose::PrivateValues;
 use crate::records::private;
 use crate::records::subjects::creating_record;
 use ledger::{Hash, Party, Subject};
+use node::CreditQuestion;
 use serde_json::json;
 use systems::Payload;
 use systems::credit::deposit_model::{CurveParameter, Trade, deposit_curve, propose_deposit, threshold_note};
@@ -17,11 +19,10 @@ use systems::credit::report::MAX_CITED_RECORDS;
 use systems::credit::score::AsOf;
 use systems::view::InquiryView;
 
-/// Maximum records cited per reason in a sent report, which must be short. The recipient finds the others in the credit
-/// file.
+/// Maximum records cited per reason in a sent report, which must be short.
 const MAX_CITED_IN_REPORT: usize = 20;
-/// Maximum credit files that a light node follows. Each covers all of a firm's trade and stays in sync once requested.
-/// Each partner's contribution is capped, so more files hardly change a score.
+/// Maximum credit files that a light node follows under rule set 1. Each covers all of a firm's trade and stays in sync
+/// once requested. Each partner's contribution is capped, so more files hardly change a score.
 const MAX_FOLLOWED_FILES: u32 = 64;
 /// Points of the curve of deposits: one for every few pixels of the chart.
 const CURVE_POINTS: u16 = 120;
@@ -29,7 +30,7 @@ const CURVE_POINTS: u16 = 120;
 /// The credit page of a firm or, for an inquiry, of the report that answers it.
 pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPage> {
     if let Ok(party) = about.parse::<Party>() {
-        return build_credit_page(workspace, &party, latest_block(workspace));
+        return build_credit_page(workspace, &CreditQuestion::Firm(party));
     }
     match views::load_view(workspace, &parse_subject(about)?)? {
         Some(View::Inquiry(view)) => inquiry_page(workspace, &view),
@@ -39,13 +40,14 @@ pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPa
 
 /// The report at the inquiry's block, which both sides know and neither can choose in its favour.
 pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<CreditPage> {
-    let (about, as_of) = inquiry_target(workspace, &parse_subject(&view.subject)?)?;
+    let inquiry = parse_subject(&view.subject)?;
+    let (_, as_of) = inquiry_target(workspace, &inquiry)?;
     let answer = view.report.as_ref().and_then(|record| record.parse::<Hash>().ok());
     let received = answer
         .map(|answer| private::readable_fields(workspace, &answer))
         .transpose()?;
     let received = received.and_then(|mut private| private.remove("report"));
-    let mut page = build_credit_page(workspace, &about, as_of)?;
+    let mut page = build_credit_page(workspace, &CreditQuestion::Inquiry(inquiry))?;
     let expected = json!(page.report.clone().citing_at_most(MAX_CITED_IN_REPORT));
     page.answer = received.map(|received| match (received == expected, page.missing) {
         _ if view.as_of != Some(as_of.height) => ReportCheck::OtherBlock,
@@ -56,16 +58,21 @@ pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<
     Ok(page)
 }
 
-fn build_credit_page(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditPage> {
-    let (report, missing) = calculate(workspace, party, as_of)?;
+fn build_credit_page(workspace: &Workspace, question: &CreditQuestion) -> Result<CreditPage> {
+    if attested::is_required(workspace)? {
+        return attested::attested_page(workspace, question);
+    }
+    let (party, as_of) = report_target(workspace, question)?;
+    let (report, missing) = calculate(workspace, &party, as_of)?;
     let page = CreditPage {
         report: report.citing_at_most(MAX_CITED_RECORDS),
         missing: u32::try_from(missing.len()).unwrap_or(u32::MAX),
         answer: None,
+        attested: None,
     };
     if !missing.is_empty() {
         let followed = workspace.node.relevant_subjects("credit", MAX_FOLLOWED_FILES)?.len();
-        workspace.request_subjects(subjects_to_request(missing, &credit_file(party), followed))?;
+        workspace.request_subjects(subjects_to_request(missing, &credit_file(&party), followed))?;
     }
     Ok(page)
 }
@@ -79,7 +86,7 @@ fn subjects_to_request(missing: Vec<Subject>, file: &Subject, followed: usize) -
 }
 
 /// The newest block.
-pub(super) fn latest_block(workspace: &Workspace) -> AsOf {
+fn latest_block(workspace: &Workspace) -> AsOf {
     let head = workspace.node.head();
     AsOf {
         height: head.map_or(0, |head| head.height),
@@ -93,8 +100,25 @@ fn inquiry_target(workspace: &Workspace, inquiry: &Subject) -> Result<(Party, As
     target.ok_or_else(|| ErrorCode::UnknownSubject.with("value", inquiry))
 }
 
-/// A complete report for a third party. It cannot be retracted, so this fails while dependencies are missing; they are
-/// requested in batches.
+/// The firm and the block of a report that is calculated here.
+fn report_target(workspace: &Workspace, question: &CreditQuestion) -> Result<(Party, AsOf)> {
+    match question {
+        CreditQuestion::Firm(party) => Ok((*party, latest_block(workspace))),
+        CreditQuestion::Inquiry(inquiry) => inquiry_target(workspace, inquiry),
+    }
+}
+
+/// The report to hand to a third party.
+pub(super) fn final_report(workspace: &Workspace, question: &CreditQuestion) -> Result<CreditReport> {
+    if attested::is_required(workspace)? {
+        return Ok(attested::attested_page(workspace, question)?.report);
+    }
+    let (party, as_of) = report_target(workspace, question)?;
+    complete_report(workspace, &party, as_of)
+}
+
+/// A complete report from the records held here. This fails while dependencies are missing, because a report
+/// that was sent cannot be retracted; they are requested in batches.
 pub fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditReport> {
     let (report, mut missing) = calculate(workspace, party, as_of)?;
     let count = u32::try_from(missing.len()).unwrap_or(u32::MAX);
@@ -140,8 +164,7 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
         Payload::CreditAnswered(CreditAnswered {
             inquiry, consent: true, ..
         }) => {
-            let (about, as_of) = inquiry_target(workspace, inquiry)?;
-            let report = complete_report(workspace, &about, as_of)?;
+            let report = final_report(workspace, &CreditQuestion::Inquiry(inquiry.clone()))?;
             ("report", json!(report.citing_at_most(MAX_CITED_IN_REPORT)))
         }
         Payload::FinanceAsked(FinanceRequested { invoice, .. }) => {

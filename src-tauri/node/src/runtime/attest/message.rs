@@ -1,5 +1,6 @@
 //! The request and response of `POST /v1/attest`.
 
+use crate::runtime::credit_reports::CreditQuestion;
 use ledger::commit::CommitSignature;
 use ledger::disclosure::Audience;
 use ledger::light::Certified;
@@ -28,6 +29,8 @@ pub enum Question {
         /// At most 64.
         subjects: Vec<Subject>,
     },
+    /// A credit report.
+    Credit(CreditQuestion),
 }
 
 impl Question {
@@ -35,7 +38,7 @@ impl Question {
     pub(super) fn is_settled_by(&self, weight: u64, set: &ValidatorSet) -> bool {
         match self {
             Self::Disclosure { .. } => set.is_quorum(weight),
-            Self::Hashes { .. } => includes_honest(weight, set),
+            Self::Hashes { .. } | Self::Credit(_) => includes_honest(weight, set),
         }
     }
 }

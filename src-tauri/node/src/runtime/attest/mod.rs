@@ -2,6 +2,7 @@
 //! section 25).
 
 mod client;
+mod credit;
 mod disclosure;
 mod message;
 mod server;

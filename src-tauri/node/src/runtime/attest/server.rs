@@ -86,14 +86,16 @@ impl Node {
         let Some(head) = self.read(|store| store.certified_header(request.height))? else {
             return Ok(Err(Declined::Behind));
         };
+        if self.is_too_old_for(&request.question, &head.header) {
+            return self.moved_from(head).map(Ok);
+        }
         let computed = match self.compute(asker, &head.header, &request.question)? {
             Ok(computed) => computed,
             Err(declined) => return Ok(Err(declined)),
         };
         let changed = computed.evidence.as_ref().map_or(0, |statement| statement.changed);
         if changed > request.height || self.validators_of(request.height)?.get(&key.public()).is_none() {
-            let newest = self.read(Store::newest_certified)?;
-            return Ok(Ok(AttestResponse::Moved(Box::new(newest.unwrap_or(head)))));
+            return self.moved_from(head).map(Ok);
         }
         let signature = ledger::attestation::attest(&key, &head.header, &Hash::of(&computed.bytes));
         let file = match computed.evidence {
@@ -107,9 +109,20 @@ impl Node {
         }))
     }
 
-    /// Computes the statement that answers a question, from the states at `_header` or later.
-    fn compute(&self, asker: Asker, _header: &Header, question: &Question) -> Answer<Computed> {
+    fn moved_from(&self, requested: Certified) -> Result<AttestResponse> {
+        let newest = self.read(Store::newest_certified)?;
+        Ok(AttestResponse::Moved(Box::new(newest.unwrap_or(requested))))
+    }
+
+    /// Computes the statement that answers a question, from the states at `header` or later.
+    fn compute(&self, asker: Asker, header: &Header, question: &Question) -> Answer<Computed> {
         match question {
+            Question::Credit(question) => {
+                let statement = self.answer_credit(asker, header, question)?;
+                Ok(statement
+                    .map(|bytes| Computed { bytes, evidence: None })
+                    .ok_or(Declined::Refused))
+            }
             Question::Disclosure { about, audience } => {
                 let statement =
                     self.read(|store| self.statement_for(asker, &LedgerSource::new(store), about, audience))?;
