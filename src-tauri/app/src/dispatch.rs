@@ -6,7 +6,7 @@ use crate::business::alliance::application::Offer;
 use crate::business::alliance::{decisions, page, upgrade};
 use crate::business::marketplace::pictures;
 use crate::business::parties::{kit, mandates};
-use crate::business::{contracts, credit, customs};
+use crate::business::{contracts, credit, customs, grants};
 use crate::core::convert::{check_limit, decode_base64, parse_language, parse_time};
 use crate::core::logging::run_logged;
 use crate::core::workspace::Workspace;
@@ -307,6 +307,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::ContractTemplates { order } => to_json(contracts::clause_templates(&*workspace()?, &order)?),
         Call::ContractClause { order, clause } => to_json(contracts::clause_text(&*workspace()?, &order, &clause)?),
         Call::ContractReplay { contract, height } => to_json(contracts::replay(&*workspace()?, &contract, height)?),
+        Call::Grants {} => to_json(grants::grants_page(&*workspace()?)?),
         Call::Credit { about } => to_json(credit::credit_page(&*workspace()?, &about)?),
         Call::Promise {
             trade,

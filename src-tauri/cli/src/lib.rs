@@ -8,6 +8,7 @@ mod customs;
 mod demo;
 mod documents;
 mod governance;
+mod grants;
 mod import_export;
 mod keys;
 mod keys_output;
@@ -141,6 +142,11 @@ enum Command {
     },
     /// Show the effects of a record across all systems.
     Moved(record_effects::EffectsArgs),
+    /// Share a subject or your credit score with another firm, end that, or list what is shared.
+    Grants {
+        #[command(subcommand)]
+        command: grants::GrantsCommand,
+    },
     /// Assess the creditworthiness of companies.
     Credit {
         #[command(subcommand)]
@@ -310,6 +316,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Documents { command } => documents::run(context, &command),
         Command::Contract { command } => contract::run(context, &command),
         Command::Moved(args) => record_effects::run(context, &args),
+        Command::Grants { command } => grants::run(context, &command),
         Command::Credit { command } => credit::run(context, &command),
         Command::Customs { command } => customs::run(context, &command),
         Command::Ceb { command } => customs::run_ceb(context, &command),

@@ -13,13 +13,14 @@ use crate::{
 };
 
 /// Each business system and its folders in `ui/src/features`.
-const SYSTEMS: [(&str, &[&str]); 8] = [
+const SYSTEMS: [(&str, &[&str]); 9] = [
     ("supply-chain", &["supply-chain"]),
     ("logistics", &["logistics"]),
     ("marketplace", &["marketplace", "orders"]),
     ("contracts", &["contracts"]),
     ("customs", &["customs"]),
     ("credit", &["credit"]),
+    ("grants", &["grants"]),
     ("parties", &["parties", "keys"]),
     ("alliance", &["alliance", "network"]),
 ];

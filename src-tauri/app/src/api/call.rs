@@ -514,7 +514,10 @@ pub enum Call {
         /// As of this height; none: the newest.
         height: Option<u32>,
     },
-    /// A firm's credit report, calculated from our records. → [`CreditPage`]
+    /// The grants that our firm gave and received. → [`GrantsPage`]
+    Grants {},
+    /// A firm's credit report, calculated from our records or, on a light desktop under rule set 2, by the validators
+    /// with the firm's consent. → [`CreditPage`]
     Credit {
         /// did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
         about: String,

@@ -1,6 +1,6 @@
 //! Reply types of a subject's detail page.
 
-use super::TimelineEntry;
+use super::{GrantLine, TimelineEntry};
 use serde::{Deserialize, Serialize};
 use systems::logistics::view::ShipmentView;
 use systems::parties::view::PartyView;
@@ -29,6 +29,10 @@ pub struct Detail {
     /// The answers awaited on it, from any party.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub owed: Vec<AwaitedAnswer>,
+    /// If we are a party to it, our grants of it that are in force; else the grants of it to us.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub grants: Option<Vec<GrantLine>>,
     /// Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
     pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
     /// The file that an external event was imported from, if that happened on this machine.

@@ -94,6 +94,7 @@ fn render_bindings() -> String {
     collector.visit::<Template>();
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
     visit!(ApplicationsPage);
+    visit!(GrantsPage);
     visit!(FilingDraft, CustomsCase, CebExport);
     // Types of private fields.
     collector.visit::<Prices>();

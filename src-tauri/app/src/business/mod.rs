@@ -8,6 +8,7 @@ pub(crate) mod contracts;
 pub mod credit;
 pub(crate) mod customs;
 mod effects;
+pub mod grants;
 pub(crate) mod home_entries;
 pub(crate) mod logistics;
 pub(crate) mod marketplace;
@@ -29,7 +30,7 @@ use system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningCo
 use systems::Payload;
 
 /// All systems, in the order in which their actions and effects are shown.
-const SYSTEMS: [&dyn BusinessSystem; 8] = [
+const SYSTEMS: [&dyn BusinessSystem; 9] = [
     &parties::Parties,
     &supply_chain::SupplyChain,
     &logistics::Logistics,
@@ -37,6 +38,7 @@ const SYSTEMS: [&dyn BusinessSystem; 8] = [
     &contracts::Contracts,
     &customs::Customs,
     &credit::Credit,
+    &grants::Grants,
     &alliance::Alliance,
 ];
 

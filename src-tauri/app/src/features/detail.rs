@@ -57,6 +57,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     for (source, row) in names::mentioned_rows(workspace, &[serde_json::json!(sources)])? {
         names.entry(source).or_insert(row);
     }
+    let grants = business::grants::grants_of_subject(workspace, &subject, pending.outbox()?)?;
     Ok(Detail {
         row,
         names,
@@ -65,6 +66,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
             .into_iter()
             .map(PendingAction::into_reply)
             .collect(),
+        grants: Some(grants).filter(|grants| !grants.is_empty()),
         inherited_recalls,
         source: match &view {
             View::Event(_) => import::source_file(workspace, records.first())?,
@@ -123,5 +125,11 @@ fn allowed_actions(workspace: &Workspace, subject: &Subject, view: &View, state:
     let undisclosed = undisclosed
         .filter(|record| !private::readable_fields(workspace, record).is_ok_and(|open| open.contains_key("prices")));
     let confirm = awaited.then_some((confirmed, undisclosed.map(|_| "marketplace.prices")));
-    list.into_iter().chain(amend).chain(confirm).map(action).collect()
+    let share = business::grants::share_action(workspace, subject);
+    list.into_iter()
+        .chain(amend)
+        .chain(confirm)
+        .chain(share)
+        .map(action)
+        .collect()
 }

@@ -4,6 +4,7 @@
 
 mod common;
 mod documents;
+mod grants;
 mod guide;
 mod https_port;
 mod keys;

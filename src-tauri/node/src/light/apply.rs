@@ -187,6 +187,7 @@ impl LightClient {
                 (state.links(), subscribers.as_slice()),
                 &records,
             )?;
+            self.follow_granted(&chain.store, &taken.subject, &row.entry.state, &records)?;
             applied.changed = true;
         }
         let fresh = changed.then(|| (step, value.hash()));

@@ -4,6 +4,7 @@
 
 mod apply;
 pub mod evidence_cache;
+mod grants;
 mod high_water_mark;
 mod offers;
 mod refusals;

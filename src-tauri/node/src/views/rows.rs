@@ -442,6 +442,7 @@ fn participants(subject: &Subject, state: &State) -> BTreeSet<Party> {
         | State::Inquiry(_)
         | State::Guarantee(_)
         | State::Finance(_)
+        | State::Grant(_)
         | State::Shipment(_) => [None; 2],
         _ => return BTreeSet::new(),
     };
