@@ -23,6 +23,7 @@ const LEDGER_CALLS = [
   "keys",
   "desks",
   "credit",
+  "grants",
   "customs-check",
   "filing-draft",
 ];
@@ -101,7 +102,9 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
   }
   if (event.event === "repair") return;
   const names =
-    event.event === "session" ? ["session", "home", "drafts", "keys", "desks", "record", "open"] : LEDGER_CALLS;
+    event.event === "session"
+      ? ["session", "home", "drafts", "keys", "desks", "grants", "record", "open"]
+      : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });
 }
 

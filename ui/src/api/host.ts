@@ -85,6 +85,7 @@ export interface Replies {
   "filing-draft": G.FilingDraft;
   "customs-check": G.CustomsCase[];
   "ceb-export": G.CebExport;
+  grants: G.GrantsPage;
   credit: G.CreditPage;
   promise: G.DepositModelPage;
   about: G.About;

@@ -4,6 +4,7 @@ import type { ComponentType } from "react";
 import { contracts } from "../features/contracts";
 import { credit } from "../features/credit";
 import { customs } from "../features/customs";
+import { grants } from "../features/grants";
 import { home } from "../features/home";
 import { fileImport } from "../features/import";
 import { keys } from "../features/keys";
@@ -32,6 +33,7 @@ const DECLARATIONS = [
   customs,
   credit,
   parties,
+  grants,
   fileImport,
   verify,
   ledger,

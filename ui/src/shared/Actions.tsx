@@ -12,6 +12,7 @@ import { useActionLabel } from "./actionLabel";
 import { ExportResult } from "./ExportDialog";
 import { openEditForm, openForm, openTourStep, tourStepKind } from "./form/open";
 import { idOf } from "./format";
+import { GIVE_KIND, ShareButton, SubjectGrants } from "./Grants";
 import { PdfMenu } from "./PdfMenu";
 import { useSession } from "./session";
 import { useExport } from "./useExport";
@@ -81,6 +82,15 @@ function RefusedActions({ refused, nameOf }: { refused: Detail["actions"]; nameO
 }
 
 export function Actions(props: ActionsProps) {
+  return (
+    <>
+      <ActionBar {...props} />
+      <SubjectGrants detail={props.detail} />
+    </>
+  );
+}
+
+function ActionBar(props: ActionsProps) {
   const { t } = useTranslation();
   const { detail, later = [] } = props;
   const step = useTourStep(detail.row.subject);
@@ -92,7 +102,8 @@ export function Actions(props: ActionsProps) {
   const sortKey = (kind: string) => (step?.kind === kind ? -2 : kind === next ? -1 : defaultRank(kind));
   const sorted = (locked ? [] : [...detail.actions]).sort((a, b) => sortKey(a.kind) - sortKey(b.kind));
   const edit = sorted.find((a) => a.refused === null && `${a.kind}.1` === detail.amendment?.kind);
-  const allowed = sorted.filter((a) => a.refused === null && a !== edit);
+  const share = sorted.find((a) => a.refused === null && a.kind === GIVE_KIND);
+  const allowed = sorted.filter((a) => a.refused === null && a !== edit && a !== share);
   const refused = sorted.filter((a) => a.refused !== null);
   const { subject } = detail.row;
   const status = edit && nextStatus(detail);
@@ -142,6 +153,7 @@ export function Actions(props: ActionsProps) {
           </Menu.Dropdown>
         </Menu>
       )}
+      {share && <ShareButton subject={subject} />}
       {props.pdfs && <PdfMenu subject={detail.row.subject} kinds={props.pdfs} />}
       <ExportMenu subject={detail.row.subject} type={detail.view.type} />
     </ButtonRow>

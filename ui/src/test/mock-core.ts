@@ -251,6 +251,8 @@ function cannedLedgerReply(request: Call): unknown {
       return { documents: EXCHANGE_PAGE.documents };
     case "document-save":
       return { name: "file.pdf", content: "", path: request.to ?? "/media/a/Downloads/file.pdf", size: 20_480 };
+    case "grants":
+      return { available: true, given: [], received: [] };
     case "repair":
       return REPAIR_RESULT;
     case "verify":

@@ -4,6 +4,7 @@ import type { Payload } from "../api/generated";
 import { CONTRACTS_BODIES } from "../features/contracts/records.fixtures";
 import { CREDIT_BODIES } from "../features/credit/records.fixtures";
 import { CUSTOMS_BODIES } from "../features/customs/records.fixtures";
+import { GRANTS_BODIES } from "../features/grants/records.fixtures";
 import { LOGISTICS_BODIES } from "../features/logistics/records.fixtures";
 import { MARKETPLACE_BODIES } from "../features/marketplace/records.fixtures";
 import { NETWORK_BODIES } from "../features/network/records.fixtures";
@@ -22,6 +23,7 @@ const ALL_BODIES: Bodies = {
   ...CONTRACTS_BODIES,
   ...CUSTOMS_BODIES,
   ...CREDIT_BODIES,
+  ...GRANTS_BODIES,
 };
 
 export const RECORDS = Object.entries(ALL_BODIES).map(([kind, body]) => ({ kind, body }) as Payload);

@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { Detail, PartyRef } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Hint, Link, Paragraph, SecondaryButton, UnfoldButton } from "../../components/Blocks";
+import { Attestation, NoScore } from "../../shared/CreditScore";
 import { assembleBody } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import { toFormValues } from "../../shared/form/fill";
@@ -33,15 +34,12 @@ const defaultInputs = (score: number) => ({
   detection: 9_000,
 });
 
-/** The credit score of the party that must perform. */
+/** The credit score of the party that must perform, if we have it. */
 function useCreditScore(who: PartyRef, side: "buyer" | "seller") {
   const party = "party" in who ? who.party : "";
   const credit = useCall({ call: "credit", about: party }, { enabled: party !== "" });
-  const report = credit.data?.report;
-  return {
-    score: (side === "buyer" ? report?.buyer : report?.merchant)?.score.score ?? BASE_SCORE,
-    known: !credit.isPending,
-  };
+  const role = credit.isSuccess ? credit.data.report[side === "buyer" ? "buyer" : "merchant"] : undefined;
+  return { party, credit, score: role?.score.score };
 }
 
 function useDepositProposal(values: FormValues, known: boolean) {
@@ -75,9 +73,9 @@ export function DepositProposer({
   const [open, setOpen] = useState(false);
   const view = viewOf(order, "order");
   const who = view?.[side] ?? { party: "" };
-  const { score, known } = useCreditScore(who, side);
-  const values = { ...toFormValues(INPUT_FIELDS, defaultInputs(score)), ...typed };
-  const { problems, proposal } = useDepositProposal(values, known);
+  const { party, credit, score } = useCreditScore(who, side);
+  const values = { ...toFormValues(INPUT_FIELDS, defaultInputs(score ?? BASE_SCORE)), ...typed };
+  const { problems, proposal } = useDepositProposal(values, !credit.isPending);
   const value = orderValue(order);
   const share = Math.min(proposal?.deposit ?? 0, FULL_VALUE);
   const amount = value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "";
@@ -101,12 +99,19 @@ export function DepositProposer({
         </div>
       )}
       {proposal && <Paragraph>{f.local(proposal.explanation)}</Paragraph>}
+      {credit.isError && (
+        <>
+          <Hint data-testid="deposit-no-score">{t("credit.deposit-no-score", { name })}</Hint>
+          <NoScore party={party} error={credit.error} />
+        </>
+      )}
+      {credit.isSuccess && credit.data.attested?.current === false && <Attestation page={credit.data} />}
       <UnfoldButton aria-expanded={open} onClick={() => setOpen(!open)}>
         {t("contracts.deposit-numbers")}
       </UnfoldButton>
       {open && (
         <>
-          <Hint>{t("contracts.deposit-score", { name, score: f.number(score) })}</Hint>
+          {score !== undefined && <Hint>{t("contracts.deposit-score", { name, score: f.number(score) })}</Hint>}
           <Fields
             kind="contracts.deposit"
             fields={INPUT_FIELDS}

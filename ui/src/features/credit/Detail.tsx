@@ -11,7 +11,7 @@ import { GuaranteeDetail } from "./Guarantee";
 import { InquiryDetail } from "./Inquiry";
 import { InquiryList } from "./OwnFile";
 
-/** The public part of a firm's credit file. The score is disclosed only with the firm's consent. */
+/** The summary of a credit file that this node holds. */
 function CreditFile({ detail, view }: DetailProps & { view: CreditFileView }) {
   const { t, f } = useLocale();
   return (

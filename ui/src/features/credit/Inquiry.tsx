@@ -11,23 +11,25 @@ import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 
-/** Compares a received report with one computed from our own records. */
+/** Compares a received report with one computed from our own records, or by the validators. */
 function ReportCheck(props: { inquiry: string }) {
   const { t } = useLocale();
   const credit = useCall({ call: "credit", about: props.inquiry });
-  const { answer, report } = credit.data ?? {};
+  const { answer, report, attested } = credit.data ?? {};
+  if (credit.isError) return <Banner tone="late" title={t("credit.check.unavailable")} id="report-unchecked" />;
   if (!answer || !report) return null;
+  const label = (name: string) => t([`credit.check${attested ? "-attested" : ""}.${name}`, `credit.check.${name}`]);
   if (answer === "same")
     return (
       <p className="sr-line" data-testid="report-same">
-        <StateChip state="confirmed" subjectType="report" /> {t("credit.check.same")}
+        <StateChip state="confirmed" subjectType="report" /> {label("same")}
       </p>
     );
   return (
-    <Banner tone={answer === "unsure" ? "late" : "refused"} title={t(`credit.check.${answer}`)} id={`report-${answer}`}>
+    <Banner tone={answer === "unsure" ? "late" : "refused"} title={label(answer)} id={`report-${answer}`}>
       {answer === "differs" && (
         <details>
-          <summary>{t("credit.check.ours")}</summary>
+          <summary>{label("ours")}</summary>
           <CreditReportView report={report} />
         </details>
       )}

@@ -1,10 +1,11 @@
 // The firm's own credit file: its scores and their reasons, advice for raising them, and the inquiries received.
 
-import type { CreditFileView, CreditReport, Detail } from "../../api/generated";
+import type { CreditFileView, CreditPage, CreditReport, Detail } from "../../api/generated";
 import { useCall, useSubject } from "../../api/hooks";
 import { Link, Section, SoftParagraph, Warning } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
+import { Attestation } from "../../shared/CreditScore";
 import { useLocale } from "../../shared/format";
 import { PdfMenu } from "../../shared/PdfMenu";
 import { viewOf } from "../../shared/payload";
@@ -12,6 +13,7 @@ import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
+import { ConsentList } from "./Consent";
 
 /** Each partner counts for at most four obligations, so fewer partners than this limit the score. */
 const RECOMMENDED_PARTNERS = 5;
@@ -71,6 +73,27 @@ export function InquiryList(props: { file: CreditFileView; names: SubjectNames }
 
 const creditViewOf = (detail: Detail | undefined) => viewOf(detail, "credit");
 
+function OwnScore({ page, file }: { page: CreditPage; file: CreditFileView | null }) {
+  const { t } = useLocale();
+  return (
+    <>
+      {page.missing > 0 && (
+        <Warning role="status" data-testid="missing">
+          {t("credit.missing", { count: page.missing })}
+        </Warning>
+      )}
+      <CreditReportView report={page.report} own />
+      <Attestation page={page} />
+      {file && (
+        <div className="sr-actions sr-above">
+          <PdfMenu subject={file.subject} kinds={["credit-report"]} />
+        </div>
+      )}
+      <Advice report={page.report} />
+    </>
+  );
+}
+
 export function OwnCreditFile() {
   const { t } = useLocale();
   const me = useSession().party ?? "";
@@ -78,22 +101,12 @@ export function OwnCreditFile() {
   // The file does not exist before the first order or inquiry.
   const detail = useSubject(`credit:${me}:self`);
   const file = creditViewOf(detail.data);
-  if (!credit.isSuccess) return <QueryStatus query={credit} lines={8} />;
+  if (credit.isPending) return <QueryStatus query={credit} lines={8} />;
   return (
     <div data-testid="own-file">
       <p className="sr-soft sr-lead">{t("credit.lead")}</p>
-      {credit.data.missing > 0 && (
-        <Warning role="status" data-testid="missing">
-          {t("credit.missing", { count: credit.data.missing })}
-        </Warning>
-      )}
-      <CreditReportView report={credit.data.report} own />
-      {file && (
-        <div className="sr-actions sr-above">
-          <PdfMenu subject={file.subject} kinds={["credit-report"]} />
-        </div>
-      )}
-      <Advice report={credit.data.report} />
+      {credit.isSuccess ? <OwnScore page={credit.data} file={file} /> : <QueryStatus query={credit} />}
+      <ConsentList file={`credit:${me}:self`} />
       <Section title={t("credit.who-asked")} id="who-asked">
         {file ? (
           <InquiryList file={file} names={detail.data?.names ?? {}} />

@@ -185,6 +185,19 @@ describe("credit inquiry", () => {
     expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: true, as_of: 41 });
   });
 
+  it("can grant the current score in the same step, but not with a refusal", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(freshSession, formUrl("credit.answered", INQUIRY), own);
+    const option = await screen.findByRole("checkbox", { name: "Also share our current credit score" });
+    await user.click(option);
+    await user.click(await screen.findByRole("radio", { name: "Refuse" }));
+    expect(option).not.toBeChecked();
+    await user.click(option);
+    expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: true, as_of: 41 });
+    const body = { subject: `credit:${ME}:self`, reader: OTHER_PARTY, until: expect.stringMatching(/:59\.999Z$/) };
+    expect(requestsOf(transport, "review")[0]?.payloads.slice(1)).toEqual([{ kind: "grants.given.1", body }]);
+  });
+
   it("can be refused without sending a report", async () => {
     const user = userEvent.setup();
     const transport = renderApp(freshSession, formUrl("credit.answered", INQUIRY), own);

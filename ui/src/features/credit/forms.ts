@@ -1,18 +1,20 @@
 // Form definitions for credit records. Amounts, reports and heights are derived, never typed.
 
 import { type ComponentType, lazy } from "react";
-import type { JsonValue } from "../../api/generated";
-import { dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
+import type { JsonValue, Payload } from "../../api/generated";
+import { assembleBody, dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
 import {
   asStandalone,
   type CustomField,
   type CustomFieldProps,
   customField,
+  type Field,
   type Form,
   type FormContext,
+  type FormValues,
 } from "../../shared/form/spec";
-import { viewOf } from "../../shared/payload";
+import { buildPayload, viewOf } from "../../shared/payload";
 
 /** The share that can be called on a guarantee for a clause, beyond the part already met. */
 export interface CallableShare {
@@ -43,6 +45,26 @@ const CLAIM_FIELD: CustomField = {
   fill: (value: JsonValue) => ({ clause: value }),
 };
 
+/** How long the consent lasts that is given with an answer or a request for financing. */
+export const CONSENT_DAYS = 90;
+
+/** The option to consent in the same step. It is no member of the record. */
+const SHARE_SCORE: Field = {
+  ...customField("share_score", {
+    Input: lazy(async () => ({ default: (await import("./Consent")).ConsentOption })),
+    parse: () => ({}),
+    fill: () => undefined,
+  }),
+  optional: true,
+};
+
+/** The grants of our credit file to these firms, if that option was chosen. */
+function consentsTo(readers: string[], from: FormContext, values: FormValues): Payload[] {
+  if (values.share_score !== true) return [];
+  const { until } = assembleBody([UNTIL], { until: dateInputInDays(CONSENT_DAYS) }).body;
+  return readers.map((reader) => buildPayload("grants.given", { subject: `credit:${from.me}:self`, reader, until }));
+}
+
 /** The default number of a record: the current time. */
 const defaultNumber = localMinuteDigits;
 
@@ -70,7 +92,13 @@ const inquiryForm: Form = {
 const answerInquiryForm: Form = {
   kind: "credit.answered",
   home: ["credit", "inquiries"],
-  fields: [customField("consent", ANSWER_FIELD)],
+  fields: [customField("consent", ANSWER_FIELD), SHARE_SCORE],
+  deriveValues: (_from, before, next) => {
+    // A refusal and a consent contradict each other, so the later choice wins.
+    if (next.consent !== "no" || next.share_score !== true) return next;
+    return before.consent === "no" ? { ...next, consent: "yes" } : { ...next, share_score: false };
+  },
+  companions: (from, values) => consentsTo([viewOf(from.detail, "inquiry")?.by ?? ""], from, values),
   // The report is as of the inquiry's block, which the requester knows, so a more favourable one cannot be chosen.
   fixed: (from, values) => ({
     inquiry: subjectOf(from),
@@ -129,7 +157,13 @@ const releaseGuaranteeForm: Form = {
 const requestFinanceForm: Form = {
   kind: "credit.finance-asked",
   home: ["credit", "finance"],
-  fields: [{ path: "invoice", type: "subject", from: ["invoices"] }, NUMBER, { path: "lenders", type: "parties" }],
+  fields: [
+    { path: "invoice", type: "subject", from: ["invoices"] },
+    NUMBER,
+    { path: "lenders", type: "parties" },
+    SHARE_SCORE,
+  ],
+  companions: (from, values) => consentsTo((values.lenders as string[] | undefined) ?? [], from, values),
   start: (from) => ({
     number: defaultNumber(),
     invoice: from.detail?.view.type === "invoice" ? subjectOf(from) : undefined,

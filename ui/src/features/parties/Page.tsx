@@ -8,6 +8,7 @@ import {
   Note,
   PageFrame,
   PageHead,
+  SecondaryButton,
   Section,
   StateRow,
 } from "../../components/Blocks";
@@ -16,8 +17,10 @@ import { CreateButton } from "../../shared/CreateButton";
 import { useLocale } from "../../shared/format";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { MandateList } from "../../shared/Mandates";
+import { navigate } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
+import { useSession } from "../../shared/session";
 import { TimelineSection } from "../../shared/Timeline";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { PartyActivity } from "./PartyActivity";
@@ -27,9 +30,15 @@ const ADD_PARTNER_KIND = "parties.partner-named";
 
 export function PartiesPage() {
   const { t } = useLocale();
+  const { shared } = useSession();
   return (
     <PageFrame layout="list">
       <PageHead title={t("parties.title")} subtitle={t("parties.lead")}>
+        {shared && (
+          <SecondaryButton size="sm" onClick={() => navigate(["sharing"])} data-testid="open-sharing">
+            {t("grants.title")}
+          </SecondaryButton>
+        )}
         <WhenUnlocked>
           <CreateButton kind={ADD_PARTNER_KIND} />
         </WhenUnlocked>

@@ -3,10 +3,13 @@
 import type { Row } from "../../api/generated";
 import { useCall, useSubject } from "../../api/hooks";
 import { Facts, Link, PlainList, Section } from "../../components/Blocks";
+import { CreditReportView } from "../../shared/CreditReport";
+import { Attestation, NoScore } from "../../shared/CreditScore";
 import { useLocale } from "../../shared/format";
 import { viewOf } from "../../shared/payload";
 import { subjectUrl } from "../../shared/route";
 import { RowStates } from "../../shared/State";
+import { useSession } from "../../shared/session";
 
 /** Only the newest rows are shown; the heading gives the total. */
 const MAX_ROWS = 10;
@@ -65,6 +68,27 @@ function CreditSummary(props: { party: string }) {
   );
 }
 
+/** The party's score if the validators give it to us, or how to ask for it. A node that holds the file summarises it. */
+function CreditSection({ party }: { party: string }) {
+  const { t } = useLocale();
+  const { shared } = useSession();
+  const credit = useCall({ call: "credit", about: party }, { enabled: shared });
+  if (!shared || (credit.isSuccess && !credit.data.attested)) return <CreditSummary party={party} />;
+  if (credit.isPending) return null;
+  return (
+    <Section title={t("grants.credit-score")} id="credit">
+      {credit.isSuccess ? (
+        <>
+          <CreditReportView report={credit.data.report} />
+          <Attestation page={credit.data} />
+        </>
+      ) : (
+        <NoScore party={party} error={credit.error} />
+      )}
+    </Section>
+  );
+}
+
 export function PartyActivity({ party }: { party: string }) {
   const { t } = useLocale();
   const listings = useCall({ call: "list", table: "listings", text: "", by: party, chip: "on-offer", ...NEWEST_FIRST });
@@ -77,7 +101,7 @@ export function PartyActivity({ party }: { party: string }) {
       {CREATED_TABLES.map((table) => (
         <CreatedSubjects key={table} table={table} party={party} />
       ))}
-      <CreditSummary party={party} />
+      <CreditSection party={party} />
     </>
   );
 }

@@ -12,5 +12,5 @@ export const parties = {
   pages: { parties: () => createElement(PartiesPage) },
   details: { party: PartyDetail, partner: PartyDetail },
   forms,
-  nav: { name: "parties", path: ["parties"], icon: IconUsers },
+  nav: { name: "parties", path: ["parties"], icon: IconUsers, subpages: ["sharing"] },
 } satisfies Feature;

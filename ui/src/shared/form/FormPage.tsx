@@ -145,6 +145,7 @@ function useReview(save: () => Promise<void>) {
   const running = useRef(false);
   const requestReview = async (
     record: AssembledRecord,
+    companions: Payload[],
     files: AttachedFile[],
     sign?: (review: Review) => Promise<void>,
   ) => {
@@ -156,7 +157,7 @@ function useReview(save: () => Promise<void>) {
       const attached = files.map((file) => file.id);
       const privatePart = Object.keys(record.private).length > 0 && { private: [record.private] };
       const more = { ...(attached.length > 0 && { attached }), ...privatePart };
-      const result = await call({ call: "review", payloads: [record.payload], ...more });
+      const result = await call({ call: "review", payloads: [record.payload, ...companions], ...more });
       setFailed(sign ? (result.problems[0] ?? null) : null);
       if (!sign) setReview(result);
       else if (result.problems.length === 0) await sign(result);
@@ -242,7 +243,7 @@ function FormBody(props: FormBodyProps) {
   const signAtOnce = useSignWithoutReview(props, draft);
   const submit = (sign?: typeof signAtOnce) => {
     markSubmitted();
-    if (record) requestReview(record, attached, sign);
+    if (record) requestReview(record, form.companions?.(start, values) ?? [], attached, sign);
     if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);
   };
   const save = () => submit(signAtOnce);

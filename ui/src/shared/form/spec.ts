@@ -2,7 +2,7 @@
 // into a record body.
 
 import { type ComponentType, createContext, type ReactNode } from "react";
-import type { Detail, JsonValue, Table, UserError } from "../../api/generated";
+import type { Detail, JsonValue, Payload, Table, UserError } from "../../api/generated";
 import type { Body } from "../payload";
 import type { RouteTarget } from "../route";
 
@@ -165,6 +165,8 @@ export interface Form {
   deriveValues?(from: FormContext, before: FormValues, next: FormValues): FormValues;
   /** Members that the user does not enter, such as the shipment concerned or the offer answered. */
   fixed?(from: FormContext, values: FormValues): Body;
+  /** Further records that are reviewed and signed together with this one. */
+  companions?(from: FormContext, values: FormValues): Payload[];
   /** Wraps the fields and may provide hints for them (`FieldHintsContext`). */
   Layout?: ComponentType<FormLayoutProps>;
   /** Shown below the fields and updated while typing. */
