@@ -19,5 +19,7 @@ export function useActionLabel(detail: Detail | null): (kind: string) => string 
   const { party } = useSession();
   if (!detail) return (kind) => t(`actions.${kind}`);
   const awaitsOurAnswer = detail.owed?.some((one) => ACCEPTING_KINDS.includes(one.kind) && idOf(one.by) === party);
-  return (kind) => t([`actions.${kind}.${awaitsOurAnswer ? "asked" : "own"}`, `actions.${kind}`]);
+  const stage = detail.view.type === "order" ? detail.view.stage : "";
+  return (kind) =>
+    t([`actions.${kind}.${stage}`, `actions.${kind}.${awaitsOurAnswer ? "asked" : "own"}`, `actions.${kind}`]);
 }

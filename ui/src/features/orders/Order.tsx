@@ -20,6 +20,7 @@ import { OrderStepper } from "./Steps";
 import { PricesHiddenBanner, UnconfirmedNotice, useFormatDelivery, usePeriodFacts } from "./Terms";
 
 const DAY_MS = 86_400_000;
+const QUOTATION_KINDS = ["marketplace.quoted.1", "marketplace.quotation-issued.1"];
 
 /** Describes the days left until the delivery date, or the days overdue. */
 function useDeliveryCountdown(): (view: OrderView) => string | null {
@@ -53,6 +54,7 @@ function suggestedActions(
     view.stage === "agreed" && view.lines.every((line, at) => sent(line, at) >= quantityToNumber(line.ordered));
   const awaitsUs = detail.owed?.some((one) => idOf(one.by) === party);
   const shouldInvoice = packed && !awaitsUs && !view.invoices.length && idOf(view.seller) === party;
+  if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
   const later = [packed && "logistics.shipment-planned", view.complete && "marketplace.received"];
   return {
     next: shouldInvoice ? "marketplace.invoiced" : undefined,
@@ -110,9 +112,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   const other = sides.find((id) => id !== party) ?? "";
   const [buyer = "", seller = ""] = sides.map((id) => nameOf(id, detail.names, f.language));
   const role = sides[0] === party ? "buying" : sides[1] === party ? "selling" : "between";
-  const quoted = detail.timeline.some(
-    (entry) => entry.payload.kind === "marketplace.quoted.1" && entry.height !== null,
-  );
+  const quoted = detail.timeline.some((entry) => QUOTATION_KINDS.includes(entry.payload.kind) && entry.height !== null);
   const pricesHidden = view.prices !== null && !pricesOf(detail, view) && sides.includes(party ?? "");
   return (
     <DetailPage subject={detail.row.subject}>

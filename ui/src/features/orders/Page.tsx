@@ -2,7 +2,7 @@
 
 import { useTranslation } from "react-i18next";
 import { PageFrame, PageHead } from "../../components/Blocks";
-import { CreateButton, CreateFirstButton, CreateMenu } from "../../shared/CreateButton";
+import { CreateButton, CreateFirstButton, CreateMenu, OpenFormButton } from "../../shared/CreateButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { OrderTabs } from "../../shared/PageTabs";
 import { WhenUnlocked } from "../../shared/Unlock";
@@ -17,6 +17,7 @@ const COLUMNS: Record<keyof typeof STATUS_FILTERS, readonly ColumnName[]> = {
   invoices: ["number", "other", "status", "due", "at", "owner"],
 };
 const PRIMARY_KIND = "marketplace.enquired";
+const QUOTATION_KIND = "marketplace.quotation-issued";
 const SECONDARY_KINDS = ["marketplace.ordered", "marketplace.order-entered"];
 
 export function OrdersPage(props: { tab: string }) {
@@ -28,6 +29,7 @@ export function OrdersPage(props: { tab: string }) {
       <PageHead title={t("nav.orders")}>
         <WhenUnlocked>
           <CreateButton kind={PRIMARY_KIND} />
+          <OpenFormButton kind={QUOTATION_KIND} size="sm" variant="default" data-testid="new-quotation" />
           <CreateMenu kinds={SECONDARY_KINDS} />
         </WhenUnlocked>
       </PageHead>

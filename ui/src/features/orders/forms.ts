@@ -30,13 +30,22 @@ const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject }
 /** The listing from whose page the form was opened, if any. */
 const listingOf = (from: FormContext) => viewOf(from.detail, "listing");
 
+/** The days ahead that an enquiry proposes for delivery: production and rail freight from China. */
+const USUAL_LEAD_DAYS = 60;
+const QUOTATION_VALID_DAYS = 14;
+
+/** The other firm from whose page the form was opened, if any. */
+function otherPartyOf(from: FormContext): string | undefined {
+  const party = from.detail?.view.type === "party" ? (from.detail.view.party ?? undefined) : undefined;
+  return party === from.me ? undefined : party;
+}
+
 /** Initial values of a new order, taken from the listing or party being viewed. */
 function newOrderValues(from: FormContext): FormValues {
   const listing = listingOf(from);
-  const party = from.detail?.view.type === "party" ? (from.detail.view.party ?? undefined) : undefined;
   return {
     number: generateNumber("PO"),
-    seller: listing?.seller ?? (party === from.me ? undefined : party),
+    seller: listing?.seller ?? otherPartyOf(from),
     lines: [{ product: listing?.product, quantity: { text: "", unit: listing?.unit ?? "H87" } }],
     periods: { payment: "30", withdrawal: "0" },
   };
@@ -59,7 +68,34 @@ const enquiryForm: Form = {
   home: LIST_PATH,
   fields: [{ path: "seller", type: "party" }, NUMBER, LINES_FIELD, DELIVERY_FIELD],
   private: [NOTE_FIELD],
-  start: newOrderValues,
+  // An enquiry binds nobody, and the quotation has the last word on its terms.
+  routine: true,
+  creates: "order",
+  step: () => "marketplace.enquired",
+  start: (from) => ({ ...newOrderValues(from), delivery: { incoterm: "DAP", by: dateInputInDays(USUAL_LEAD_DAYS) } }),
+};
+
+/** The order's current terms and prices as form values. */
+function currentValues(from: FormContext): FormValues {
+  const terms = currentTerms(from);
+  const prices = pricesOf(from.detail, orderOf(from)) as unknown as Body | undefined;
+  return {
+    periods: { payment: "30", withdrawal: "0" },
+    ...toFormValues([LINES_FIELD, DELIVERY_FIELD, PERIODS_FIELD], terms),
+    ...(prices && toFormValues([PRICES_FIELD], { prices } as Body, terms)),
+  };
+}
+
+const newQuotationForm: Form = {
+  kind: "marketplace.quotation-issued",
+  home: LIST_PATH,
+  fields: [{ path: "buyer", type: "who" }, NUMBER, LINES_FIELD, DELIVERY_FIELD, PERIODS_FIELD, UNTIL],
+  private: [PRICES_FIELD, PRINTED_NOTE_FIELD],
+  start(from) {
+    const { lines, periods } = newOrderValues(from);
+    const buyer = viewOf(from.detail, "partner")?.subject ?? otherPartyOf(from);
+    return { buyer, number: generateNumber("QT"), lines, periods, until: dateInputInDays(QUOTATION_VALID_DAYS) };
+  },
 };
 
 const quotationForm: Form = {
@@ -67,16 +103,7 @@ const quotationForm: Form = {
   home: LIST_PATH,
   fields: [LINES_FIELD, DELIVERY_FIELD, PERIODS_FIELD, UNTIL],
   private: [PRICES_FIELD, NOTE_FIELD],
-  start(from) {
-    const terms = currentTerms(from);
-    const prices = pricesOf(from.detail, orderOf(from)) as unknown as Body | undefined;
-    return {
-      periods: { payment: "30", withdrawal: "0" },
-      ...toFormValues([LINES_FIELD, DELIVERY_FIELD, PERIODS_FIELD], terms),
-      ...(prices && toFormValues([PRICES_FIELD], { prices } as Body, terms)),
-      until: dateInputInDays(14),
-    };
-  },
+  start: (from) => ({ ...currentValues(from), until: dateInputInDays(QUOTATION_VALID_DAYS) }),
   fixed: orderRef,
 };
 
@@ -99,8 +126,11 @@ const orderForm: Form = {
     const view = orderOf(from);
     if (!view || !isQuoted(from)) return {};
     const quotation = view.offer ?? undefined;
-    return { ...currentTerms(from), number: view.number, seller: partyKeyOf(view.seller), quotation };
+    // A quotation that no enquiry preceded belongs to the seller.
+    const theirs = view.owner !== from.me && orderRef(from);
+    return { ...currentTerms(from), number: view.number, seller: partyKeyOf(view.seller), quotation, ...theirs };
   },
+  startsWithReview: (from) => isQuoted(from) && pricesOf(from.detail, orderOf(from)) !== undefined,
   Layout: (props) => (isQuoted(props.from) ? TermsFormLayout(props) : props.children),
 };
 
@@ -128,18 +158,31 @@ const enterOrderForm: Form = {
   kind: "marketplace.order-entered",
   home: LIST_PATH,
   fields: [
-    { path: "buyer", type: "who" },
-    { path: "seller", type: "who" },
-    NUMBER,
+    hiddenIfQuoted({ path: "buyer", type: "who" }),
+    hiddenIfQuoted({ path: "seller", type: "who" }),
+    hiddenIfQuoted(NUMBER),
     LINES_FIELD,
     DELIVERY_FIELD,
     PERIODS_FIELD,
   ],
   private: [{ ...PRICES_FIELD, optional: true }, PRINTED_NOTE_FIELD],
   start(from) {
+    if (isQuoted(from)) return currentValues(from);
     const partner = viewOf(from.detail, "partner")?.subject;
-    return { ...newOrderValues(from), buyer: partner, seller: from.me };
+    return { ...newOrderValues(from), number: generateNumber("SO"), buyer: partner, seller: from.me };
   },
+  // A generated number follows the side that we take: sales order or purchase order.
+  deriveValues(from, before, next) {
+    const buys = next.buyer === from.me;
+    if (buys === (before.buyer === from.me) || typeof next.number !== "string") return next;
+    return { ...next, number: next.number.replace(/^[SP]O(?=-\d{6}-\d{4}$)/, buys ? "PO" : "SO") };
+  },
+  fixed(from) {
+    const view = orderOf(from);
+    if (!view || !isQuoted(from)) return {};
+    return { number: view.number, buyer: view.buyer, seller: view.seller, quotation: view.offer } as unknown as Body;
+  },
+  step: (from) => (isQuoted(from) ? "marketplace.order-entered.quoted" : undefined),
 };
 
 const confirmOrderForm: Form = {
@@ -243,6 +286,7 @@ const receiptForm: Form = {
 
 export const forms: Form[] = [
   asStandalone(enquiryForm),
+  asStandalone(newQuotationForm),
   quotationForm,
   asStandalone(orderForm),
   acceptForm,

@@ -20,6 +20,11 @@ const withDetail = (detail: Detail) => ({ open: () => detail });
 async function reviewForm(transport: MockTransport) {
   const user = userEvent.setup();
   await user.click(await screen.findByTestId("review"));
+  return reviewed(transport);
+}
+
+/** Waits for the review and returns what it was asked to show. */
+async function reviewed(transport: MockTransport) {
   await screen.findByTestId("review-screen");
   const [request] = requestsOf(transport, "review") as [Extract<Call, { call: "review" }>];
   return { body: request.payloads[0]?.body, own: request.private?.[0] };
@@ -142,10 +147,7 @@ describe("prefilled forms:", () => {
   it("an order copies its quotation", async () => {
     const quoted = M.orderDetail({ stage: "quoted", shipments: [], invoices: [], until: M.DELIVERY.by });
     const transport = renderApp(READY_SESSION, formUrl("ordered"), withDetail(quoted));
-    expect(await screen.findByTestId("order-terms")).toHaveTextContent("EUR 2,580.00");
-    expect(screen.queryByTestId("field-number")).toBeNull();
-    expect(screen.queryByTestId("field-prices")).toBeNull();
-    const { body, own } = await reviewForm(transport);
+    const { body, own } = await reviewed(transport);
     expect(body).toEqual({
       number: "PO-1",
       seller: M.SELLER,
@@ -158,6 +160,29 @@ describe("prefilled forms:", () => {
       quotation: M.recordId(3),
     });
     expect(own).toBeUndefined();
+    await userEvent.click(screen.getByTestId("edit"));
+    expect(await screen.findByTestId("order-terms")).toHaveTextContent("EUR 2,580.00");
+    expect(screen.queryByTestId("field-number")).toBeNull();
+    expect(screen.queryByTestId("field-prices")).toBeNull();
+  });
+
+  it("one click on Home opens the review of an order on the seller's own quotation", async () => {
+    const quoted = M.orderDetail({ stage: "quoted", owner: M.SELLER, shipments: [], invoices: [] });
+    const values = { kind: "marketplace.ordered" };
+    const entry = { code: "answer-owed", subject: M.ORDER, row: null, draft: null, time: null, values, names: {} };
+    const home = () => ({ now: [entry], waiting: [], watch: [], thread: null });
+    const transport = renderApp(READY_SESSION, "#/", { ...withDetail(quoted), home });
+    await userEvent.click(await screen.findByTestId("home-order"));
+    expect((await reviewed(transport)).body).toMatchObject({ order: M.ORDER, quotation: M.recordId(3) });
+  });
+
+  it.each([
+    ["quotation-issued", /^QT-/],
+    ["order-entered", /^SO-/],
+    ["ordered", /^PO-/],
+  ])("numbers a new %s", async (kind, number) => {
+    renderApp(READY_SESSION, `#/form/marketplace.${kind}`);
+    expect((await screen.findByTestId<HTMLInputElement>("field-number")).value).toMatch(number);
   });
 
   it("a goods receipt starts from the shipment's contents", async () => {

@@ -22,6 +22,14 @@ const DELIVERY = { incoterm: "DAP", place: PLACE, by: TIME } as const;
 export const ORDERS_BODIES = {
   "marketplace.enquired.1": { number: "A1", seller: M, lines: LINES, delivery: DELIVERY },
   "marketplace.quoted.1": { order: ORDER, lines: LINES, delivery: DELIVERY, periods: PERIODS, until: TIME },
+  "marketplace.quotation-issued.1": {
+    number: "Q1",
+    buyer: { party: B },
+    lines: LINES,
+    delivery: DELIVERY,
+    periods: PERIODS,
+    until: TIME,
+  },
   "marketplace.ordered.1": {
     number: "A1",
     seller: M,

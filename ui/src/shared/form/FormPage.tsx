@@ -2,7 +2,7 @@
 // against the rules while typing.
 
 import { useDebouncedValue } from "@mantine/hooks";
-import { type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { asUserError, errorMessage } from "../../api/errors";
 import type { AttachedFile, CheckResult, Detail, Payload, Review, Row, UserError } from "../../api/generated";
 import { useCall, useSubject } from "../../api/hooks";
@@ -232,6 +232,15 @@ function useFormInput(props: FormBodyProps) {
   return { values, attached, draft, assembled, checked, problems, update, markSubmitted: () => setSubmitted(true) };
 }
 
+/** Opens the review once, if the form is new and needs no input. */
+function useImmediateReview({ form, start, draft, origin }: FormBodyProps, review: () => void) {
+  const pending = useRef(!draft && !origin.again && form.startsWithReview?.(start) ? review : null);
+  useEffect(() => {
+    pending.current?.();
+    pending.current = null;
+  }, []);
+}
+
 function FormBody(props: FormBodyProps) {
   const { t } = useLocale();
   const { form, start, origin } = props;
@@ -247,6 +256,7 @@ function FormBody(props: FormBodyProps) {
     if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);
   };
   const save = () => submit(signAtOnce);
+  useImmediateReview(props, () => submit());
   useShortcuts({ "ctrl+enter": () => submit(), ...(form.routine && { "ctrl+s": save }) }, !review);
   const change = (next: FormValues, files = attached) => {
     update(next, files);

@@ -173,6 +173,8 @@ export interface Form {
   Extra?: ComponentType<{ values: FormValues; from: FormContext }>;
   /** The record has no financial or legal effect and can be corrected, so it is signed without a review. */
   routine?: boolean;
+  /** Nothing has to be entered in this context, so the review opens at once; its Edit button leads to the form. */
+  startsWithReview?(from: FormContext): boolean;
   /** The type of the subject that a routine record creates. */
   creates?: string;
   /** The page to open after saving, if not that of the created subject. */
