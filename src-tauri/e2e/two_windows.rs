@@ -75,18 +75,19 @@ pub async fn open_invitation(desktop: &Desktop, alliance: &Alliance) -> TestResu
     Ok(())
 }
 
-/// Continues to the company form and fills it in.
+/// Fills in the company form below the invitation.
 pub async fn fill_company_form(desktop: &Desktop, name: &str, country: &str) -> TestResult {
     let country = format!("({country})");
-    desktop.click("join-go").await?;
     desktop.fill("field-name", name).await?;
     desktop.choose("field-country", &country, &country).await?;
     desktop.fill("field-passphrase", "only to try it out").await
 }
 
-/// Returns the party id that the window shows for admission by the validators.
+/// Waits until the validators hold the window's application, and returns its party id.
 pub async fn admission_party(desktop: &Desktop) -> Result<String, Box<dyn Error>> {
-    Ok(desktop.text("admission-party").await?.trim().to_owned())
+    desktop.wait_for_text("application-stage", "2").await?;
+    let party = desktop.wait_for("admission").await?.attr("data-party").await?;
+    Ok(party.ok_or("the banner names no party")?)
 }
 
 /// Waits until the company has registered, which it does automatically once admitted.

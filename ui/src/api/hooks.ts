@@ -20,6 +20,7 @@ const LEDGER_CALLS = [
   "session",
   "pinned",
   "network",
+  "applications",
   "keys",
   "desks",
   "credit",
@@ -103,7 +104,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
   if (event.event === "repair") return;
   const names =
     event.event === "session"
-      ? ["session", "home", "drafts", "keys", "desks", "grants", "record", "open"]
+      ? ["session", "home", "drafts", "applications", "keys", "desks", "grants", "record", "open"]
       : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });
 }

@@ -7,6 +7,7 @@ import { httpTransport } from "./http";
 export interface Replies {
   session: G.Session;
   "set-up": G.Session;
+  "found-network": G.Session;
   "join-firm": G.Session;
   restore: G.Session;
   "load-sample": G.Session;
@@ -53,6 +54,9 @@ export interface Replies {
   "open-to-others": G.NetworkPage;
   "seat-make": G.GeneratedFile;
   invite: G.InvitationReply;
+  applications: G.ApplicationsPage;
+  apply: G.ApplicationsPage;
+  decide: G.SignResult;
   "approve-rules": G.NetworkPage;
   trust: G.NetworkPage;
   "bring-look": G.MigrationPreview;

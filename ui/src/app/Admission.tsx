@@ -1,26 +1,24 @@
-// Banner for a firm that has joined a network but is not yet admitted. It shows the party id to send to an operator.
+// Banner for a firm that waits to be admitted, or a computer that waits for its mandate: where its application stands.
 
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import { useCall } from "../api/hooks";
-import { Mono } from "../components/Blocks";
+import { useCall, useRefreshingMutation } from "../api/hooks";
+import { Link, Mono, SecondaryButton } from "../components/Blocks";
+import { ApplicationStatus, useApplications } from "../shared/Applications";
+import { ErrorBanner } from "../shared/CallStatus";
 import { CopyTextButton } from "../shared/controls";
 import { membershipStatus } from "../shared/network";
+import { routeUrl } from "../shared/route";
 import { useSession } from "../shared/session";
 
 /** Polling interval for the admission status, in milliseconds. */
 const POLL_INTERVAL_MS = 5_000;
 
-export function AdmissionBanner() {
+/** For operators whose version takes no applications. */
+function PartyToHandOver({ party }: { party: string }) {
   const { t } = useTranslation();
-  const session = useSession();
-  // A firm registers as soon as it is admitted, so a profile on the ledger implies admission.
-  const awaitingAdmission = session.shared && session.party_view === null;
-  const page = useCall({ call: "network" }, { enabled: awaitingAdmission, pollMs: POLL_INTERVAL_MS });
-  if (!awaitingAdmission || !page.data || membershipStatus(page.data) !== "waiting") return null;
-  const { party, name } = page.data;
   return (
-    <div className="sr-waiting" role="status" data-testid="admission">
-      <strong>{t("admission.waiting", { name })}</strong>
+    <>
       <span>{t("admission.give")}</span>
       <Mono data-testid="admission-party">{party}</Mono>
       <CopyTextButton
@@ -30,6 +28,59 @@ export function AdmissionBanner() {
         variant="default"
         data-testid="admission-copy"
       />
+    </>
+  );
+}
+
+/** For a firm that joined with an earlier version, and so has no application. */
+function ApplyButton() {
+  const { t } = useTranslation();
+  const apply = useRefreshingMutation<"apply">();
+  return (
+    <>
+      <SecondaryButton onClick={() => apply.mutate({ call: "apply", contact: null, validator: null })}>
+        {t("first.join-do")}
+      </SecondaryButton>
+      <ErrorBanner error={apply.error} />
+    </>
+  );
+}
+
+function AdmittedBanner({ name, onClose }: { name: string; onClose(): void }) {
+  const { t } = useTranslation();
+  return (
+    <div className="sr-waiting sr-admitted" role="status" data-testid="admitted">
+      <strong>{t("joining.admitted", { name })}</strong>
+      <Link href={routeUrl(["market"])} onClick={onClose}>
+        {t("joining.find-goods")}
+      </Link>
+      <SecondaryButton onClick={onClose}>{t("common.close")}</SecondaryButton>
+    </div>
+  );
+}
+
+export function AdmissionBanner() {
+  const { t } = useTranslation();
+  const session = useSession();
+  const [wasWaiting, setWasWaiting] = useState(false);
+  const isDevice = session.key_standing === "waiting";
+  // A firm registers as soon as it is admitted, so a profile on the ledger implies admission.
+  const unsettled = session.shared && (session.party_view === null || isDevice);
+  const page = useCall({ call: "network" }, { enabled: unsettled, pollMs: POLL_INTERVAL_MS }).data;
+  const own = useApplications(unsettled)?.own;
+  const isWaiting = unsettled && page !== undefined && (isDevice ? Boolean(own) : membershipStatus(page) === "waiting");
+  if (isWaiting && !isDevice && !wasWaiting) setWasWaiting(true);
+  if (!page) return null;
+  if (!isWaiting) {
+    const isAdmitted = wasWaiting && session.party_view !== null;
+    return isAdmitted ? <AdmittedBanner name={page.name} onClose={() => setWasWaiting(false)} /> : null;
+  }
+  return (
+    <div className="sr-waiting" role="status" data-testid="admission" data-party={page.party}>
+      <strong>{isDevice ? t("keyring.own-waiting") : t("admission.waiting", { name: page.name })}</strong>
+      {own && <ApplicationStatus own={own} />}
+      {own === null && !session.locked && <ApplyButton />}
+      {!isDevice && (own === null || own?.stage === "unsupported") && <PartyToHandOver party={page.party} />}
     </div>
   );
 }

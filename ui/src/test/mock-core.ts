@@ -253,6 +253,8 @@ function cannedLedgerReply(request: Call): unknown {
       return { name: "file.pdf", content: "", path: request.to ?? "/media/a/Downloads/file.pdf", size: 20_480 };
     case "grants":
       return { available: true, given: [], received: [] };
+    case "applications":
+      return { own: null, pending: [] };
     case "repair":
       return REPAIR_RESULT;
     case "verify":

@@ -2,7 +2,7 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { Banner, Facts, FormFoot, Lead, QuietButton, SubmitForm, Warning } from "../../components/Blocks";
+import { Banner, Facts, FormFoot, Lead, QuietButton, SubmitForm, UnfoldButton, Warning } from "../../components/Blocks";
 import { FileDrop } from "../../components/FileDrop";
 import { useStepFocus } from "../../components/focus";
 import { shortId, useLocale } from "../../shared/format";
@@ -10,17 +10,13 @@ import { type Invitation, readInvitation } from "./invitation";
 import { JoinExisting } from "./JoinExisting";
 import { SetUpForm } from "./SetUp";
 
-function InvitationSummary({
-  invitation,
-  onJoinAsNew,
-  onJoinAsExisting,
-  onBack,
-}: {
-  invitation: Invitation;
-  onJoinAsNew(): void;
-  onJoinAsExisting(): void;
-  onBack(): void;
-}) {
+/** The statements on who sees what, under `joining.sees`. */
+function visibilityTerms({ confidential }: Invitation): string[] {
+  if (confidential) return ["confidential", "hidden", "members"];
+  return [confidential === null ? "unknown" : "open", "hidden-open"];
+}
+
+function InvitationSummary({ invitation }: { invitation: Invitation }) {
   const { t, f } = useLocale();
   return (
     <div data-testid="invitation">
@@ -41,22 +37,13 @@ function InvitationSummary({
         ))}
       </ul>
       <ul className="sr-means">
-        {["read", "speak", "see", "leave"].map((what) => (
-          <li key={what}>{t(`first.means.${what}`)}</li>
+        {visibilityTerms(invitation).map((term) => (
+          <li key={term}>{t(`joining.sees.${term}`)}</li>
         ))}
+        <li>{t("first.means.speak")}</li>
+        <li>{t("first.means.leave")}</li>
       </ul>
       <Warning>{t("first.trust")}</Warning>
-      <FormFoot>
-        <Button onClick={onJoinAsNew} data-testid="join-go">
-          {t("first.join-go")}
-        </Button>
-        <Button variant="default" onClick={onJoinAsExisting} data-testid="join-known">
-          {t("first.join-known")}
-        </Button>
-        <QuietButton onClick={onBack} data-testid="join-other">
-          {t("common.back")}
-        </QuietButton>
-      </FormFoot>
     </div>
   );
 }
@@ -126,23 +113,27 @@ function InvitationInput({ onRead, onBack }: { onRead(invitation: Invitation): v
 }
 
 export function JoinFlow(props: { onBack(): void }) {
+  const { t } = useLocale();
   const [invitation, setInvitation] = useState<Invitation | null>(null);
-  const [joinAs, setJoinAs] = useState<"new" | "known" | null>(null);
-  const box = useStepFocus(joinAs ?? (invitation ? "read" : "given"));
-  const back = () => setJoinAs(null);
+  const [known, setKnown] = useState(false);
+  const box = useStepFocus(known ? "known" : invitation ? "read" : "given");
+  const back = () => (known ? setKnown(false) : setInvitation(null));
+  const asDevice = known || Boolean(invitation?.firm);
   return (
     <div ref={box}>
       {!invitation && <InvitationInput onRead={setInvitation} onBack={props.onBack} />}
-      {invitation && joinAs === null && (
-        <InvitationSummary
-          invitation={invitation}
-          onJoinAsNew={() => setJoinAs("new")}
-          onJoinAsExisting={() => setJoinAs("known")}
-          onBack={() => setInvitation(null)}
-        />
+      {invitation && asDevice && <JoinExisting invitation={invitation} onBack={back} />}
+      {invitation && !asDevice && (
+        <>
+          <InvitationSummary invitation={invitation} />
+          <SetUpForm mode={{ join: invitation }} onBack={back} />
+          <p className="sr-first-more">
+            <UnfoldButton onClick={() => setKnown(true)} data-testid="join-known">
+              {t("first.join-known")}
+            </UnfoldButton>
+          </p>
+        </>
       )}
-      {invitation && joinAs === "new" && <SetUpForm invitation={invitation} onBack={back} />}
-      {invitation && joinAs === "known" && <JoinExisting invitation={invitation} onBack={back} />}
     </div>
   );
 }

@@ -22,38 +22,59 @@ function partyFromKitCode(text: string): string {
   return form === "sealroad-kit.1" && party ? party : text;
 }
 
+function PartyInput(props: { party: string; error: string | null; set(party: string): void }) {
+  const { t } = useTranslation();
+  return (
+    <TextInput
+      label={t("first.known-party")}
+      description={t("first.known-party-why")}
+      withAsterisk
+      placeholder="did:key:z6Mk…"
+      value={props.party}
+      error={props.error}
+      onChange={(event) => props.set(partyFromKitCode(event.currentTarget.value))}
+      data-testid="field-party"
+    />
+  );
+}
+
 export function JoinExisting({ invitation, onBack }: { invitation: Invitation; onBack(): void }) {
   const { t } = useTranslation();
   const enter = useEnterLedger("#/keys");
-  const [party, setParty] = useState("");
+  const [party, setParty] = useState(invitation.firm?.party ?? "");
+  const [label, setLabel] = useInputState("");
   const [secret, setSecret] = useInputState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"join-firm">(enter);
   const submit = () => {
     setSubmitted(true);
     if (!party.trim() || secret.length < MIN_PASSPHRASE_LENGTH) return;
-    mutation.mutate({ call: "join-firm", invitation: invitation.content, party: party.trim(), passphrase: secret });
+    const request = { invitation: invitation.content, party: party.trim(), passphrase: secret, label };
+    mutation.mutate({ call: "join-firm", ...request });
   };
   const refused = (field: string) => (mutation.error?.field === field ? errorMessage(t, mutation.error) : null);
+  const partyError = refused("party") ?? (submitted && !party.trim() ? t("errors.required") : null);
+  const changeParty = (next: string) => {
+    setParty(next);
+    mutation.reset();
+  };
   return (
     <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-known">
-      <h1>{t("first.join-as", { name: invitation.name })}</h1>
+      <h1>{t("first.join-as", { name: invitation.firm?.name ?? invitation.name })}</h1>
       <Lead>{t("first.known-lead")}</Lead>
-      {mutation.isError && !["party", "passphrase"].includes(mutation.error.field ?? "") && (
+      {mutation.isError && !["party", "label", "passphrase"].includes(mutation.error.field ?? "") && (
         <ErrorBanner error={mutation.error} />
       )}
+      {!invitation.firm && <PartyInput party={party} error={partyError} set={changeParty} />}
       <TextInput
-        label={t("first.known-party")}
-        description={t("first.known-party-why")}
-        withAsterisk
-        placeholder="did:key:z6Mk…"
-        value={party}
-        error={refused("party") ?? (submitted && !party.trim() ? t("errors.required") : null)}
-        onChange={(e) => {
-          setParty(partyFromKitCode(e.currentTarget.value));
-          mutation.reset();
-        }}
-        data-testid="field-party"
+        mt={16}
+        label={t("joining.input.label")}
+        description={t("joining.input.label-why")}
+        maxLength={60}
+        value={label}
+        error={refused("label")}
+        onChange={setLabel}
+        data-testid="field-label"
       />
       <NewPassphraseInput
         mt={16}

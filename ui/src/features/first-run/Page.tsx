@@ -1,4 +1,4 @@
-// The first-run screen: try the sample company, set up a firm, join an alliance or restore a backup.
+// The first-run screen: try the sample company, set up a firm, join or found an alliance, or restore a backup.
 
 import { Loader, Select } from "@mantine/core";
 import { IconAffiliate, IconBuildingFactory2, IconCompass } from "@tabler/icons-react";
@@ -29,7 +29,7 @@ function LanguageChoice(props: { language: string; onChange(language: string): v
   );
 }
 
-function StartOptions(props: { onSetUp(): void; onJoin(): void; onRestore(): void }) {
+function StartOptions(props: { onSetUp(): void; onJoin(): void; onFound(): void; onRestore(): void }) {
   const { t } = useTranslation();
   const enter = useEnterLedger();
   const sample = useCallMutation<"load-sample">(enter);
@@ -74,6 +74,11 @@ function StartOptions(props: { onSetUp(): void; onJoin(): void; onRestore(): voi
         </button>
       </div>
       <p className="sr-first-more">
+        <UnfoldButton onClick={props.onFound} data-testid="first-run-found">
+          {t("joining.found")}
+        </UnfoldButton>
+      </p>
+      <p className="sr-first-more">
         <UnfoldButton onClick={props.onRestore} data-testid="first-run-restore">
           {t("first.restore")}
         </UnfoldButton>
@@ -83,7 +88,7 @@ function StartOptions(props: { onSetUp(): void; onJoin(): void; onRestore(): voi
 }
 
 export function FirstRun(props: { language: string; onLanguage(language: string): void }) {
-  const [step, setStep] = useState<"choice" | "set-up" | "join" | "restore">("choice");
+  const [step, setStep] = useState<"choice" | "set-up" | "join" | "found" | "restore">("choice");
   const box = useStepFocus(step);
   const back = () => setStep("choice");
   return (
@@ -97,10 +102,12 @@ export function FirstRun(props: { language: string; onLanguage(language: string)
           <StartOptions
             onSetUp={() => setStep("set-up")}
             onJoin={() => setStep("join")}
+            onFound={() => setStep("found")}
             onRestore={() => setStep("restore")}
           />
         )}
-        {step === "set-up" && <SetUpForm invitation={null} onBack={back} />}
+        {step === "set-up" && <SetUpForm mode="solo" onBack={back} />}
+        {step === "found" && <SetUpForm mode="found" onBack={back} />}
         {step === "join" && <JoinFlow onBack={back} />}
         {step === "restore" && <RestoreForm onBack={back} />}
       </div>

@@ -1,6 +1,6 @@
-// The form for setting up a firm, on a solo ledger or in an alliance.
+// The form for setting up a firm, on a solo ledger, in a new network or as an applicant to one.
 
-import { Button } from "@mantine/core";
+import { Button, TextInput } from "@mantine/core";
 import { useInputState } from "@mantine/hooks";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -37,44 +37,87 @@ export function useEnterLedger(page = "#/") {
   };
 }
 
-/**
- * Collects the firm's profile and passphrase. With an invitation it joins that network; otherwise it creates a solo
- * ledger.
- */
-export function SetUpForm({ invitation, onBack }: { invitation: Invitation | null; onBack(): void }) {
+/** What the form sets up: a solo ledger, a new network, or an application to an existing one. */
+export type SetUpMode = "solo" | "found" | { join: Invitation };
+
+/** The inputs beside the profile, each by the field that the core's errors name. */
+const EXTRA_INPUTS = { solo: [], found: ["network", "address"], join: ["contact", "validator"] } as const;
+const HEADINGS = {
+  solo: ["first.set-up", "first.set-up-lead", "first.found"],
+  found: ["joining.found", "joining.found-lead", "joining.found-do"],
+  join: ["first.join-as", "first.join-lead", "first.join-do"],
+} as const;
+type Extras = Record<string, string | undefined>;
+
+function buildRequest(mode: SetUpMode, profile: Profile, passphrase: string, extras: Extras) {
+  const given = (name: string) => extras[name]?.trim() || undefined;
+  if (mode === "solo") return { call: "set-up", profile, passphrase } as const;
+  if (mode === "found") {
+    const [name, address] = [given("network") ?? null, given("address") ?? ""];
+    return { call: "found-network", name, profile, passphrase, address } as const;
+  }
+  const offer = { contact: given("contact"), validator: given("validator") };
+  return { call: "set-up", profile, passphrase, invitation: mode.join.content, ...offer } as const;
+}
+
+function ExtraInputs(props: {
+  names: readonly string[];
+  values: Extras;
+  error: UserError | null;
+  set(values: Extras): void;
+}) {
   const { t } = useTranslation();
-  const enter = useEnterLedger();
-  const [values, setValues] = useState<FormValues>({ roles: ["exporter"] });
+  const { values, error } = props;
+  return props.names.map((name) => (
+    <TextInput
+      key={name}
+      mt={16}
+      label={t(`joining.input.${name}`)}
+      description={t(`joining.input.${name}-why`)}
+      withAsterisk={name === "address"}
+      autoComplete="off"
+      value={values[name] ?? ""}
+      error={error?.field === name && errorMessage(t, error)}
+      onChange={(event) => props.set({ ...values, [name]: event.currentTarget.value })}
+      data-testid={`extra-${name}`}
+    />
+  ));
+}
+
+/** Collects the firm's profile and passphrase. */
+export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void }) {
+  const { t } = useTranslation();
+  const kind = typeof mode === "string" ? mode : "join";
+  const enter = useEnterLedger(kind === "found" ? "#/network?invite=1" : "#/");
+  const [entered, setEntered] = useState<FormValues>({});
+  const [extras, setExtras] = useState<Extras>({});
   const [secret, setSecret] = useInputState("");
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<"set-up">(enter);
+  const mutation = useCallMutation<"set-up" | "found-network">(enter);
+  const { error } = mutation;
+  // Until roles are chosen, an applicant outside China is taken for a buyer.
+  const roles = [kind === "join" && entered.country && entered.country !== "CN" ? "buyer" : "exporter"];
+  const values = { roles, ...entered };
+  const set = ({ roles: next, ...rest }: FormValues) => setEntered(next === roles ? rest : { ...rest, roles: next });
   const assembled = assembleBody(FIELDS, values);
   const short = secret.length < MIN_PASSPHRASE_LENGTH;
-  const refused: UserError[] = mutation.error?.field
-    ? [{ ...mutation.error, field: mutation.error.field.replace(/^profile\./, "") }]
-    : [];
+  const isAboutProfile = error?.field?.startsWith("profile.");
+  const refused: UserError[] = error && isAboutProfile ? [{ ...error, field: error.field?.slice(8) ?? null }] : [];
+  const isShownByInput = isAboutProfile || [...EXTRA_INPUTS[kind], "passphrase"].includes(error?.field ?? "");
   const submit = () => {
     setSubmitted(true);
     if (assembled.problems.length || short) return;
     const profile = { ...assembled.body, identifiers: [] } as unknown as Profile;
-    mutation.mutate({
-      call: "set-up",
-      profile,
-      passphrase: secret,
-      ...(invitation && { invitation: invitation.content }),
-    });
+    mutation.mutate(buildRequest(mode, profile, secret, extras));
   };
-  const problem =
-    submitted && short
-      ? t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })
-      : mutation.error?.field === "passphrase"
-        ? errorMessage(t, mutation.error)
-        : null;
+  const tooShort = submitted && short && t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH });
+  const problem = tooShort || (error?.field === "passphrase" ? errorMessage(t, error) : null);
+  const [title, lead, button] = HEADINGS[kind];
   return (
     <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-set-up">
-      <h1>{invitation ? t("first.join-as", { name: invitation.name }) : t("first.set-up")}</h1>
-      <Lead>{t(invitation ? "first.join-lead" : "first.set-up-lead")}</Lead>
-      {mutation.isError && !mutation.error.field && <ErrorBanner error={mutation.error} />}
+      {typeof mode === "string" ? <h1>{t(title)}</h1> : <h2>{t(title, { name: mode.join.name })}</h2>}
+      <Lead>{t(lead)}</Lead>
+      {!isShownByInput && <ErrorBanner error={error} />}
       <Fields
         kind="set-up"
         fields={FIELDS}
@@ -82,12 +125,13 @@ export function SetUpForm({ invitation, onBack }: { invitation: Invitation | nul
         problems={submitted ? [...assembled.problems, ...refused] : refused}
         detail={null}
         me=""
-        set={setValues}
+        set={set}
       />
+      <ExtraInputs names={EXTRA_INPUTS[kind]} values={extras} error={error} set={setExtras} />
       <NewPassphraseInput mt={16} label={t("first.passphrase")} value={secret} error={problem} onChange={setSecret} />
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="set-up">
-          {t(invitation ? "first.join-do" : "first.found")}
+          {t(button)}
         </Button>
         <QuietButton onClick={onBack} data-testid="set-up-back">
           {t("common.back")}

@@ -10,6 +10,10 @@ export interface Invitation {
   /** When the network was created. */
   created: string;
   validators: Array<{ key: string; name: string; addresses: string[] }>;
+  /** Whether members read only their own business; null if the invitation does not say. */
+  confidential: boolean | null;
+  /** The firm, if the invitation is for another of its computers. */
+  firm: { name: string; party: string } | null;
 }
 
 /** Maximum size of an invitation, as in the core. */
@@ -17,6 +21,9 @@ const MAX_INVITATION_BYTES = 256 * 1024;
 
 interface InvitationFile {
   form?: string;
+  checkpoint?: { validators?: Array<{ key: string }> };
+  firm?: { name: string; party: string };
+  rules?: number;
   genesis?: { name?: string; created?: string; validators?: Array<{ key: string; party: string }> };
   seats?: Array<{ vote: string; name: string; addresses: string[] }>;
 }
@@ -30,11 +37,15 @@ export async function readInvitation(file: Blob): Promise<Invitation | null> {
     const parsed = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)) as InvitationFile;
     const { genesis, seats: descriptors = [] } = parsed;
     if (parsed.form !== "sealroad-invitation.1" || !genesis?.name || !genesis.validators?.length) return null;
-    const validators = genesis.validators.map(({ key }) => {
+    // The set may have changed since the genesis; a QR code has no checkpoint, and lists the current descriptors.
+    const listed = descriptors.length ? descriptors.map(({ vote }) => ({ key: vote })) : genesis.validators;
+    const validators = (parsed.checkpoint?.validators ?? listed).map(({ key }) => {
       const descriptor = descriptors.find((one) => one.vote === key);
       return { key, name: descriptor?.name ?? "", addresses: descriptor?.addresses ?? [] };
     });
-    return { content, name: genesis.name, created: genesis.created ?? "", validators };
+    const confidential = parsed.rules ? parsed.rules >= 2 : parsed.checkpoint ? false : null;
+    const firm = parsed.firm ? { name: String(parsed.firm.name), party: String(parsed.firm.party) } : null;
+    return { content, name: genesis.name, created: genesis.created ?? "", validators, confidential, firm };
   } catch {
     return null;
   }

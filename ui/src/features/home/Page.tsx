@@ -9,7 +9,7 @@ import type { HomeEntry, LocalText, Session } from "../../api/generated";
 import { resetQueriesForParty, useCall, useCallMutation } from "../../api/hooks";
 import { Link, PageHead, PlainList, Soft, SoftParagraph } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
-import { openTourStep } from "../../shared/form/open";
+import { formPageUrl, openTourStep } from "../../shared/form/open";
 import { joinParts, useLocale } from "../../shared/format";
 import { ImportButton } from "../../shared/ImportButton";
 import { routeUrl, subjectUrl } from "../../shared/route";
@@ -34,11 +34,17 @@ const ENTRY_STATES: Record<string, string> = {
   damage: "damage",
 };
 
+const ORDER_KIND = "marketplace.ordered";
+
+/** Whether the entry is a quotation on which we can order. */
+const isQuotation = (entry: HomeEntry) => entry.code === "answer-owed" && entry.values.kind === ORDER_KIND;
+
 function entryUrl(entry: HomeEntry): string | null {
   if (entry.draft) return routeUrl(["draft", entry.draft]);
   const subject = entry.subject ?? entry.row?.subject;
   if (subject) return subjectUrl(subject);
-  if (/^(key|kit)-/.test(entry.code)) return routeUrl(["keys"]);
+  if (/^(key-|kit-|decide-device)/.test(entry.code)) return routeUrl(["keys"]);
+  if (entry.code.startsWith("decide-")) return routeUrl(["network"]);
   return ENTRY_LINKS[entry.code] ?? null;
 }
 
@@ -50,7 +56,8 @@ function useEntryText(): (entry: HomeEntry) => string {
     const what = kind && i18n.exists(`kinds.${kind}`) ? t(`kinds.${kind}`) : (kind ?? "");
     const values = f.values(entry);
     const name = entry.row ? f.local(entry.row.name) || entry.row.number : (values.name ?? "");
-    return t([`home.entries.${entry.code}`, "home.entries.other"], {
+    const code = isQuotation(entry) ? "quotation-received" : entry.code;
+    return t([`home.entries.${code}`, "home.entries.other"], {
       number: entry.row?.number ?? "",
       ...values,
       // Plural selection needs the count as a number, not as text.
@@ -106,6 +113,18 @@ function EntryItem({ entry }: { entry: HomeEntry }) {
   return (
     <li className="sr-todo" data-testid={`home-${entry.code}`}>
       {page ? <a href={page}>{inside}</a> : <div>{inside}</div>}
+      {isQuotation(entry) && entry.subject && (
+        <div>
+          <Button
+            component="a"
+            href={formPageUrl(ORDER_KIND, entry.subject)}
+            size="compact-sm"
+            data-testid="home-order"
+          >
+            {t("joining.review-order")}
+          </Button>
+        </div>
+      )}
     </li>
   );
 }

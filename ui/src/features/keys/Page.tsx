@@ -24,6 +24,7 @@ import { useLocale } from "../../shared/format";
 import { navigate, recordUrl, routeUrl, useRoute } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
+import { AddComputer } from "./AddComputer";
 import { OwnKeyBanner } from "./OwnKeyBanner";
 import { RecoverPage } from "./Recover";
 import { RecoveryKit } from "./RecoveryKit";
@@ -180,6 +181,7 @@ function KeysOverview() {
           <OwnKeyBanner page={page} />
           <RootKeySection page={page} canManage={isRoot} />
           <RecoveryKit page={page} canManage={isRoot} />
+          {isRoot && session.shared && <AddComputer />}
           <KeyList page={page} mayGrant={isRoot} />
           <PendingKeyRecords page={page} />
           <Section title={t("keyring.firm")}>

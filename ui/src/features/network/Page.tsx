@@ -6,6 +6,7 @@ import type { NetworkPage as NetworkReply } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Facts, Link, PageFrame, PageHead } from "../../components/Blocks";
 import { useShortcuts } from "../../components/shortcuts";
+import { PendingDecisions, useApplications } from "../../shared/Applications";
 import { QueryStatus } from "../../shared/CallStatus";
 import { OpenFormButton } from "../../shared/CreateButton";
 import { openForm } from "../../shared/form/open";
@@ -158,6 +159,8 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
   const { locked } = useSession();
   const isAlliance = page.profile === "alliance" || page.validators.length > 1;
   const operator = page.operator && isAlliance && !locked;
+  const applications = useApplications(isAlliance);
+  const pending = applications?.pending ?? [];
   useShortcuts({
     i: () => isAlliance && onInvite(),
     d: () => isAlliance && navigate(DIRECT_EXCHANGE_PATH),
@@ -193,11 +196,12 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
       )}
       {isAlliance && <FaultMargin page={page} />}
       <RulesUpgradeBanner page={page} />
+      <PendingDecisions entries={pending.filter((entry) => entry.kind !== "proposal")} />
+      {isAlliance && <ProposalsSection page={page} pending={pending} />}
       <SyncFacts page={page} />
-      {!isAlliance && <SoloLedgerSection />}
+      {!isAlliance && <SoloLedgerSection confidential={page.rules.current >= 2} />}
       <ValidatorsSection page={page} showActions={isAlliance} />
-      {isAlliance && <RunValidatorSection page={page} />}
-      {isAlliance && <ProposalsSection page={page} />}
+      {isAlliance && <RunValidatorSection page={page} own={applications?.own ?? null} />}
       {isAlliance && <MembersSection page={page} />}
       {isAlliance && <PeersSection page={page} />}
     </>

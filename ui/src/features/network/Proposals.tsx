@@ -1,8 +1,10 @@
 // Lists proposed validator-set changes with their votes, and those already decided.
 
 import { Button } from "@mantine/core";
-import type { NetworkPage, ProposalView } from "../../api/generated";
+import type { NetworkPage, PendingDecision, ProposalView } from "../../api/generated";
+import { useRefreshingMutation } from "../../api/hooks";
 import { Facts, Link, Paragraph, SecondaryButton, Section, Soft } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
 import { joinParts, useLocale } from "../../shared/format";
 import { recordUrl } from "../../shared/route";
@@ -48,11 +50,19 @@ export function ProposalBody({ proposal }: { proposal: ProposalView }) {
 function VoteButtons({ proposal, party }: { proposal: ProposalView; party: string }) {
   const { t } = useLocale();
   const ownVote = proposal.yes.includes(party) ? "yes" : proposal.no.includes(party) ? "no" : null;
-  const vote = (approve: boolean) => openPrefilled("alliance.validators-voted", { proposal: proposal.id, approve });
+  const mutation = useRefreshingMutation<"decide">();
+  const vote = (yes: boolean) => mutation.mutate({ call: "decide", ids: [proposal.id], answer: yes ? "yes" : "no" });
+  // The form does not require that a candidate can be reached from here.
+  const voteAnyway = () => openPrefilled("alliance.validators-voted", { proposal: proposal.id, approve: true });
   return (
     <div className="sr-actions sr-above">
       {ownVote !== "yes" && (
-        <Button size="xs" onClick={() => vote(true)} data-testid={`approve-${proposal.id}`}>
+        <Button
+          size="xs"
+          loading={mutation.isPending}
+          onClick={() => vote(true)}
+          data-testid={`approve-${proposal.id}`}
+        >
           {t("network.vote-yes")}
         </Button>
       )}
@@ -62,11 +72,32 @@ function VoteButtons({ proposal, party }: { proposal: ProposalView; party: strin
         </SecondaryButton>
       )}
       {ownVote && <Soft>{t(`network.voted-${ownVote}`)}</Soft>}
+      <ErrorBanner error={mutation.error} />
+      {mutation.error?.code === "apply.unreachable" && (
+        <SecondaryButton size="xs" onClick={voteAnyway} data-testid="vote-anyway">
+          {t("joining.vote-anyway")}
+        </SecondaryButton>
+      )}
     </div>
   );
 }
 
-export function ProposalsSection({ page }: { page: NetworkPage }) {
+/** Where the candidates of a proposal are reached, and the codes of their applications. */
+function CandidateFacts({ entry }: { entry: PendingDecision | undefined }) {
+  const { t, f } = useLocale();
+  if (!entry?.addresses.length) return null;
+  return (
+    <Facts
+      items={[
+        [t("joining.kind.proposal"), f.local(entry.name)],
+        [t("fields.addresses"), entry.addresses.join(", ")],
+        [t("joining.code"), entry.code],
+      ]}
+    />
+  );
+}
+
+export function ProposalsSection({ page, pending }: { page: NetworkPage; pending: PendingDecision[] }) {
   const { t } = useLocale();
   const { locked } = useSession();
   if (!page.proposals.length && !page.pending) return null;
@@ -76,6 +107,7 @@ export function ProposalsSection({ page }: { page: NetworkPage }) {
       {page.proposals.map((proposal) => (
         <article key={proposal.id} className="sr-card" data-testid={`proposal-${proposal.id}`}>
           <ProposalBody proposal={proposal} />
+          <CandidateFacts entry={pending.find((entry) => entry.id === proposal.id)} />
           {page.operator && !locked && <VoteButtons proposal={proposal} party={page.party} />}
           <p className="sr-note">
             <Link href={recordUrl(proposal.id)}>{t("network.see-record")}</Link>

@@ -3,16 +3,22 @@
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
-import type { NetworkPage, UserError } from "../../api/generated";
+import type { NetworkPage, OwnApplication, UserError } from "../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../api/hooks";
 import { Banner, ButtonRow, Note, Paragraph, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
+import { ApplicationStatus } from "../../shared/Applications";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { useSession } from "../../shared/session";
 
 /** Message keys for the consequences of opening a ledger. */
-const OPENING_CONSEQUENCES = ["listens", "reads", "kit", "stays"];
+const openingConsequences = (confidential: boolean) => [
+  "listens",
+  confidential ? "validators" : "reads",
+  "kit",
+  "stays",
+];
 
 /** Input for the address at which peers reach this computer, with its error. */
 function AddressInput({
@@ -43,7 +49,7 @@ function AddressInput({
   );
 }
 
-function OpenLedgerForm() {
+function OpenLedgerForm(props: { confidential: boolean }) {
   const { t } = useLocale();
   const [address, setAddress] = useState("");
   const mutation = useRefreshingMutation<"open-to-others">();
@@ -54,7 +60,7 @@ function OpenLedgerForm() {
     <SubmitForm className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="open-form">
       <Paragraph>{t("network.open-lead")}</Paragraph>
       <ul className="sr-means">
-        {OPENING_CONSEQUENCES.map((what) => (
+        {openingConsequences(props.confidential).map((what) => (
           <li key={what}>{t(`network.open-means.${what}`)}</li>
         ))}
       </ul>
@@ -69,7 +75,7 @@ function OpenLedgerForm() {
 }
 
 /** Explains what a solo ledger is and what an alliance would change, and offers to open the ledger. */
-export function SoloLedgerSection() {
+export function SoloLedgerSection(props: { confidential: boolean }) {
   const { t } = useLocale();
   const { locked, sample } = useSession();
   const [shown, setShown] = useState(false);
@@ -89,7 +95,7 @@ export function SoloLedgerSection() {
             {t("network.make")}
           </SecondaryButton>
         )}
-        {shown && <OpenLedgerForm />}
+        {shown && <OpenLedgerForm {...props} />}
         {!sample && <Note>{t("network.join-another")}</Note>}
       </div>
     </Section>
@@ -139,14 +145,39 @@ function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
   );
 }
 
+/** Sends the offer to run a validator to the operators. */
+function OfferForm(props: { onByFile(): void }) {
+  const { t } = useLocale();
+  const [address, setAddress] = useState("");
+  const mutation = useRefreshingMutation<"apply">();
+  const submit = () => {
+    if (address.trim()) mutation.mutate({ call: "apply", contact: null, validator: address.trim() });
+  };
+  return (
+    <SubmitForm className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="offer-form">
+      <AddressInput address={address} error={mutation.error} set={setAddress} />
+      <Note>{t("joining.offer-why")}</Note>
+      <ButtonRow>
+        <Button type="submit" size="sm" disabled={!address.trim()} loading={mutation.isPending} data-testid="offer-do">
+          {t("joining.offer-do")}
+        </Button>
+        <SecondaryButton size="sm" onClick={props.onByFile} data-testid="keep-by-file">
+          {t("joining.offer-by-file")}
+        </SecondaryButton>
+      </ButtonRow>
+    </SubmitForm>
+  );
+}
+
 /**
- * Lets a member become a validator by creating a validator file. An active validator must be reachable, so it can
+ * Lets a member offer to run a validator. An active validator must be reachable, so it can
  * announce a new address here.
  */
-export function RunValidatorSection(props: { page: NetworkPage }) {
+export function RunValidatorSection(props: { page: NetworkPage; own: OwnApplication | null }) {
   const { t } = useLocale();
   const { locked } = useSession();
   const [shown, setShown] = useState(false);
+  const [byFile, setByFile] = useState(false);
   const { halted, listen, operator, seated } = props.page;
   // A halt must be resolved first, and a company that validates elsewhere needs no second validator.
   if (locked || halted !== null || (operator && !seated)) return null;
@@ -161,10 +192,16 @@ export function RunValidatorSection(props: { page: NetworkPage }) {
       <Section title={t(`network.${purpose}`)} id={purpose}>
         <div className="sr-card">
           <Paragraph>{t(`network.${purpose}-why`)}</Paragraph>
+          {props.own?.kind === "validator" && (
+            <div className="sr-stack" role="status" data-testid="offer-status">
+              <ApplicationStatus own={props.own} />
+            </div>
+          )}
           <SecondaryButton size="sm" aria-expanded={shown} onClick={() => setShown(!shown)} data-testid="keep-open">
             {t(`network.${purpose}`)}
           </SecondaryButton>
-          {shown && <ValidatorFileForm purpose={purpose} />}
+          {shown && (seated || byFile) && <ValidatorFileForm purpose={purpose} />}
+          {shown && !seated && !byFile && <OfferForm onByFile={() => setByFile(true)} />}
         </div>
       </Section>
     </>

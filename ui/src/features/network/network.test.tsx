@@ -15,6 +15,10 @@ const withReachable = (reached: number) => ({
   validators: ALLIANCE_PAGE.validators.map((v, n) => ({ ...v, reached: n < reached })),
 });
 
+const refuseAsUnreachable = () => {
+  throw { code: "apply.unreachable", field: null, values: { name: "Wien", address: "wien.example:4747" }, retry: true };
+};
+
 describe("network page", () => {
   it("lists validators, their agreement and recorded double votes", async () => {
     renderApp(freshSession, PAGE_URL);
@@ -136,15 +140,16 @@ describe("operator forms", () => {
     });
   });
 
-  it("vote on a proposal that is described in text", async () => {
+  it("vote on a proposal with one click, or by form if its candidate is out of reach", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL);
+    const transport = renderApp(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
     await user.click(await screen.findByTestId(`reject-${PROPOSAL}`));
+    expect(requestsOf(transport, "decide")).toEqual([{ call: "decide", ids: [PROPOSAL], answer: "no" }]);
+    await user.click(await screen.findByTestId("vote-anyway"));
     expect(await screen.findByTestId("field-proposal")).toHaveTextContent(
       `Rhein Customs Brokers no longer validates with key ${shortId(VOTE_KEYS[3])}`,
     );
-    expect(screen.getByTestId("approve-no")).toBeChecked();
-    await user.click(screen.getByTestId("approve-yes"));
+    expect(screen.getByTestId("approve-yes")).toBeChecked();
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
     expect(reviewedPayload(transport)).toEqual({
@@ -245,8 +250,7 @@ describe("invitation", () => {
     const shown = await screen.findByTestId("invitation");
     expect(shown).toHaveTextContent("Changchun–Duisburg lane");
     expect(shown).toHaveTextContent("Duisburg Port Logistics");
-    expect(shown).toHaveTextContent("Records you sign are visible to all members");
-    await user.click(screen.getByTestId("join-go"));
+    expect(shown).toHaveTextContent("does not say whether the network is confidential");
     await user.type(await screen.findByTestId("field-name"), "Wolle & Faden");
     await user.type(screen.getByTestId("field-country"), "Germany (DE)");
     await user.click(await screen.findByRole("option", { name: "Germany (DE)" }));
@@ -365,8 +369,9 @@ describe("accessibility of the network (axe)", () => {
 
   it("the proposal vote form has no violations", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL);
+    renderApp(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
     await user.click(await screen.findByTestId(`approve-${PROPOSAL}`));
+    await user.click(await screen.findByTestId("vote-anyway"));
     await screen.findByTestId("approve-yes");
     expect(await axeViolations()).toEqual([]);
   });

@@ -60,6 +60,7 @@ describe("running a validator", () => {
     URL.revokeObjectURL = (address) => void saved.push(address);
     const transport = renderApp(freshSession, PAGE_URL, { network: () => MEMBER_PAGE });
     await user.click(await screen.findByTestId("keep-open"));
+    await user.click(screen.getByTestId("keep-by-file"));
     expect(screen.getByTestId("field-name")).toHaveValue("Jilin Textiles");
     await user.type(screen.getByTestId("field-address"), "jilin.example:4747");
     expect(await axeViolations()).toEqual([]);
