@@ -90,6 +90,18 @@ upheld: boolean,
  */
 reason: LocalText, };
 
+export type ApplicationStage = "sending" | "unsupported" | "received" | "declined";
+
+export type ApplicationsPage = { 
+/**
+ * Our application; null if there is none, or it was granted.
+ */
+own: OwnApplication | null, 
+/**
+ * Applicants first, oldest first; then pending votes. Empty while the keystore is locked.
+ */
+pending: Array<PendingDecision>, };
+
 export type Arrived = { 
 /**
  * The shipment.
@@ -195,7 +207,31 @@ passphrase: string | null,
  * Invitation file of the network to join, base64; the firm registers once it is admitted. None: create a solo
  * ledger.
  */
-invitation?: string, } | { "call": "join-firm", 
+invitation?: string, 
+/**
+ * With an invitation: whom the operators can call about the application, at most 200 characters.
+ */
+contact?: string, 
+/**
+ * With an invitation: also offer to run a validator here, which others reach at this `host:port`.
+ */
+validator?: string, } | { "call": "found-network", 
+/**
+ * The network's name, 1–100 characters; none: the firm's.
+ */
+name: string | null, 
+/**
+ * The firm.
+ */
+profile: Profile, 
+/**
+ * Encrypts the keystore, as in `set-up`.
+ */
+passphrase: string | null, 
+/**
+ * Where others reach this machine, `host:port`.
+ */
+address: string, } | { "call": "join-firm", 
 /**
  * The network's invitation file, base64.
  */
@@ -207,7 +243,11 @@ party: string,
 /**
  * Encrypts the keystore, as in `set-up`.
  */
-passphrase: string | null, } | { "call": "restore", 
+passphrase: string | null, 
+/**
+ * The name under which this machine asks the firm for a mandate.
+ */
+label?: string, } | { "call": "restore", 
 /**
  * The backup's folder, an absolute path.
  */
@@ -489,7 +529,31 @@ name: string,
 /**
  * Where others reach this machine, `host:port`.
  */
-address: string, } | { "call": "invite", } | { "call": "trust", 
+address: string, } | { "call": "invite", 
+/**
+ * For another device of our own firm, which the invitation then names.
+ */
+device?: boolean, } | { "call": "applications", 
+/**
+ * Wait for the validators' answers, instead of showing their last ones.
+ */
+fresh?: boolean, } | { "call": "apply", 
+/**
+ * Whom the operators can call, at most 200 characters; none: as before.
+ */
+contact: string | null, 
+/**
+ * Offer to run a validator here, which others reach at this `host:port`.
+ */
+validator: string | null, } | { "call": "decide", 
+/**
+ * From [`PendingDecision`].
+ */
+ids: Array<string>, 
+/**
+ * Our answer to all of them.
+ */
+answer: DecisionAnswer, } | { "call": "trust", 
 /**
  * The invitation file, base64.
  */
@@ -1451,6 +1515,24 @@ failed: string | null,
  */
 reads: boolean, };
 
+export type ContactPerson = { 
+/**
+ * Full name, 1–100 code points.
+ */
+name: string, 
+/**
+ * Job title or department, 1–100 code points.
+ */
+position?: string, 
+/**
+ * E-mail address, 1–200 code points.
+ */
+email?: string, 
+/**
+ * Telephone number, 1–50 code points.
+ */
+phone?: string, };
+
 export type Content = { 
 /**
  * The lot or item.
@@ -2027,6 +2109,8 @@ export type Decimal = string;
 
 export type Decision = "inspect" | "hold" | "detain" | "release" | "refuse";
 
+export type DecisionAnswer = "yes" | "member-only" | "no";
+
 export type DecisionAppealed = { 
 /**
  * The filing.
@@ -2078,6 +2162,8 @@ from?: Day,
  * First day no longer in force.
  */
 until?: Day, };
+
+export type DecisionKind = "member" | "validator" | "device" | "suspension" | "authority" | "proposal";
 
 export type Declaration = { 
 /**
@@ -3500,6 +3586,74 @@ instead?: Array<ReceivedLine>,
  * When it was counted.
  */
 at: EventTime, };
+
+export type GrantEnded = { 
+/**
+ * The granted subject.
+ */
+subject: string, 
+/**
+ * The firm that could read it.
+ */
+reader: string, };
+
+export type GrantGiven = { 
+/**
+ * The subject that may be read.
+ */
+subject: string, 
+/**
+ * The firm that may read it.
+ */
+reader: string, 
+/**
+ * Last moment to read it; without one, the grant lasts until it is ended.
+ */
+until?: string, };
+
+export type GrantView = { 
+/**
+ * The granted subject.
+ */
+subject: string, 
+/**
+ * The firm that gave it.
+ */
+owner: string, 
+/**
+ * The firm that may read.
+ */
+reader: string, 
+/**
+ * When it was given.
+ */
+given: string, 
+/**
+ * Its last moment, if it was given with one.
+ */
+until: string | null, 
+/**
+ * When it was ended or expired; null while it is in force.
+ */
+ended: string | null, };
+
+export type GrantsView = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * The firm that gave them.
+ */
+owner: string, 
+/**
+ * The firm that may read.
+ */
+reader: string, 
+/**
+ * The newest grant of each subject, in the order of the subjects.
+ */
+grants: Array<GrantView>, };
 
 export type GuaranteeAccepted = { 
 /**
@@ -5084,7 +5238,7 @@ pending: Array<ValidatorView> | null,
  */
 proposals: Array<ProposalView>, 
 /**
- * Parties that were voted on, sorted by party; empty if the indexes are disabled.
+ * Parties that were voted on, sorted by party.
  */
 members: Array<MemberLine>, 
 /**
@@ -5294,7 +5448,12 @@ delivery: Delivery,
 /**
  * Payment and withdrawal periods.
  */
-periods?: Periods, };
+periods?: Periods, 
+/**
+ * From rule set 2 on: our quotation of the same number, on which the partner has ordered. The order's terms
+ * replace it.
+ */
+quotation?: string, };
 
 export type OrderLineView = { 
 /**
@@ -5476,9 +5635,51 @@ quotation?: string,
 /**
  * Witnessed time until which the seller can accept; without it, until the buyer withdraws the order.
  */
-until?: string, };
+until?: string, 
+/**
+ * From rule set 2 on: the subject of the quotation, if the seller created it.
+ */
+order?: string, };
 
 export type Outcome = "passed" | "failed" | "conditional";
+
+export type OwnApplication = { 
+/**
+ * `member`, `validator` or `device`.
+ */
+kind: DecisionKind, 
+/**
+ * The code to compare with those who decide.
+ */
+code: string, 
+/**
+ * Where it stands.
+ */
+stage: ApplicationStage, 
+/**
+ * The contact given in it.
+ */
+contact: string, 
+/**
+ * How many validators hold it.
+ */
+received: number, 
+/**
+ * How many validators there are.
+ */
+validators: number, 
+/**
+ * The weight that has voted for it.
+ */
+votes: number, 
+/**
+ * The weight that it needs; 0 for a device.
+ */
+needed: number, 
+/**
+ * The operators that have declined it.
+ */
+declined_by: Array<LocalText>, };
 
 export type OwnKey = { 
 /**
@@ -6072,9 +6273,13 @@ party: string, };
 
 export type PartnerNamed = { 
 /**
- * Our own number for it; the subject is `partner:<us>:<number>`.
+ * Our own number for it; the subject is `partner:<us>:<number>`, unless there is an `id`.
  */
 number: string, 
+/**
+ * Of an opened partner whose number is sealed: what its records have as `number`. No record has this member.
+ */
+id?: string, 
 /**
  * Its profile.
  */
@@ -6102,9 +6307,13 @@ profile: Profile,
 /**
  * Its mandates, oldest first; empty for a partner.
  */
-mandates: Array<MandateView>, };
+mandates: Array<MandateView>, 
+/**
+ * True if its name is sealed and was not opened to us, or was erased; the profile then has a neutral one.
+ */
+undisclosed?: boolean, };
 
-export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted };
+export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted };
 
 export type PaymentConfirmed = { 
 /**
@@ -6177,6 +6386,68 @@ refused_by_us: { [key in string]: number },
  * Counts of our requests that it refused or failed, by code.
  */
 refused_by_them: { [key in string]: number }, };
+
+export type PendingDecision = { 
+/**
+ * Names it in the call `decide`.
+ */
+id: string, 
+/**
+ * Its number in the list, which no other entry ever gets on this machine.
+ */
+number: number, 
+/**
+ * What is to be decided.
+ */
+kind: DecisionKind, 
+/**
+ * The firm or device; an applicant's name is its own claim. For a proposal, its changes.
+ */
+name: LocalText, 
+/**
+ * did:key of the firm; for a proposal, of its proposer.
+ */
+party: string, 
+/**
+ * did:key of an applicant's signing key.
+ */
+key: string | null, 
+/**
+ * The code to compare with an applicant; for a proposal, those of its candidates.
+ */
+code: string | null, 
+/**
+ * An applicant's country; may be empty.
+ */
+country: string, 
+/**
+ * An applicant's contact; may be empty.
+ */
+contact: string, 
+/**
+ * The addresses of the validators to be added.
+ */
+addresses: Array<string>, 
+/**
+ * When the applicant applied, by its own clock.
+ */
+since: string | null, 
+/**
+ * Whether the firm may already submit records.
+ */
+member: boolean, 
+/**
+ * The weight that has voted for it.
+ */
+votes: number, 
+/**
+ * The weight that it needs; 0 for a device.
+ */
+needed: number, 
+/**
+ * Whether we have voted.
+ */
+voted: boolean, };
 
 export type PendingKey = { 
 /**
@@ -6530,7 +6801,17 @@ identifiers: Array<Identifier>,
 /**
  * Sorted, no repeats, at least one.
  */
-roles: Array<Role>, };
+roles: Array<Role>, 
+/**
+ * From rule set 2 on: what is sealed before signing. Without it the profile is public.
+ */
+visibility?: ProfileVisibility, 
+/**
+ * At most 20. They are always sealed before signing, so no record has this member.
+ */
+contacts?: Array<ContactPerson>, };
+
+export type ProfileVisibility = "public" | "listed" | "unlisted";
 
 export type PromisedTrade = { 
 /**
@@ -6675,6 +6956,32 @@ of: number,
  * Weight needed to certify a block: more than two thirds.
  */
 needed: number, };
+
+export type QuotationIssued = { 
+/**
+ * Our own number, 1–60 code points.
+ */
+number: string, 
+/**
+ * The buyer: a party, or a partner without a key.
+ */
+buyer: PartyRef, 
+/**
+ * Lines: 1–20 distinct products.
+ */
+lines: Array<Line>, 
+/**
+ * Delivery terms.
+ */
+delivery: Delivery, 
+/**
+ * Payment and withdrawal periods.
+ */
+periods?: Periods, 
+/**
+ * Witnessed time until which the quotation is valid.
+ */
+until: string, };
 
 export type Quoted = { 
 /**
@@ -8325,7 +8632,7 @@ export type VerifyCheck = { name: string, passed: boolean, reason: string | null
 
 export type VerifyReport = { verdict: "accepted" | "consistent" | "refused" | "unreadable", network: string | null, as_of: { height: number, time: string } | null, first_failed: string | null, checks: Array<VerifyCheck>, not_proved: Array<string>, };
 
-export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView;
+export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView | { "type": "grant" } & GrantsView;
 
 export type Worksheet = { 
 /**
