@@ -9,6 +9,7 @@ use ledger::light::page::{HeadersAsked, HeadersTold, Page, Proved, Shown};
 use ledger::{
     CommitCertificate, Genesis, Hash, Header, Record, SecretKey, SetChange, Subject, Validator, ValidatorSet,
 };
+use node::sans_io::{ReaderPage, ReadingNotices, WithheldSubject};
 
 /// Maximum number of header responses stored for stale replay.
 const MAX_STALE_RESPONSES: usize = 16;
@@ -190,8 +191,13 @@ impl LightAdversary {
     }
 
     /// Forges a page of records and subjects.
-    pub fn forge_page(&mut self, forger: &Forger<'_>, rng: &mut SimRng, mut page: Page) -> Vec<u8> {
+    pub fn forge_page(&mut self, forger: &Forger<'_>, rng: &mut SimRng, served: ReaderPage) -> Vec<u8> {
+        let ReaderPage { mut page, mut reading } = served;
         self.forged_responses += 1;
+        // A refusal has no proof, so it protects a light node only while most of its peers are honest.
+        if forger.eclipsed_at.is_none() && rng.one_in(8) {
+            withhold_all(&mut page, reading.get_or_insert_default());
+        }
         let newer = forger
             .eclipsed_at
             .is_some_and(|height| page.head.header.height != height);
@@ -204,12 +210,24 @@ impl LightAdversary {
             Some(at) => tamper_with_records(forger, rng, &mut page, at),
             None => tamper_with_subjects(rng, &mut page),
         };
-        let bytes = if tampered { page } else { honest }.to_bytes().unwrap_or_default();
+        let page = if tampered { page } else { honest };
+        let bytes = ReaderPage { page, reading }.to_bytes().unwrap_or_default();
         if rng.one_in(8) {
             return corrupt_bytes(rng, bytes, forger.eclipsed_at.is_some());
         }
         bytes
     }
+}
+
+/// Claims that the requester may read none of the subjects.
+fn withhold_all(page: &mut Page, notices: &mut ReadingNotices) {
+    page.records.clear();
+    notices
+        .withheld
+        .extend(page.subjects.drain(..).map(|shown| WithheldSubject {
+            subject: shown.subject,
+            subscribers: None,
+        }));
 }
 
 /// Forges a change to the colluders' own set, and the next header signed by that set.

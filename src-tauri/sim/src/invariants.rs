@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InvariantViolation {
     /// `fork`, `certificate`, `block`, `record-twice`, `record-bad`, `time`, `backwards`, `signed-twice`, `offence`, `blame`, `stopped`, `liveness`;
-    /// of light nodes `light-fork`, `light-backwards`, `light-moved`, `light-stopped`, `light-records`.
+    /// of light nodes `light-fork`, `light-backwards`, `light-moved`, `light-stopped`, `light-records`, `light-leak`.
     pub rule: &'static str,
     /// Details of the violation.
     pub what: String,

@@ -1,4 +1,5 @@
-//! The invariants checked after every response to a light node: all it trusts must match the canonical chain.
+//! The invariants checked after every response to a light node: all it trusts must match the canonical chain, and it
+//! holds nothing that its party may not read.
 
 use super::invariants::invariant_violation;
 use super::world::{SimAbort, World};
@@ -52,12 +53,16 @@ impl World {
         let Some(driver) = &self.light_nodes[at].driver else {
             return Ok(());
         };
+        let party = &self.light_nodes[at].party;
         let mut followed = driver.followed_subjects().map_err(UserError::from)?;
         if let Some(request) = request {
             followed.retain(|(subject, _)| request.subjects.iter().any(|known| known.subject == *subject));
         }
         for (subject, seen) in followed {
             let held = driver.record_positions(&subject).map_err(UserError::from)?;
+            if !held.is_empty() && self.workload.may_read(party, &subject) == Some(false) {
+                return Err(invariant_violation("light-leak", format!("light node {at} holds {subject}")).into());
+            }
             // Heights that no honest validator has stored yet are checked later.
             let known = seen.min(self.invariants.height());
             let upto = |positions: &[(u64, u32, Hash)]| -> Positions {
@@ -91,16 +96,24 @@ impl World {
             return Ok(());
         }
         let followed = driver.followed_subjects().map_err(UserError::from)?;
-        for (subject, seen) in &followed {
-            let held = driver.record_positions(subject).map_err(UserError::from)?;
-            if *seen == 0 || held != self.invariants.positions(subject) {
-                return Ok(());
-            }
+        if followed.iter().any(|(subject, _)| self.lacks(at, subject)) {
+            return Ok(());
         }
         self.check_light_records(at, None)?;
         self.followed_at_the_end += followed.len();
         self.light_nodes[at].synced_records = Some(records);
         Ok(())
+    }
+
+    /// Whether a light node lacks records of a subject that its party may read, or of which it holds some.
+    fn lacks(&self, at: usize, subject: &Subject) -> bool {
+        let light_node = &self.light_nodes[at];
+        let driver = light_node.driver.as_ref();
+        let Some(held) = driver.and_then(|driver| driver.record_positions(subject).ok()) else {
+            return true;
+        };
+        let is_due = !held.is_empty() || self.workload.may_read(&light_node.party, subject) == Some(true);
+        is_due && held != self.invariants.positions(subject)
     }
 
     /// Describes what each unsynced light node is missing, for diagnostics.
@@ -112,17 +125,10 @@ impl World {
             }
             let followed = light_node.driver.as_ref().map(|driver| driver.followed_subjects());
             let followed = followed.and_then(Result::ok).unwrap_or_default();
-            let lacks = |subject: &Subject| {
-                let held = light_node
-                    .driver
-                    .as_ref()
-                    .and_then(|driver| driver.record_positions(subject).ok());
-                held.is_none_or(|held| held != self.invariants.positions(subject))
-            };
             let subjects: Vec<&Subject> = followed
                 .iter()
                 .map(|(subject, _)| subject)
-                .filter(|one| lacks(one))
+                .filter(|one| self.lacks(at, one))
                 .collect();
             lacking.push(format!("{at} at {} lacks {subjects:?}", light_node.head().0));
         }

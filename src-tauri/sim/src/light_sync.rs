@@ -31,7 +31,8 @@ fn encode_frame(tag: u8, number: u64, body: &[u8]) -> Arc<[u8]> {
 }
 
 impl World {
-    /// Creates the light nodes, assigning firms round-robin. Each also follows some subjects of other firms.
+    /// Creates the light nodes, assigning firms round-robin. Each also follows some subjects of other firms, which
+    /// it may or may not read.
     pub(super) fn create_light_nodes(&mut self) -> Result<(), UserError> {
         // Two thirds of the keys are not a quorum, so light nodes must reject what they sign.
         let max = (2 * self.plan.validators / 3).max(self.faulty.len());
@@ -187,7 +188,7 @@ impl World {
         number: u64,
         body: &[u8],
     ) -> Result<(), SimAbort> {
-        let eclipsed_at = self.light_nodes[light_node].eclipsed_at;
+        let SimLightNode { eclipsed_at, party, .. } = self.light_nodes[light_node];
         // A validator caught forging headers gets no page requests, so forge headers less often.
         let often = match tag {
             TAG_HEADERS => self.rng.one_in(3),
@@ -224,7 +225,10 @@ impl World {
                 let Ok(request) = serde_json::from_slice::<PageAsked>(body) else {
                     return Ok(());
                 };
-                let Some(page) = driver.page_for(&request).map_err(UserError::from)? else {
+                let Some(page) = driver
+                    .page_for_reader(Some(&party), &request)
+                    .map_err(UserError::from)?
+                else {
                     return Ok(());
                 };
                 if is_forged {

@@ -3,7 +3,7 @@
 
 use app::{ErrorCode, UserError};
 use bench::traffic::{Traffic, build_payload};
-use ledger::{Genesis, Hash, Party, PublicKey, Record, Validator, ValidatorSet};
+use ledger::{Genesis, Hash, Party, PublicKey, Record, Subject, Validator, ValidatorSet};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -206,6 +206,19 @@ impl SimWorkload {
             }
         }
         rekeyed
+    }
+
+    /// Whether a party may read a subject of this workload whole, decided apart from the reading rules. `None` for
+    /// another firm's product, which it may read once the goods are packed for it.
+    pub fn may_read(&self, party: &Party, subject: &Subject) -> Option<bool> {
+        let is_consignee = |pair: &[Party]| subject.owner() == Some(pair[0]) && pair[1] == *party;
+        match subject.as_str().split(':').next() {
+            _ if subject.owner() == Some(*party) => Some(true),
+            Some("party" | "alliance") => Some(true),
+            Some("shipment") => Some(self.parties.windows(2).any(is_consignee)),
+            Some("product") => None,
+            _ => Some(false),
+        }
     }
 
     /// Whether all valid records are confirmed.
