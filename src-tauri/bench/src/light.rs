@@ -3,7 +3,7 @@
 
 use super::measure::round_to_thousandths;
 use super::network::{bench_error, vote_key};
-use super::served_chain::{ChainBuilder, READER, ServedChain, VALIDATOR_COUNT};
+use super::served_chain::{BYSTANDER, ChainBuilder, READER, ServedChain, VALIDATOR_COUNT};
 use super::solo::scratch_path;
 use app::UserError;
 use ledger::{Anchor, Checkpoint, Record, Subject, Trusted};
@@ -117,7 +117,8 @@ fn sync_light_node(
     Node::prepare_light(&folder, trusted)?;
     let node = Arc::new(Node::open_with(&folder, Options::new(None, Arc::new(SystemClock)))?);
     node.follow(follow.to_vec())?;
-    let network = served.connect(&node, proxy.address, None)?;
+    let firm = if follow.is_empty() { BYSTANDER } else { READER };
+    let network = served.connect(&node, proxy.address, firm)?;
     let newest = served.height();
     wait_until(started, || Ok(node.head().is_some_and(|head| head.height >= newest)))?;
     let (ms, bytes) = (rounded_elapsed_ms(started), proxy.bytes.load(Ordering::Relaxed));

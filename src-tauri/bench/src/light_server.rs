@@ -3,11 +3,11 @@
 use super::light::{CountingProxy, serve_chain, wait_until};
 use super::measure::{cpu_ms, round_to_thousandths};
 use super::network::{bench_error, vote_key};
-use super::served_chain::ServedChain;
+use super::served_chain::{BYSTANDER, READER, ServedChain};
 use super::solo::scratch_path;
 use app::UserError;
 use ledger::light::page::{HeadersAsked, Known, PageAsked};
-use ledger::{Anchor, Party, SecretKey, Subject, Trusted};
+use ledger::{Anchor, Party, Subject, Trusted};
 use node::sans_io::{Driver, DriverConfig, Timeouts};
 use node::{Clock, DataFolder, Node, Options, SystemClock};
 use serde_json::{Value, json};
@@ -35,7 +35,7 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
     let (served, shipments) = serve_chain(path, blocks)?;
     let idle = measure_idle(&path.join("idle"), &served)?;
     served.stop();
-    let party = served.reader;
+    let party = served.party(READER);
     let mut driver = Driver::open(DriverConfig {
         folder: path.join("validator"),
         vote_key: Some(Arc::new(vote_key(9))),
@@ -60,9 +60,12 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
         ),
         (
             "page_full_block",
-            BenchRequest::Page(Box::new(scan_case(full, unrelated_party(), &[]))),
+            BenchRequest::Page(Box::new(scan_case(full, served.party(BYSTANDER), &[]))),
         ),
-        ("page_one_subject", BenchRequest::Page(Box::new(subject_case(&one)))),
+        (
+            "page_one_subject",
+            BenchRequest::Page(Box::new(subject_case(party, &one))),
+        ),
     ];
     let mut measured = serde_json::Map::new();
     for (name, request) in cases {
@@ -81,6 +84,7 @@ enum BenchRequest {
 
 /// A page request for a range of blocks. The response always extends to the newest header.
 struct PageCase {
+    reader: Party,
     request: PageAsked,
     /// A request for only the blocks after the measured one, whose cost is subtracted.
     baseline: Option<PageAsked>,
@@ -105,10 +109,6 @@ fn newest_empty_block(driver: &Driver, top: u64) -> Result<u64, UserError> {
     Err(bench_error("no block without records"))
 }
 
-fn unrelated_party() -> Party {
-    Party::of(SecretKey::from_seed(&[77; 32]).public())
-}
-
 /// Scans from a block onwards for records that name `party` or write one of `watched`.
 fn scan_case(height: u64, party: Party, watched: &[Subject]) -> PageCase {
     let keys: Vec<u8> = watched
@@ -122,13 +122,14 @@ fn scan_case(height: u64, party: Party, watched: &[Subject]) -> PageCase {
         ..PageAsked::default()
     };
     PageCase {
+        reader: party,
         request: from(height - 1),
         baseline: Some(from(height)),
     }
 }
 
 /// Requests all records of one subject.
-fn subject_case(subject: &Subject) -> PageCase {
+fn subject_case(reader: Party, subject: &Subject) -> PageCase {
     let subjects = vec![Known {
         have: 0,
         subject: subject.clone(),
@@ -138,6 +139,7 @@ fn subject_case(subject: &Subject) -> PageCase {
         ..PageAsked::default()
     };
     PageCase {
+        reader,
         request,
         baseline: None,
     }
@@ -156,11 +158,11 @@ fn measure_request(driver: &mut Driver, request: &BenchRequest) -> Result<Value,
         }
         BenchRequest::Page(case) => {
             let request_bytes = serde_json::to_vec(&case.request).map_err(bench_error)?;
-            let (micros, bytes) = measure_cpu(|| serve_page(driver, &request_bytes))?;
+            let (micros, bytes) = measure_cpu(|| serve_page(driver, &case.reader, &request_bytes))?;
             let mut beyond = 0.0;
             if let Some(request) = &case.baseline {
                 let request_bytes = serde_json::to_vec(request).map_err(bench_error)?;
-                beyond = measure_cpu(|| serve_page(driver, &request_bytes))?.0;
+                beyond = measure_cpu(|| serve_page(driver, &case.reader, &request_bytes))?.0;
             }
             let block_micros = case.baseline.as_ref().map(|_| round_to_thousandths(micros - beyond));
             Ok(
@@ -170,9 +172,11 @@ fn measure_request(driver: &mut Driver, request: &BenchRequest) -> Result<Value,
     }
 }
 
-fn serve_page(driver: &mut Driver, request_bytes: &[u8]) -> Result<Vec<u8>, UserError> {
+fn serve_page(driver: &mut Driver, reader: &Party, request_bytes: &[u8]) -> Result<Vec<u8>, UserError> {
     let request = serde_json::from_slice(request_bytes).map_err(bench_error)?;
-    let page = driver.page_for(&request)?.ok_or_else(|| bench_error("no block yet"))?;
+    let page = driver
+        .page_for_reader(Some(reader), &request)?
+        .ok_or_else(|| bench_error("no block yet"))?;
     page.to_bytes().map_err(bench_error)
 }
 
@@ -198,7 +202,7 @@ fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
     let folder = DataFolder::open(path)?;
     Node::prepare_light(&folder, &Trusted::from_anchor(&Anchor::of(served.genesis.clone())))?;
     let node = Arc::new(Node::open_with(&folder, Options::new(None, Arc::new(SystemClock)))?);
-    let network = served.connect(&node, wire.address, Some(unrelated_party()))?;
+    let network = served.connect(&node, wire.address, BYSTANDER)?;
     let newest = served.height();
     wait_until(Instant::now(), || {
         Ok(node.head().is_some_and(|head| head.height >= newest))

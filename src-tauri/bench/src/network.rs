@@ -3,7 +3,7 @@
 use super::measure::{process_cpu_ms, quantile, round_to_thousandths};
 use super::pacer::Pacer;
 use super::solo::{scratch_path, verify_sample};
-use super::traffic::Traffic;
+use super::traffic::{FIRM_COUNT, Traffic};
 use super::workload::{RECORDS_PER_REQUEST, Workload, count_kinds, encode_request, split_requests};
 use app::{ErrorCode, UserError};
 use ledger::{Clock as GenesisClock, Genesis, Hash, Profile, Record, SecretKey, Validator, ValidatorSet};
@@ -208,8 +208,12 @@ impl BenchNetwork {
     }
 
     fn start_client(&self) -> Result<Transport, UserError> {
+        self.start_client_with(SecretKey::from_seed(&node::random()?))
+    }
+
+    fn start_client_with(&self, key: SecretKey) -> Result<Transport, UserError> {
         let config = TransportConfig {
-            key: Arc::new(SecretKey::from_seed(&node::random()?)),
+            key: Arc::new(key),
             network: self.genesis.network(),
             listen: None,
             workers: 1,
@@ -352,13 +356,18 @@ fn run_client(
 }
 
 /// Sorted milliseconds from submitting a single record until it is reported in a block.
-fn measure_latency(network: &BenchNetwork, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
-    let net = network.start_client()?;
+fn measure_latency(network: &BenchNetwork, traffic: &Traffic, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
+    let key = SecretKey::from_seed(&node::random()?);
+    let (node, firms) = (key.public(), traffic.operators(FIRM_COUNT));
+    let net = network.start_client_with(key)?;
     let mut latencies = Vec::with_capacity(LATENCY_SAMPLES);
     for record in records.into_iter().take(LATENCY_SAMPLES) {
         let index = latencies.len() % network.descriptors.len();
         let to = network.descriptors.get(index).ok_or_else(|| bench_error(index))?.node;
         let id = bytes::Bytes::copy_from_slice(record.id().as_bytes());
+        // A record's status is shown to its author.
+        let author = firms.iter().position(|party| party == record.party());
+        net.set_credentials(&traffic.certificate(author.unwrap_or(0), node).to_bytes());
         let start = Instant::now();
         network.submit(&net, index, &encode_request(std::slice::from_ref(&record)))?;
         loop {
@@ -422,7 +431,8 @@ fn measure(
     };
     let sent = next.load(Ordering::Relaxed).min(batches.len());
     network.wait_for_records(expected + (sent * RECORDS_PER_REQUEST) as u64)?;
-    let latencies = measure_latency(&network, workload.batch(&mut traffic, batches.len())?)?;
+    let singles = workload.batch(&mut traffic, batches.len())?;
+    let latencies = measure_latency(&network, &traffic, singles)?;
     let again = node::measure_baseline(&path.join("bound-after"), &sample)?;
     let bound_per_s = bound.per_s.max(again.per_s) / validators as f64;
     let committed = (sent * RECORDS_PER_REQUEST).min(sample.len());

@@ -54,9 +54,7 @@ impl Case {
         Node::prepare_light(&folder, &Trusted::from_anchor(&Anchor::of(self.served.genesis.clone())))?;
         let node = Arc::new(Node::open_with(&folder, Options::new(None, Arc::new(SystemClock)))?);
         let started = Instant::now();
-        let network = self
-            .served
-            .connect(&node, self.served.address, Some(self.served.reader))?;
+        let network = self.served.connect(&node, self.served.address, READER)?;
         let (mut missing, mut woken) = (self.own.iter().peekable(), started);
         wait_until(started, || {
             if woken.elapsed() > WAKE_INTERVAL {

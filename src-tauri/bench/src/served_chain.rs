@@ -13,8 +13,10 @@ use systems::RuleSet;
 
 /// Validators of the chain.
 pub const VALIDATOR_COUNT: usize = 4;
-/// The index of the firm whose light nodes are measured.
+/// The index of the firm whose records a light node fetches.
 pub const READER: usize = 0;
+/// The index of a firm that takes part in no shipment.
+pub const BYSTANDER: usize = 8;
 /// Block interval. A million blocks span less than the seven days within which records must be confirmed.
 const BLOCK_INTERVAL_MILLIS: i64 = 500;
 /// Shipments per block.
@@ -106,11 +108,10 @@ impl ChainBuilder {
         };
         let node = Arc::new(Node::open_with(&self.folder, options)?);
         let any_port = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
-        let reader = self.traffic.operators(FIRM_COUNT)[READER];
         let membership = NetworkConfig {
             key: node_key(0),
             listen: Some(any_port),
-            validators: vec![descriptor(reader, any_port)],
+            validators: vec![descriptor(self.traffic.operators(1)[0], any_port)],
             party: None,
             device: None,
             proxy: None,
@@ -124,7 +125,6 @@ impl ChainBuilder {
             address: address.ok_or_else(|| bench_error("the node is not listening"))?,
             node,
             network,
-            reader,
             traffic: self.traffic,
         })
     }
@@ -140,8 +140,6 @@ pub struct ServedChain {
     pub genesis: Genesis,
     pub address: SocketAddr,
     pub node: Arc<Node>,
-    /// The party of [`READER`].
-    pub reader: Party,
     network: Network,
     traffic: Traffic,
 }
@@ -151,16 +149,20 @@ impl ServedChain {
         self.node.head().map_or(0, |head| head.height)
     }
 
-    /// Connects a light node through this address, as a device of [`READER`]. With a `party`, it looks for the records
-    /// that name that party.
-    pub fn connect(&self, light: &Arc<Node>, address: SocketAddr, party: Option<Party>) -> Result<Network, UserError> {
+    /// The party of a firm.
+    pub fn party(&self, firm: usize) -> Party {
+        self.traffic.operators(FIRM_COUNT)[firm]
+    }
+
+    /// Connects a light node through this address, as a device of a firm.
+    pub fn connect(&self, light: &Arc<Node>, address: SocketAddr, firm: usize) -> Result<Network, UserError> {
         let key = SecretKey::from_seed(&node::random()?);
         let membership = NetworkConfig {
-            device: Some(self.traffic.certificate(READER, key.public())),
+            device: Some(self.traffic.certificate(firm, key.public())),
             key,
             listen: None,
-            validators: vec![descriptor(self.reader, address)],
-            party,
+            validators: vec![descriptor(self.party(0), address)],
+            party: Some(self.party(firm)),
             proxy: None,
             workers: 1,
             limits: Limits::default(),
