@@ -1,9 +1,10 @@
 //! Test harness that runs real validators, each with its own data folder and threads, over HTTPS on loopback.
 
-use bench::traffic::Traffic;
+use bench::traffic::{Traffic, build_payload};
 use ledger::{Clock as GenesisClock, Genesis, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::transport::{Address, Limits};
 use node::{Clock, DataFolder, Invitation, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
+use serde_json::json;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -124,7 +125,31 @@ impl Alliance {
         Invitation::new(self.genesis.clone(), self.descriptors.clone())
     }
 
-    /// Prepares the data folder of a full node that is not a validator.
+    /// Votes in a further validator, which never votes itself, and returns its node key. Only a validator is sent whole
+    /// blocks.
+    pub fn vote_in_follower(&mut self) -> SecretKey {
+        let at = self.descriptors.len();
+        let (party, vote) = (self.traffic.operators(at + 1)[at], vote_key(at).public());
+        let mut sign = |operator: usize, kind: &str, body| {
+            let payload = build_payload(kind, body).unwrap();
+            self.traffic.sign(operator, &payload).unwrap()
+        };
+        let change = json!({ "changes": [{ "key": vote, "party": party, "weight": 1 }], "reason": "as agreed" });
+        let proposal = sign(0, "alliance.validators-proposed.1", change);
+        let approval = json!({ "proposal": proposal.id(), "approve": true });
+        let votes = [1, 2].map(|operator| sign(operator, "alliance.validators-voted.1", approval.clone()));
+        self.submit_and_confirm(0, vec![proposal]);
+        self.submit_and_confirm(0, votes.into());
+        let (node, addresses) = (node_key(at).public(), vec![Address::from(reserve_address())]);
+        let mut descriptors = self.descriptors.clone();
+        descriptors.push(ValidatorDescriptor::new(format!("V{at}"), party, vote, node, addresses));
+        for running in self.running() {
+            running.network.set_validators(&descriptors).unwrap();
+        }
+        node_key(at)
+    }
+
+    /// Prepares the data folder of a full node that does not vote.
     pub fn prepare_full_node(&self, name: &str) -> PathBuf {
         let path = self.folder.0.join(name);
         let folder = DataFolder::open(&path).unwrap();
@@ -133,7 +158,7 @@ impl Alliance {
         path
     }
 
-    /// Runs a member until it has this height, and stops it.
+    /// Runs the validator that was voted in until it has this height, and stops it.
     pub fn sync_full_node(&self, path: &std::path::Path, height: u64) {
         let folder = DataFolder::open(path).unwrap();
         node::recreate_missing_ledger(&folder).unwrap();
@@ -143,7 +168,7 @@ impl Alliance {
         };
         let node = Arc::new(Node::open_with(&folder, options).unwrap());
         let membership = NetworkConfig {
-            key: SecretKey::from_seed(&node::random().unwrap()),
+            key: node_key(self.descriptors.len()),
             listen: None,
             validators: self.descriptors.clone(),
             party: None,

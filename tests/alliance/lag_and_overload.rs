@@ -1,6 +1,7 @@
 //! Tests validators and light nodes that receive data late or under heavy load.
 
 use crate::preproposal::{confirm_batches, prepare_validators};
+use bench::traffic::FIRM_COUNT;
 use ledger::light::page::PageAsked;
 use ledger::{Hash, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::sans_io::PeerMessage;
@@ -48,7 +49,7 @@ fn large_block_is_reported_completely_across_pages() {
     confirm_batches(&mut alliance, &founding);
     // An imported product list: each record has its own subject.
     let all: Vec<Record> = (0..2_500)
-        .map(|number| traffic.shipment_records(number).unwrap().remove(0))
+        .map(|number| traffic.shipment_records(number * FIRM_COUNT).unwrap().remove(0))
         .collect();
     alliance.submit(0, &all);
     let last = all.last().unwrap();
@@ -73,7 +74,12 @@ fn large_block_is_reported_completely_across_pages() {
             keys: keys.iter().map(|byte| format!("{byte:02x}")).collect(),
             ..PageAsked::default()
         };
-        let changes = driver.page_for(&request).unwrap().unwrap().heard;
+        let changes = driver
+            .page_for_reader(Some(last.party()), &request)
+            .unwrap()
+            .unwrap()
+            .page
+            .heard;
         after = changes.touched.last().cloned();
         named.extend(changes.touched);
         from = changes.until;

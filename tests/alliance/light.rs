@@ -43,8 +43,11 @@ fn open(path: &Path, clock: Arc<dyn Clock>) -> (DataFolder, Arc<Node>) {
 
 /// Starts a desktop of the first firm, which owns the shipments whose numbers are multiples of 16.
 pub fn start_light_node(alliance: &Alliance, path: &Path, clock: Arc<dyn Clock>) -> RunningNode {
+    start_with_key(alliance, path, clock, random_key())
+}
+
+fn start_with_key(alliance: &Alliance, path: &Path, clock: Arc<dyn Clock>, key: SecretKey) -> RunningNode {
     let (folder, node) = open(path, clock);
-    let key = random_key();
     let membership = NetworkConfig {
         device: Some(alliance.traffic.certificate(0, key.public())),
         key,
@@ -315,7 +318,8 @@ fn upgrade_to_full_node_preserves_outbox() {
     assert_eq!(waiting, records.iter().map(Record::id).collect::<Vec<_>>());
     node.close();
     drop((node, folder));
-    let full_node = start_light_node(&alliance, &path, Arc::new(SystemClock));
+    let key = alliance.vote_in_follower();
+    let full_node = start_with_key(&alliance, &path, Arc::new(SystemClock), key);
     wait_until("its outbox is confirmed", || {
         full_node.node.outbox().unwrap().is_empty()
     });

@@ -1,6 +1,7 @@
 //! Tests that a light node that follows many subjects polls them all only periodically, yet misses no update.
 
 use crate::preproposal::{confirm_batches, prepare_validators};
+use bench::traffic::Traffic;
 use ledger::{Anchor, Hash, Subject, Trusted};
 use node::SimulatedClock;
 use node::sans_io::{Driver, DriverConfig, SyncRequest, SyncRound, Timeouts};
@@ -10,9 +11,10 @@ use std::sync::Arc;
 /// More subjects than are polled on every new block.
 const FOLLOWED_SUBJECTS: usize = 70;
 
-/// Runs one sync round against the first validator.
+/// Runs one sync round of the shipper against the first validator.
 fn run_sync_round(sync_round: &mut SyncRound, light: &mut Driver, alliance: &mut Alliance<'_>, millis: u64) {
-    let validator = alliance.driver_mut(0);
+    let traffic = Traffic::new(Hash::of(b""), sim_alliance::alliance_genesis().created(), 1);
+    let (validator, shipper) = (alliance.driver_mut(0), traffic.unwrap().operators(1)[0]);
     let mut next = Some(
         sync_round
             .begin(light, sim_alliance::vote_key(0).public(), false)
@@ -21,7 +23,10 @@ fn run_sync_round(sync_round: &mut SyncRound, light: &mut Driver, alliance: &mut
     while let Some(query) = next {
         let body = match query {
             SyncRequest::Headers(request) => serde_json::to_vec(&validator.headers_for(&request).unwrap()).unwrap(),
-            SyncRequest::Page(request) => validator.page_for(&request).unwrap().unwrap().to_bytes().unwrap(),
+            SyncRequest::Page(request) => {
+                let page = validator.page_for_reader(Some(&shipper), &request);
+                page.unwrap().unwrap().to_bytes().unwrap()
+            }
         };
         let response = sync_round.on_response(light, millis, &body).unwrap();
         assert_eq!(response.blame, None);

@@ -3,7 +3,7 @@
 use crate::preproposal::{confirm_batches, prepare_validators};
 use bench::traffic::FIRM_COUNT;
 use ledger::light::page::{OFFERS, Offer};
-use ledger::{Anchor, Record, SecretKey, Subject, Trusted};
+use ledger::{Anchor, Party, Record, SecretKey, Subject, Trusted};
 use node::SimulatedClock;
 use node::sans_io::{Driver, DriverConfig, SyncRequest, SyncRound, Timeouts};
 use sealroad_tests::sim_alliance::{Alliance, VALIDATOR_COUNT, alliance_genesis, vote_key};
@@ -14,19 +14,24 @@ use std::sync::Arc;
 const LISTING_COUNT: usize = 600;
 
 /// Runs one sync round against a validator, optionally injecting a listing that does not exist.
-fn run_sync_round(sync_round: &mut SyncRound, desktop: &mut Driver, validator: &mut Driver, fake_offer: Option<Offer>) {
+fn run_sync_round(
+    sync_round: &mut SyncRound,
+    desktop: &mut Driver,
+    (validator, reader): (&mut Driver, &Party),
+    fake_offer: Option<Offer>,
+) {
     let peer = SecretKey::from_seed(&[1; 32]).public();
     let mut next = Some(sync_round.begin(desktop, peer, false).unwrap());
     while let Some(query) = next {
         let body = match query {
             SyncRequest::Headers(request) => serde_json::to_vec(&validator.headers_for(&request).unwrap()).unwrap(),
             SyncRequest::Page(request) => {
-                let mut page = validator.page_for(&request).unwrap().unwrap();
+                let mut served = validator.page_for_reader(Some(reader), &request).unwrap().unwrap();
                 if let Some(fake_offer) = fake_offer.as_ref().filter(|_| request.offers.is_some()) {
-                    page.heard.offers.insert(0, fake_offer.clone());
-                    page.heard.offers.truncate(OFFERS);
+                    served.page.heard.offers.insert(0, fake_offer.clone());
+                    served.page.heard.offers.truncate(OFFERS);
                 }
-                page.to_bytes().unwrap()
+                served.to_bytes().unwrap()
             }
         };
         let response = sync_round.on_response(desktop, 0, &body).unwrap();
@@ -83,17 +88,29 @@ fn syncs_own_subjects_before_listings() {
     run_sync_round(
         &mut sync_round,
         &mut desktop,
-        alliance.driver_mut(0),
+        (alliance.driver_mut(0), &firms[10]),
         Some(fake_offer.clone()),
     );
-    assert_eq!(count_synced(&desktop, &shipped), shipped.len());
+    let [lot, shipment] = [0, 1].map(|at| &shipped[at].subjects()[0]);
+    let of_shipment = shipped.iter().filter(|record| record.subjects().contains(shipment));
+    assert_eq!(desktop.record_positions(shipment).unwrap().len(), of_shipment.count());
+    assert_eq!(
+        desktop.record_positions(lot).unwrap(),
+        [],
+        "the consignee does not read the lot whole"
+    );
     assert!(
         count_synced(&desktop, &offers) < offers.len() / 2,
         "one response per sync round"
     );
     let mut rounds = 1;
     while count_synced(&desktop, &offers) < offers.len() {
-        run_sync_round(&mut sync_round, &mut desktop, alliance.driver_mut(0), None);
+        run_sync_round(
+            &mut sync_round,
+            &mut desktop,
+            (alliance.driver_mut(0), &firms[10]),
+            None,
+        );
         rounds += 1;
         assert!(rounds < 40, "sync makes no progress");
     }

@@ -90,7 +90,8 @@ fn validator_without_ledger_and_votes_syncs_then_votes() {
 
 #[test]
 fn rebuilt_member_ledger_has_same_root() {
-    let alliance = start_alliance("member");
+    let mut alliance = start_alliance("member");
+    alliance.vote_in_follower();
     let height = alliance.wait_for_same_height(1);
     let member = alliance.prepare_full_node("member");
     alliance.sync_full_node(&member, height);

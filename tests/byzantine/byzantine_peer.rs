@@ -8,6 +8,7 @@ use ledger::light::Certified;
 use ledger::light::page::{HeadersAsked, HeadersTold, Page};
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey};
 use node::ValidatorDescriptor;
+use node::sans_io::{ReaderPage, ReadingNotices};
 use node::transport::{Address, BanStatus, Limits, Path, PeerRequest, PeerService, Reply, Role, Transport};
 use sealroad_tests::peer_client::{PeerClient, start_transport};
 use std::collections::BTreeMap;
@@ -129,12 +130,18 @@ pub fn tamper_headers(tamper: impl Fn(&HeadersAsked, &mut HeadersTold) + Send + 
 
 /// Tampers with parsed pages; the closure returns whether it changed anything.
 pub fn tamper_pages(tamper: impl Fn(&mut Page) -> bool + Send + Sync + 'static) -> Tamper {
+    tamper_reader_pages(move |served| tamper(&mut served.page))
+}
+
+/// Like `tamper_pages`, with the notices of what is withheld.
+pub fn tamper_reader_pages(tamper: impl Fn(&mut ReaderPage) -> bool + Send + Sync + 'static) -> Tamper {
     Box::new(move |ask, honest| {
         if ask.path != Path::Follow {
             return None;
         }
-        let mut page = Page::parse(honest).unwrap();
-        tamper(&mut page).then(|| Reply::whole(page.to_bytes().unwrap()))
+        let (page, reading) = (Page::parse(honest).unwrap(), ReadingNotices::parse(honest).unwrap());
+        let mut served = ReaderPage { page, reading };
+        tamper(&mut served).then(|| Reply::whole(served.to_bytes().unwrap()))
     })
 }
 

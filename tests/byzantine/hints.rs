@@ -1,8 +1,9 @@
 //! Tests a light node against excessive or withheld hints, which carry no proof.
 
-use crate::byzantine_peer::{ByzantinePeer, tamper_pages};
+use crate::byzantine_peer::{ByzantinePeer, tamper_pages, tamper_reader_pages};
 use crate::testnet::{LightNode, TempFolder, Testnet, wait};
 use ledger::Subject;
+use node::sans_io::WithheldSubject;
 use node::transport::{Path, Reply};
 use serde_json::json;
 use std::sync::Mutex;
@@ -135,6 +136,36 @@ fn syncs_despite_peer_with_empty_pages() {
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
     );
     testnet.assert_converges(&light);
+    testnet.recall_lot("dyes");
+    wait_for_lot_records(&light, &testnet);
+    light.stop();
+}
+
+/// The peer claims that the node may read nothing. That is not taken for absence, and the others are asked.
+#[test]
+fn syncs_despite_peer_that_withholds_everything() {
+    let testnet = Testnet::create("withholding");
+    let withhold = tamper_reader_pages(|served| {
+        served.page.records.clear();
+        let withheld = served.page.subjects.drain(..).map(|shown| WithheldSubject {
+            subject: shown.subject,
+            subscribers: None,
+        });
+        served.reading.as_mut().unwrap().withheld.extend(withheld);
+        true
+    });
+    let byzantine = ByzantinePeer::start(&testnet, withhold);
+    let folder = TempFolder::new("withholding-light");
+    let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
+    light.node.follow(vec![testnet.lot.clone()]).unwrap();
+    request_until(&light, &testnet, || light.node.is_withheld(&testnet.lot).unwrap());
+    assert_eq!(light.node.synced_height(&testnet.lot).unwrap(), Some(0));
+    light.stop();
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    wait_for_lot_records(&light, &testnet);
     testnet.recall_lot("dyes");
     wait_for_lot_records(&light, &testnet);
     light.stop();

@@ -20,7 +20,8 @@ use systems::{Access, Payload};
 
 /// The number of validators.
 pub const VALIDATORS: usize = 4;
-/// The company whose light nodes are tested: the consignee of the shipment, to whom its lot is granted.
+/// The company whose light nodes are tested: the consignee of the shipment. It is granted the lot, and the products of
+/// the other operators.
 pub const BUYER: usize = 1;
 /// Upper bound for awaited events.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -205,9 +206,16 @@ impl Testnet {
             self.submit_and_confirm(1, batch);
         }
         self.submit_and_confirm(1, traffic.shipment_records(0).unwrap());
-        let grant = json!({"subject": self.lot, "reader": self.parties[BUYER]});
-        let grant = build_payload("grants.given.1", grant).unwrap();
-        self.submit_and_confirm(1, vec![traffic.sign(0, &grant).unwrap()]);
+        let product = |company: usize| Subject::owned("product", &self.parties[company], "DUVET-220").unwrap();
+        let granted = [(0, self.lot.clone()), (0, product(0)), (2, product(2)), (3, product(3))];
+        let grants = granted.map(|(owner, subject)| {
+            let grant = build_payload(
+                "grants.given.1",
+                json!({"subject": subject, "reader": self.parties[BUYER]}),
+            );
+            traffic.sign(owner, &grant.unwrap()).unwrap()
+        });
+        self.submit_and_confirm(1, grants.into());
         self.wait_for_equal_heights(self.validator(1).height());
         self.recall_lot("loose threads");
         self.wait_for_equal_heights(1);

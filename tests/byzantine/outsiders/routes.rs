@@ -106,7 +106,11 @@ impl Survey<'_> {
                 Target::Record(id) => vec![get(first_chunk(*id))],
                 _ => Vec::new(),
             },
-            Path::Follow => pages(target).into_iter().map(|page| post(json!(page))).collect(),
+            Path::Follow => {
+                let requests =
+                    |page: &PageRequest| ["", "reading=1"].map(|query| (query.to_owned(), post(json!(page)).1));
+                pages(target).iter().flat_map(requests).collect()
+            }
             Path::Evidence => subject_of(target).map_or_else(Vec::new, |subject| {
                 ["subject", "standing"]
                     .map(|name| get(format!("{name}={subject}")))
@@ -166,10 +170,14 @@ fn pages(target: &Target) -> Vec<PageRequest> {
             offers: Some(OffersRequest { above: 0, after: None }),
             ..scan
         }],
-        Target::Party(party) => vec![PageRequest {
-            parties: vec![*party],
-            ..scan
-        }],
+        Target::Party(party) => {
+            let naming = |from: Option<u64>| PageRequest {
+                from,
+                parties: vec![*party],
+                ..PageRequest::default()
+            };
+            vec![naming(Some(0)), naming(None)]
+        }
         Target::Subject(subject) | Target::Published(subject) => {
             let keys = hex(&subject.index_key().as_bytes()[..4]);
             let known = |have: u64| PageRequest {
