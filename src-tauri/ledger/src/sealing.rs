@@ -137,6 +137,28 @@ pub fn seal(
 /// If the bytes are not a sealed document, not for this key, or were changed.
 pub fn open(document: &[u8], secret: &RecipientSecret) -> Result<Zeroizing<Vec<u8>>, SealError> {
     let sealed: SealedDocument = parse_document(document)?;
+    decrypt(&sealed, &*unwrap_key(&sealed, secret)?)
+}
+
+/// The content key of a sealed document, with which a recipient can let a further device read it.
+///
+/// # Errors
+/// If the bytes are not a sealed document, or not for this key.
+pub fn content_key(document: &[u8], secret: &RecipientSecret) -> Result<Zeroizing<[u8; 32]>, SealError> {
+    let sealed: SealedDocument = parse_document(document)?;
+    unwrap_key(&sealed, secret)
+}
+
+/// Opens a sealed document with its content key.
+///
+/// # Errors
+/// If the bytes are not a sealed document, were changed, or have another content key.
+pub fn open_with_content_key(document: &[u8], key: &[u8; 32]) -> Result<Zeroizing<Vec<u8>>, SealError> {
+    let sealed: SealedDocument = parse_document(document)?;
+    decrypt(&sealed, key)
+}
+
+fn unwrap_key(sealed: &SealedDocument, secret: &RecipientSecret) -> Result<Zeroizing<[u8; 32]>, SealError> {
     if sealed.recipients.is_empty() || !is_strictly_ascending(sealed.recipients.iter().map(|one| one.key)) {
         return Err(SealError::Recipients);
     }
@@ -156,19 +178,19 @@ pub fn open(document: &[u8], secret: &RecipientSecret) -> Result<Zeroizing<Vec<u
         b"",
     )
     .map_err(|_| SealError::Opening)?;
-    let cipher = STANDARD.decode(&sealed.cipher).map_err(|_| SealError::Opening)?;
-    let content = ChaCha20Poly1305::new_from_slice(&unwrapped).ok().and_then(|key| {
-        key.decrypt(
-            &[0; 12].into(),
-            Payload {
-                msg: &cipher,
-                aad: FORMAT_TAG.as_bytes(),
-            },
-        )
-        .ok()
-    });
+    let key = <[u8; 32]>::try_from(unwrapped.as_slice()).map(Zeroizing::new);
     unwrapped.zeroize();
-    content.map(Zeroizing::new).ok_or(SealError::Opening)
+    key.map_err(|_| SealError::Opening)
+}
+
+fn decrypt(sealed: &SealedDocument, key: &[u8; 32]) -> Result<Zeroizing<Vec<u8>>, SealError> {
+    let cipher = STANDARD.decode(&sealed.cipher).map_err(|_| SealError::Opening)?;
+    let payload = Payload {
+        msg: &cipher,
+        aad: FORMAT_TAG.as_bytes(),
+    };
+    let content = ChaCha20Poly1305::new(key.into()).decrypt(&[0; 12].into(), payload);
+    content.map(Zeroizing::new).map_err(|_| SealError::Opening)
 }
 
 #[cfg(test)]
