@@ -6,6 +6,7 @@ pub mod claims;
 pub mod codes;
 pub mod context;
 pub(crate) mod disclosure;
+pub mod entitlement;
 pub mod facts;
 pub mod goods;
 pub mod money;
