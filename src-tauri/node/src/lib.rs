@@ -35,7 +35,7 @@ pub use chain::{AwaitedConfirmation, RuleStatus};
 pub use clock::{Clock, SimulatedClock, SystemClock};
 pub use error::{Halt, NodeError};
 pub use exchange::{Contact, PeerCopy, PeerRefusal};
-pub use failpoint::{Failpoint, SavePoint};
+pub use failpoint::{Failpoint, SaveCountdown, SavePoint};
 pub use folder::DataFolder;
 pub use keystore::{KeyLock, KeyState, Keystore};
 pub use maintenance::backup::restore;
@@ -44,6 +44,7 @@ pub use maintenance::repair::{
     RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, reset_after_fork,
 };
 pub use membership::{BadInvitation, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
+pub use p2p::MailboxStatus;
 pub use p2p::{Applicant, Application, ApplicationAnswer, Applications, ApplyResponse, Purpose, short_code};
 pub use p2p::{ContactStatus, Network, NetworkConfig};
 pub use private::attachments::{
@@ -51,6 +52,8 @@ pub use private::attachments::{
     sanitize_file_name,
 };
 pub use private::fields::{PrivateFields, PrivateValue};
+pub use private::mail::letter::Mail;
+pub use private::mail::{is_mail_unsent, read_mail};
 pub use random::random;
 pub use runtime::attest::{Attested, Question};
 pub use runtime::credit_reports::{CreditQuestion, CreditStatement};
@@ -85,5 +88,8 @@ pub mod fuzzing {
     pub use crate::exchange::{ExchangeMessage, OpeningVerdict};
     pub use crate::p2p::ApplyRequest;
     pub use crate::p2p::ChunkRequest;
+    pub use crate::p2p::{MailboxAction, MailboxRequest, MailboxResponse};
+    pub use crate::private::mail::letter::Letter;
     pub use crate::runtime::attest::{AttestRequest, AttestResponse};
+    pub use crate::store::mailbox::{Deposit, Envelope, Position, Upload, Withdrawal};
 }

@@ -217,7 +217,7 @@ impl Node {
         if imported.changed && !self.is_light()? {
             // Our answers depend on these records and must follow them into a block. Any refused now are resubmitted
             // later.
-            let _later = self.submit_remote(self.outbox()?);
+            let _later = self.submit_remote(self.submittable()?);
         }
         let changed = imported.changed || held;
         Ok((answer, ExchangeOutcome { changed, fault }))

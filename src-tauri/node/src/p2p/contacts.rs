@@ -2,6 +2,7 @@
 //! their messages.
 
 use super::handler::malformed_reply;
+use super::mailbox::client::MailboxClient;
 use super::poll::WakeSignal;
 use super::send_window::SendWindows;
 use crate::clock::{Clock, SystemClock};
@@ -15,7 +16,7 @@ use ledger::{Hash, Opening, PublicKey, Time};
 use parking_lot::{Mutex, MutexGuard, RwLock};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, Weak};
 use transport::Reply;
 
 /// Penalty for an unparsable message.
@@ -52,6 +53,8 @@ pub struct Contacts {
     pub exchange_signal: WakeSignal,
     /// The stores of attachments and of other private fields; unset if disclosure is not enabled.
     stores: OnceLock<(Arc<AttachmentIndex>, Arc<PrivateFields>)>,
+    /// Weak, because it holds the transport, which holds the contacts.
+    mailbox: OnceLock<Weak<MailboxClient>>,
     /// Wakes the thread that fetches documents.
     pub fetch_signal: WakeSignal,
 }
@@ -71,6 +74,17 @@ impl Contacts {
     pub fn enable_disclosure(&self, attachments: Arc<AttachmentIndex>, private: Arc<PrivateFields>) {
         // A second call would pass the same stores.
         let _already_set = self.stores.set((attachments, private));
+    }
+
+    /// Lets the mailbox store what contacts disclose, and decide which of them may read what.
+    pub fn set_mailbox(&self, mailbox: Weak<MailboxClient>) {
+        // A network has only one.
+        let _already_set = self.mailbox.set(mailbox);
+    }
+
+    /// The connection to the validators' mailboxes, if enabled.
+    pub fn mailbox(&self) -> Option<Arc<MailboxClient>> {
+        self.mailbox.get()?.upgrade()
     }
 
     /// The attachment index, if enabled.
@@ -215,6 +229,11 @@ impl Contacts {
             .partition(|one| one.name.starts_with(ATTACHMENT_PREFIX));
         let mut opened = attachments.receive_openings(node, contact, documents)?;
         opened.extend(private.receive_openings(node, contact, others)?);
+        if let Some(mailbox) = self.mailbox() {
+            // Their author may stay offline while we submit its records.
+            let accepted = opened.iter().filter(|one| one.rule.is_none()).map(|one| one.record);
+            mailbox.on_queued(mailbox.mail.queue_known(node, accepted.collect())?);
+        }
         if changed || !opened.is_empty() {
             self.mark_changed();
             self.fetch_signal.notify();
@@ -234,8 +253,13 @@ impl Contacts {
     pub fn openings_to_send(&self, node: &Node, contact: &Contact) -> Result<Vec<Opening>> {
         let mut batch = OpeningBatch::default();
         if let Some((attachments, private)) = self.stores.get() {
-            attachments.collect_due(node, contact, &mut batch)?;
-            private.collect_due(node, contact, &mut batch)?;
+            let (mailbox, desktop) = (self.mailbox(), (&contact.party, &contact.node));
+            // After a read error the opening stays queued.
+            let is_entitled = |opening: &Opening| {
+                (mailbox.as_ref()).is_none_or(|mailbox| mailbox.may_disclose(node, desktop, opening).unwrap_or(false))
+            };
+            attachments.collect_due(node, contact, &mut batch, is_entitled)?;
+            private.collect_due(node, contact, &mut batch, is_entitled)?;
         }
         Ok(batch.openings)
     }

@@ -1,23 +1,25 @@
-//! Transfers documents between desktops in chunks: serves ours to their readers and downloads theirs on a separate
-//! thread, so that records never wait for documents.
+//! Transfers documents in chunks: serves ours to contacts that may read them, and downloads others from the validators'
+//! mailboxes or their authors' desktops, on a separate thread.
 
 use super::contacts::Contacts;
 use super::handler::{malformed_reply, query_param};
 use crate::error::{NodeError, Result};
 use crate::exchange::Contact;
 use crate::private::attachments::{Attachment, AttachmentIndex};
+use crate::runtime::Node;
+use crate::store::mailbox::UNKNOWN_FILE;
 use bytes::Bytes;
 use ledger::{Hash, Party, PublicKey};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
-use transport::{MAX_CHUNK_BYTES, Path, Reply, RequestError, Transport};
+use transport::{MAX_CHUNK_BYTES, Path, Reply, Transport};
 
 /// The polling interval when no download was signalled.
 const IDLE_INTERVAL: Duration = Duration::from_secs(10);
-/// Retry delay when a document's author is unreachable.
-const RETRY_DELAY: Duration = Duration::from_secs(5);
+/// Retry delay when a source is unreachable or lacks the document.
+const RETRY_DELAY: Duration = Duration::from_secs(3);
 /// Retry delay after a wrong chunk or document.
 const BAD_DATA_RETRY_DELAY: Duration = Duration::from_secs(300);
 /// Minimum time between two chunks from one author: the route's sustained rate of 10 per second.
@@ -94,32 +96,57 @@ pub fn serve_chunk(attachments: &AttachmentIndex, contact: &Contact, query: &str
 
 /// Why a download failed.
 enum DownloadFailure {
-    /// The author's desktop is unreachable or does not serve it now; with the error code.
+    /// The source is unreachable or does not serve it now; with the error code.
     Unavailable(String),
     /// The data served is not the document.
     BadData(&'static str),
 }
 
+impl From<NodeError> for DownloadFailure {
+    fn from(error: NodeError) -> Self {
+        Self::Unavailable(error.code().to_owned())
+    }
+}
+
+/// Where a document may be had.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Source {
+    /// The party whose record names it; two parties may name one hash with different sizes.
+    author: Party,
+    peer: PublicKey,
+    /// Whether the peer is asked as a validator rather than as the author's desktop.
+    is_mailbox: bool,
+}
+
+/// The origin of a partial download.
+#[derive(Clone, Copy)]
+struct Partial {
+    /// The source of the last chunk, which is asked again for as long as it answers.
+    source: Source,
+    /// Whether all chunks are from it, and from this process, so that a wrong hash is its fault.
+    is_sole: bool,
+}
+
 struct Downloader {
+    node: Weak<Node>,
     transport: Arc<Transport>,
     contacts: Arc<Contacts>,
-    /// When to retry an author's document, unless woken earlier.
-    retry_at: BTreeMap<(Party, Hash), Instant>,
-    /// When to retry an author that served wrong data.
-    distrusted_until: BTreeMap<(Party, Hash), Instant>,
-    /// The source of each partial download. Absent if some chunks predate this process, since our own disk may have
-    /// corrupted those.
-    partial_sources: BTreeMap<Hash, Party>,
+    /// When to ask a source for a document again, unless woken earlier.
+    retry_at: BTreeMap<(Source, Hash), Instant>,
+    /// When to ask a source again that served wrong data.
+    distrusted_until: BTreeMap<(Source, Hash), Instant>,
+    partials: BTreeMap<Hash, Partial>,
 }
 
 /// Starts the download thread.
-pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<()>> {
+pub fn start(node: Weak<Node>, net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<()>> {
     let mut downloader = Downloader {
+        node,
         transport: net,
         contacts: Arc::clone(&contacts),
         retry_at: BTreeMap::new(),
         distrusted_until: BTreeMap::new(),
-        partial_sources: BTreeMap::new(),
+        partials: BTreeMap::new(),
     };
     std::thread::Builder::new()
         .name("documents".to_owned())
@@ -130,7 +157,8 @@ pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<
                 if !contacts.fetch_signal.wait(delay) {
                     return;
                 }
-                if before.elapsed() < delay {
+                // Only after a pause, or frequent signals would keep us at the first source that fails.
+                if before.elapsed() < delay && delay > MIN_CHUNK_INTERVAL {
                     downloader.retry_at.clear();
                 }
                 delay = downloader.run_round();
@@ -140,7 +168,7 @@ pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<
 }
 
 impl Downloader {
-    /// Fetches one chunk from each author, so that none delays the others for longer than that. Returns the time to
+    /// Fetches one chunk for each author, so that none delays the others for longer than that. Returns the time to
     /// wait.
     fn run_round(&mut self) -> Duration {
         let Some(attachments) = self.contacts.attachments() else {
@@ -151,151 +179,150 @@ impl Downloader {
             .iter()
             .map(|attachment| (attachment.author, attachment.document.hash))
             .collect();
-        self.retry_at.retain(|attachment, _| named.contains(attachment));
-        self.partial_sources
-            .retain(|hash, author| named.contains(&(*author, *hash)));
+        let now = Instant::now();
+        self.retry_at.retain(|_, due| *due > now);
+        self.distrusted_until.retain(|_, due| *due > now);
+        self.partials
+            .retain(|hash, partial| named.contains(&(partial.source.author, *hash)));
         let mut contacted = BTreeSet::new();
         for attachment in missing {
             let hash = attachment.document.hash;
             // Another author may have given the last of it just now.
-            let here = attachments.documents().size(&hash).is_some();
-            if here || self.is_deferred(&attachment) || !contacted.insert(attachment.author) {
+            if attachments.documents().size(&hash).is_some() || contacted.contains(&attachment.author) {
                 continue;
             }
-            let missed = self.fetch_chunk(&attachments, &attachment).err();
-            let failed = match &missed {
-                None => None,
-                Some(DownloadFailure::Unavailable(code)) => {
-                    self.retry_at
-                        .insert((attachment.author, hash), Instant::now() + RETRY_DELAY);
-                    Some(code.as_str())
+            let sources = self.sources(&attachment);
+            let failed = match self.choose(&hash, &attachment.author, &sources) {
+                Some(source) => {
+                    contacted.insert(attachment.author);
+                    self.try_source(&attachments, &attachment, source)
                 }
-                Some(DownloadFailure::BadData(code)) => {
-                    self.distrusted_until
-                        .insert((attachment.author, hash), Instant::now() + BAD_DATA_RETRY_DELAY);
-                    Some(*code)
-                }
+                None if sources.is_empty() => Some("documents.no-way".to_owned()),
+                None => continue,
             };
-            if attachments.set_download_error(&hash, failed) || failed.is_none() {
+            // Its author is still uploading it.
+            let error = failed.as_deref().filter(|code| *code != UNKNOWN_FILE);
+            if attachments.set_download_error(&hash, error) || failed.is_none() {
                 self.contacts.mark_changed();
             }
         }
-        if attachments
-            .pending_downloads()
-            .iter()
-            .any(|attachment| !self.is_deferred(attachment))
-        {
+        if !contacted.is_empty() {
             return MIN_CHUNK_INTERVAL;
         }
-        let now = Instant::now();
-        let next = self
-            .retry_at
-            .values()
-            .map(|due| due.saturating_duration_since(now))
-            .min();
-        next.unwrap_or(IDLE_INTERVAL).max(MIN_CHUNK_INTERVAL)
+        let next = self.retry_at.values().map(|due| due.saturating_duration_since(now));
+        next.min().unwrap_or(IDLE_INTERVAL).max(MIN_CHUNK_INTERVAL)
     }
 
-    /// Whether this author is backing off for the document, or another author is serving it.
-    fn is_deferred(&self, attachment: &Attachment) -> bool {
-        let (now, hash) = (Instant::now(), attachment.document.hash);
-        let pauses = |author: Party| {
-            let times = [&self.retry_at, &self.distrusted_until].into_iter();
-            let mut times = times.filter_map(|times| times.get(&(author, hash)));
-            times.any(|due| *due > now)
+    /// Fetches a chunk, and pauses the source if that fails. Returns the error code.
+    fn try_source(&mut self, attachments: &AttachmentIndex, attachment: &Attachment, source: Source) -> Option<String> {
+        let key = (source, attachment.document.hash);
+        match self.fetch_chunk(attachments, attachment, source).err()? {
+            DownloadFailure::Unavailable(code) => {
+                self.retry_at.insert(key, Instant::now() + RETRY_DELAY);
+                Some(code)
+            }
+            DownloadFailure::BadData(code) => {
+                self.distrusted_until.insert(key, Instant::now() + BAD_DATA_RETRY_DELAY);
+                Some(code.to_owned())
+            }
+        }
+    }
+
+    /// The desktop that disclosed a document, or another of its author's, and then the mailboxes that answer.
+    fn sources(&self, attachment: &Attachment) -> Vec<Source> {
+        let (author, mut desktops) = (attachment.author, self.contacts.all());
+        desktops.retain(|contact| contact.party == author && !contact.addresses.is_empty());
+        desktops.sort_by_key(|contact| Some(contact.node) != attachment.from);
+        let links = self.contacts.mailbox().map(|mailbox| mailbox.online_links());
+        let mailboxes = links.into_iter().flatten().map(|link| (link.peer, true));
+        let peers = desktops
+            .first()
+            .map(|contact| (contact.node, false))
+            .into_iter()
+            .chain(mailboxes);
+        let source = |(peer, is_mailbox)| Source {
+            author,
+            peer,
+            is_mailbox,
         };
-        let current_source = self
-            .partial_sources
-            .get(&hash)
-            .filter(|author| **author != attachment.author);
-        pauses(attachment.author) || current_source.is_some_and(|author| !pauses(*author))
+        peers.map(source).collect()
     }
 
-    /// Whether the partial download may continue from this author; chunks from two authors need not belong together.
-    fn can_resume(&self, attachment: &Attachment) -> bool {
-        let source = self.partial_sources.get(&attachment.document.hash);
-        source.is_none_or(|author| *author == attachment.author)
+    /// The source to ask now; none while all are paused or the document is coming for another author.
+    fn choose(&self, hash: &Hash, author: &Party, sources: &[Source]) -> Option<Source> {
+        let is_ready = |source: &Source| {
+            let key = (*source, *hash);
+            !self.retry_at.contains_key(&key) && !self.distrusted_until.contains_key(&key)
+        };
+        match self.partials.get(hash).map(|partial| partial.source).filter(is_ready) {
+            Some(current) if current.author != *author => None,
+            Some(current) if sources.contains(&current) => Some(current),
+            _ => sources.iter().copied().find(is_ready),
+        }
     }
 
-    /// The desktop that disclosed the document, else another of its author's with a known address.
-    fn source_node(&self, attachment: &Attachment) -> Option<PublicKey> {
-        let contacts = self.contacts.all();
-        let reached = contacts
-            .iter()
-            .filter(|contact| contact.party == attachment.author && !contact.addresses.is_empty());
-        let mut nodes = reached.map(|contact| contact.node);
-        let first = nodes.clone().find(|node| Some(*node) == attachment.from);
-        first.or_else(|| nodes.next())
+    fn request_chunk(&self, source: Source, request: ChunkRequest) -> Result<Vec<u8>, DownloadFailure> {
+        if !source.is_mailbox {
+            let answer =
+                (self.transport).request_blocking(source.peer, Path::Documents, &request.to_query(), Bytes::new());
+            let chunk = answer.map_err(|error| DownloadFailure::Unavailable(error.code().to_owned()))?;
+            return Ok(chunk.to_vec());
+        }
+        let (node, mailbox) = self
+            .node
+            .upgrade()
+            .zip(self.contacts.mailbox())
+            .ok_or(NodeError::Stopped)?;
+        let link = mailbox.all_links().into_iter().find(|link| link.peer == source.peer);
+        let link = link.ok_or(NodeError::Unreachable)?;
+        let chunk = mailbox.download(&node, &link, request.hash, request.offset, request.length);
+        chunk.map_err(|failure| DownloadFailure::Unavailable(failure.code))
     }
 
     /// Fetches a document's next chunk, and verifies the document after the last.
-    fn fetch_chunk(&mut self, attachments: &AttachmentIndex, attachment: &Attachment) -> Result<(), DownloadFailure> {
-        let named = &attachment.document;
-        let stored = |error: NodeError| DownloadFailure::Unavailable(error.code().to_owned());
-        let source = self
-            .source_node(attachment)
-            .ok_or_else(|| DownloadFailure::Unavailable("documents.no-way".to_owned()))?;
-        let documents = attachments.documents();
-        let here = documents.partial_size(&named.hash);
-        let mut have = match self.can_resume(attachment) {
-            true if here <= named.bytes => here,
-            _ => 0,
-        };
-        if have < named.bytes {
-            let length = MAX_CHUNK_BYTES.min(named.bytes - have);
-            let request = ChunkRequest {
-                hash: named.hash,
-                offset: have,
-                length,
-            };
-            let answer = self
-                .transport
-                .request_blocking(source, Path::Documents, &request.to_query(), Bytes::new());
-            let chunk = answer.map_err(|error: RequestError| DownloadFailure::Unavailable(error.code().to_owned()))?;
-            if chunk.len() as u64 != length {
-                return Err(self.on_bad_data(attachments, attachment, source, "documents.wrong-length"));
-            }
-            if have == 0 {
-                documents.delete_partial(&named.hash).map_err(stored)?;
-                self.partial_sources.insert(named.hash, attachment.author);
-            }
-            documents.append_chunk(&named.hash, &chunk).map_err(stored)?;
-            have += length;
-        }
-        if have < named.bytes {
-            return Ok(());
-        }
-        match documents.finish_download(&named.hash).map_err(stored)? {
-            true => Ok(()),
-            false => Err(self.on_bad_data(attachments, attachment, source, "documents.wrong-hash")),
-        }
-    }
-
-    /// Discards a wrong download and penalises its source, unless our own disk may be at fault. Another author's chunks
-    /// are not discarded.
-    fn on_bad_data(
+    fn fetch_chunk(
         &mut self,
         attachments: &AttachmentIndex,
         attachment: &Attachment,
-        source: PublicKey,
-        code: &'static str,
-    ) -> DownloadFailure {
-        let hash = attachment.document.hash;
-        if self.can_resume(attachment)
-            && let Err(error) = attachments.documents().delete_partial(&hash)
-        {
-            return DownloadFailure::Unavailable(error.code().to_owned());
+        source: Source,
+    ) -> Result<(), DownloadFailure> {
+        let (documents, hash, size) = (
+            attachments.documents(),
+            attachment.document.hash,
+            attachment.document.bytes,
+        );
+        let before = self.partials.get(&hash).copied();
+        let can_resume = before.is_none_or(|partial| partial.source.author == source.author);
+        let stored = documents.partial_size(&hash);
+        let offset = if can_resume && stored <= size { stored } else { 0 };
+        let is_sole = offset == 0 || before.is_some_and(|partial| partial.source == source && partial.is_sole);
+        let length = MAX_CHUNK_BYTES.min(size - offset);
+        if length > 0 {
+            let chunk = self.request_chunk(source, ChunkRequest { hash, offset, length })?;
+            if chunk.len() as u64 != length {
+                if is_sole && offset > 0 {
+                    documents.delete_partial(&hash)?;
+                }
+                return Err(self.blame(source, "documents.wrong-length"));
+            }
+            if offset == 0 {
+                documents.delete_partial(&hash)?;
+            }
+            documents.append_chunk(&hash, &chunk)?;
+            self.partials.insert(hash, Partial { source, is_sole });
         }
-        let fresh = self.partial_sources.get(&hash) == Some(&attachment.author);
-        if fresh {
-            self.partial_sources.remove(&hash);
+        // After a wrong hash with several possible causes, the download starts again from this source alone.
+        match offset + length < size || documents.finish_download(&hash)? || !is_sole {
+            true => Ok(()),
+            false => Err(self.blame(source, "documents.wrong-hash")),
         }
-        if !fresh && code == "documents.wrong-hash" {
-            return DownloadFailure::Unavailable(code.to_owned());
+    }
+
+    /// Penalises a contact for wrong data. A validator is only paused, as the author may have named a wrong size.
+    fn blame(&self, source: Source, code: &'static str) -> DownloadFailure {
+        if !source.is_mailbox {
+            (self.transport.book()).penalise(source.peer, code, BAD_DATA_PENALTY, Instant::now());
         }
-        self.transport
-            .book()
-            .penalise(source, code, BAD_DATA_PENALTY, Instant::now());
         DownloadFailure::BadData(code)
     }
 }

@@ -3,6 +3,7 @@
 use super::applications::Applications;
 use super::contacts::Contacts;
 use super::documents;
+use super::mailbox::server::{MailboxServer, UNREADABLE};
 use super::requester::Requester;
 use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
@@ -10,6 +11,7 @@ use crate::error::{NodeError, Result};
 use crate::runtime::Node;
 use crate::runtime::attest::AttestRequest;
 use crate::runtime::reading::Asking;
+use crate::store::mailbox::MailboxError;
 use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
@@ -26,6 +28,7 @@ pub struct RequestHandler {
     /// The contacts; a desktop serves only these.
     contacts: Arc<Contacts>,
     pub applications: Arc<Applications>,
+    pub mailbox: Arc<MailboxServer>,
 }
 
 impl RequestHandler {
@@ -33,6 +36,7 @@ impl RequestHandler {
     pub fn new(node: Weak<Node>, validators: Arc<ValidatorDirectory>, contacts: Arc<Contacts>) -> Self {
         Self {
             applications: Arc::new(Applications::new(Weak::clone(&node), Arc::clone(&validators))),
+            mailbox: Arc::default(),
             node,
             validators,
             contacts,
@@ -93,6 +97,16 @@ impl RequestHandler {
         }
     }
 
+    fn serve_mailbox(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
+        let requester = Requester::identify(node, &self.validators, from, &request.credentials)?;
+        match self.mailbox.handle(node, requester.device.as_ref(), &request.body) {
+            Ok(body) => Ok(Reply::whole(body)),
+            Err(MailboxError::Refused(UNREADABLE)) => Ok(malformed_reply("mailbox")),
+            Err(MailboxError::Refused(code)) => Ok(Reply::refused(403, code, "")),
+            Err(MailboxError::Failed(error)) => Err(error),
+        }
+    }
+
     /// Serves a document chunk to a contact.
     fn serve_document(&self, from: &PublicKey, query: &str) -> Result<Reply> {
         match (self.contacts.get(from), self.contacts.attachments()) {
@@ -126,6 +140,7 @@ impl PeerService for RequestHandler {
         let answered = match request.path {
             Path::Exchange => self.handle_exchange(&node, &from, &request.body),
             Path::Documents => self.serve_document(&from, &request.query),
+            Path::Mailbox => self.serve_mailbox(&node, &from, &request),
             Path::Consensus => self.handle_consensus(&node, from, &request.body),
             Path::Records => submit_records(&node, &request.body),
             Path::RecordStatus | Path::Blocks | Path::Evidence | Path::Follow => {
@@ -136,7 +151,7 @@ impl PeerService for RequestHandler {
             Path::Attest => self.serve_attestation(&node, &from, &request),
             Path::Head => serve_head(&node),
             Path::Light => serve_headers(&node, &request.body),
-            Path::RecordsWanted | Path::Peers | Path::Mailbox => {
+            Path::RecordsWanted | Path::Peers => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
         };

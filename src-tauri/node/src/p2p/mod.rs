@@ -10,6 +10,8 @@ mod direct_sync;
 mod documents;
 mod follow;
 mod handler;
+mod mail;
+mod mailbox;
 mod poll;
 mod requester;
 mod send_window;
@@ -19,6 +21,8 @@ pub use applications::{
     Applicant, Application, ApplicationAnswer, Applications, ApplyRequest, ApplyResponse, Purpose, short_code,
 };
 pub use documents::ChunkRequest;
+pub use mailbox::client::MailboxStatus;
+pub use mailbox::wire::{MailboxAction, MailboxRequest, MailboxResponse};
 
 use crate::error::{NodeError, Result};
 use crate::exchange::Contact;
@@ -34,11 +38,13 @@ use contacts::Contacts;
 use follow::ProofClient;
 use handler::RequestHandler;
 use ledger::{DeviceCertificate, Hash, Party, PublicKey, SecretKey};
+use mailbox::client::MailboxClient;
+use mailbox::server::MailboxServer;
 use parking_lot::Mutex;
 use poll::WakeSignal;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock, Weak};
 use std::thread::JoinHandle;
 use std::time::Instant;
 use transport::{Address, Limits, MAX_CHUNK_BYTES, Path, Presence, Transport, TransportConfig, TransportStatus};
@@ -70,7 +76,11 @@ pub struct Network {
     links: Arc<ValidatorLinks>,
     validators: Arc<ValidatorDirectory>,
     key: PublicKey,
-    device: Mutex<Option<DeviceCertificate>>,
+    node: Weak<Node>,
+    node_key: Arc<SecretKey>,
+    device: Arc<Mutex<Option<DeviceCertificate>>>,
+    mailbox: OnceLock<Arc<MailboxClient>>,
+    mailbox_server: Arc<MailboxServer>,
     poll_signal: Arc<WakeSignal>,
     contacts: Arc<Contacts>,
     applications: Arc<Applications>,
@@ -89,8 +99,9 @@ impl Network {
         let validators = Arc::new(validators.with_seated(Arc::clone(&node.shared.seated)));
         let handler = RequestHandler::new(Arc::downgrade(node), Arc::clone(&validators), Arc::clone(&contacts));
         let applications = Arc::clone(&handler.applications);
+        let (mailbox_server, node_key) = (Arc::clone(&handler.mailbox), Arc::new(membership.key));
         let config = TransportConfig {
-            key: Arc::new(membership.key),
+            key: Arc::clone(&node_key),
             network: node.network(),
             listen: membership.listen,
             workers: membership.workers,
@@ -136,13 +147,21 @@ impl Network {
             Arc::clone(&contacts),
             max_exchanges,
         )?);
-        threads.push(documents::start(Arc::clone(&net), Arc::clone(&contacts))?);
+        threads.push(documents::start(
+            Arc::downgrade(node),
+            Arc::clone(&net),
+            Arc::clone(&contacts),
+        )?);
         Ok(Self {
             transport: net,
             links,
             validators,
             key,
-            device: Mutex::new(membership.device),
+            node: Arc::downgrade(node),
+            node_key,
+            device: Arc::new(Mutex::new(membership.device)),
+            mailbox: OnceLock::new(),
+            mailbox_server,
             poll_signal: polling,
             contacts,
             applications,
@@ -217,6 +236,9 @@ impl Network {
     pub fn set_contacts(&self, contacts: Vec<Contact>) -> Result<()> {
         for contact in &contacts {
             add_configured_peer(&self.transport, contact.node, &contact.addresses)?;
+            if let Some(mailbox) = self.mailbox.get() {
+                mailbox.watch(contact.party);
+            }
         }
         self.contacts.set(contacts);
         Ok(())
@@ -248,8 +270,7 @@ impl Network {
         &self.applications
     }
 
-    /// Fetches a product picture from the seller's desktop. `None` if the seller is not a contact, is unreachable or
-    /// lacks the picture.
+    /// Fetches a product picture from the validators, or else from the seller's desktop if it is a contact.
     #[must_use]
     pub fn fetch_picture(&self, seller: &Party, hash: &Hash) -> Option<Vec<u8>> {
         let request = ChunkRequest {
@@ -264,7 +285,12 @@ impl Network {
                     .request_blocking(contact.node, Path::Documents, &request.to_query(), Bytes::new());
             answer.ok().map(|bytes| bytes.to_vec())
         };
-        let mut answers = self.contacts.all().into_iter().filter(is_seller).filter_map(ask);
+        let links = self.mailbox.get().map(|mailbox| mailbox.online_links());
+        let published = links.into_iter().flatten().filter_map(|link| {
+            let (mailbox, node) = (self.mailbox.get()?, self.node.upgrade()?);
+            mailbox.download(&node, &link, *hash, 0, MAX_CHUNK_BYTES).ok()
+        });
+        let mut answers = published.chain(self.contacts.all().into_iter().filter(is_seller).filter_map(ask));
         answers.find(|bytes| picture_type(bytes).is_some() && Hash::of(bytes) == *hash)
     }
 
@@ -274,7 +300,7 @@ impl Network {
         self.contacts.status_snapshot()
     }
 
-    /// A counter that increases whenever a direct exchange changes anything.
+    /// A counter that increases whenever a direct exchange or the mailbox changes anything.
     #[must_use]
     pub fn exchange_version(&self) -> u64 {
         self.contacts.version()
@@ -325,12 +351,16 @@ impl Network {
         self.applications.signal.stop();
         self.contacts.exchange_signal.stop();
         self.contacts.fetch_signal.stop();
+        if let Some(mailbox) = self.mailbox.get() {
+            mailbox.signal.stop();
+        }
         self.transport.stop();
         let threads = std::mem::take(&mut *self.threads.lock());
         for thread in threads {
             // A panicked thread has already reported its panic.
             let _ended = thread.join();
         }
+        self.mailbox_server.close();
     }
 }
 

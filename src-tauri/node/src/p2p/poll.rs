@@ -227,7 +227,8 @@ impl Poller {
             self.catch_up(&node);
             waiting = node.outbox().unwrap_or_default();
         }
-        self.submit_outbox(&waiting);
+        let ready = node.without_held(waiting.clone());
+        self.submit_outbox(&ready);
         if !light {
             self.poll_head(&node);
         } else if self.sync_once(&node, !waiting.is_empty()) && waiting.is_empty() {
@@ -235,11 +236,7 @@ impl Poller {
             // while.
             warn_on_error("refresh the evidence cache", node.refresh_evidence_cache());
         }
-        Some(if waiting.is_empty() {
-            IDLE_INTERVAL
-        } else {
-            BUSY_INTERVAL
-        })
+        Some(if ready.is_empty() { IDLE_INTERVAL } else { BUSY_INTERVAL })
     }
 
     fn was_offline(&self) -> bool {

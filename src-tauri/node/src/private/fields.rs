@@ -6,7 +6,9 @@
 
 use crate::error::Result;
 use crate::exchange::{Contact, OpeningVerdict};
-use crate::private::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
+use crate::private::openings::{
+    ERASED_SPACE, MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
+};
 use crate::runtime::Node;
 use crate::store::local_store::LocalStore;
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
@@ -197,6 +199,30 @@ impl PrivateFields {
         self.local_store.delete(OPENINGS_SPACE, &record.to_string())
     }
 
+    /// Destroys one field of a record, and refuses it from now on.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn erase(&self, record: &Hash, name: &str) -> Result<()> {
+        let _guard = self.lock_writes();
+        let key = queue_key(record, name);
+        self.local_store.put(ERASED_SPACE, &key, &Value::Null)?;
+        for (node, _) in self.peers()? {
+            self.local_store.delete(&queue_space(&node), &key)?;
+        }
+        let Some(mut stored) = self.load(record)? else {
+            return Ok(());
+        };
+        stored.openings.retain(|opening| opening.name != name);
+        (self.local_store).put(OPENINGS_SPACE, &record.to_string(), &json!(stored))
+    }
+
+    /// Up to `limit` records that have openings here, in the order of their ids as text.
+    pub(crate) fn records_after(&self, after: &str, limit: u32) -> Result<Vec<Hash>> {
+        let page = self.local_store.page(OPENINGS_SPACE, after, limit)?;
+        Ok(page.iter().filter_map(|(id, _)| id.parse().ok()).collect())
+    }
+
     /// Removes a peer. If it is added again, everything is disclosed to it again.
     ///
     /// # Errors
@@ -235,7 +261,13 @@ impl PrivateFields {
 
     /// Adds the openings due to a contact, newest first: unacknowledged ones whose records are confirmed or pending
     /// here.
-    pub(crate) fn collect_due(&self, node: &Node, contact: &Contact, batch: &mut OpeningBatch) -> Result<()> {
+    pub(crate) fn collect_due(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        batch: &mut OpeningBatch,
+        is_entitled: impl Fn(&Opening) -> bool,
+    ) -> Result<()> {
         let known = self.local_store.get(PEERS_SPACE, &contact.node.to_string())?;
         let known = known.and_then(|known| serde_json::from_value::<DisclosurePeer>(known).ok());
         if known.is_none_or(|known| known.party != contact.party) {
@@ -246,7 +278,7 @@ impl PrivateFields {
                 continue;
             }
             // Skip openings that were queued while the node belonged to another firm.
-            let readable = |one: &Opening| one.name == name && is_readable_by(one, &contact.party);
+            let readable = |one: &Opening| one.name == name && is_readable_by(one, &contact.party) && is_entitled(one);
             let opening = self.openings(&record)?.into_iter().find(readable);
             if opening.is_some_and(|opening| !batch.add(opening)) {
                 break;
@@ -283,19 +315,30 @@ impl PrivateFields {
         contact: &Contact,
         openings: Vec<Opening>,
     ) -> Result<Vec<OpeningVerdict>> {
+        self.store_openings(node, &contact.party, &[contact.party, self.own_party], openings)
+    }
+
+    /// Verifies and stores the openings that `sender` has passed on, of records by one of `authors`.
+    pub(crate) fn store_openings(
+        &self,
+        node: &Node,
+        sender: &Party,
+        authors: &[Party],
+        openings: Vec<Opening>,
+    ) -> Result<Vec<OpeningVerdict>> {
         if openings.is_empty() {
             return Ok(Vec::new());
         }
         let _guard = self.lock_writes();
-        let party = contact.party.to_string();
+        let party = sender.to_string();
         let mut used_bytes = self
             .local_store
             .get(USAGE_SPACE, &party)?
             .and_then(|used_bytes| used_bytes.as_u64())
             .unwrap_or(0);
         let mut accepted = Vec::new();
-        let opened = verify_openings(node, &[contact.party, self.own_party], openings, |author, opening| {
-            if self.openings(&opening.record)?.contains(&opening) {
+        let opened = verify_openings(node, authors, openings, |author, opening| {
+            if self.openings(&opening.record)?.contains(&opening) || is_erased(&self.local_store, &opening)? {
                 return Ok(Ok(()));
             }
             let verdict = self.check_admissible(author, &opening, &mut used_bytes);

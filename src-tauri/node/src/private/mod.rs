@@ -1,5 +1,6 @@
-//! Private fields and attached documents: their openings, and their disclosure to other firms' desktops.
+//! Private fields and attached documents: their openings, and their delivery to their readers.
 
 pub mod attachments;
 pub mod fields;
+pub mod mail;
 pub mod openings;

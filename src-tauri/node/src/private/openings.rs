@@ -4,12 +4,16 @@
 use crate::error::Result;
 use crate::exchange::{MAX_OPENINGS, OpeningVerdict};
 use crate::runtime::Node;
+use crate::store::local_store::LocalStore;
 use ledger::{Hash, Opening, Party, Record};
 
 /// Storage quota per firm, for attachments and for values each: 2 GiB.
 pub const MAX_BYTES_PER_PARTY: u64 = 2 << 30;
 /// Maximum bytes of openings per message, unless a single one is longer.
 const MAX_BATCH_BYTES: usize = 64 * 1024;
+
+/// Namespace of the fields that were erased here, by record and name.
+pub const ERASED_SPACE: &str = "openings-erased";
 
 /// Whether an opening is accepted, or the code of the rule it violates.
 pub type OpeningCheck = Result<(), &'static str>;
@@ -39,8 +43,14 @@ pub fn is_known_record(node: &Node, id: &Hash) -> Result<bool> {
     node.read(|store| store.has_record(id))
 }
 
+/// Whether a field was erased here, and so must not be stored again.
+pub fn is_erased(store: &LocalStore, opening: &Opening) -> Result<bool> {
+    let key = format!("{} {}", opening.record, opening.name);
+    Ok(store.get(ERASED_SPACE, &key)?.is_some())
+}
+
 /// Finds a confirmed or pending record.
-fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>> {
+pub fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>> {
     node.read(|store| match store.record_number(id)? {
         Some(number) => Ok(Some(store.stored_record(number)?.record)),
         None if store.is_pending(id)? => Ok(store.pending_records()?.into_iter().find(|record| record.id() == *id)),

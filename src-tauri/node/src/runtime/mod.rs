@@ -5,6 +5,7 @@ pub mod attest;
 mod credit_files;
 pub mod credit_reports;
 pub mod driver;
+pub mod hold;
 pub mod light;
 pub mod metrics;
 pub mod node;

@@ -211,7 +211,7 @@ impl Node {
         // A ledger has only one network, so the first sink stays.
         let _set_already = self.shared.broadcast.set(broadcast);
         self.enqueue(Submission {
-            records: self.outbox()?,
+            records: self.submittable()?,
             origin: Origin::Remote,
         })
     }

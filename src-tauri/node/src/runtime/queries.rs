@@ -200,6 +200,20 @@ impl Node {
         self.read(Store::pending_records)
     }
 
+    /// The pending records that do not wait for private fields to be stored, oldest first.
+    pub(crate) fn submittable(&self) -> Result<Vec<Record>> {
+        Ok(self.without_held(self.outbox()?))
+    }
+
+    /// Leaves out those records of the outbox that wait for private fields to be stored.
+    pub(crate) fn without_held(&self, mut outbox: Vec<Record>) -> Vec<Record> {
+        if let Some(gate) = self.shared.active_gate() {
+            let held = crate::runtime::hold::held_records(gate, &outbox);
+            outbox.retain(|record| !held.contains(&record.id()));
+        }
+        outbox
+    }
+
     /// The evidence about a subject, as canonical bytes; for an unknown subject, a proof of absence.
     ///
     /// # Errors

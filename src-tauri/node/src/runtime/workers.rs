@@ -6,6 +6,7 @@ use crate::chain::MAX_BLOCK_RECORDS;
 use crate::chain::execute::{Candidate, node_violation};
 use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::runtime::driver::{Driver, Mode};
+use crate::runtime::hold::{SubmissionGate, held_records};
 use crate::runtime::receipt::{Receipt, SubmitResult};
 use crate::runtime::retry::RetryQueue;
 use crate::runtime::waiters::{ReceiptWaiters, known_receipt};
@@ -124,6 +125,16 @@ pub struct SharedState {
     pub seated: SeatedKeys,
     /// Set once, when other nodes can be reached.
     pub broadcast: OnceLock<Arc<dyn Broadcast>>,
+    /// Set once, on a node that sends private fields through the mailbox.
+    pub gate: OnceLock<Arc<dyn SubmissionGate>>,
+}
+
+impl SharedState {
+    /// The gate, if records wait for it: under rule set 1 the validators may have no mailbox.
+    pub fn active_gate(&self) -> Option<&dyn SubmissionGate> {
+        let is_active = self.rules.read().current >= systems::RuleSet::Two;
+        self.gate.get().filter(|_| is_active).map(Arc::as_ref)
+    }
 }
 
 /// The consensus figures that are published for monitoring.
@@ -379,9 +390,30 @@ impl Writer<'_> {
         }
         self.retries.reject_refused(&mut self.driver, &self.waiters, now.millis);
         let candidates = self.retries.due_records(&self.driver, &self.waiters, now.millis);
+        let candidates = self.without_held(candidates);
         if !candidates.is_empty() {
             self.handle_event(BftEvent::Records { from: None, candidates });
         }
+    }
+
+    /// Leaves out the outbox records that wait for their private fields.
+    fn without_held(&self, mut candidates: Vec<Arc<Candidate>>) -> Vec<Arc<Candidate>> {
+        let has_mempool = self.driver.bft().is_some();
+        if let Some(gate) = self
+            .shared
+            .active_gate()
+            .filter(|_| has_mempool && !candidates.is_empty())
+        {
+            // After a read error all wait for the next scan of the outbox.
+            let held = self
+                .driver
+                .chain
+                .store
+                .pending_records()
+                .map(|outbox| held_records(gate, &outbox));
+            candidates.retain(|one| held.as_ref().is_ok_and(|held| !held.contains(&one.record.id())));
+        }
+        candidates
     }
 
     fn execute_action(&mut self, action: BftAction) {
@@ -446,6 +478,7 @@ impl Writer<'_> {
                     }
                 }
                 all.extend(candidates);
+                let all = self.without_held(all);
                 self.handle_event(BftEvent::Records {
                     from: None,
                     candidates: all,

@@ -2,6 +2,7 @@
 
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
+use crate::failpoint::SaveCountdown;
 use crate::folder::DataFolder;
 use crate::store::{Sql, open_database};
 use ledger::Time;
@@ -41,9 +42,26 @@ pub fn note_restored(folder: &Path) -> Result<()> {
     Ok(())
 }
 
+/// A value to be stored under a key.
+pub struct Change {
+    space: String,
+    key: String,
+    value: Value,
+}
+
+impl Change {
+    pub fn put(space: &str, key: &str, value: Value) -> Self {
+        Self {
+            space: space.to_owned(),
+            key: key.to_owned(),
+            value,
+        }
+    }
+}
+
 /// A small store of JSON values in namespaces (`desk.db`). Writes are durable when a call returns.
 #[derive(Debug)]
-pub struct LocalStore(Mutex<Connection>);
+pub struct LocalStore(Mutex<Connection>, SaveCountdown);
 
 impl LocalStore {
     /// Opens the store, creating it if needed.
@@ -55,11 +73,24 @@ impl LocalStore {
             "CREATE TABLE desk(space TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL, changed INTEGER NOT NULL,
              PRIMARY KEY(space, key)) WITHOUT ROWID",
         ])?;
-        Ok(Self(Mutex::new(connection)))
+        Ok(Self(Mutex::new(connection), SaveCountdown::default()))
     }
 
     fn connection(&self) -> MutexGuard<'_, Connection> {
         self.0.lock()
+    }
+
+    /// The connection, after a save point.
+    fn writer(&self) -> Result<MutexGuard<'_, Connection>> {
+        let connection = self.connection();
+        self.1.pass()?;
+        Ok(connection)
+    }
+
+    /// The failpoint of this store.
+    #[must_use]
+    pub const fn countdown(&self) -> &SaveCountdown {
+        &self.1
     }
 
     /// Stores a value under a key, replacing any previous one.
@@ -67,12 +98,7 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn put(&self, space: &str, key: &str, value: &Value) -> Result<()> {
-        let now = chrono::Utc::now().timestamp_millis();
-        self.connection().execute(
-            "INSERT INTO desk VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET value = ?3, changed = ?4",
-            params![space, key, value.to_string(), now],
-        )?;
-        Ok(())
+        self.apply(&[Change::put(space, key, value.clone())])
     }
 
     /// Stores several values atomically.
@@ -80,10 +106,19 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn put_all(&self, space: &str, entries: impl Iterator<Item = (String, Value)>) -> Result<()> {
+        let changes = entries.map(|(key, value)| Change::put(space, &key, value));
+        self.apply(&changes.collect::<Vec<_>>())
+    }
+
+    /// Stores values in any namespaces atomically.
+    pub(crate) fn apply(&self, changes: &[Change]) -> Result<()> {
+        if changes.is_empty() {
+            return Ok(());
+        }
         let now = chrono::Utc::now().timestamp_millis();
-        let mut connection = self.connection();
+        let mut connection = self.writer()?;
         let transaction = connection.transaction()?;
-        for (key, value) in entries {
+        for Change { space, key, value } in changes {
             transaction.execute_cached(
                 "INSERT INTO desk VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET value = ?3, changed = ?4",
                 params![space, key, value.to_string(), now],
@@ -154,7 +189,7 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn delete(&self, space: &str, key: &str) -> Result<()> {
-        self.connection()
+        self.writer()?
             .execute("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
         Ok(())
     }
@@ -164,7 +199,7 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn delete_all(&self, space: &str, keys: impl Iterator<Item = String>) -> Result<()> {
-        let mut connection = self.connection();
+        let mut connection = self.writer()?;
         let transaction = connection.transaction()?;
         for key in keys {
             transaction.execute_cached("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key.as_str()])?;
@@ -185,8 +220,7 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn clear(&self, space: &str) -> Result<()> {
-        self.connection()
-            .execute("DELETE FROM desk WHERE space = ?1", [space])?;
+        self.writer()?.execute("DELETE FROM desk WHERE space = ?1", [space])?;
         Ok(())
     }
 

@@ -8,6 +8,7 @@ mod hash_index;
 mod history;
 mod light;
 pub mod local_store;
+pub mod mailbox;
 mod offers;
 mod pending;
 mod rule_sets;

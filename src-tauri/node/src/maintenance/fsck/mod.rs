@@ -156,6 +156,7 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
     }
     check.check_local_store(folder)?;
     check.check_documents(folder);
+    check.check_mailbox(folder)?;
     let root = head.as_ref().map_or(ledger::index::EMPTY, |header| header.index_root);
     let height = head.map_or(0, |header| header.height);
     Ok(FsckReport {

@@ -1,10 +1,11 @@
-//! Checks the files stored next to the ledger: vote log, local store, documents and keys.
+//! Checks the files stored next to the ledger: vote log, local store, documents, mailbox and keys.
 
 use super::{Checker, FsckFault, describe_fault};
 use crate::error::{NodeError, Result};
 use crate::keystore::Keystore;
 use crate::membership::Invitation;
 use crate::store::blob_store::BlobStore;
+use crate::store::mailbox::MAILBOX_FILE;
 use crate::store::{Sql, VOTES_FILE, VoteStore, open_reader};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags};
@@ -97,6 +98,20 @@ impl Checker {
         is_new.unwrap_or(false)
     }
 
+    /// Checks the pages of a validator's mailbox. It is in no backup, because its senders fill an empty one again.
+    pub(super) fn check_mailbox(&mut self, folder: &Path) -> Result<()> {
+        let file = folder.join(MAILBOX_FILE);
+        if file.exists()
+            && !has_no_schema(&file)
+            && let Err(error) = open_intact(&file, MAILBOX_FILE)
+        {
+            let description = describe_fault(folder, error)?;
+            let advice = "stop the validator and put it aside; the members send its mail again";
+            self.report_fault(MAILBOX_FILE, None, None, format!("{description}: {advice}"));
+        }
+        Ok(())
+    }
+
     pub(super) fn check_documents(&mut self, folder: &Path) {
         let documents = BlobStore::in_folder(folder);
         for hash in documents.list().unwrap_or_default() {
@@ -124,13 +139,19 @@ pub(super) fn has_no_schema(path: &Path) -> bool {
     has_none.unwrap_or(false)
 }
 
+/// Opens a database of form 1 and checks its pages.
+fn open_intact(path: &Path, file: &'static str) -> Result<Connection> {
+    let connection = open_reader(path, file, 1)?;
+    let pages: String = connection.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?;
+    match pages == "ok" {
+        true => Ok(connection),
+        false => Err(NodeError::damaged(file, pages)),
+    }
+}
+
 /// Checks the local store's integrity and that every value is JSON.
 fn verify_local_store(folder: &Path) -> Result<()> {
-    let connection = open_reader(&folder.join(LOCAL_STORE), LOCAL_STORE, 1)?;
-    let pages: String = connection.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?;
-    if pages != "ok" {
-        return Err(NodeError::damaged(LOCAL_STORE, pages));
-    }
+    let connection = open_intact(&folder.join(LOCAL_STORE), LOCAL_STORE)?;
     let mut statement = connection.prepare("SELECT space, key, value FROM desk")?;
     let mut rows = statement.query([])?;
     while let Some(row) = rows.next()? {

@@ -1,6 +1,7 @@
 //! Indexes the documents attached to records: their openings, their delivery to each peer, and their sealed bytes
 //! (`docs/protocol.md`, section 17).
 
+mod content_keys;
 mod metadata;
 
 pub use metadata::{ATTACHMENT_PREFIX, DocumentMetadata, normalize_media_type, sanitize_file_name};
@@ -8,7 +9,9 @@ pub use metadata::{ATTACHMENT_PREFIX, DocumentMetadata, normalize_media_type, sa
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, OpeningVerdict};
-use crate::private::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
+use crate::private::openings::{
+    MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
+};
 use crate::runtime::Node;
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::LocalStore;
@@ -45,7 +48,7 @@ pub struct Attachment {
     pub author: Party,
     /// The document's metadata.
     pub document: DocumentMetadata,
-    /// The peer that disclosed it; `None` for our own.
+    /// The contact that disclosed it; `None` if it was attached here or came through the mailbox.
     pub from: Option<PublicKey>,
     /// The opening that proves that the record references it.
     pub opening: Opening,
@@ -209,6 +212,22 @@ impl AttachmentIndex {
         Ok(())
     }
 
+    /// Destroys an attachment, and its document unless another one names it.
+    pub(crate) fn erase(&self, record: &Hash, name: &str) -> Result<()> {
+        let mut attachments = self.attachments.lock();
+        let key = (*record, name.to_owned());
+        let Some(hash) = attachments.get(&key).map(|attachment| attachment.document.hash) else {
+            return Ok(());
+        };
+        if attachments.values().filter(|one| one.document.hash == hash).count() == 1 {
+            self.documents.delete(&hash)?;
+            self.delete_key(&hash)?;
+        }
+        (self.local_store).delete(ATTACHMENTS_SPACE, &format!("{record} {name}"))?;
+        attachments.remove(&key);
+        Ok(())
+    }
+
     /// When our local store was last restored from a backup, if ever.
     #[must_use]
     pub const fn restored_at(&self) -> Option<Time> {
@@ -233,12 +252,19 @@ impl AttachmentIndex {
     }
 
     /// Adds the openings due to a contact: unacknowledged ones whose records are confirmed or pending here.
-    pub(crate) fn collect_due(&self, node: &Node, contact: &Contact, batch: &mut OpeningBatch) -> Result<()> {
+    pub(crate) fn collect_due(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        batch: &mut OpeningBatch,
+        is_entitled: impl Fn(&Opening) -> bool,
+    ) -> Result<()> {
         for attachment in self.all().into_iter().rev() {
             let readable = attachment.author == self.own_party && attachment.document.readers.contains(&contact.party);
             if !readable
                 || attachment.deliveries.contains_key(&contact.node)
                 || !is_known_record(node, &attachment.opening.record)?
+                || !is_entitled(&attachment.opening)
             {
                 continue;
             }
@@ -256,26 +282,37 @@ impl AttachmentIndex {
         contact: &Contact,
         openings: Vec<Opening>,
     ) -> Result<Vec<OpeningVerdict>> {
-        verify_openings(node, &[contact.party], openings, |_, opening| {
-            self.store_received(contact, opening)
+        self.store_openings(node, Some(contact.node), &[contact.party], openings)
+    }
+
+    /// Verifies and stores the attachment openings of records by one of `authors`.
+    pub(crate) fn store_openings(
+        &self,
+        node: &Node,
+        from: Option<PublicKey>,
+        authors: &[Party],
+        openings: Vec<Opening>,
+    ) -> Result<Vec<OpeningVerdict>> {
+        verify_openings(node, authors, openings, |author, opening| {
+            self.store_received(author, from, opening)
         })
     }
 
-    fn store_received(&self, contact: &Contact, opening: Opening) -> Result<OpeningCheck> {
+    fn store_received(&self, author: &Party, from: Option<PublicKey>, opening: Opening) -> Result<OpeningCheck> {
         let known = |attachment: &Attachment| attachment.opening == opening;
         let key = (opening.record, opening.name.clone());
-        if self.attachments.lock().get(&key).is_some_and(known) {
+        if is_erased(&self.local_store, &opening)? || self.attachments.lock().get(&key).is_some_and(known) {
             return Ok(Ok(()));
         }
-        let document = match self.check_admissible(contact, &opening) {
+        let document = match self.check_admissible(author, &opening) {
             Ok(document) => document,
             Err(rule) => return Ok(Err(rule)),
         };
         let attachment = Attachment {
             at: SystemClock.now(),
-            author: contact.party,
+            author: *author,
             document,
-            from: Some(contact.node),
+            from,
             opening,
             deliveries: BTreeMap::new(),
         };
@@ -284,7 +321,7 @@ impl AttachmentIndex {
     }
 
     /// Checks an attachment's form, size, readers and quota; the error is the first failed rule.
-    fn check_admissible(&self, contact: &Contact, opening: &Opening) -> Result<DocumentMetadata, &'static str> {
+    fn check_admissible(&self, author: &Party, opening: &Opening) -> Result<DocumentMetadata, &'static str> {
         let document = DocumentMetadata::from_opening(opening).ok_or("documents.bad-opening")?;
         if document.bytes > MAX_DOCUMENT_BYTES {
             return Err("documents.over-limit");
@@ -293,11 +330,9 @@ impl AttachmentIndex {
             return Err("documents.not-for-us");
         }
         let attachments = self.attachments.lock();
-        let from_contact = attachments
-            .values()
-            .filter(|attachment| attachment.author == contact.party);
-        let used_bytes: u64 = from_contact.map(|attachment| attachment.document.bytes).sum();
-        match used_bytes.saturating_add(document.bytes) > MAX_BYTES_PER_PARTY {
+        let of_author = attachments.values().filter(|attachment| attachment.author == *author);
+        let used_bytes: u64 = of_author.map(|attachment| attachment.document.bytes).sum();
+        match *author != self.own_party && used_bytes.saturating_add(document.bytes) > MAX_BYTES_PER_PARTY {
             true => Err("documents.full"),
             false => Ok(document),
         }
@@ -361,10 +396,10 @@ impl AttachmentIndex {
         Ok(true)
     }
 
-    /// Peers' attachments that are not fully downloaded, oldest first.
+    /// The attachments that are not fully downloaded, oldest first.
     pub(crate) fn pending_downloads(&self) -> Vec<Attachment> {
         let all = self.all().into_iter().rev();
-        all.filter(|attachment| attachment.from.is_some() && self.documents.size(&attachment.document.hash).is_none())
+        all.filter(|attachment| self.documents.size(&attachment.document.hash).is_none())
             .collect()
     }
 }

@@ -1,0 +1,273 @@
+//! The durable queue of everything that this device sends to the mailboxes.
+//!
+//! Items are appended to logs, one for each recipient party. A cursor for each validator and device says how much of a
+//! log it has, so a new device or an empty mailbox simply starts at zero. New items are also *unsent* until enough
+//! validators have them.
+
+use crate::error::Result;
+use crate::runtime::Node;
+use crate::runtime::hold::SubmissionGate;
+use crate::store::local_store::{Change, LocalStore};
+use crate::store::mailbox::Withdrawal;
+use ledger::{Hash, Party, Record};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use systems::RuleSet;
+
+/// Namespace of the keys of all items that were ever queued.
+const QUEUED_SPACE: &str = "mail-queued";
+/// Namespace of the unsent items, by key.
+const UNSENT_SPACE: &str = "mail-unsent";
+/// Namespace of each log's length.
+const LOGS_SPACE: &str = "mail-logs";
+/// Private fields without which another firm's record is never submitted from here.
+const BINDING_FIELDS: [&str; 2] = ["amount", "prices"];
+
+/// Something to send. Its content is read when it is sent, so that the queue holds nothing private.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Item {
+    Field { record: Hash, name: String },
+    Mail { topic: String, tag: Hash },
+    File { hash: Hash, public: bool },
+    Withdrawal(Withdrawal),
+}
+
+pub fn field_key(record: &Hash, name: &str) -> String {
+    format!("{record} {name}")
+}
+
+pub fn mail_key(tag: &Hash) -> String {
+    format!("mail {tag}")
+}
+
+impl Item {
+    pub fn key(&self) -> String {
+        match self {
+            Self::Field { record, name } => field_key(record, name),
+            Self::Mail { tag, .. } => mail_key(tag),
+            Self::File { hash, .. } => format!("file {hash}"),
+            Self::Withdrawal(withdrawal) => format!("withdrawal {}", withdrawal.tag),
+        }
+    }
+}
+
+/// An item, with the scope that a device must be entitled to.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Entry {
+    pub item: Item,
+    pub scope: String,
+}
+
+/// An entry that too few validators have, with the parties that must get it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Unsent {
+    pub entry: Entry,
+    pub parties: Vec<Party>,
+}
+
+/// A sequence of entries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Log {
+    /// Our firm's letters for a party, which may be our own.
+    Party(Party),
+    /// Other firms' letters, for our own devices.
+    Copies,
+    Files,
+    Withdrawals,
+}
+
+impl Log {
+    pub fn name(&self) -> String {
+        json!(self).to_string()
+    }
+
+    fn space(&self) -> String {
+        format!("mail-log {}", self.name())
+    }
+}
+
+/// An entry to be queued.
+pub struct NewEntry {
+    pub entry: Entry,
+    pub logs: Vec<Log>,
+    /// If it counts as unsent: the parties that must get it.
+    pub unsent: Option<Vec<Party>>,
+    /// Saved with it, unless it was queued before.
+    pub content: Option<Change>,
+}
+
+#[derive(Default)]
+struct QueueState {
+    lengths: BTreeMap<Log, u64>,
+    unsent: BTreeMap<String, Unsent>,
+}
+
+/// The logs and the unsent items.
+pub struct Queue {
+    store: Arc<LocalStore>,
+    state: Mutex<QueueState>,
+}
+
+fn entry_key(number: u64) -> String {
+    format!("{number:016x}")
+}
+
+fn load_unsent(store: &LocalStore) -> Result<BTreeMap<String, Unsent>> {
+    let stored = store.list(UNSENT_SPACE)?.into_iter();
+    Ok((stored.filter_map(|(key, value, _)| Some((key, serde_json::from_value(value).ok()?)))).collect())
+}
+
+impl Queue {
+    pub fn open(store: Arc<LocalStore>) -> Result<Self> {
+        let lengths = store.list(LOGS_SPACE)?.into_iter();
+        let lengths = lengths.filter_map(|(log, length, _)| Some((serde_json::from_str(&log).ok()?, length.as_u64()?)));
+        let state = QueueState {
+            lengths: lengths.collect(),
+            unsent: load_unsent(&store)?,
+        };
+        Ok(Self {
+            store,
+            state: Mutex::new(state),
+        })
+    }
+
+    /// Queues, in one transaction, the entries that were never queued before. Returns whether there were any.
+    pub fn add(&self, entries: Vec<NewEntry>) -> Result<bool> {
+        let mut state = self.state.lock();
+        let (mut changes, mut added, mut seen) = (Vec::new(), QueueState::default(), BTreeSet::new());
+        for new in entries {
+            let key = new.entry.item.key();
+            if self.contains(&key)? || !seen.insert(key.clone()) {
+                continue;
+            }
+            changes.push(Change::put(QUEUED_SPACE, &key, Value::Null));
+            changes.extend(new.content);
+            for log in new.logs {
+                let before = state.lengths.get(&log).copied().unwrap_or(0);
+                let length = added.lengths.entry(log).or_insert(before);
+                *length += 1;
+                changes.push(Change::put(&log.space(), &entry_key(*length), json!(new.entry)));
+            }
+            if let Some(parties) = new.unsent {
+                let entry = new.entry;
+                let unsent = Unsent { entry, parties };
+                changes.push(Change::put(UNSENT_SPACE, &key, json!(unsent)));
+                added.unsent.insert(key, unsent);
+            }
+        }
+        for (log, length) in &added.lengths {
+            changes.push(Change::put(LOGS_SPACE, &log.name(), json!(length)));
+        }
+        self.store.apply(&changes)?;
+        state.lengths.extend(added.lengths);
+        state.unsent.extend(added.unsent);
+        Ok(!changes.is_empty())
+    }
+
+    /// Whether an item was ever queued.
+    pub fn contains(&self, key: &str) -> Result<bool> {
+        Ok(self.store.get(QUEUED_SPACE, key)?.is_some())
+    }
+
+    /// The length of each log.
+    pub fn lengths(&self) -> BTreeMap<Log, u64> {
+        self.state.lock().lengths.clone()
+    }
+
+    /// Up to `limit` entries of a log after the first `after`, with their numbers.
+    pub fn page(&self, log: &Log, after: u64, limit: u32) -> Result<Vec<(u64, Entry)>> {
+        let page = self.store.page(&log.space(), &entry_key(after), limit)?.into_iter();
+        let read = |(key, value): (String, Value)| -> Option<(u64, Entry)> {
+            Some((u64::from_str_radix(&key, 16).ok()?, serde_json::from_value(value).ok()?))
+        };
+        Ok(page.filter_map(read).collect())
+    }
+
+    /// Up to `limit` unsent items that `select` accepts, given each with its key.
+    pub fn unsent(&self, limit: usize, select: impl Fn(&str, &Unsent) -> bool) -> Vec<Unsent> {
+        let state = self.state.lock();
+        let selected = state.unsent.iter().filter(|(key, unsent)| select(key, unsent));
+        selected.take(limit).map(|(_, unsent)| unsent.clone()).collect()
+    }
+
+    /// The parties that anything was queued for.
+    pub fn recipients(&self) -> BTreeSet<Party> {
+        let state = self.state.lock();
+        let logged = state.lengths.keys().filter_map(|log| match log {
+            Log::Party(party) => Some(*party),
+            Log::Copies | Log::Files | Log::Withdrawals => None,
+        });
+        let unsent = state.unsent.values().flat_map(|unsent| unsent.parties.iter().copied());
+        logged.chain(unsent).collect()
+    }
+
+    pub fn is_unsent(&self, key: &str) -> bool {
+        self.state.lock().unsent.contains_key(key)
+    }
+
+    /// Records that enough validators have these items.
+    pub fn mark_stored(&self, keys: &[String]) -> Result<()> {
+        let mut state = self.state.lock();
+        self.store.delete_all(UNSENT_SPACE, keys.iter().cloned())?;
+        for key in keys {
+            state.unsent.remove(key);
+        }
+        Ok(())
+    }
+}
+
+/// Whether too few validators have this item.
+pub fn is_unsent(store: &LocalStore, key: &str) -> Result<bool> {
+    Ok(store.get(UNSENT_SPACE, key)?.is_some())
+}
+
+/// Holds back records with unsent fields.
+struct UnsentFields {
+    party: Party,
+    store: Arc<LocalStore>,
+}
+
+impl SubmissionGate for UnsentFields {
+    fn holds(&self, record: &Record) -> Result<bool> {
+        for commitment in record.commits() {
+            let key = field_key(&record.id(), &commitment.name);
+            // A contact's record: unless we can store its price ourselves, its author submits it.
+            let must_hold = *record.party() != self.party && BINDING_FIELDS.contains(&commitment.name.as_str());
+            if (must_hold && self.store.get(QUEUED_SPACE, &key)?.is_none()) || is_unsent(&self.store, &key)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}
+
+impl Node {
+    /// From rule set 2 on, submits a record only once its private fields are stored. Call it before the network starts.
+    pub fn hold_until_stored(&self, party: Party, store: Arc<LocalStore>) {
+        // A second call would pass the same store.
+        let _set_already = self.shared.gate.set(Arc::new(UnsentFields { party, store }));
+    }
+
+    /// The number of records in the outbox and, from rule set 2 on, of other mail and files that are not stored yet.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn unsent_count(&self, store: &LocalStore) -> Result<usize> {
+        let mut records: BTreeSet<Hash> = self.outbox()?.iter().map(Record::id).collect();
+        let mut others = 0;
+        if self.rule_status().current >= RuleSet::Two {
+            for unsent in load_unsent(store)?.into_values() {
+                match unsent.entry.item {
+                    Item::Field { record, .. } => records.extend([record]),
+                    Item::Mail { .. } | Item::File { .. } | Item::Withdrawal(_) => others += 1,
+                }
+            }
+        }
+        Ok(records.len() + others)
+    }
+}
