@@ -61,7 +61,7 @@ pub struct ReviewPrivateFields {
     pub fields: BTreeMap<String, Value>,
     /// The other firms that will be able to read them.
     pub readers: Vec<LocalText>,
-    /// Those readers that are not contacts yet; they receive the fields once they are.
+    /// Those readers of which no device is known yet; they receive the fields once one is.
     pub unknown: Vec<LocalText>,
     /// Names of the fields that are not for `readers`: only we read them, and no PDF or export holds them.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -37,7 +37,7 @@ pub struct Session {
     pub validators: (u32, u32),
     /// Whether the ledger is an alliance, whatever its validators.
     pub shared: bool,
-    /// Records signed and not confirmed.
+    /// Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
     pub unsent: u32,
     /// Drafts.
     pub drafts: u32,

@@ -19,8 +19,8 @@ use node::{
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::shared::goods::PartyRef;
+use systems::{Payload, RuleSet};
 
 /// Local store namespace of form attachments, keyed by id.
 const ATTACHMENTS_NAMESPACE: &str = "attached";
@@ -189,7 +189,8 @@ fn as_party(who: &PartyRef) -> Option<Party> {
     }
 }
 
-/// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards.
+/// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards. Other
+/// devices get the content key through the mailbox, which validators may lack under rule set 1.
 fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>)> {
     let other = counterparty(workspace, us, payload)?.ok_or(ErrorCode::DocumentsOneSided)?;
     let cards = contacts::contact_cards(workspace)?;
@@ -198,7 +199,8 @@ fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> R
         Ok(UserError::new(code).with("value", any_language(&name)))
     };
     let their_cards: Vec<_> = cards.iter().filter(|card| card.party == other).collect();
-    if their_cards.is_empty() {
+    let needs_card = workspace.node.rule_status().current < RuleSet::Two;
+    if needs_card && their_cards.is_empty() {
         return Err(named(ErrorCode::DocumentsNoCard)?);
     }
     let mut keys: BTreeSet<[u8; 32]> = their_cards
@@ -206,7 +208,7 @@ fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> R
         .filter_map(|card| card.reading)
         .map(|key| key.0)
         .collect();
-    if keys.is_empty() {
+    if needs_card && keys.is_empty() {
         return Err(named(ErrorCode::DocumentsNoReadingKey)?);
     }
     keys.insert(decryption_key(workspace)?.public());

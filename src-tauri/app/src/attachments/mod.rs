@@ -159,12 +159,20 @@ pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<
     Ok(GeneratedFile::saved(&path, document.size))
 }
 
-/// Decrypts a locally stored document that is encrypted to us.
+/// Decrypts a locally stored document that is encrypted to us, or whose content key we were sent.
 fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>> {
     let failed = |code: ErrorCode| UserError::new(code).with("value", name);
-    let sealed = attachment_index(workspace)?.documents().get(hash)?;
+    let attachments = attachment_index(workspace)?;
+    let sealed = attachments.documents().get(hash)?;
     let sealed = sealed.ok_or_else(|| failed(ErrorCode::DocumentsNotHere))?;
-    ledger::sealing::open(&sealed, &decryption_key(workspace)?).map_err(|error| match error {
+    let secret = decryption_key(workspace)?;
+    let mut opened = ledger::sealing::open(&sealed, &secret);
+    if matches!(opened, Err(SealError::NotForThisKey))
+        && let Some(key) = attachments.content_key(hash, &secret)?
+    {
+        opened = ledger::sealing::open_with_content_key(&sealed, &key);
+    }
+    opened.map_err(|error| match error {
         SealError::NotForThisKey => failed(ErrorCode::DocumentsOtherKey),
         _ => failed(ErrorCode::DocumentsDamaged),
     })

@@ -231,7 +231,7 @@ fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) 
     let (mut readers, mut unknown) = (Vec::new(), Vec::new());
     for party in shared.iter().filter(|party| *party != record.party()) {
         let name = names::contact_name(workspace, &cards, party)?;
-        if workspace.is_alliance() && cards.iter().all(|card| card.party != *party) {
+        if is_out_of_reach(workspace, party, record)? && cards.iter().all(|card| card.party != *party) {
             unknown.push(name.clone());
         }
         readers.push(name);
@@ -245,4 +245,14 @@ fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) 
         unknown,
         internal: (!internal.is_empty()).then_some(internal),
     }))
+}
+
+/// Whether the mailbox knows no device of a party that may read this record's fields.
+fn is_out_of_reach(workspace: &Workspace, party: &Party, record: &Record) -> Result<bool> {
+    let Some(network) = workspace.network() else {
+        return Ok(false);
+    };
+    // Under rule set 1 the validators may have no mailbox, and so never answer.
+    let expects_answer = workspace.node.rule_status().current >= systems::RuleSet::Two;
+    Ok(!(network.has_reading_device(party, record.kind().system())?).unwrap_or(expects_answer))
 }

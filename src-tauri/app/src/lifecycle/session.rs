@@ -350,7 +350,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     }
     session.validators = validators::reachable_validators(workspace)?;
     session.shared = workspace.is_alliance();
-    session.unsent = saturating_u32(workspace.node.outbox()?.len() as u64);
+    session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
     session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
     // A missing vote key is already reported by `locked`.

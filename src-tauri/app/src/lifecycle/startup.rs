@@ -10,7 +10,7 @@ use crate::core::keys::{ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::listeners::Listeners;
 use crate::core::workspace::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
 use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{direct_exchange, sample};
+use crate::features::{direct_exchange, mailbox, sample};
 use ledger::validators::{Clock as GenesisClock, Profile};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
 use node::{
@@ -204,6 +204,7 @@ pub(crate) fn open_with(
     let workspace = assemble_workspace(opened, identity, folder, local_store, listeners);
     upgrade::on_start(&workspace);
     if workspace.is_alliance() {
+        mailbox::open(&workspace)?;
         direct_exchange::open(&workspace)?;
         workspace.set_background(background::start(Arc::downgrade(&workspace), node_options)?);
     }

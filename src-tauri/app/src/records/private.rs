@@ -11,6 +11,7 @@ use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
 use systems::parties::sealed::PROFILE_FIELD;
 
 /// The field that forwards the private fields of several other records.
@@ -75,7 +76,8 @@ pub(crate) fn commit_for_readers(
     }
 }
 
-/// Stores the openings of private fields before the records are submitted, so that no record exists without them.
+/// Stores the openings of private fields, and queues them and any pictures for the mailbox, before the records are
+/// submitted, so that no record exists without them.
 pub(crate) fn store_openings(workspace: &Workspace, records: &[Record], salted: Vec<SaltedFields>) -> Result<()> {
     let Some(author) = records.first().map(Record::party) else {
         return Ok(());
@@ -83,9 +85,23 @@ pub(crate) fn store_openings(workspace: &Workspace, records: &[Record], salted: 
     let opened = records.iter().zip(salted);
     let openings = opened.flat_map(|(record, salted)| compose::record_openings(record.id(), salted));
     workspace.private.save_own(author, openings.collect())?;
+    if let Some(network) = workspace.network() {
+        network.send_private_fields(records)?;
+        network.publish_pictures(&records.iter().flat_map(listed_pictures).collect::<Vec<_>>())?;
+    }
     // The rows of these records then show their sealed names from the start.
     let sealed = records.iter().filter_map(profiles::sealed_subject).cloned();
     profiles::refresh_names(workspace, &sealed.collect(), records)
+}
+
+/// The pictures that a record puts on a listing's page.
+fn listed_pictures(record: &Record) -> Vec<Hash> {
+    let page = match parse_payload(record) {
+        Some(Payload::Listed(listed)) => listed.page,
+        Some(Payload::ListingChanged(changed)) => changed.page,
+        _ => return Vec::new(),
+    };
+    page.pictures.iter().map(|picture| picture.hash).collect()
 }
 
 /// Deletes the openings of the records that were refused.

@@ -71,6 +71,7 @@ pub(crate) fn open(
         ..Options::new(vote, Arc::clone(clock))
     };
     let node = Arc::new(Node::open_with(folder, options)?);
+    node.hold_until_stored(party, Arc::clone(local_store));
     let node_key = key.public();
     let set = current_validators(&node)?;
     add_local_validator(folder.path(), &mut invitation, &node_key, |vote| {

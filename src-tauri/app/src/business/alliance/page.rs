@@ -82,7 +82,7 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
             .into_iter()
             .map(|(code, times)| (code.to_owned(), saturating_u32(times)))
             .collect(),
-        unsent: saturating_u32(workspace.node.outbox()?.len() as u64),
+        unsent: saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64),
         halted: workspace
             .node
             .halt_reason()

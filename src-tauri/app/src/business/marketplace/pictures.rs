@@ -1,5 +1,5 @@
-//! Stores and fetches listing pictures. A page references them by hash, and they are downloaded directly from the
-//! seller's desktop.
+//! Stores and fetches listing pictures. A page references them by hash, and they are downloaded from the validators
+//! or from the seller's desktop.
 
 use crate::api::{PictureReply, StoredPicture};
 use crate::core::convert::{decode_base64, encode_base64};
@@ -25,6 +25,10 @@ pub(crate) fn load(workspace: &Workspace, hash: &str, seller: &str) -> Result<Pi
     let seller: Party = seller.parse().map_err(|_| bad("seller"))?;
     let blob_store = BlobStore::in_folder(&workspace.path);
     let mut found = blob_store.picture(&hash)?;
+    if let Some(network) = workspace.network().filter(|_| seller == workspace.party()) {
+        // It may have been listed before there was a mailbox.
+        network.publish_pictures(&[hash])?;
+    }
     if found.is_none() {
         found = workspace
             .network()
