@@ -14,6 +14,7 @@ use crate::core::{backup, drafts, settings};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::connection;
 use crate::features::export::{self, pdf};
+use crate::features::sealed;
 use crate::features::{
     detail, direct_exchange, home, import, ledger_pages, migrate, record_effects, review, search, trusted_networks,
     verify,
@@ -136,6 +137,17 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::Open { subject } => to_json(detail::open(&*workspace()?, &subject)?),
         Call::Trace { subject } => to_json(trace::trace(&*workspace()?, &subject)?),
         Call::Parties {} => to_json(views::party_views(&*workspace()?)?),
+        Call::ErasePreview { subject, contact } => {
+            to_json(sealed::preview_erasure(&*workspace()?, &subject, contact.as_deref())?)
+        }
+        Call::Erase {
+            subject,
+            contact,
+            mentions,
+        } => to_json(run_logged("erase", || {
+            sealed::erase(&*workspace()?, &subject, contact.as_deref(), mentions)
+        })?),
+        Call::Erasures {} => to_json(sealed::erasure_lines(&*workspace()?)?),
         Call::SaveDraft { id, form, kind } => to_json(drafts::save(&*workspace()?, id, kind, form)?),
         Call::Drafts {} => to_json(drafts::load_all(&workspace()?.local_store)?),
         Call::DiscardDraft { id } => to_json(attach::discard_draft(&*workspace()?, &id)?),

@@ -84,6 +84,9 @@ error_codes! {
     DocumentsTooLarge = "documents.too-large",
     DocumentsTooMany = "documents.too-many",
     DocumentsUnknown = "documents.unknown",
+    ErasureNoPerson = "erasure.no-person",
+    ErasureUnknownContact = "erasure.unknown-contact",
+    ErasureUnknownMention = "erasure.unknown-mention",
     ExportAnchorAlone = "export-anchor-alone",
     ExportDoesNotHold = "export-does-not-hold",
     ExportInvalid = "export-invalid",
@@ -211,6 +214,7 @@ error_codes! {
     UnknownRecord = "unknown-record",
     UnknownSerial = "unknown-serial",
     UnknownSubject = "unknown-subject",
+    UnlistedTooEarly = "unlisted-too-early",
     UpgradeNotAValidator = "upgrade.not-a-validator",
     WrongToken = "wrong-token",
 }

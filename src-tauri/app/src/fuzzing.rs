@@ -3,7 +3,9 @@
 use crate::core::contacts::{self, ContactCard};
 use crate::error::UserError;
 use crate::features::import;
-use ledger::Party;
+use crate::features::sealed::statements::{Receipt, Request, Signed};
+use ledger::{Hash, Party};
+use serde::Deserialize as _;
 
 pub use crate::features::import::ParsedImport;
 
@@ -30,4 +32,11 @@ pub fn parse_label(text: &str) -> Option<Vec<(String, String)>> {
 /// The text is not a contact card.
 pub fn round_trip_card(text: &str) -> Result<String, UserError> {
     ContactCard::parse(text)?.to_text()
+}
+
+/// Parses the body of mail about an erasure, and returns whether it is a request or receipt with a valid signature.
+#[must_use]
+pub fn is_signed_erasure_mail(body: &serde_json::Value, network: Hash) -> bool {
+    Signed::<Request>::deserialize(body).is_ok_and(|request| request.is_signed_for(network))
+        || Signed::<Receipt>::deserialize(body).is_ok_and(|receipt| receipt.is_signed_for(network))
 }

@@ -143,6 +143,26 @@ pub enum Call {
     },
     /// Parties and partners for pick lists. → `PartyView[]`
     Parties {},
+    /// What erasing a person would destroy, and who holds copies. → [`ErasurePreview`]
+    ErasePreview {
+        /// Our own party, or one of our partners.
+        subject: String,
+        /// The name of one of its contact persons, present or former; none: the partner itself.
+        #[ts(optional)]
+        contact: Option<String>,
+    },
+    /// Erase a person here, and ask all who hold copies to do so. Irreversible. → `ErasureLine[]`
+    Erase {
+        /// As in `erase-preview`.
+        subject: String,
+        /// As in `erase-preview`.
+        #[ts(optional)]
+        contact: Option<String>,
+        /// Those of the preview's mentions that are destroyed too.
+        mentions: Vec<FieldId>,
+    },
+    /// All erasures with their receipts, newest first. → `ErasureLine[]`
+    Erasures {},
     /// Save a draft; also used for autosave. → [`Draft`]
     SaveDraft {
         /// None creates a new draft.

@@ -90,6 +90,7 @@ fn render_bindings() -> String {
         NextKey,
         About
     );
+    visit!(ErasurePreview, ErasureLine);
     collector.visit::<PartyView>();
     collector.visit::<Template>();
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);

@@ -13,6 +13,7 @@ pub(crate) mod migrate;
 pub(crate) mod record_effects;
 pub mod review;
 pub mod sample;
+pub(crate) mod sealed;
 pub(crate) mod search;
 pub(crate) mod sign;
 #[cfg(test)]

@@ -6,6 +6,7 @@ use crate::attachments::attach::{self, ReviewAttachments};
 use crate::business;
 use crate::core::contacts;
 use crate::core::convert::short_hash;
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result};
 use crate::query::names;
@@ -201,7 +202,7 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
     };
     private::store_openings(workspace, &records, prepared.salted)?;
     // After an error other than a rule violation the records may still be pending, so their private fields stay stored.
-    let submitted = submit_with_timeout(workspace, records)?;
+    let submitted = submit_with_timeout(workspace, records.clone())?;
     private::discard_refused(workspace, &submitted)?;
     let signed = match (signed_from_receipts(submitted), attachments) {
         (Ok(signed), None) => signed,
@@ -209,6 +210,8 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
         (Err(error), None) => return Err(error),
         (Err(error), Some(attachments)) => return attachments.on_refused(workspace).and(Err(error)),
     };
+    // The background thread tries again once the records are confirmed.
+    warn_on_error("share profiles", super::sealed::on_signed(workspace, &records));
     // Wait for the views, so that the next query sees the signed records.
     workspace.node.wait_for_views();
     if let Some(draft) = draft {

@@ -10,7 +10,7 @@ use crate::core::device;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use crate::features::sign;
+use crate::features::{sealed, sign};
 use crate::records::submit;
 use ledger::{DoubleVote, Subject};
 use std::sync::Weak;
@@ -37,6 +37,7 @@ pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Re
 
 fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiver<()>) {
     let (mut registered, mut refresh_failed) = (false, false);
+    let (mut last_news, mut sharing_failed) = (None, false);
     let mut offences: Vec<(DoubleVote, usize)> = Vec::new();
     let (mut ticks, mut last_exchange, mut evidence_height, mut reachable) = (0_usize, 0, None, None);
     while shutdown.recv_timeout(TICK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
@@ -63,6 +64,14 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             let now = validators::reachable_validators(&workspace).ok();
             if std::mem::replace(&mut reachable, now) != now {
                 workspace.listeners.emit_session_changed();
+            }
+        }
+        let news = (indexed_height, workspace.network().map(node::Network::exchange_version));
+        if ticks.is_multiple_of(REPORT_STAGGER_TICKS) || last_news != Some(news) {
+            last_news = Some(news);
+            let caught_up = sealed::catch_up(&workspace);
+            if !std::mem::replace(&mut sharing_failed, caught_up.is_err()) {
+                warn_on_error("exchange profiles and erasures", caught_up);
             }
         }
         ticks = ticks.wrapping_add(1);

@@ -8,9 +8,10 @@ use crate::business::alliance::connect::{self, NodeOptions};
 use crate::business::alliance::{local_state, upgrade};
 use crate::core::keys::{ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::listeners::Listeners;
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
 use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{direct_exchange, mailbox, sample};
+use crate::features::{direct_exchange, mailbox, sample, sealed};
 use ledger::validators::{Clock as GenesisClock, Profile};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
 use node::{
@@ -208,6 +209,7 @@ pub(crate) fn open_with(
         direct_exchange::open(&workspace)?;
         workspace.set_background(background::start(Arc::downgrade(&workspace), node_options)?);
     }
+    warn_on_error("finish erasures", sealed::resume_erasures(&workspace));
     Ok(workspace)
 }
 

@@ -199,6 +199,25 @@ impl PrivateFields {
         self.local_store.delete(OPENINGS_SPACE, &record.to_string())
     }
 
+    /// What `select` returns for the openings of the records by `author`. It reads all of them.
+    ///
+    /// # Errors
+    /// If the local store cannot be read.
+    pub fn find_own<T>(&self, author: &Party, select: impl Fn(&Opening) -> Option<T>) -> Result<Vec<T>> {
+        let (mut found, mut last) = (Vec::new(), String::new());
+        loop {
+            let page = self.local_store.page(OPENINGS_SPACE, &last, PAGE_SIZE)?;
+            let Some((end, _)) = page.last() else { return Ok(found) };
+            last.clone_from(end);
+            let stored = page
+                .into_iter()
+                .filter_map(|(_, stored)| serde_json::from_value(stored).ok());
+            for own in stored.filter(|stored: &StoredOpenings| stored.author == *author) {
+                found.extend(own.openings.iter().filter_map(&select));
+            }
+        }
+    }
+
     /// Destroys one field of a record, and refuses it from now on.
     ///
     /// # Errors

@@ -118,7 +118,7 @@ pub fn join(
         return Err(ErrorCode::AlreadyFounded.into());
     }
     if let JoinAs::New(profile) = join_as {
-        compose::check_profile(profile)?;
+        check_profile_for(profile, invitation)?;
     }
     invitation.trusted_state()?;
     let mut keys = open_or_create_keystore(folder, lock)?;
@@ -196,20 +196,32 @@ pub fn join_with_offer(
     if let Some(at) = offer.validator.as_deref().filter(|_| !folder.has_ledger()) {
         // Everything is checked first, because a validator file would outlast a failed attempt.
         let at = parse_address(at).map_err(|error| error.at("validator"))?;
-        compose::check_profile(profile)?;
-        invitation.trusted_state()?;
+        check_profile_for(profile, invitation)?;
+        // A validator's name is public.
+        let public_name = profile.public_part().name;
+        let label = Some(validator_label(&public_name)).filter(|label| !label.is_empty());
         let mut keys = open_or_create_keystore(folder, lock)?;
         create_validator_with(
             folder.path(),
             local_store,
             &mut keys,
-            &validator_label(&profile.name),
+            label.as_deref().unwrap_or("Validator"),
             vec![at],
         )?;
     }
     let party = join(folder, local_store, lock, invitation, JoinAs::New(profile))?;
     application::amend(local_store, |application| application.contact = contact)?;
     Ok(party)
+}
+
+/// Validates a profile, and refuses an unlisted one if the invitation shows that the network would not take it.
+fn check_profile_for(profile: &Profile, invitation: &Invitation) -> Result<()> {
+    compose::check_profile(profile)?;
+    let rules = invitation.trusted_state()?.header().map(|header| header.rules);
+    match profile.is_unlisted() && rules == Some(systems::RuleSet::One.hash()) {
+        true => Err(ErrorCode::UnlistedTooEarly.at("profile.visibility")),
+        false => Ok(()),
+    }
 }
 
 /// A firm's name, cut to the 100 code points that the name of a validator or a network may have.

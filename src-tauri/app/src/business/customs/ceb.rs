@@ -18,7 +18,7 @@ use systems::customs::formats::ceb::{Document, Message, Particulars, known_units
 use systems::customs::trade_documents::{Day, Decimal, DeclaredLine, Measure, NamedParty, TradeDocuments};
 use systems::shared::goods::{LocalText, Mode, PartyRef};
 
-const NAMESPACE: &str = "customs";
+pub(crate) const NAMESPACE: &str = "customs";
 const PARTICULARS_KEY: &str = "ceb";
 /// Maximum characters of the goods description on the waybill.
 const MAX_WAYBILL_DESCRIPTION_CHARS: usize = 200;

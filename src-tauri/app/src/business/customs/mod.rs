@@ -17,7 +17,7 @@ mod trade_documents;
 mod units;
 
 pub(crate) use case::check;
-pub(crate) use ceb::{export as messages, save_particulars};
+pub(crate) use ceb::{NAMESPACE as PARTICULARS_NAMESPACE, export as messages, save_particulars};
 pub(crate) use draft::draft_declaration;
 pub(crate) use eu_export::eu_data_elements;
 

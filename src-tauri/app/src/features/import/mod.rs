@@ -70,6 +70,9 @@ const MAPPINGS_NAMESPACE: &str = "mappings";
 /// Local store namespace for the source file of each imported event or amendment: RecordId → [`SourceFile`].
 const SOURCES_NAMESPACE: &str = "sources";
 
+/// The namespaces that remember file names and cell values of earlier imports.
+pub(crate) const HISTORY_NAMESPACES: [&str; 3] = [IMPORTED_NAMESPACE, MAPPINGS_NAMESPACE, SOURCES_NAMESPACE];
+
 /// Previewed or started import jobs, oldest first.
 type ImportJobs = Mutex<Vec<(String, Arc<ImportJob>)>>;
 

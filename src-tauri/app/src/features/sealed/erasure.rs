@@ -1,0 +1,220 @@
+//! Finds what erasing a person destroys, shows it, and starts the erasure.
+
+use super::mentions::PersonalValues;
+use super::statements::{MAX_FIELDS, Request, Signed};
+use super::{SharedProgress, destroy, receipts};
+use crate::api::{ErasureLine, ErasurePreview, FieldId, Mention};
+use crate::core::backup::{BACKUP_FOLDER, list_folder};
+use crate::core::convert::{parse_subject, saturating_u32};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result, UserError};
+use crate::features::sign;
+use crate::query::names;
+use crate::records::private::find_record;
+use crate::records::profiles::{self, PendingVersions, Version};
+use crate::records::subjects::main_subject;
+use crate::records::submit::{signed_from_receipts, submit_with_timeout};
+use crate::reference::spelling::spelling_key;
+use ledger::{Opening, Party, Record, Subject};
+use node::PrivateValue;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::parties::records::{PartnerNamed, Profile, Visibility};
+use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, is_sealed_field, profile_of};
+use systems::shared::amendment::{Amendment, Lifecycle};
+use systems::shared::goods::LocalText;
+
+/// Characters shown of a text that mentions a person.
+const MAX_EXCERPT_CHARS: usize = 200;
+
+/// A person in one of our profiles.
+struct Person {
+    subject: Subject,
+    /// All versions of that profile, not opened.
+    versions: Vec<Version>,
+    /// The private fields that hold the person.
+    fields: Vec<FieldId>,
+    values: PersonalValues,
+}
+
+fn find_person(workspace: &Workspace, subject: &str, contact: Option<&str>) -> Result<Person> {
+    let subject = parse_subject(subject)?;
+    let versions = PendingVersions::load(workspace, &[])?.versions(workspace, &subject)?;
+    let is_partner = versions.first().map(|(_, first)| first.partner().is_some());
+    if subject.owner() != Some(workspace.party()) || !is_partner.is_some_and(|partner| partner || contact.is_some()) {
+        return Err(ErrorCode::ErasureNoPerson.at("subject").with("value", subject));
+    }
+    let key = |name: &str| {
+        Some(spelling_key(name))
+            .filter(|key| !key.is_empty())
+            .unwrap_or(name.to_owned())
+    };
+    let mut fields = Vec::new();
+    for (record, _) in &versions {
+        let values = profiles::field_values(&profiles::held_openings(workspace, record)?);
+        let holds_person = |name: &&String| match contact {
+            None => is_sealed_field(name),
+            Some(contact) => {
+                let held = values.get(*name).and_then(|value| value["name"].as_str());
+                name.starts_with(CONTACT_PREFIX) && held.is_some_and(|held| key(held) == key(contact))
+            }
+        };
+        let names = record.commits().iter().map(|commitment| &commitment.name);
+        fields.extend(names.filter(holds_person).map(|name| FieldId {
+            name: name.clone(),
+            record: record.id(),
+        }));
+    }
+    if let Some(contact) = contact.filter(|_| fields.is_empty()) {
+        return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
+    }
+    let values = destroy::personal_values(workspace, &subject, contact.is_some(), &fields)?;
+    Ok(Person {
+        subject,
+        versions,
+        fields,
+        values,
+    })
+}
+
+fn party_names(workspace: &Workspace, parties: impl IntoIterator<Item = Party>) -> Result<Vec<LocalText>> {
+    let others = parties.into_iter().filter(|party| *party != workspace.party());
+    others.map(|party| receipts::firm_name(workspace, &party)).collect()
+}
+
+/// Our other private fields and documents that mention the person.
+fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>> {
+    let us = workspace.party();
+    let mentioning = |opening: &Opening| {
+        let private = PrivateValue::from_opening(opening)?;
+        let text = person.values.find(&private.value)?.to_owned();
+        Some((opening.clone(), text, private.readers))
+    };
+    let mut found = workspace.private.find_own(&us, mentioning)?;
+    let documents = workspace.attachments().into_iter().flat_map(|index| index.all());
+    let documents = documents.filter(|one| one.author == us && person.values.occur_in(&one.document.name));
+    found.extend(documents.map(|one| (one.opening, one.document.name, one.document.readers)));
+    let mut mentions = Vec::new();
+    for (opening, text, readers) in found {
+        let field = FieldId {
+            name: opening.name.clone(),
+            record: opening.record,
+        };
+        let record = find_record(workspace, &field.record);
+        // Another firm's profile is no mention, even if that firm is named after the person.
+        if person.fields.contains(&field) || (field.name == PROFILE_FIELD && record.is_some()) {
+            continue;
+        }
+        let about = record.as_ref().map(main_subject).transpose()?;
+        let holders = destroy::holders(workspace, std::slice::from_ref(&field))?;
+        mentions.push(Mention {
+            row: about.map(|about| names::row(workspace, &about)).transpose()?,
+            text: text.chars().take(MAX_EXCERPT_CHARS).collect(),
+            retained: record.is_some() && !field.name.starts_with(CONTACT_PREFIX) && !destroy::is_text(&opening),
+            readers: party_names(workspace, holders.into_iter().chain(readers).collect::<BTreeSet<_>>())?,
+            field,
+        });
+    }
+    Ok(mentions)
+}
+
+/// What erasing a partner, or a contact person of it or of our own firm, would destroy.
+pub(crate) fn preview_erasure(workspace: &Workspace, subject: &str, contact: Option<&str>) -> Result<ErasurePreview> {
+    let person = find_person(workspace, subject, contact)?;
+    let records: BTreeSet<_> = person.fields.iter().map(|field| field.record).collect();
+    let mut profiles = person.versions.iter().filter_map(|(_, payload)| profile_of(payload));
+    let backups = list_folder(&workspace.data_path().join(BACKUP_FOLDER)).unwrap_or_default();
+    Ok(ErasurePreview {
+        name: match contact {
+            Some(name) => LocalText::in_all_languages(name),
+            None => names::row(workspace, &person.subject)?.name,
+        },
+        values: person.values.texts.clone(),
+        versions: saturating_u32(records.len() as u64),
+        mentions: find_mentions(workspace, &person)?,
+        local_entries: saturating_u32(person.values.local_entries(workspace)?.len() as u64),
+        holders: party_names(workspace, destroy::holders(workspace, &person.fields)?)?,
+        in_clear: contact.is_none() && profiles.any(|profile| !profile.is_unlisted()),
+        backups: saturating_u32(backups.len() as u64),
+    })
+}
+
+/// The validated amendment that archives a partner and leaves it no name.
+fn archiving_record(workspace: &Workspace, person: &Person) -> Result<Vec<Record>> {
+    let newest = person.versions.last().and_then(|(_, payload)| payload.partner());
+    let Some((partner, state)) = newest.zip(workspace.pending_state(&person.subject)?) else {
+        return Ok(Vec::new());
+    };
+    let unlisted = Profile {
+        visibility: Some(Visibility::Unlisted),
+        ..partner.profile.clone()
+    };
+    let details = PartnerNamed {
+        profile: unlisted.public_part(),
+        brought: None,
+        ..partner.clone()
+    };
+    let amendment = Amendment {
+        lifecycle: Lifecycle::Archived,
+        ..Amendment::following(state.version(), details)
+    };
+    let records = sign::sign_payloads(workspace, &[Payload::PartnerAmended(amendment)])?;
+    sign::find_problems(workspace, &records)?
+        .into_iter()
+        .next()
+        .map_or(Ok(records), Err)
+}
+
+/// Erases a person and the chosen mentions here, and asks all who hold copies to do so.
+pub(crate) fn erase(
+    workspace: &Workspace,
+    subject: &str,
+    contact: Option<&str>,
+    chosen: Vec<FieldId>,
+) -> Result<Vec<ErasureLine>> {
+    let progress = workspace.extension::<SharedProgress>();
+    let _exclusive = progress.lock();
+    let person = find_person(workspace, subject, contact)?;
+    let mentions: BTreeSet<FieldId> = find_mentions(workspace, &person)?
+        .into_iter()
+        .map(|one| one.field)
+        .collect();
+    if let Some(other) = chosen.iter().find(|field| !mentions.contains(field)) {
+        let error = ErrorCode::ErasureUnknownMention.at("mentions");
+        return Err(error.with("value", format!("{} {}", other.record, other.name)));
+    }
+    let fields: Vec<FieldId> = person
+        .fields
+        .iter()
+        .cloned()
+        .chain(BTreeSet::from_iter(chosen))
+        .collect();
+    let mut requests = Vec::new();
+    // A partner that was never sealed has no fields, but may be in drafts.
+    for fields in fields
+        .chunks(MAX_FIELDS)
+        .chain(fields.is_empty().then_some(&fields[..]))
+    {
+        let request = Request {
+            contact: contact.is_some(),
+            fields: fields.to_vec(),
+            height: workspace.height() + 1,
+            party: workspace.party(),
+            subject: person.subject.clone(),
+            time: workspace.clock.now(),
+        };
+        let request = Signed::new(workspace, request)?;
+        if request.verify(workspace)? != Some(true) {
+            return Err(UserError::relayed("shared.mandate"));
+        }
+        requests.push(request);
+    }
+    if contact.is_none() {
+        signed_from_receipts(submit_with_timeout(workspace, archiving_record(workspace, &person)?)?)?;
+    }
+    for request in requests {
+        destroy::save_request(workspace, request, true)?;
+    }
+    destroy::resume(workspace)?;
+    receipts::erasure_lines(workspace)
+}
