@@ -7,6 +7,7 @@ mod credit;
 mod customs;
 mod demo;
 mod documents;
+mod erasure;
 mod governance;
 mod grants;
 mod import_export;
@@ -134,6 +135,14 @@ enum Command {
     Documents {
         #[command(subcommand)]
         command: documents::DocumentsCommand,
+    },
+    /// Erase a contact person, or a partner who is a natural person, here and at the companies that hold a copy.
+    Erase(erasure::EraseArgs),
+    /// List the erasures, and who has and has not returned a receipt.
+    Erasures {
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
     },
     /// Evaluate contracts.
     Contract {
@@ -314,6 +323,8 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Export(export) => import_export::export(context, &export),
         Command::Network { command } => network::run(context, command),
         Command::Documents { command } => documents::run(context, &command),
+        Command::Erase(args) => erasure::erase(context, &args),
+        Command::Erasures { json } => erasure::list(context, json),
         Command::Contract { command } => contract::run(context, &command),
         Command::Moved(args) => record_effects::run(context, &args),
         Command::Grants { command } => grants::run(context, &command),

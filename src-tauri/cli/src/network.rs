@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use std::net::{Ipv4Addr, TcpListener};
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
-use systems::parties::records::{Profile, Role};
+use systems::parties::records::{Profile, Role, Visibility};
 
 /// Default port of the first validator.
 const DEFAULT_PORT: u16 = 4747;
@@ -203,6 +203,9 @@ pub(super) struct JoinArgs {
     /// The firm's role in trade.
     #[arg(long, value_enum, default_value_t = RoleArg::Exporter)]
     role: RoleArg,
+    /// Keep the firm's name off the ledger; only the operators and those it deals with learn it.
+    #[arg(long)]
+    unlisted: bool,
     #[command(flatten)]
     offer: OfferArgs,
     /// Go on as `sealroad validator`.
@@ -399,7 +402,10 @@ fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8> {
 
 fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
     let invitation = Invitation::parse(&read_file(&join.file)?)?;
-    let profile: Profile = setup::minimal_profile(&join.name, &join.country, join.role.into());
+    let profile = Profile {
+        visibility: join.unlisted.then_some(Visibility::Unlisted),
+        ..setup::minimal_profile(&join.name, &join.country, join.role.into())
+    };
     let folder = DataFolder::open(context.folder()?)?;
     let local_store = node::LocalStore::open(&folder)?;
     let lock = client::new_key_lock(context, folder.path())?;

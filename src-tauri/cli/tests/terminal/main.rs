@@ -4,6 +4,7 @@
 
 mod credit;
 mod customs;
+mod erasure;
 mod maintenance;
 
 use serde_json::Value;

@@ -1,0 +1,30 @@
+//! Tests `sealroad erase` and `sealroad erasures` on an imported partner.
+
+use super::{TempFolder, sealroad, stdout_json};
+
+#[test]
+fn erase_shows_first_and_destroys_only_when_confirmed() {
+    let folder = TempFolder::new();
+    let (data, file) = (folder.path_of("data"), folder.path_of("sheet.csv"));
+    let sheet = "Shipment;Shipper;Consignee;From;To;Mode;Remarks\nS1;My firm;Ottilie Quandt;CNSHG;DEHAM;sea;Call Ottilie Quandt\n";
+    std::fs::write(&file, sheet).unwrap();
+    let run = |arguments: &[&str]| sealroad(&[arguments, &["--data", &data]].concat());
+    let imported = run(&["import", &file, "--as", "shipments"]);
+    assert!(imported.status.success(), "{imported:?}");
+    let holds_name = || {
+        let files = std::fs::read_dir(&data).unwrap();
+        let mut contents = files.map(|entry| std::fs::read(entry.unwrap().path()).unwrap_or_default());
+        contents.any(|bytes| String::from_utf8_lossy(&bytes.to_ascii_lowercase()).contains("quandt"))
+    };
+    let shown = String::from_utf8(run(&["erase", "Ottilie Quandt"]).stdout).unwrap();
+    assert!(
+        shown.contains("Also destroyed: S1") && shown.contains("--yes"),
+        "{shown}"
+    );
+    assert!(holds_name());
+    assert_eq!(run(&["erase", "Nobody", "--yes"]).status.code(), Some(2));
+    let erased = run(&["erase", "Ottilie Quandt", "--yes"]);
+    assert!(erased.status.success() && !holds_name(), "{erased:?}");
+    let erasures = stdout_json(&run(&["erasures", "--json"]));
+    assert_eq!(erasures[0]["fields"], 2, "{erasures:#}");
+}
