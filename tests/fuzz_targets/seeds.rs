@@ -37,6 +37,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "invitation" => invitation_seeds(),
         "credit" => super::credit::seeds(),
         "application" => super::applications::seeds(),
+        "profile" => super::profiles::seeds(),
         "label" => label_seeds(),
         "sheet" => import_file_seeds(),
         "workbook" => workbook_seeds(),
