@@ -266,6 +266,11 @@ impl Company {
                 // The previous page and its buttons stay until the new one has loaded.
                 desktop.find(&page).await.map(|_| ())
             }
+            // A partner's subject does not show its number.
+            "finds-partner" => {
+                self.search(rest, "[data-testid^=\"hit-partner:\"]").await?;
+                desktop.find("[data-testid^=\"detail-partner:\"]").await.map(|_| ())
+            }
             "finds" => self.search(more, &testid_selector(&format!("hit-{first}"))).await,
             "says" => self.open_form(rest).await,
             "enters" => desktop.activate(&testid_selector(rest)).await,

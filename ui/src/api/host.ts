@@ -23,6 +23,9 @@ export interface Replies {
   open: G.Detail;
   trace: G.Trace;
   parties: G.PartyView[];
+  "erase-preview": G.ErasurePreview;
+  erase: G.ErasureLine[];
+  erasures: G.ErasureLine[];
   "save-draft": G.Draft;
   drafts: G.Draft[];
   "discard-draft": G.Done;

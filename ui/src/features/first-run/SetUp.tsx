@@ -12,6 +12,7 @@ import { FormFoot, Lead, QuietButton, SubmitForm } from "../../components/Blocks
 import { ErrorBanner } from "../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../shared/controls";
 import { assembleBody } from "../../shared/form/assemble";
+import { VISIBILITY } from "../../shared/form/commonFields";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
 import type { Invitation } from "./invitation";
@@ -97,9 +98,11 @@ export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void })
   const { error } = mutation;
   // Until roles are chosen, an applicant outside China is taken for a buyer.
   const roles = [kind === "join" && entered.country && entered.country !== "CN" ? "buyer" : "exporter"];
-  const values = { roles, ...entered };
+  const values = { roles, visibility: "listed", ...entered };
   const set = ({ roles: next, ...rest }: FormValues) => setEntered(next === roles ? rest : { ...rest, roles: next });
-  const assembled = assembleBody(FIELDS, values);
+  // A founder's name is that of its validator, and a solo ledger has no other readers.
+  const fields = kind === "join" ? [...FIELDS, VISIBILITY] : FIELDS;
+  const assembled = assembleBody(fields, values);
   const short = secret.length < MIN_PASSPHRASE_LENGTH;
   const isAboutProfile = error?.field?.startsWith("profile.");
   const refused: UserError[] = error && isAboutProfile ? [{ ...error, field: error.field?.slice(8) ?? null }] : [];
@@ -107,7 +110,7 @@ export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void })
   const submit = () => {
     setSubmitted(true);
     if (assembled.problems.length || short) return;
-    const profile = { ...assembled.body, identifiers: [] } as unknown as Profile;
+    const profile = { visibility: "listed", ...assembled.body, identifiers: [] } as unknown as Profile;
     mutation.mutate(buildRequest(mode, profile, secret, extras));
   };
   const tooShort = submitted && short && t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH });
@@ -120,7 +123,7 @@ export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void })
       {!isShownByInput && <ErrorBanner error={error} />}
       <Fields
         kind="set-up"
-        fields={FIELDS}
+        fields={fields}
         values={values}
         problems={submitted ? [...assembled.problems, ...refused] : refused}
         detail={null}

@@ -138,6 +138,8 @@ function ShipmentFacts({
         [t("fields.voyage"), imported("voyage")],
         [t("fields.imported.incoterm"), imported("incoterm")],
         [t("fields.customer"), imported("customer")],
+        [t("fields.from_address"), imported("from_address")],
+        [t("fields.to_address"), imported("to_address")],
         [t("fields.remarks"), imported("remarks")],
         [t("fields.cargo.description"), cargo?.description],
         [t("fields.packages"), cargo && f.number(cargo.packages)],

@@ -24,6 +24,7 @@ import { useSession } from "../../shared/session";
 import { TimelineSection } from "../../shared/Timeline";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { PartyActivity } from "./PartyActivity";
+import { Persons } from "./Persons";
 
 const COLUMNS: readonly ColumnName[] = ["name", "number", "status", "country", "at", "owner"];
 const ADD_PARTNER_KIND = "parties.partner-named";
@@ -39,6 +40,9 @@ export function PartiesPage() {
             {t("grants.title")}
           </SecondaryButton>
         )}
+        <SecondaryButton size="sm" onClick={() => navigate(["parties", "erasures"])} data-testid="open-erasures">
+          {t("erasure.title")}
+        </SecondaryButton>
         <WhenUnlocked>
           <CreateButton kind={ADD_PARTNER_KIND} />
         </WhenUnlocked>
@@ -78,11 +82,14 @@ export function PartyDetail({ detail }: DetailProps) {
             [t("fields.address"), profile.address],
             [t("fields.roles"), f.list(profile.roles.map((role) => t(`values.roles.${role}`)))],
             ...profile.identifiers.map((id): [string, string] => [t(`values.scheme.${id.scheme}`), id.value]),
+            [t("fields.visibility"), profile.visibility && t(`values.visibility.${profile.visibility}`)],
             [t("fields.key"), !listed && view.party && <Mono>{view.party}</Mono>],
           ]}
         />
+        {view.undisclosed && <Note>{t("parties.undisclosed")}</Note>}
         {!view.party && <Note>{t("parties.no-key")}</Note>}
       </DetailTop>
+      <Persons detail={detail} view={view} />
       {view.party && <PartyActivity party={view.party} />}
       {view.mandates.length > 0 && (
         <Section title={t("parties.mandates")}>

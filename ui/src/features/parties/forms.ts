@@ -1,16 +1,17 @@
 // Form definitions for party profiles, partners, mandates and keys.
 
-import type { Profile } from "../../api/generated";
+import type { JsonValue, Profile } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
-import { NUMBER, REASON } from "../../shared/form/commonFields";
+import { NUMBER, REASON, VISIBILITY } from "../../shared/form/commonFields";
 import { asStandalone, type Field, type Form, type FormContext } from "../../shared/form/spec";
+import type { Body } from "../../shared/payload";
 
 const IDENTIFIER_SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
 const ROLES = ("manufacturer exporter buyer carrier forwarder warehouse inspector authority lender" as const).split(
   " ",
 );
 
-export const PROFILE_FIELDS: Field[] = [
+const PROFILE_FIELDS: Field[] = [
   { path: "name", type: "local", abroad: true },
   { path: "country", type: "country" },
   { path: "address", type: "text", optional: true, wide: true },
@@ -23,7 +24,22 @@ export const PROFILE_FIELDS: Field[] = [
       { path: "value", type: "text" },
     ],
   },
+  {
+    path: "contacts",
+    type: "list",
+    optional: true,
+    empty: false,
+    fields: [
+      { path: "name", type: "text" },
+      { path: "position", type: "text", optional: true },
+      { path: "email", type: "text", optional: true },
+      { path: "phone", type: "text", optional: true },
+    ],
+  },
 ];
+
+/** Partners are always sealed; the core falls back to the public form where the network's rules lack that. */
+const SEALED = { visibility: "unlisted" };
 
 function profileOf(from: FormContext): Profile | undefined {
   const view = from.detail?.view;
@@ -34,8 +50,8 @@ const updateProfileForm: Form = {
   kind: "parties.updated",
   home: ["parties"],
   routine: true,
-  fields: [{ path: "profile", type: "group", fields: PROFILE_FIELDS }],
-  start: (from) => ({ profile: profileOf(from) }),
+  fields: [{ path: "profile", type: "group", fields: [...PROFILE_FIELDS, VISIBILITY] }],
+  start: (from) => ({ profile: { visibility: "public", ...profileOf(from) } }),
 };
 
 const partnerForm: Form = {
@@ -43,11 +59,21 @@ const partnerForm: Form = {
   home: ["parties"],
   routine: true,
   creates: "partner",
-  fields: [NUMBER, { path: "profile", type: "group", fields: PROFILE_FIELDS }],
+  fields: [NUMBER, { path: "profile", type: "group", fields: PROFILE_FIELDS, constants: SEALED }],
   start: () => ({ profile: { identifiers: [] } }),
 };
 
-const amendPartnerForm = amendmentForm(partnerForm, "parties.partner-amended");
+const plainAmendment = amendmentForm(partnerForm, "parties.partner-amended");
+
+/** Archiving leaves the details untouched, and must not publish them again either. */
+const amendPartnerForm: Form = {
+  ...plainAmendment,
+  fixed(from, values) {
+    const body = plainAmendment.fixed?.(from, values) ?? {};
+    const details = (body.details ?? {}) as Body;
+    return { ...body, details: { ...details, profile: { ...(details.profile as Body), ...SEALED } } as JsonValue };
+  },
+};
 
 const linkPartnerForm: Form = {
   kind: "parties.partner-linked",

@@ -7,9 +7,10 @@ import { forms } from "./forms";
 
 const PartiesPage = lazyComponent(async () => (await import("./Page")).PartiesPage);
 const PartyDetail = lazyComponent(async () => (await import("./Page")).PartyDetail);
+const ErasuresPage = lazyComponent(async () => (await import("./Erasures")).ErasuresPage);
 
 export const parties = {
-  pages: { parties: () => createElement(PartiesPage) },
+  pages: { parties: () => createElement(PartiesPage), "parties/erasures": () => createElement(ErasuresPage) },
   details: { party: PartyDetail, partner: PartyDetail },
   forms,
   nav: { name: "parties", path: ["parties"], icon: IconUsers, subpages: ["sharing"] },

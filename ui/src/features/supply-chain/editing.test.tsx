@@ -148,7 +148,9 @@ it("adds a consignee without leaving the shipment", async () => {
   await userEvent.click(await screen.findByText("Germany (DE)"));
   await userEvent.click(dialog.getByTestId("save-partner"));
   await expect.poll(() => screen.getByTestId<HTMLInputElement>("field-consignee").value).toBe("Nordlicht");
-  expect(reviewedPayload(transport)).toMatchObject({ body: { profile: { name: { en: "Nordlicht" }, country: "DE" } } });
+  expect(reviewedPayload(transport)).toMatchObject({
+    body: { profile: { name: { en: "Nordlicht" }, country: "DE", visibility: "unlisted" } },
+  });
   await userEvent.click(screen.getByTestId("save"));
   await expect
     .poll(() => reviewedPayload(transport))

@@ -163,13 +163,14 @@ function parseList(field: Field, value: unknown, path: string): ParsedField {
   const parts = input.map((entry, n) => assembleBody(field.fields ?? [], entry, `${path}.${n}.`));
   const inner = parts.flatMap((part) => part.problems);
   if (parts.length < (field.minEntries ?? 0)) return { problem: "required" };
+  if (parts.length === 0 && field.empty === false) return {};
   return { value: parts.map((part) => part.body) as JsonValue, inner };
 }
 
 function parseGroup(field: Field, value: unknown, path: string): ParsedField {
   if (field.optional && !value) return {};
   const part = assembleBody(field.fields ?? [], (value ?? {}) as FormValues, `${path}.`);
-  return { value: part.body as JsonValue, inner: part.problems };
+  return { value: { ...part.body, ...field.constants } as JsonValue, inner: part.problems };
 }
 
 /**

@@ -11,3 +11,11 @@ export const PRODUCT_WITH_UNIT: Field = { path: "product", type: "subject", from
 export const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
 
 export const INCOTERMS: Incoterm[] = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];
+
+/** How much of our own profile stands on the ledger in clear. */
+export const VISIBILITY: Field = {
+  path: "visibility",
+  type: "select",
+  options: ["listed", "unlisted", "public"],
+  wide: true,
+};

@@ -85,7 +85,7 @@ export interface Field {
   optionPrefix?: string;
   /** `subject`, `subjects`: the tables to search. */
   from?: readonly Table[];
-  /** `subjects`, `texts`: whether no entries give an empty list rather than an omitted member. */
+  /** `subjects`, `texts`, `list`: whether no entries give an empty list rather than an omitted member. */
   empty?: boolean;
   /** `time`: the time is a deadline, so a date alone means the end of that day. */
   endOfDay?: boolean;
@@ -103,6 +103,8 @@ export interface Field {
   candidates?: (detail: Detail, me: string) => Array<{ id: string; kind: string; note: string }>;
   /** `list`, `group`: the nested fields. */
   fields?: Field[];
+  /** `group`: members that it always has and that no field shows. */
+  constants?: Body;
   /** `custom`: the custom field's implementation. */
   custom?: CustomField;
   /** `prices`: the priced lines, if they are not the body's `lines`. Without lines there is nothing to price. */
