@@ -4,6 +4,7 @@
 pub mod attest;
 mod credit_files;
 pub mod credit_reports;
+mod disclosed;
 pub mod driver;
 pub mod hold;
 pub mod light;

@@ -1,6 +1,7 @@
 //! Maintains `views.db`: tables and a search index that a background thread derives from the ledger. The file can be
 //! deleted at any time.
 
+mod disclosed;
 pub mod names;
 mod offers;
 mod outbox;
@@ -83,6 +84,7 @@ pub fn code_hash() -> String {
             env!("CARGO_PKG_VERSION"),
             include_str!("views.sql"),
             include_str!("mod.rs"),
+            include_str!("disclosed.rs"),
             include_str!("names.rs"),
             include_str!("offers.rs"),
             include_str!("recalls.rs"),

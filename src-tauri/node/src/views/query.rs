@@ -71,7 +71,7 @@ const CHIP_CONDITIONS: [(&str, &str); 11] = [
     ("exception", "exceptions > 0"),
     ("discrepancy", "discrepancy"),
     ("single-sourced", "single"),
-    ("recalled", "recall <> ''"),
+    ("recalled", "recall NOT IN ('', 'unknown')"),
     ("own-recall", "recall = 'own'"),
     ("inherited-recall", "recall = 'inherited'"),
     ("pending", "pending"),

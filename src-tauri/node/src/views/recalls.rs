@@ -10,6 +10,9 @@ use rusqlite::Connection;
 use systems::State;
 use systems::view::Row;
 
+/// The column `recall` of a row that depends on goods without a current disclosure.
+pub const UNKNOWN: &str = "unknown";
+
 fn links_of_type<'a>(links: &'a [Subject], prefix: &'a str) -> impl Iterator<Item = &'a Subject> {
     links.iter().filter(move |link| link.as_str().starts_with(prefix))
 }
@@ -60,19 +63,30 @@ pub fn inherit_recalls(views: &Connection, subject: &Subject, state: &State, row
         row.recalled_lots = (lots > 0).then_some(lots);
         return Ok(if lots > 0 { "lots" } else { "" });
     }
-    let sql = "SELECT 1 FROM sources CROSS JOIN rows ON subject = source WHERE derived = ?1 AND recall IN ('own', 'inherited')";
-    if row.recalled || views.prepare_cached(sql)?.exists([subject.as_str()])? {
+    let sql = "SELECT min(recall) FROM sources CROSS JOIN rows ON subject = source
+               WHERE derived = ?1 AND recall IN ('inherited', 'own', 'unknown')";
+    let gravest: Option<String> = views.query_value(sql, [subject.as_str()])?;
+    if row.recalled || gravest.as_deref().is_some_and(|recall| recall != UNKNOWN) {
         row.inherit_recall();
         return Ok("inherited");
+    }
+    if gravest.is_some() {
+        row.mark_recall_unknown();
+        return Ok(UNKNOWN);
     }
     Ok("")
 }
 
+/// The subjects that are made of, or hold, `source`.
+pub fn derived_from(views: &Connection, source: &Subject) -> Result<Vec<Subject>> {
+    query_subjects(views, "SELECT derived FROM sources WHERE source = ?1", source)
+}
+
 /// The subjects whose rows must be written again, now that the column `recall` of this one has changed.
 pub fn dependants(views: &Connection, subject: &Subject, state: &State, recall: &str) -> Result<Vec<Subject>> {
-    let mut found = query_subjects(views, "SELECT derived FROM sources WHERE source = ?1", subject)?;
+    let mut found = derived_from(views, subject)?;
     let (links, lot, counts) = match state {
-        State::Lot(lot) => (&lot.links, Some(subject), !recall.is_empty()),
+        State::Lot(lot) => (&lot.links, Some(subject), !matches!(recall, "" | UNKNOWN)),
         State::Serial(item) => (&item.links, links_of_type(&item.links, "lot:").next(), recall == "own"),
         _ => return Ok(found),
     };

@@ -15,7 +15,7 @@ use std::time::Duration;
 const BUSY_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Views {
-    fn patient_writer(&self) -> Result<Connection> {
+    pub(super) fn patient_writer(&self) -> Result<Connection> {
         let views = open_writer(&self.folder.join(VIEWS_FILE))?;
         views.busy_timeout(BUSY_TIMEOUT)?;
         views.set_prepared_statement_cache_capacity(64);

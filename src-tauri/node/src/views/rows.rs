@@ -1,7 +1,7 @@
 //! Writes the table row and search text of each changed subject to the views.
 
 use super::terms::{join_languages, search_text};
-use super::{VIEWS_FILE, names, offers, recalls};
+use super::{VIEWS_FILE, disclosed, names, offers, recalls};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
@@ -13,6 +13,7 @@ use systems::logistics::plan::plan_of;
 use systems::logistics::state::ShipmentState;
 use systems::logistics::summary;
 use systems::parties::sealed::{has_sealed_name, is_sealed_partner};
+use systems::projection::DisclosedGoods;
 use systems::shared::goods::PartyRef;
 use systems::view::{Row, has_generated_number, is_fully_packed, name_of, packing_of};
 use systems::{Entry, KindId, Payload, State};
@@ -90,6 +91,16 @@ impl<'a> RowWriter<'a> {
         self.write(&TouchedSubjects::new())
     }
 
+    /// Writes the rows of goods whose disclosure has changed, and of the listings that cite them.
+    pub fn rewrite_goods(&self, goods: &BTreeSet<Subject>) -> Result<()> {
+        self.rewrite(goods.clone())?;
+        let refresh = |lot| offers::refresh_backings(self.views, lot, &|other| self.state(other));
+        goods
+            .iter()
+            .filter(|subject| is_evidence(subject))
+            .try_for_each(refresh)
+    }
+
     /// Rewrites the row of each subject, then the rows that depend on them.
     pub fn write(&self, touched: &TouchedSubjects) -> Result<()> {
         let mut changes = Vec::with_capacity(touched.len());
@@ -99,7 +110,7 @@ impl<'a> RowWriter<'a> {
         while !self.stale.borrow().is_empty() {
             for subject in self.stale.take() {
                 // A subject without a row belongs to a block that is not indexed yet.
-                let sql = "SELECT 1 FROM rows WHERE subject = ?1";
+                let sql = "SELECT 1 FROM rows WHERE subject = ?1 UNION ALL SELECT 1 FROM disclosed WHERE subject = ?1";
                 if self.views.prepare_cached(sql)?.exists([subject.as_str()])? {
                     changes.extend(self.refresh(&subject, touched)?);
                 }
@@ -159,7 +170,17 @@ impl<'a> RowWriter<'a> {
         Ok(<[String; 1]>::try_from(found).ok().map(|[only]| only))
     }
 
+    fn disclosed(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
+        match self.ledger.light {
+            true => disclosed::disclosed_goods(self.views, subject),
+            false => Ok(None),
+        }
+    }
+
     fn state(&self, subject: &Subject) -> Option<Arc<State>> {
+        if let Some(state) = self.disclosed(subject).ok()?.and_then(|goods| goods.as_state()) {
+            return Some(Arc::new(state));
+        }
         let known = self.state_cache.borrow().get(subject).cloned();
         let found = match known {
             Some(known) => known,
@@ -205,6 +226,9 @@ impl<'a> RowWriter<'a> {
 
     /// Writes the row of a subject from `touched`, or else from the ledger.
     fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<SearchTextChange>> {
+        if let Some(goods) = self.disclosed(subject)? {
+            return self.write_disclosed_row(&goods);
+        }
         let known = touched.get(subject);
         if let Some((Some(entry), last)) = known {
             return self.write_row(subject, entry, last);
@@ -244,18 +268,44 @@ impl<'a> RowWriter<'a> {
         Ok(parse_body(&self.ledger.stored_record(number)?.record))
     }
 
+    /// The id, search text and column `recall` of a subject's row.
+    fn existing_row(&self, subject: &Subject) -> Result<Option<(i64, String, String)>> {
+        let sql = "SELECT id, words, recall FROM rows WHERE subject = ?1";
+        let found = self.views.query_first(sql, [subject.as_str()], |row| row.try_into());
+        Ok(found.optional()?)
+    }
+
+    /// Writes the row of a lot or item from its disclosure.
+    fn write_disclosed_row(&self, goods: &DisclosedGoods) -> Result<Option<SearchTextChange>> {
+        let (subject, state) = (&goods.subject, goods.as_state());
+        let (existing, recall) = (self.existing_row(subject)?, disclosed::recall_column(goods));
+        let mut row = goods.row();
+        row.shipment = self.containing_shipment(subject)?;
+        let owner = subject.owner().map(|owner| Subject::party(&owner));
+        let owner = owner.map(|owner| name_of(&owner, &|other| self.state(other)));
+        row.owner = owner.filter(|name| name.texts().next().is_some()).unwrap_or(row.owner);
+        let names = join_languages(&row.name);
+        let after = match &state {
+            Some(state) => search_text(subject, &row, state, &names, &[], &|other| self.state(other)),
+            None => row.number.to_lowercase(),
+        };
+        let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
+        if existing.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
+            let dependants = match &state {
+                Some(state) => recalls::dependants(self.views, subject, state, recall)?,
+                None => recalls::derived_from(self.views, subject)?,
+            };
+            self.stale.borrow_mut().extend(dependants);
+        }
+        let before = existing.map(|(_, words, _)| words);
+        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange { row: id, before, after }))
+    }
+
     /// Writes one row; returns its search text if that changed.
     fn write_row(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<SearchTextChange>> {
         self.missing.borrow_mut().clear();
         self.sealed.borrow_mut().clear();
-        let existing: Option<(i64, String, String)> = self
-            .views
-            .query_first(
-                "SELECT id, words, recall FROM rows WHERE subject = ?1",
-                [subject.as_str()],
-                |existing| existing.try_into(),
-            )
-            .optional()?;
+        let existing = self.existing_row(subject)?;
         if existing.is_none() {
             recalls::link_sources(self.views, subject, &entry.state)?;
         }

@@ -5,7 +5,7 @@ CREATE TABLE rows(
   status TEXT NOT NULL, place TEXT NOT NULL, at TEXT NOT NULL, due TEXT NOT NULL, expected TEXT NOT NULL,
   exceptions INTEGER NOT NULL, single INTEGER NOT NULL, owner TEXT NOT NULL, other TEXT NOT NULL, shipment TEXT NOT NULL,
   quantity INTEGER NOT NULL, code TEXT NOT NULL,
-  -- recall: 'own', 'inherited' from a source, of some of its 'lots', or empty.
+  -- recall: 'own', 'inherited' from a source, of some of its 'lots', 'unknown', or empty.
   recall TEXT NOT NULL, discrepancy INTEGER NOT NULL, pending INTEGER NOT NULL, row TEXT NOT NULL, words TEXT NOT NULL);
 CREATE INDEX rows_type_at ON rows(type, at);
 -- Covers the counts of the filter chips.
@@ -20,6 +20,8 @@ CREATE INDEX parts_id ON parts(id);
 -- The inputs of lots and items and the contents of shipments, for propagating recalls and locating shipped goods.
 CREATE TABLE sources(derived TEXT NOT NULL, source TEXT NOT NULL, PRIMARY KEY(derived, source)) WITHOUT ROWID;
 CREATE INDEX sources_source ON sources(source, derived);
+-- What disclosures say of lots and items whose records are withheld. The app derives it from the files that it stores.
+CREATE TABLE disclosed(subject TEXT PRIMARY KEY, goods TEXT NOT NULL) WITHOUT ROWID;
 -- The recalled lots and items of each product.
 CREATE TABLE recalled(product TEXT NOT NULL, lot TEXT NOT NULL, goods TEXT NOT NULL, PRIMARY KEY(product, lot, goods)) WITHOUT ROWID;
 -- The latest count of a shipment's packages; NULL after packing.

@@ -5,6 +5,7 @@
 //! evidence follows towards goods, so it has the same recalls; what it may not show it describes without ids or text.
 
 mod deals;
+mod disclosed;
 mod facts;
 mod goods;
 mod notices;
@@ -13,6 +14,7 @@ mod shipments;
 #[cfg(test)]
 mod tests;
 
+pub use disclosed::DisclosedGoods;
 pub use facts::*;
 
 use crate::shared::context::{Entry, Lookup};

@@ -75,7 +75,8 @@ pub fn country_name(code: &str) -> Option<LocalText> {
 }
 
 /// The name of a place in every language: from the list if its code is known, otherwise as recorded.
-pub(crate) fn localised_name(spot: &StoredPlace) -> LocalText {
+#[must_use]
+pub fn localised_name(spot: &StoredPlace) -> LocalText {
     let Some(known) = spot.locode.as_deref().and_then(trade_place) else {
         return LocalText::in_all_languages(&spot.name);
     };

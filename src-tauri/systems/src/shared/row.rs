@@ -49,6 +49,10 @@ pub struct Row {
     pub single_sourced: bool,
     /// It is under recall, directly or through its inputs or contents.
     pub recalled: bool,
+    /// True if it may be under recall: it is, holds or was made from goods without a current disclosure.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recall_unknown: Option<bool>,
     /// Goods: the latest shipment that carried all of it.
     pub shipment: Option<String>,
     /// The name of the party that created it.
@@ -108,6 +112,7 @@ impl Row {
             exceptions: 0,
             single_sourced: false,
             recalled: false,
+            recall_unknown: None,
             shipment: None,
             owner: LocalText::default(),
             recalled_lots: None,
@@ -125,6 +130,14 @@ impl Row {
         self.recalled = true;
         if self.r#type != "shipment" {
             "recalled".clone_into(&mut self.status);
+        }
+    }
+
+    /// Marks goods or a shipment of which a recall cannot be ruled out.
+    pub fn mark_recall_unknown(&mut self) {
+        self.recall_unknown = Some(true);
+        if self.status == "ok" {
+            "recall-unknown".clone_into(&mut self.status);
         }
     }
 

@@ -32,7 +32,9 @@ impl Node {
         valid.next().ok_or(NodeError::NotAttested)
     }
 
-    fn openings_for(&self, file: &Disclosure, openings: &[Opening]) -> Vec<Opening> {
+    /// Those of `openings` whose record a file shows and whose readers include its audience.
+    #[must_use]
+    pub fn openings_for(&self, file: &Disclosure, openings: &[Opening]) -> Vec<Opening> {
         // After a storage error, a field stays closed.
         let lookup = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.state);
         let is_for_audience = |opening: &&Opening| {

@@ -1,0 +1,42 @@
+//! Gives access to what disclosures say of the lots and items that a light node may not read whole.
+
+use crate::error::Result;
+use crate::runtime::node::Node;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::projection::DisclosedGoods;
+
+impl Node {
+    /// What is known of a withheld lot or item. It takes the place of [`Node::entry`], which is absent or out of date.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn disclosed_goods(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
+        self.views.disclosed_goods(subject)
+    }
+
+    /// The subjects for which there are [`Node::disclosed_goods`].
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn disclosed_subjects(&self) -> Result<BTreeSet<Subject>> {
+        self.views.disclosed_subjects()
+    }
+
+    /// The shipments that hold a lot or item, and the lots and items made directly from it, as far as they are known here.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn derived_from(&self, goods: &Subject) -> Result<Vec<Subject>> {
+        self.views.derived_from(goods)
+    }
+
+    /// Shows `goods` as disclosed, unless newer facts are known, and `readable` from their records again. Returns the
+    /// subjects that changed. Like all derived data, the goods may be discarded when the node starts.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn set_disclosed(&self, goods: &[DisclosedGoods], readable: &[Subject]) -> Result<BTreeSet<Subject>> {
+        self.read(|ledger| self.views.set_disclosed(ledger, goods, readable))
+    }
+}

@@ -1,0 +1,97 @@
+//! Holds what disclosures say of other firms' lots and items, whose records a light node may not read. Their rows are
+//! written from it, so that they can be listed and searched and their recalls reach shipments and products.
+
+use super::rows::RowWriter;
+use super::{VIEWS_FILE, Views, recalls};
+use crate::error::{NodeError, Result};
+use crate::store::{Sql, Store};
+use ledger::Subject;
+use rusqlite::{Connection, TransactionBehavior};
+use std::collections::BTreeSet;
+use systems::projection::DisclosedGoods;
+
+/// What is stored about a subject.
+pub fn disclosed_goods(views: &Connection, subject: &Subject) -> Result<Option<DisclosedGoods>> {
+    if !["lot:", "item:"].iter().any(|of| subject.as_str().starts_with(of)) {
+        return Ok(None);
+    }
+    let sql = "SELECT goods FROM disclosed WHERE subject = ?1";
+    let text: Option<String> = views.query_optional(sql, [subject.as_str()])?;
+    let goods = text.map(|text| serde_json::from_str(&text)).transpose();
+    goods.map_err(|error| NodeError::damaged(VIEWS_FILE, error))
+}
+
+/// The value of the column `recall` for disclosed goods.
+pub fn recall_column(goods: &DisclosedGoods) -> &'static str {
+    match goods
+        .recalls()
+        .map(|recall| recall.names.contains(&goods.subject))
+        .max()
+    {
+        Some(true) => "own",
+        Some(false) => "inherited",
+        None if goods.current => "",
+        None => recalls::UNKNOWN,
+    }
+}
+
+/// Stores goods unless the same or newer ones are stored; false if nothing changes.
+fn store(views: &Connection, goods: &DisclosedGoods) -> Result<bool> {
+    if disclosed_goods(views, &goods.subject)?.is_some_and(|known| known == *goods || known.as_of > goods.as_of) {
+        return Ok(false);
+    }
+    let text = serde_json::json!(goods).to_string();
+    views.execute_cached(
+        "REPLACE INTO disclosed VALUES(?1, ?2)",
+        [goods.subject.as_str(), text.as_str()],
+    )?;
+    if let Some(lot) = goods.facts.as_ref().and_then(|facts| facts.lot.as_ref()) {
+        recalls::insert_link(views, &goods.subject, lot)?;
+    }
+    Ok(true)
+}
+
+impl Views {
+    /// What a disclosure says of a lot or item.
+    pub fn disclosed_goods(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
+        self.read(|views| disclosed_goods(views, subject))
+    }
+
+    /// All subjects whose rows come from disclosures.
+    pub fn disclosed_subjects(&self) -> Result<BTreeSet<Subject>> {
+        let found: Vec<String> = self.read(|views| views.query_column("SELECT subject FROM disclosed", []))?;
+        Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
+    }
+
+    /// The shipments that hold these goods, and the lots and items made directly from them.
+    pub fn derived_from(&self, goods: &Subject) -> Result<Vec<Subject>> {
+        self.read(|views| recalls::derived_from(views, goods))
+    }
+
+    /// Stores `goods`, forgets `readable`, whose rows come from the ledger again, and returns the subjects that changed.
+    pub fn set_disclosed(
+        &self,
+        ledger: &Store,
+        goods: &[DisclosedGoods],
+        readable: &[Subject],
+    ) -> Result<BTreeSet<Subject>> {
+        let _writing = self.write_lock.lock();
+        let mut views = self.patient_writer()?;
+        let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let mut changed = BTreeSet::from_iter(readable.iter().cloned());
+        for subject in readable {
+            transaction.execute_cached("DELETE FROM disclosed WHERE subject = ?1", [subject.as_str()])?;
+            if let Some(stored) = ledger.subject(subject)? {
+                recalls::link_sources(&transaction, subject, &stored.entry.state)?;
+            }
+        }
+        for one in goods {
+            if store(&transaction, one)? {
+                changed.insert(one.subject.clone());
+            }
+        }
+        RowWriter::new(&transaction, ledger).rewrite_goods(&changed)?;
+        transaction.commit()?;
+        Ok(changed)
+    }
+}
