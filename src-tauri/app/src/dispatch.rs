@@ -196,7 +196,19 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::PinNetwork { anchor } => to_json(trusted_networks::pin(&app.trust_store(), &anchor)?),
         Call::UnpinNetwork { network } => to_json(trusted_networks::unpin(&app.trust_store(), &network)?),
         Call::Pinned {} => to_json(trusted_networks::list(&app.trust_store())?),
-        Call::Export { subject, record, r#as } => to_json(export::export(&*workspace()?, subject, record, &r#as)?),
+        Call::Export {
+            subject,
+            record,
+            r#as,
+            r#for,
+        } => to_json(export::export(
+            &*workspace()?,
+            subject,
+            record,
+            &r#as,
+            r#for.as_deref(),
+        )?),
+        Call::Audiences { subject } => to_json(export::audience::choices(&*workspace()?, &subject)?),
         Call::Paper {
             paper: kind,
             subject,

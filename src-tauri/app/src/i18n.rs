@@ -85,6 +85,7 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "reading",
     "sealed",
     "supply-chain",
+    "audience",
     "cli",
     "errors",
     "import",

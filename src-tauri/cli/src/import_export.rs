@@ -115,6 +115,10 @@ pub(super) struct ExportArgs {
     /// record.
     #[arg(long = "as", value_parser = ["evidence", "epcis", "credential", "vc", "customs-data", "anchor"])]
     kind: Option<String>,
+    /// Whom evidence or a credential is for: `public`, or a party or partner by id or name. Suppliers and other customers
+    /// are then withheld. Defaults to `full`, which withholds nothing.
+    #[arg(long = "for", value_name = "AUDIENCE", conflicts_with = "anchor")]
+    audience: Option<String>,
     /// Export the network's anchor instead.
     #[arg(long, conflicts_with_all = ["subject", "record"])]
     anchor: bool,
@@ -253,12 +257,13 @@ pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
         return Err(ErrorCode::FolderMissing.with("path", folder.display()));
     }
     let (client, _copy) = super::maintenance::open_existing(context)?;
-    let exported = client.call(json!({
-        "call": "export",
-        "subject": export.subject,
-        "record": export.record,
-        "as": kind,
-    }))?;
+    let mut call = json!({ "call": "export", "subject": export.subject, "record": export.record, "as": kind });
+    if let Some(audience) = export.audience.as_deref().filter(|audience| *audience != "full") {
+        // The keys sign the statement on a solo ledger, and the request to the validators otherwise.
+        client.ensure_ready(context, false)?;
+        call["for"] = json!(audience);
+    }
+    let exported = client.call(call)?;
     let content = exported["content"].as_str().unwrap_or_default();
     context.save(&export.out, &decode_base64(content, "content")?)?;
     Ok(0)

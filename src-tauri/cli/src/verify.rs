@@ -5,11 +5,14 @@ use super::{CliContext, print_json, read_file, read_up_to};
 use crate::output::{errln, outln};
 use app::Result;
 use app::core::convert::{in_language, parse_anchor};
+use app::features::attested;
 use app::features::verify::{contract_view, open_recalls, report_json, verified_evidence};
-use ledger::{Evidence, Report, Trust, Verdict};
+use ledger::disclosure::Disclosure;
+use ledger::{Report, Subject, Trust, Verdict};
 use serde_json::json;
 use std::path::Path;
 use systems::supply_chain::records::Hazard;
+use systems::supply_chain::view::RecallView;
 
 /// Verifies a file. Only the network given with `--anchor` is trusted, never one merely stored on this machine.
 pub(super) fn run(
@@ -34,10 +37,13 @@ pub(super) fn run(
     let report = ledger::verify(&bytes, &trust, not_before);
     if json {
         print_json(&report_json(&report)?)?;
+    } else if let Some(file) = attested::verified_disclosure(&report, &bytes) {
+        print_attested(context, &file);
+        print_report(context, &report, Some(file.statement.about.as_str()));
     } else {
         let evidence = verified_evidence(&report, &bytes);
-        if let Some(evidence) = &evidence {
-            print_recalls(context, evidence);
+        for (recall, goods) in evidence.iter().flat_map(open_recalls) {
+            print_recall(context, &recall, &goods);
         }
         let about = evidence.as_ref().map(|evidence| evidence.about.to_string());
         print_report(context, &report, about.as_deref());
@@ -48,23 +54,39 @@ pub(super) fn run(
     Ok(report.verdict().exit_code())
 }
 
-/// Prints recalls of any goods in the file. They come first, because the holder must act on them.
-fn print_recalls(context: &CliContext, evidence: &Evidence) {
-    for (recall, goods) in open_recalls(evidence) {
-        context.print("verify.recalled", &[("goods", &goods.join(", "))]);
-        let hazard = match recall.hazard {
-            Hazard::Serious => "verify.hazard.serious",
-            Hazard::Other => "verify.hazard.other",
-            Hazard::Quality => "verify.hazard.quality",
-        };
-        outln!("  {}", context.translate(hazard, &[]));
-        let texts = [&recall.reason, &recall.instruction].map(|text| in_language(text, context.language));
-        if texts == ["", ""] {
-            outln!("  {}", context.translate("verify.recalled-unshown", &[]));
-        }
-        for sentence in texts.into_iter().filter(|sentence| !sentence.is_empty()) {
-            outln!("  {sentence}");
-        }
+/// Prints what evidence for an audience says: the recalls, or that there is none, and then the goods.
+fn print_attested(context: &CliContext, file: &Disclosure) {
+    let (summary, recalls) = (attested::summary(file), attested::recalls(file));
+    for (recall, goods) in &recalls {
+        let goods: Vec<&str> = goods.iter().map(Subject::as_str).collect();
+        print_recall(context, recall, &goods);
+    }
+    let is_lot_or_item = |subject: &Subject| !subject.as_str().starts_with("product:");
+    if recalls.is_empty() && summary.goods.iter().any(|goods| is_lot_or_item(&goods.subject)) {
+        context.print("disclosed.no-recall", &[("time", &file.head.time.to_string())]);
+    }
+    for line in attested::summary_lines(&summary, context.language) {
+        outln!("{line}");
+    }
+}
+
+/// Prints a recall of goods in the file. Recalls come first, because the holder must act on them.
+fn print_recall(context: &CliContext, recall: &RecallView, goods: &[&str]) {
+    context.print("verify.recalled", &[("goods", &goods.join(", "))]);
+    let hazard = match recall.hazard {
+        Hazard::Serious => "verify.hazard.serious",
+        Hazard::Other => "verify.hazard.other",
+        Hazard::Quality => "verify.hazard.quality",
+    };
+    outln!("  {}", context.translate(hazard, &[]));
+    let texts = [&recall.reason, &recall.instruction].map(|text| in_language(text, context.language));
+    if texts == ["", ""] {
+        outln!("  {}", context.translate("verify.recalled-unshown", &[]));
+    }
+    for sentence in texts.into_iter().filter(|sentence| !sentence.is_empty()) {
+        outln!("  {sentence}");
+    }
+    if !recall.record.is_empty() {
         let record = context.translate("verify.recalled-record", &[("record", &recall.record)]);
         outln!("  {record}");
     }

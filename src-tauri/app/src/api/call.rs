@@ -273,6 +273,15 @@ pub enum Call {
         /// `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
         /// migrated) and `vc` (the record itself).
         r#as: String,
+        /// The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
+        /// name; none: `full`.
+        #[ts(optional)]
+        r#for: Option<String>,
+    },
+    /// List the audiences for which a subject can be exported. → [`AudienceChoices`]
+    Audiences {
+        /// The subject.
+        subject: String,
     },
     /// Render a document as PDF. → [`ExportReply`]
     Paper {
@@ -282,7 +291,7 @@ pub enum Call {
         subject: String,
         /// Its language: `en`, `zh`, `de`.
         language: String,
-        /// Embed the evidence, which names every party in the history of the goods.
+        /// Embed the evidence for the document's addressee.
         #[ts(optional)]
         evidence: Option<bool>,
     },

@@ -184,7 +184,7 @@ pub struct CaseCertificate {
 pub struct CaseOrigin {
     /// The lot.
     pub lot: String,
-    /// RecordId of the production record.
+    /// RecordId of the production record; empty if the lot's records are withheld.
     pub record: String,
     /// Place of production.
     pub place: Place,

@@ -65,6 +65,8 @@ pub enum View {
     Lot(LotView),
     /// Piece.
     Item(SerialView),
+    /// Another firm's lot or piece, whose records are withheld.
+    Disclosed(Box<systems::projection::DisclosedGoods>),
     /// Event of another system.
     Event(EventView),
     /// Shipment.

@@ -2,7 +2,7 @@
 
 use super::GeneratedFile;
 use serde::{Deserialize, Serialize};
-use systems::shared::goods::LocalText;
+use systems::shared::goods::{LocalText, Quantity};
 use ts_rs::TS;
 
 /// An exported file and what it discloses.
@@ -15,6 +15,34 @@ pub struct ExportReply {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub disclosure: Option<Disclosure>,
+    /// Of a PDF: the firm for which its embedded evidence was made.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub addressee: Option<LocalText>,
+    /// Of a PDF: true if evidence was requested and could not be obtained.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub evidence_omitted: Option<bool>,
+}
+
+/// The audiences for which evidence about a subject can be exported, besides `full`.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct AudienceChoices {
+    /// The likely one: `public`, `full` or the `id` of one of `parties`.
+    pub suggested: String,
+    /// The subject has a public disclosure.
+    pub public: bool,
+    /// The parties and partners that have to do with the subject, likeliest first.
+    pub parties: Vec<AudienceParty>,
+}
+
+/// A party or partner that evidence can be made for.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct AudienceParty {
+    /// A did:key, or the subject of a partner.
+    pub id: String,
+    /// Its name.
+    pub name: LocalText,
 }
 
 /// Summary of what a file discloses, computed from its content.
@@ -24,6 +52,14 @@ pub struct Disclosure {
     pub firms: Vec<DisclosedFirm>,
     /// Products, lots, shipments, orders and so on, by type.
     pub groups: Vec<DisclosedGroup>,
+    /// The first 50 quantities of goods.
+    pub quantities: Vec<DisclosedQuantity>,
+    /// How many quantities there are.
+    pub quantity_count: u32,
+    /// The first 50 places.
+    pub places: Vec<LocalText>,
+    /// How many places there are.
+    pub place_count: u32,
     /// It holds prices or amounts.
     pub prices: bool,
     /// It holds notes or other private fields.
@@ -59,6 +95,15 @@ pub struct DisclosedSubject {
     pub number: String,
     /// The name of a product; otherwise empty.
     pub name: LocalText,
+}
+
+/// A quantity of goods that a file states.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DisclosedQuantity {
+    /// The number of the lot or product.
+    pub number: String,
+    /// How much.
+    pub quantity: Quantity,
 }
 
 /// A type of document that can be rendered as PDF.

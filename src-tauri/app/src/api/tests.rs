@@ -68,6 +68,7 @@ fn render_bindings() -> String {
         Verdict,
         PinnedNetwork,
         ExportReply,
+        AudienceChoices,
         ImportPreview,
         ImportProgress,
         Settings,

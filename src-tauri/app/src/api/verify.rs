@@ -24,6 +24,29 @@ pub struct Verdict {
     pub timeline: Vec<TimelineEntry>,
     /// Active recalls of it or its origins; without reason and time if the file lacks the record.
     pub recalls: Vec<systems::supply_chain::view::RecallView>,
+    /// What evidence for an audience shows in place of the records that it withholds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub attested: Option<AttestedSummary>,
+}
+
+/// What the validators attest in evidence for an audience, apart from recalls.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct AttestedSummary {
+    /// False if the facts are of a newer form. Nothing is then known, not even that there is no recall.
+    pub readable: bool,
+    /// The name of the firm for which it was made; null if for the public.
+    pub audience: Option<systems::shared::goods::LocalText>,
+    /// The goods that it is about, or the first 20 of the lots or products that it covers.
+    pub goods: Vec<systems::projection::DisclosedGoods>,
+    /// How many there are.
+    pub goods_count: u32,
+    /// Revocations, voidings and corrections.
+    pub notices: Vec<systems::projection::AttestedNotice>,
+    /// Of a public code: how many parties claim it.
+    pub claimants: Option<u32>,
+    /// Of a shipment: its stage.
+    pub stage: Option<systems::view::Stage>,
 }
 
 /// Summary of a shipment in an evidence file.

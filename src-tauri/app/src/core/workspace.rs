@@ -175,8 +175,12 @@ impl Workspace {
         self.try_state(subject).ok()?
     }
 
-    /// The confirmed state of a subject, with its name if that is sealed; a failure to read it is an error.
+    /// The confirmed state of a subject, with its name if that is sealed; of withheld goods, what their disclosure shows.
+    /// A failure to read it is an error.
     pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
+        if let Some(state) = self.node.disclosed_goods(subject)?.and_then(|goods| goods.as_state()) {
+            return Ok(Some(Arc::new(state)));
+        }
         let entry = self.node.entry(subject)?;
         entry.map(|entry| self.named_state(subject, entry.state)).transpose()
     }

@@ -9,9 +9,10 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::pending::{PendingSubject, PendingView};
 use crate::query::views::build_view;
-use crate::query::{names, recalls, timeline};
+use crate::query::{disclosed, names, recalls, timeline};
 use crate::records::private;
 use ledger::{Hash, Subject};
+use systems::projection::DisclosedGoods;
 use systems::shared::goods::PartyRef;
 use systems::shared::state_parts::PendingConfirmation;
 use systems::{KindId, RuleSet, State};
@@ -20,6 +21,9 @@ use systems::{KindId, RuleSet, State};
 pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     let subject = parse_subject(subject)?;
     let subject = resolve_code(workspace, subject)?;
+    if let Some(goods) = disclosed::view(workspace, &subject)? {
+        return open_disclosed(workspace, goods);
+    }
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
     let pending = PendingView::new(workspace);
     let Some(found) = pending.find_with_outbox(&subject)? else {
@@ -78,6 +82,37 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     })
 }
 
+/// The page of a lot or item whose records are withheld. All its recalls are in `inherited_recalls`.
+fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail> {
+    let (row, inherited_recalls) = (names::row(workspace, &goods.subject)?, disclosed::recalls(&goods));
+    let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
+    let view = View::Disclosed(Box::new(goods));
+    let viewer = Viewer {
+        workspace,
+        us: workspace.party(),
+        is_owner: false,
+    };
+    let actions = business::available_actions(&view, &viewer);
+    Ok(Detail {
+        row,
+        names: names::mentioned_rows(workspace, &[mentioned])?,
+        actions: actions.into_iter().map(action_reply).collect(),
+        owed: Vec::new(),
+        inherited_recalls,
+        source: None,
+        amendment: None,
+        view,
+        timeline: Vec::new(),
+    })
+}
+
+fn action_reply((kind, refused): AvailableAction) -> Action {
+    Action {
+        kind: kind.name().to_owned(),
+        refused: refused.map(str::to_owned),
+    }
+}
+
 /// Resolves a public code to the subject that claimed it first; that subject's view shows duplicate claims.
 fn resolve_code(workspace: &Workspace, subject: Subject) -> Result<Subject> {
     let entry = workspace.node.entry(&subject)?;
@@ -99,10 +134,6 @@ fn allowed_actions(workspace: &Workspace, subject: &Subject, view: &View, state:
     let amend =
         crate::query::amendment::amendment_kind(state).map(|kind| (kind, viewer.non_owner_refusal().or(too_early)));
     let list = business::available_actions(view, &viewer);
-    let action = |(kind, refused): AvailableAction| Action {
-        kind: kind.name().to_owned(),
-        refused: refused.map(str::to_owned),
-    };
     let awaits_us = |open: &PendingConfirmation| match (&open.who, view) {
         // Orders are entered only on behalf of partners; the party linked to the partner confirms.
         (PartyRef::Partner(partner), View::Order(_)) => {
@@ -126,10 +157,6 @@ fn allowed_actions(workspace: &Workspace, subject: &Subject, view: &View, state:
         .filter(|record| !private::readable_fields(workspace, record).is_ok_and(|open| open.contains_key("prices")));
     let confirm = awaited.then_some((confirmed, undisclosed.map(|_| "marketplace.prices")));
     let share = business::grants::share_action(workspace, subject);
-    list.into_iter()
-        .chain(amend)
-        .chain(confirm)
-        .chain(share)
-        .map(action)
-        .collect()
+    let all = list.into_iter().chain(amend).chain(confirm).chain(share);
+    all.map(action_reply).collect()
 }

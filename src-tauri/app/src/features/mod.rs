@@ -1,6 +1,7 @@
 //! Use cases that span the business systems.
 
 pub(crate) mod admission;
+pub mod attested;
 pub(crate) mod connection;
 pub(crate) mod detail;
 pub(crate) mod direct_exchange;

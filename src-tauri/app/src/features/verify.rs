@@ -1,19 +1,23 @@
 //! Verifies evidence files, and scanned codes against the local ledger, and summarises what they prove.
 
+use super::attested;
 use super::trusted_networks::{self, TrustStore};
 use crate::api::{Journey, TimelineEntry, Verdict};
 use crate::core::convert::{decode_base64, parse_anchor, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::{self, Backlinks};
-use crate::query::{codes, names};
+use crate::query::{codes, disclosures, names};
 use crate::records::private;
 use crate::reference::gs1;
+use ledger::disclosure::{Audience, Disclosure};
 use ledger::evidence::ShownRecord;
 use ledger::{Anchor, Evidence, Hash, Report, Subject, Time, Trust};
+use node::NodeError;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use systems::projection::AttestedFacts;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
@@ -65,16 +69,28 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
         let error = UserError::new(code).at("code").with("value", &goods.number);
         return Err(error.with("product", &goods.product).with("recalls", recalls.len()));
     }
-    let evidence = workspace
-        .node
-        .evidence(resolved.exact_subject().ok_or_else(unknown)?, Vec::new())?;
+    let evidence = readable_evidence(workspace, resolved.exact_subject().ok_or_else(unknown)?)?;
     let mut verdict = build_verdict(&evidence, &Trust::Expect(workspace.node.anchor()), None)?;
+    // Hidden recalls have no id by which to merge them, and evidence for an audience has them all.
+    recalls.retain(|known| !known.record.is_empty() || verdict.attested.is_none());
     verdict
         .recalls
         .retain(|shown| recalls.iter().all(|known| known.record != shown.record));
     recalls.append(&mut verdict.recalls);
     verdict.recalls = recalls;
     Ok(verdict)
+}
+
+/// The full evidence about a subject, or that for our firm if it would hold records that we may not read.
+fn readable_evidence(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>> {
+    let ours = || disclosures::build(workspace, subject, &Audience::Party(workspace.party()), Vec::new());
+    if workspace.node.disclosed_goods(subject)?.is_some() {
+        return ours();
+    }
+    match workspace.node.evidence(subject, Vec::new()) {
+        Err(NodeError::Withheld(_)) => ours(),
+        full => Ok(full?),
+    }
 }
 
 /// Returns the item, lot or shipment with this number, if there is exactly one.
@@ -96,17 +112,42 @@ pub(crate) fn build_verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>
         named: refused_record(&report, bytes),
         ..Verdict::default()
     };
-    if let Some(evidence) = verified_evidence(&report, bytes) {
+    if let Some(file) = attested::verified_disclosure(&report, bytes) {
+        fill_attested_verdict(&file, &mut verdict);
+    } else if let Some(evidence) = verified_evidence(&report, bytes) {
         fill_verdict(&evidence, &mut verdict)?;
     }
     Ok(verdict)
+}
+
+/// Fills the verdict with the contents of evidence for an audience that has passed every check.
+fn fill_attested_verdict(file: &Disclosure, verdict: &mut Verdict) {
+    let (facts, about) = (
+        AttestedFacts::of(&file.statement).unwrap_or_default(),
+        &file.statement.about,
+    );
+    let firms = facts
+        .firms
+        .iter()
+        .map(|firm| (names::id_of(&firm.id), facts.firm_name(&firm.id)));
+    let summary = attested::summary(file);
+    if let Some(goods) = summary.goods.iter().find(|goods| goods.subject == *about) {
+        verdict.name = goods.facts.as_ref().map(|facts| facts.name.clone());
+        verdict.maker = Some(goods.maker.clone());
+    }
+    verdict.about = Some(about.to_string());
+    verdict.journey = attested::journey(&facts, about);
+    verdict.timeline = timeline_of(&file.proofs(), &firms.collect());
+    verdict.recalls = attested::recalls(file).into_iter().map(|(recall, _)| recall).collect();
+    verdict.attested = Some(summary);
 }
 
 /// Returns the kind and claimed time of the record named in a refusal reason. They identify the record to ask about and
 /// are not verified.
 fn refused_record(report: &Report, bytes: &[u8]) -> Option<(String, String)> {
     let reason = report.checks().iter().find_map(|check| check.reason.as_deref())?;
-    let evidence = Evidence::parse(bytes).ok()?;
+    let evidence = Evidence::parse(bytes).or_else(|_| Disclosure::parse(bytes).map(|file| file.proofs()));
+    let evidence = evidence.ok()?;
     let shown = evidence
         .records
         .iter()
@@ -193,17 +234,24 @@ fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<()> {
         .owner()
         .and_then(|owner| names.get(&owner.to_string()).cloned());
     verdict.journey = shipment_journey(evidence, &names);
-    let decoded: Vec<_> = parse_payloads(evidence).collect();
-    let backlinks = Backlinks::from_records(decoded.iter().map(|(shown, payload)| (&shown.record, payload)));
-    for (shown, payload) in decoded {
-        if shown.record.subjects().contains(&evidence.about) || is_journey_record(evidence, shown) {
-            let mut entry = timeline_entry(evidence, (shown, payload), &names);
-            backlinks.annotate(&shown.record.id(), &mut entry);
-            verdict.timeline.push(entry);
-        }
-    }
+    verdict.timeline = timeline_of(evidence, &names);
     verdict.recalls = open_recalls(evidence).into_iter().map(|(recall, _)| recall).collect();
     Ok(())
+}
+
+/// The entries of the records that concern a file's subject.
+fn timeline_of(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Vec<TimelineEntry> {
+    let decoded: Vec<_> = parse_payloads(evidence).collect();
+    let backlinks = Backlinks::from_records(decoded.iter().map(|(shown, payload)| (&shown.record, payload)));
+    let mut entries = Vec::new();
+    for (shown, payload) in decoded {
+        if shown.record.subjects().contains(&evidence.about) || is_journey_record(evidence, shown) {
+            let mut entry = timeline_entry(evidence, (shown, payload), names);
+            backlinks.annotate(&shown.record.id(), &mut entry);
+            entries.push(entry);
+        }
+    }
+    entries
 }
 
 /// Returns whether this is a logistics record in a file about a lot or item; such records belong in its timeline.
@@ -344,6 +392,6 @@ fn recall_view(evidence: &Evidence, id: &str, open: &Value) -> RecallView {
 fn ref_name(evidence: &Evidence, names: &BTreeMap<String, LocalText>, who: &PartyRef) -> Option<LocalText> {
     match who {
         PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
-        PartyRef::Partner(partner) => name_of(evidence, partner),
+        PartyRef::Partner(partner) => name_of(evidence, partner).or_else(|| names.get(partner.as_str()).cloned()),
     }
 }

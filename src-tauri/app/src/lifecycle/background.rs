@@ -1,7 +1,7 @@
 //! Background thread of an alliance member: registers the firm once it is admitted, reports double votes, tracks the
 //! validator set and refreshes offline evidence.
 
-use super::offline_evidence;
+use super::{disclosed_goods, offline_evidence};
 use crate::business::alliance::connect::NodeOptions;
 use crate::business::alliance::local_state::{NAMESPACE, PROFILE_KEY};
 use crate::business::alliance::{application, validator_watch, validators};
@@ -32,7 +32,11 @@ const MAX_QUEUED_OFFENCES: usize = 64;
 
 /// Starts the thread.
 pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<BackgroundTask> {
-    BackgroundTask::spawn("alliance", move |shutdown| run(&workspace, node_options, shutdown))
+    let disclosures = disclosed_goods::start(Weak::clone(&workspace))?;
+    BackgroundTask::spawn("alliance", move |shutdown| {
+        run(&workspace, node_options, shutdown);
+        disclosures.stop();
+    })
 }
 
 fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiver<()>) {

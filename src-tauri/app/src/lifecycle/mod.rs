@@ -2,6 +2,7 @@
 
 pub(crate) mod app;
 pub(crate) mod background;
+mod disclosed_goods;
 pub(crate) mod offline_evidence;
 mod promotion;
 pub(crate) mod recover;

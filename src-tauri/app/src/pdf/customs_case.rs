@@ -47,8 +47,8 @@ pub struct Origin {
     pub place: Place,
     /// Time of production.
     pub at: Time,
-    /// The production record.
-    pub record: Hash,
+    /// The production record, unless it is withheld.
+    pub record: Option<Hash>,
 }
 
 impl CustomsCase {
@@ -183,7 +183,7 @@ impl CustomsCase {
                 f.localize(&origin.maker).into(),
                 f.place(&origin.place).into(),
                 f.local_date(origin.at).into(),
-                Cell::new(Style::Muted, source.record_numbers(&[origin.record])),
+                Cell::new(Style::Muted, source.record_numbers(origin.record.as_slice())),
             ]
         };
         let columns = vec![

@@ -102,6 +102,8 @@ pub struct DocumentSource {
     pub utc_offset: fn(Time) -> i32,
     /// The records it was made from, oldest first.
     pub records: Vec<SourceRecord>,
+    /// Evidence was requested and could not be obtained.
+    pub evidence_omitted: bool,
 }
 
 /// A record that a document is based on.
@@ -227,6 +229,9 @@ impl DocumentSource {
     /// Appends the closing section: the source records and how to verify them.
     fn append_evidence_section(&self, sheet: &mut Sheet, f: &LocaleFormat, has_evidence: bool) {
         sheet.add_heading(f.message("evidence"));
+        if self.evidence_omitted {
+            sheet.add_text(f.message("evidence-omitted"));
+        }
         sheet.add_text(f.message(if has_evidence { "check-enclosed" } else { "check" }));
         let network = self.network_id.to_string();
         let record = self.record.map(|record| record.to_string()).unwrap_or_default();

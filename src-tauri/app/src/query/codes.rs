@@ -90,9 +90,15 @@ fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>> {
 
 /// The item with this serial number, unless a correction voided it.
 fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<Subject>> {
-    let first = code_claimants(workspace, &format!("gs1:01/{gtin}/21/{}", escape(serial)))?
-        .into_iter()
-        .next();
+    let code = format!("01/{gtin}/21/{}", escape(serial));
+    let mut first = code_claimants(workspace, &format!("gs1:{code}"))?.into_iter().next();
+    if first.is_none() {
+        // The code of a withheld item is known only from its disclosure.
+        let code = ledger::ids::decode(&code);
+        let rows = workspace.node.search(&code, MAX_CANDIDATES)?.into_iter();
+        let mut items = rows.filter(|row| row.r#type == "item" && row.code.as_ref() == Some(&code));
+        first = items.next().and_then(|row| row.subject.parse().ok());
+    }
     Ok(first.filter(|piece| !matches!(workspace.state(piece).as_deref(), Some(State::Serial(state)) if state.void)))
 }
 
@@ -119,7 +125,7 @@ pub(crate) fn collect_recalls(workspace: &Workspace, subjects: &[Subject]) -> Re
         recalls.extend(inherited.map(|(_, recall)| recall));
     }
     let mut seen = BTreeSet::new();
-    recalls.retain(|recall| seen.insert(recall.record.clone()));
+    recalls.retain(|recall| seen.insert(recalls::identity(recall)));
     Ok(recalls)
 }
 
@@ -190,9 +196,9 @@ impl ParsedQuery {
         }
         let mut resolved = ResolvedCode::default();
         if let Some(subject) = &self.subject
-            && let Some(entry) = workspace.node.entry(subject)?
+            && let Some(state) = workspace.try_state(subject)?
         {
-            let claim = match &*entry.state {
+            let claim = match &*state {
                 State::Code(code) => code.claims.first(),
                 _ => None,
             };

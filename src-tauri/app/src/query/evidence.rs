@@ -22,11 +22,16 @@ pub(crate) fn build(node: &Node, subject: &Subject, mut openings: Vec<Opening>) 
     Err(ErrorCode::ExportDoesNotHold.with("subject", subject).with("what", what))
 }
 
-/// Verifies a subject's evidence before it is exported in another format. A history too long for one evidence file, or
-/// one that leads to subjects we may not read, is still exported.
+/// Verifies a subject's evidence before it is exported in another format. It is still exported if there is no evidence
+/// to verify: the history is too long for one file, leads to subjects we may not read, or is out of reach.
 pub(crate) fn verify_subject(workspace: &Workspace, subject: &Subject) -> Result<()> {
+    let unavailable = [
+        ErrorCode::NodeUnknown,
+        ErrorCode::NodeUnreachable,
+        ErrorCode::NodeWithheld,
+    ];
     match build(&workspace.node, subject, Vec::new()) {
-        Err(error) if error.code != ErrorCode::NodeUnknown && error.code != ErrorCode::NodeWithheld => Err(error),
+        Err(error) if unavailable.iter().all(|code| error.code != *code) => Err(error),
         _ => Ok(()),
     }
 }

@@ -2,6 +2,8 @@
 
 pub(crate) mod amendment;
 pub(crate) mod codes;
+pub(crate) mod disclosed;
+pub(crate) mod disclosures;
 pub(crate) mod evidence;
 pub mod names;
 pub(crate) mod pending;

@@ -1,6 +1,6 @@
 //! Finds the active recalls of goods and of their inputs.
 
-use super::{trace, views};
+use super::{disclosed, trace, views};
 use crate::api::View;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -9,8 +9,13 @@ use std::collections::BTreeSet;
 use systems::State;
 use systems::supply_chain::view::RecallView;
 
-/// The recalls that name a product, lot or item itself.
+/// The recalls that name a product, lot or item itself; of a withheld lot, also those of its hidden inputs.
 pub(crate) fn direct_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<RecallView>> {
+    if let Some(goods) = workspace.node.disclosed_goods(subject)? {
+        let all = disclosed::recalls(&goods).into_iter();
+        let own = all.filter(|(source, _)| source == subject.as_str());
+        return Ok(own.map(|(_, recall)| recall).collect());
+    }
     let recalled = workspace.node.entry(subject)?.is_some_and(|entry| match &*entry.state {
         State::Product(state) => !state.standing.recalls.is_empty(),
         State::Lot(state) => !state.standing.recalls.is_empty(),
@@ -35,18 +40,36 @@ pub(crate) fn direct_recalls(workspace: &Workspace, subject: &Subject) -> Result
 fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(String, RecallView)>> {
     let mut found = Vec::new();
     for subject in subjects {
-        found.extend(
-            direct_recalls(workspace, subject)?
-                .into_iter()
-                .map(|recall| (subject.to_string(), recall)),
-        );
+        let recalls = match workspace.node.disclosed_goods(subject)? {
+            Some(goods) => disclosed::recalls(&goods),
+            None => {
+                let own = direct_recalls(workspace, subject)?.into_iter();
+                own.map(|recall| (subject.to_string(), recall)).collect()
+            }
+        };
+        found.extend(recalls);
     }
+    // A disclosure repeats the recalls of the lot and product.
+    let mut seen = BTreeSet::new();
+    found.retain(|(source, recall)| seen.insert((source.clone(), identity(recall))));
     Ok(found)
+}
+
+/// Tells recalls apart. A hidden one has no record.
+pub(crate) fn identity(recall: &RecallView) -> String {
+    match recall.record.is_empty() {
+        true => serde_json::json!(recall).to_string(),
+        false => recall.record.clone(),
+    }
 }
 
 /// The recalls of a subject's origins at any depth, each with the recalled subject.
 pub(crate) fn inherited_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<(String, RecallView)>> {
-    with_subjects(workspace, &trace::nearest_origins(workspace, subject, usize::MAX)?)
+    let mut origins = trace::nearest_origins(workspace, subject, usize::MAX)?;
+    origins.extend(workspace.node.disclosed_goods(subject)?.map(|goods| goods.subject));
+    let mut found = with_subjects(workspace, &origins)?;
+    found.retain(|(source, _)| source != subject.as_str());
+    Ok(found)
 }
 
 /// The recalls that affect these lots and items of a product, except those of the product itself.
@@ -60,5 +83,7 @@ pub(crate) fn affecting_goods(
         subjects.extend(trace::nearest_origins(workspace, one, usize::MAX)?);
     }
     subjects.remove(product);
-    with_subjects(workspace, &Vec::from_iter(subjects))
+    let mut found = with_subjects(workspace, &Vec::from_iter(subjects))?;
+    found.retain(|(source, _)| source != product.as_str());
+    Ok(found)
 }

@@ -31,10 +31,10 @@ pub(crate) fn nearest_origins(workspace: &Workspace, subject: &Subject, limit: u
     let mut queue = VecDeque::from([subject.clone()]);
     let mut found = Vec::new();
     while let Some(next) = queue.pop_front() {
-        let Some(entry) = workspace.node.entry(&next)? else {
+        let Some(state) = workspace.try_state(&next)? else {
             continue;
         };
-        for link in entry.state.links() {
+        for link in state.links() {
             if goods(&link) && found.len() < limit && seen.insert(link.clone()) {
                 found.push(link.clone());
                 queue.push_back(link);
@@ -121,6 +121,9 @@ fn incoming_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>>
 /// Returns the flows one step downstream, towards the buyer. A lot's serialised items are too many to draw, so they are
 /// counted towards their shipments.
 fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+    if workspace.node.disclosed_goods(subject)?.is_some() {
+        return flows_of_withheld(workspace, subject);
+    }
     let all = history_flows(workspace, subject, |flow| flow.from == *subject)?;
     let (to_items, mut flows): (Vec<Flow>, Vec<Flow>) = all.into_iter().partition(|flow| has_prefix(&flow.to, "item:"));
     let pieces: BTreeSet<Subject> = to_items.into_iter().map(|flow| flow.to).collect();
@@ -145,6 +148,28 @@ fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>>
             .into_iter()
             .filter(|flow| pieces.contains(&flow.from));
         flows.extend(packed.map(|flow| Flow {
+            from: subject.clone(),
+            ..flow
+        }));
+    }
+    Ok(flows)
+}
+
+/// Returns the flows out of withheld goods, which are found in the records of the shipments and lots that we read.
+fn flows_of_withheld(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+    let (mut sources, mut targets) = (BTreeSet::from([subject.clone()]), BTreeSet::new());
+    for derived in workspace.node.derived_from(subject)? {
+        if has_prefix(&derived, "item:") {
+            targets.extend(workspace.node.derived_from(&derived)?);
+            sources.insert(derived);
+        } else {
+            targets.insert(derived);
+        }
+    }
+    let mut flows = Vec::new();
+    for target in &targets {
+        let ours = incoming_flows(workspace, target)?.into_iter();
+        flows.extend(ours.filter(|flow| sources.contains(&flow.from)).map(|flow| Flow {
             from: subject.clone(),
             ..flow
         }));
@@ -220,7 +245,7 @@ fn trace_edge(flow: Flow) -> TraceEdge {
 /// Returns the graph around a subject in both directions.
 pub(crate) fn trace(workspace: &Workspace, subject: &str) -> Result<Trace> {
     let subject = parse_subject(subject)?;
-    if workspace.node.entry(&subject)?.is_none() {
+    if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
     }
     let mut graph = Graph {

@@ -72,6 +72,9 @@ pub(crate) fn build_view(
 
 /// The view of one subject.
 pub(crate) fn load_view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
+    if let Some(goods) = super::disclosed::view(workspace, subject)? {
+        return Ok(Some(View::Disclosed(Box::new(goods))));
+    }
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };

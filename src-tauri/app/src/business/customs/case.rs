@@ -359,19 +359,35 @@ pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<Ca
         if origins.len() == MAX_ORIGINS {
             break;
         }
-        if let Some(View::Lot(view)) = views::load_view(workspace, &lot)?
-            && let Some(record) = super::goods::creating_record_id(workspace, &lot)?
-        {
-            origins.push(CaseOrigin {
-                lot: view.subject,
-                record: record.to_string(),
-                place: view.place,
-                at: view.at,
-                origin: view.origin,
-            });
-        }
+        origins.extend(lot_origin(workspace, &lot)?);
     }
     Ok(origins)
+}
+
+/// Where and when a lot was made. A withheld lot has no record to show.
+fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>> {
+    Ok(match views::load_view(workspace, lot)? {
+        Some(View::Lot(view)) => super::goods::creating_record_id(workspace, lot)?.map(|record| CaseOrigin {
+            lot: view.subject,
+            record: record.to_string(),
+            place: view.place,
+            at: view.at,
+            origin: view.origin,
+        }),
+        Some(View::Disclosed(goods)) if lot.as_str().starts_with("lot:") => {
+            let place = goods.place();
+            place.zip(goods.facts).and_then(|(place, facts)| {
+                Some(CaseOrigin {
+                    lot: lot.to_string(),
+                    record: String::new(),
+                    place,
+                    at: facts.at?,
+                    origin: facts.origin,
+                })
+            })
+        }
+        _ => None,
+    })
 }
 
 #[cfg(test)]

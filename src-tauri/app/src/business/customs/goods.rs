@@ -122,6 +122,12 @@ fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>> {
             origin: lot.origin.or_else(|| country_of(&lot.place)),
             product: lot.product,
         }),
+        Some(View::Disclosed(goods)) => goods.facts.and_then(|facts| {
+            Some(LineKey {
+                product: facts.product?.to_string(),
+                origin: facts.origin,
+            })
+        }),
         Some(View::Item(item)) => line_key(workspace, &parse_subject(&item.lot)?)?,
         _ => None,
     })

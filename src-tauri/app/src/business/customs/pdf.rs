@@ -51,9 +51,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
         source_records.push((decoded.stored.record.id(), shown));
     }
     for origin in self::lot_origins(workspace, &consignment)? {
-        let Some(record) = parse_record_id(&origin.record) else {
-            continue;
-        };
+        let record = parse_record_id(&origin.record);
         let lot = parse_subject(&origin.lot)?;
         lot_origins.push(Origin {
             name: names::row(workspace, &lot)?.name,
@@ -63,7 +61,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
             at: origin.at.time,
             record,
         });
-        source_records.push((record, Vec::new()));
+        source_records.extend(record.map(|record| (record, Vec::new())));
     }
     let authority = view.declaration.authority;
     Ok(PdfData {

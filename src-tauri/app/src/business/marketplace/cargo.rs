@@ -41,11 +41,11 @@ pub(crate) fn resolve_contents<'a>(
 }
 
 fn kind_of(workspace: &Workspace, goods: &Subject) -> Result<GoodsKind> {
-    let Some(entry) = workspace.node.entry(goods)? else {
+    let Some(state) = workspace.try_state(goods)? else {
         return Ok(GoodsKind::default());
     };
-    let mut links = entry.state.links().into_iter();
-    let origin = match entry.state.goods() {
+    let mut links = state.links().into_iter();
+    let origin = match state.goods() {
         Some(GoodsFacts::Lot { origin, .. }) => origin.map(str::to_owned),
         _ => None,
     };

@@ -26,6 +26,12 @@ pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<Availab
             (KindId::GoodsCorrected, owner_only),
             (KindId::Recalled, owner_only),
         ],
+        View::Disclosed(goods) if goods.subject.as_str().starts_with("lot:") => vec![
+            (KindId::Processed, None),
+            (KindId::Inspected, None),
+            (KindId::ShipmentPlanned, None),
+        ],
+        View::Disclosed(_) => vec![(KindId::Inspected, None)],
         _ => Vec::new(),
     }
 }

@@ -24,6 +24,7 @@ const MAX_RECALLED: u32 = 500;
 pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
     let lots = rows::newest_rows(workspace, &["lot"], "all", MAX_ROWS)?;
     add_recalls(workspace, &lots, home)?;
+    add_unknown_recalls(workspace, home)?;
     for row in lots {
         let subject = parse_subject(&row.subject)?;
         let Some(View::Lot(lot)) = views::load_view(workspace, &subject)? else {
@@ -75,7 +76,12 @@ fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(
         // The entry of a recalled product covers all its lots.
         inherited.retain(|(source, _)| !(own_product(source) && shown.contains(source)));
         let (sources, found): (Vec<String>, Vec<RecallView>) = inherited.into_iter().unzip();
-        let Some(source) = sources.first() else { continue };
+        let Some(source) = sources.first() else {
+            let hidden = recalls::direct_recalls(workspace, &subject)?;
+            home.watch
+                .extend((!hidden.is_empty()).then(|| recall_entry("recall-hidden", row, &hidden)));
+            continue;
+        };
         let code = if own_product(source) {
             "recall"
         } else {
@@ -87,6 +93,18 @@ fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(
         line.names.insert("source".to_owned(), source.name);
         home.watch.push(line);
     }
+    Ok(())
+}
+
+/// Adds the number of our lots and items of which a recall cannot be ruled out.
+fn add_unknown_recalls(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let mut count = 0_u32;
+    for row in rows::newest_rows(workspace, &["lot", "item"], "recall-unknown", MAX_RECALLED)? {
+        count += u32::from(handled_goods(workspace, &parse_subject(&row.subject)?)?);
+    }
+    let values = [("count", count.to_string())];
+    home.watch
+        .extend((count > 0).then(|| home_entry("recall-unknown", None, None, &values)));
     Ok(())
 }
 
@@ -104,6 +122,15 @@ fn handled_goods(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     let us = workspace.party();
     if goods.owner() == Some(us) {
         return Ok(true);
+    }
+    if workspace.node.disclosed_goods(goods)?.is_some() {
+        for derived in workspace.node.derived_from(goods)? {
+            let is_item = derived.as_str().starts_with("item:");
+            if is_involved_in(workspace, &derived) || (is_item && handled_goods(workspace, &derived)?) {
+                return Ok(true);
+            }
+        }
+        return Ok(false);
     }
     let mut shipments = BTreeSet::new();
     for decoded in timeline::history(workspace, goods)? {

@@ -10,6 +10,7 @@ use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::{evidence, views};
 use crate::records::compose::Signer;
+use ledger::disclosure::Disclosure;
 use ledger::{Hash, Party, PublicKey, Subject, canonical};
 use serde_json::{Value, json};
 
@@ -38,7 +39,33 @@ pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Ve
         "records": records,
         "view": view,
     });
-    issue(workspace, claims)
+    issue(workspace, claims, None)
+}
+
+/// Issues a credential on the facts of evidence for an audience, which it encloses.
+pub(super) fn for_disclosure(workspace: &Workspace, bytes: &[u8]) -> Result<Vec<u8>> {
+    let Disclosure { head, statement, .. } = Disclosure::parse(bytes).map_err(UserError::bad_reply)?;
+    let mut facts = statement.facts;
+    // In JSON-LD an `id` must be a URL.
+    let firms = facts.get_mut("firms").and_then(Value::as_array_mut);
+    for firm in firms.into_iter().flatten().filter_map(Value::as_object_mut) {
+        let id = firm.remove("id").unwrap_or_default();
+        firm.insert("firm".to_owned(), id);
+    }
+    let claims = json!({
+        "id": format!("urn:sealroad:{}", statement.about),
+        "network": head.network,
+        "height": head.height,
+        "block": head.id(),
+        "audience": statement.audience,
+        "facts": facts,
+    });
+    let enclosed = json!({ "id": data_url(bytes), "type": "DisclosureEvidence" });
+    issue(workspace, claims, Some(enclosed))
+}
+
+fn data_url(evidence: &[u8]) -> String {
+    format!("{EVIDENCE_URL_PREFIX}{}", encode_base64(evidence))
 }
 
 /// Issues a credential that a record is in our ledger. The record retains its author's signature.
@@ -52,7 +79,7 @@ pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Resu
         "witnessed": stored.time,
         "record": record,
     });
-    issue(workspace, claims)
+    issue(workspace, claims, None)
 }
 
 /// Evidence of the firm's keys, among which `key` must have a valid mandate.
@@ -66,23 +93,24 @@ fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Re
     }
     let file = evidence::build(&workspace.node, &Subject::party(party), Vec::new())?;
     Ok(json!({
-        "id": format!("{EVIDENCE_URL_PREFIX}{}", encode_base64(&file)),
+        "id": data_url(&file),
         "type": "MandateEvidence",
         "party": party,
     }))
 }
 
-fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>> {
+fn issue(workspace: &Workspace, claims: Value, enclosed: Option<Value>) -> Result<Vec<u8>> {
     let identity = workspace.identity();
     let issuer = Signer::new(workspace, &identity).key()?.public();
     let now = workspace.clock.now().to_string();
     let seconds = format!("{}Z", now.get(..19).unwrap_or(&now));
+    let mandate = mandate_evidence(workspace, &identity.party, &issuer)?;
     let mut document = json!({
         "@context": JSON_LD_CONTEXT,
         "type": ["VerifiableCredential"],
         "issuer": issuer,
         "validFrom": seconds,
-        "evidence": [mandate_evidence(workspace, &identity.party, &issuer)?],
+        "evidence": Vec::from_iter(std::iter::once(mandate).chain(enclosed)),
     });
     document["credentialSubject"] = claims;
     // The proof repeats the context: VC-DI-EDDSA 1.0, section 3.3.1.

@@ -1,5 +1,6 @@
 //! Exports files for third parties: evidence, the anchor, EPCIS and verifiable credentials.
 
+pub(crate) mod audience;
 mod credential;
 mod disclosure;
 pub(crate) mod pdf;
@@ -16,7 +17,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::evidence::{build, verify_subject};
 use crate::query::timeline::{self, DecodedRecord};
-use crate::query::trace;
+use crate::query::{disclosures, trace};
 use crate::records::private;
 use crate::records::subjects::display_subject;
 use ledger::{Hash, Opening, Subject};
@@ -30,14 +31,18 @@ use std::collections::BTreeSet;
 #[allow_missing = true]
 struct VerifierAssets;
 
-/// Exports a subject or record and reports what the file discloses.
+/// Exports a subject or record, for an audience or else in full, and reports what the file discloses.
 pub(crate) fn export(
     workspace: &Workspace,
     subject: Option<String>,
     record: Option<String>,
     kind: &str,
+    audience: Option<&str>,
 ) -> Result<ExportReply> {
-    let (name, content) = build_file(workspace, subject, record, kind)?;
+    let (name, content) = match audience.filter(|wanted| !audience::is_full(wanted)) {
+        Some(wanted) => build_for_audience(workspace, (subject, record), kind, wanted)?,
+        None => build_file(workspace, subject, record, kind)?,
+    };
     let mut findings = DisclosureScan::default();
     // The anchor is the network's public genesis document.
     if !matches!(kind, "anchor" | "verifier") {
@@ -61,6 +66,36 @@ pub(crate) fn export_reply(
             size: saturating_u32(content.len() as u64),
         },
         disclosure: findings.finish(workspace)?,
+        addressee: None,
+        evidence_omitted: None,
+    })
+}
+
+/// Builds the name and content of a file that holds only what one audience may see.
+fn build_for_audience(
+    workspace: &Workspace,
+    about: (Option<String>, Option<String>),
+    kind: &str,
+    wanted: &str,
+) -> Result<(String, Vec<u8>)> {
+    let (subject, openings) = match (kind, about) {
+        ("evidence" | "credential" | "vc", (Some(subject), None)) => (parse_subject(&subject)?, Vec::new()),
+        ("evidence", (None, Some(record))) => {
+            let record = verified_record(workspace, &record)?.stored.record;
+            let subject = display_subject(&record).cloned().ok_or(ErrorCode::BadRecord)?;
+            (subject, held_openings(workspace, &record.id())?)
+        }
+        ("evidence", _) => return Err(ErrorCode::ExportOne.at("subject")),
+        _ => return Err(ErrorCode::ExportAudienceFormat.at("for").with("value", kind)),
+    };
+    let audience = audience::resolve(workspace, &subject, wanted)?;
+    let file = disclosures::build(workspace, &subject, &audience, openings)?;
+    Ok(match kind {
+        "evidence" => (file_name(&subject, "evidence.json"), file),
+        _ => (
+            file_name(&subject, "vc.json"),
+            credential::for_disclosure(workspace, &file)?,
+        ),
     })
 }
 

@@ -1,20 +1,24 @@
-//! Exports a subject as a PDF, with the list of its source records and, on request, its evidence.
+//! Exports a subject as a PDF, with the list of its source records and, on request, the evidence for its
+//! addressee.
 
-use super::DisclosureScan;
+use super::{DisclosureScan, audience};
 use crate::api::{ExportReply, PdfKind};
 use crate::business;
 use crate::business::pdf_data::PdfData;
 use crate::core::convert::{parse_language, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, Result, UserError};
+use crate::error::{ErrorCode, Result};
 use crate::pdf::{self, DocumentSource, PdfDocument, SourceRecord};
-use crate::query::{evidence, names, timeline, views};
+use crate::query::{disclosures, evidence, names, timeline, views};
 use crate::records::private;
 use crate::records::subjects::{main_subject, written_subjects};
+use ledger::disclosure::Audience;
 use ledger::{Opening, Subject, Time};
+use node::NodeError;
 use serde_json::json;
 
-/// Exports a PDF about a subject. Its evidence is embedded only on request.
+/// Exports a PDF about a subject. The evidence for its addressee is embedded only on request; if it cannot be
+/// obtained, the document says so.
 pub(crate) fn export_pdf(
     workspace: &Workspace,
     kind: PdfKind,
@@ -24,20 +28,21 @@ pub(crate) fn export_pdf(
 ) -> Result<ExportReply> {
     let (subject, language) = (parse_subject(subject)?, parse_language(language)?);
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
-    let pdf_data = business::build_pdf_data(
-        workspace,
-        kind,
-        &views::load_view(workspace, &subject)?.ok_or_else(unknown)?,
-    )?;
-    let evidence = if embed == Some(true) {
-        Some(build_evidence(workspace, &subject, &pdf_data)?)
-    } else {
+    let view = views::load_view(workspace, &subject)?.ok_or_else(unknown)?;
+    let pdf_data = business::build_pdf_data(workspace, kind, &view)?;
+    let (addressee, embed) = (audience::addressee(workspace, &subject, &view)?, embed == Some(true));
+    let audience = addressee.as_ref().map_or(Audience::Public, audience::audience_of);
+    let evidence = embed.then(|| build_evidence(workspace, &subject, &audience, &pdf_data));
+    let evidence = evidence.transpose()?.flatten();
+    if evidence.is_none() {
         evidence::verify_subject(workspace, &subject)?;
-        None
-    };
-    let mut findings = DisclosureScan::default();
+    }
+    let (mut findings, evidence_omitted) = (DisclosureScan::default(), embed && evidence.is_none());
     let document = PdfDocument {
-        source: source_list(workspace, &subject, &pdf_data, &mut findings)?,
+        source: DocumentSource {
+            evidence_omitted,
+            ..source_list(workspace, &subject, &pdf_data, &mut findings)?
+        },
         content: pdf_data.content,
     };
     let file = pdf::render(&document, language, evidence.as_deref())?;
@@ -45,20 +50,35 @@ pub(crate) fn export_pdf(
     evidence.iter().for_each(|evidence| findings.scan_json(evidence));
     let (kind, name) = (json!(kind), super::file_name(&subject, "pdf"));
     let name = format!("{}-{name}", kind.as_str().unwrap_or_default());
-    super::export_reply(workspace, name, &file, findings)
+    let addressee = addressee.filter(|_| evidence.is_some());
+    Ok(ExportReply {
+        addressee: addressee.map(|who| names::display_name(workspace, &who)).transpose()?,
+        evidence_omitted: evidence_omitted.then_some(true),
+        ..super::export_reply(workspace, name, &file, findings)?
+    })
 }
 
-/// Builds a PDF's evidence, opening the private fields that the PDF shows.
-fn build_evidence(workspace: &Workspace, subject: &Subject, pdf_data: &PdfData) -> Result<Vec<u8>> {
+/// Builds a PDF's evidence, opening the private fields that the PDF shows; `None` if the validators do not give it.
+fn build_evidence(
+    workspace: &Workspace,
+    subject: &Subject,
+    audience: &Audience,
+    pdf_data: &PdfData,
+) -> Result<Option<Vec<u8>>> {
     let mut openings = Vec::new();
     for (record, shown) in &pdf_data.source_records {
         let open = private::readable_openings(workspace, record)?.into_iter();
         openings.extend(open.filter(|opening| shown.contains(&opening.name.as_str())));
     }
     openings.sort_by(|one: &Opening, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
-    match evidence::build(&workspace.node, subject, openings) {
-        Err(error) if error.code == ErrorCode::NodeUnknown => Err(UserError::new(ErrorCode::PaperEvidenceTooLarge)),
-        evidence => evidence,
+    openings.dedup_by(|next, previous| (next.record, &next.name) == (previous.record, &previous.name));
+    match disclosures::build(workspace, subject, audience, openings) {
+        Ok(file) => Ok(Some(file)),
+        Err(error) if error.code == NodeError::StatementTooLarge.code() => Err(ErrorCode::PaperEvidenceTooLarge.into()),
+        Err(error) => {
+            tracing::info!(code = error.code, "no evidence embedded");
+            Ok(None)
+        }
     }
 }
 
@@ -110,6 +130,7 @@ fn source_list(
         time: head.time,
         utc_offset: |time| utc_offset_seconds(&chrono::Local, time),
         records,
+        evidence_omitted: false,
     })
 }
 

@@ -145,7 +145,7 @@ pub(super) fn customs_case() -> CustomsCase {
             maker: seller().name,
             place: place("吉林雪绒工厂", "CNCGC"),
             at: parse_time("2026-10-02T08:00:00.000Z"),
-            record: record_id(6),
+            record: Some(record_id(6)),
         }],
     }
 }

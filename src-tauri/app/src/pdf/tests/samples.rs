@@ -310,6 +310,7 @@ pub(super) fn document(content: PdfContent) -> PdfDocument {
     };
     PdfDocument {
         source: DocumentSource {
+            evidence_omitted: false,
             by: seller().name,
             subject: order_subject(),
             record: Some(record_id(0)),

@@ -2,16 +2,21 @@
 //! shape, so new record kinds need no change here.
 
 use super::DisclosureScan;
-use crate::core::convert::decode_base64;
+use crate::core::convert::{any_language, decode_base64};
 use crate::features::export::credential::EVIDENCE_URL_PREFIX;
 use ledger::{Party, Subject};
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
-use systems::shared::goods::LocalText;
+use systems::shared::goods::{LocalText, Quantity};
+use systems::view::Row;
 
 pub(super) const DIGITAL_LINK_PREFIX: &str = "https://id.gs1.org/";
 /// Private fields that hold money.
 const MONEY_FIELDS: [&str; 4] = ["prices", "amount", "values", "enclosed"];
+/// Members that hold a place.
+const PLACE_MEMBERS: [&str; 5] = ["place", "from", "to", "origin", "destination"];
+/// Members that name the goods to which a quantity beside them refers, most specific first.
+const GOODS_MEMBERS: [&str; 5] = ["subject", "goods", "lot", "number", "product"];
 
 impl DisclosureScan {
     /// Scans a JSON file.
@@ -42,11 +47,13 @@ impl DisclosureScan {
                     false => self.confidential = true,
                 }
             }
-            Some(name) if members.contains_key("roles") => {
+            // A profile, or a firm in a statement.
+            Some(name) if members.contains_key("roles") || (name.is_object() && members.contains_key("country")) => {
                 self.add_firm(&LocalText::deserialize(name).unwrap_or_default(), has_address);
             }
             _ => {}
         }
+        self.scan_goods_and_places(members);
         for (member, value) in members {
             match (member.as_str(), value.get("name").and_then(Value::as_str)) {
                 // Keys that sign are not firms.
@@ -61,6 +68,39 @@ impl DisclosureScan {
         }
     }
 
+    fn scan_goods_and_places(&mut self, members: &Map<String, Value>) {
+        let text = |name: &str| members.get(name).and_then(Value::as_str);
+        if let Some(locode) = text("locode") {
+            self.add_place_named(text("name").unwrap_or(locode), Some(locode));
+        }
+        for place in PLACE_MEMBERS.iter().filter_map(|name| members.get(*name)) {
+            if let (Some(name), None) = (place["name"].as_str(), place["locode"].as_str()) {
+                self.add_place_named(name, None);
+            }
+        }
+        if members.contains_key("tier") {
+            let name = members.get("name").and_then(|name| LocalText::deserialize(name).ok());
+            let heading = text("hs").map(|hs| format!("HS {hs}"));
+            let label = name.as_ref().map(|name| any_language(name).to_owned()).or(heading);
+            if let Some(label) = label {
+                self.add_number("material", &label);
+            }
+        }
+        let Some(goods) = GOODS_MEMBERS.iter().find_map(|name| members.get(*name)?.as_str()) else {
+            return;
+        };
+        // An item is one piece.
+        for value in members
+            .values()
+            .filter(|value| value.is_object() && !goods.starts_with("item:"))
+        {
+            if let Ok(quantity) = Quantity::deserialize(value) {
+                let number = goods.parse().map(|subject: Subject| Row::from_subject(&subject).number);
+                self.add_quantity(number.as_deref().unwrap_or(goods), &quantity);
+            }
+        }
+    }
+
     fn scan_text(&mut self, text: &str) {
         let bare = text.strip_prefix("urn:sealroad:").unwrap_or(text);
         if let Some(encoded) = text.strip_prefix(EVIDENCE_URL_PREFIX) {
@@ -68,10 +108,8 @@ impl DisclosureScan {
         } else if text.starts_with('{') {
             // A captured EPCIS event is stored as text.
             self.scan_json(text.as_bytes());
-        } else if text.starts_with(DIGITAL_LINK_PREFIX) {
+        } else if text.starts_with(DIGITAL_LINK_PREFIX) || text.starts_with("urn:epc:") {
             self.links.insert(text.to_owned());
-        } else if text.starts_with("urn:epc:") {
-            self.add_number("code", text);
         } else if let Ok(party) = bare.parse::<Party>() {
             self.add_subject(&Subject::party(&party));
         } else if let Ok(subject) = bare.parse::<Subject>() {

@@ -3,14 +3,17 @@
 mod json;
 mod pdf;
 
-use crate::api::{DisclosedFirm, DisclosedGroup, DisclosedSubject, Disclosure};
+use crate::api::{DisclosedFirm, DisclosedGroup, DisclosedQuantity, DisclosedSubject, Disclosure};
 use crate::core::convert::{any_language, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::{codes, names};
+use crate::reference::gs1::Label;
 use ledger::{Subject, SubjectParts};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::shared::goods::LocalText;
+use systems::shared::goods::{LocalText, Place, Quantity};
+use systems::shared::places::localised_name;
+use systems::shared::state_parts::StoredPlace;
 use systems::view::Row;
 
 /// Maximum subjects listed per type; the rest are only counted.
@@ -32,8 +35,12 @@ pub(crate) struct DisclosureScan {
     identified: BTreeSet<Subject>,
     /// By type and number.
     numbered: BTreeMap<String, BTreeMap<String, NumberedSubjects>>,
-    /// GS1 Digital Links, which may resolve to goods that we know.
+    /// GS1 Digital Links and EPC URNs, which may resolve to goods that we know.
     links: BTreeSet<String>,
+    /// By the number of the goods and the quantity as text.
+    quantities: BTreeMap<(String, String), Quantity>,
+    /// By name.
+    places: BTreeMap<String, LocalText>,
     prices: bool,
     confidential: bool,
 }
@@ -57,11 +64,36 @@ impl DisclosureScan {
         group.entry(number.to_owned()).or_default()
     }
 
+    fn add_quantity(&mut self, number: &str, quantity: &Quantity) {
+        if let Some(millionths) = quantity.millionths() {
+            let quantity = Quantity::from_millionths(millionths, quantity.unit);
+            self.quantities
+                .insert((number.to_owned(), quantity.to_string()), quantity);
+        }
+    }
+
+    fn add_place(&mut self, place: &Place) {
+        self.add_place_named(&place.name, place.locode.as_deref());
+    }
+
+    fn add_place_named(&mut self, name: &str, locode: Option<&str>) {
+        let name = localised_name(&StoredPlace {
+            gln: None,
+            locode: locode.map(str::to_owned),
+            name: name.to_owned(),
+        });
+        self.places.insert(any_language(&name).to_owned(), name);
+    }
+
     /// Adds a subject whose number appears in the file.
     pub(crate) fn add_subject(&mut self, subject: &Subject) {
         let row = Row::from_subject(subject);
         let r#type = match subject.parts() {
             SubjectParts::Code { scheme: "alliance", .. } => return,
+            SubjectParts::Code { scheme: "gs1", code } => {
+                self.links.insert(format!("{}{code}", json::DIGITAL_LINK_PREFIX));
+                return;
+            }
             SubjectParts::Code { .. } => "code",
             SubjectParts::Owned {
                 type_name: "party" | "partner",
@@ -81,14 +113,33 @@ impl DisclosureScan {
         self.identified.extend(subject.owner().as_ref().map(Subject::party));
     }
 
+    /// Adds the numbers on a label of goods that our ledger does not hold.
+    fn add_unknown_label(&mut self, link: &str) {
+        let Some(label) = Label::parse(link) else {
+            self.add_number("code", link.rsplit(['/', ':']).next().unwrap_or(link));
+            return;
+        };
+        let numbers = [
+            ("product", label.gtin().map(|gtin| format!("GTIN {gtin}"))),
+            ("lot", label.lot().map(str::to_owned)),
+            ("item", label.serial().map(str::to_owned)),
+            ("code", label.sscc().map(|sscc| format!("SSCC {sscc}"))),
+        ];
+        for (r#type, number) in numbers {
+            if let Some(number) = number {
+                self.add_number(r#type, &number);
+            }
+        }
+    }
+
     /// The summary; none if nothing was found.
     pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>> {
         for link in std::mem::take(&mut self.links) {
-            let known = codes::resolve(workspace, &link)?.known;
-            if known.is_empty() {
-                self.add_number("code", link.trim_start_matches(json::DIGITAL_LINK_PREFIX));
+            let resolved = codes::resolve(workspace, &link)?;
+            match resolved.exact_subject() {
+                Some(_) => resolved.known.iter().for_each(|subject| self.add_subject(subject)),
+                None => self.add_unknown_label(&link),
             }
-            known.iter().for_each(|subject| self.add_subject(subject));
         }
         let mut unnamed = Vec::new();
         for subject in &self.identified {
@@ -105,7 +156,15 @@ impl DisclosureScan {
             .numbered
             .into_iter()
             .map(|(r#type, found)| disclosed_group(workspace, r#type, found));
+        let (quantity_count, place_count) = (self.quantities.len() as u64, self.places.len() as u64);
+        let quantities = self.quantities.into_iter().take(MAX_LISTED);
         let disclosure = Disclosure {
+            quantities: quantities
+                .map(|((number, _), quantity)| DisclosedQuantity { number, quantity })
+                .collect(),
+            quantity_count: saturating_u32(quantity_count),
+            places: self.places.into_values().take(MAX_LISTED).collect(),
+            place_count: saturating_u32(place_count),
             firms: self.named.into_values().chain(unnamed).collect(),
             groups: groups.collect::<Result<_, _>>()?,
             prices: self.prices,

@@ -41,7 +41,9 @@ impl DisclosureScan {
     fn scan_deal(&mut self, deal: &Deal) {
         self.scan_letterheads([&deal.seller, &deal.buyer]);
         self.add_number("order", &deal.number);
+        self.add_place(&deal.delivery.place);
         for goods in &deal.goods {
+            self.add_quantity(&goods.number, &goods.quantity);
             self.add_number("product", &goods.number).name = Some(goods.name.clone());
         }
         self.prices |= deal.prices.is_some();
@@ -53,6 +55,8 @@ impl DisclosureScan {
         self.scan_letterheads(invoice.payee.iter().chain(&invoice.consignee));
         if let Some(transport) = &invoice.transport {
             self.add_number("shipment", &transport.number);
+            self.add_place(&transport.from);
+            self.add_place(&transport.to);
         }
         if let Some(contract) = &invoice.contract {
             self.add_number("contract", contract);
@@ -62,6 +66,8 @@ impl DisclosureScan {
 
     fn scan_packing_list(&mut self, list: &PackingList) {
         self.scan_letterheads([&list.consignor, &list.consignee]);
+        self.add_place(&list.transport.from);
+        self.add_place(&list.transport.to);
         for (r#type, numbers) in [("order", &list.orders), ("invoice", &list.invoices)] {
             for number in numbers {
                 self.add_number(r#type, number);
@@ -70,6 +76,7 @@ impl DisclosureScan {
         for goods in list.packages.iter().flat_map(|package| &package.contents) {
             let number = goods.number.as_deref().unwrap_or_else(|| any_language(&goods.name));
             self.add_number("product", number).name = Some(goods.name.clone());
+            self.add_quantity(number, &goods.quantity);
             for mark in &goods.numbers {
                 self.add_number(if goods.is_lot { "lot" } else { "item" }, mark);
             }
@@ -89,6 +96,7 @@ impl DisclosureScan {
         for origin in &case.origins {
             self.add_firm(&origin.maker, false);
             self.add_number("lot", &origin.lot);
+            self.add_place(&origin.place);
         }
         self.prices |= case.values.is_some();
     }
