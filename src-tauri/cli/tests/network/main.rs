@@ -4,6 +4,7 @@
 
 mod common;
 mod documents;
+mod founding;
 mod grants;
 mod guide;
 mod https_port;
