@@ -98,6 +98,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         names: names::mentioned_rows(workspace, &[mentioned])?,
         actions: actions.into_iter().map(action_reply).collect(),
         owed: Vec::new(),
+        grants: None,
         inherited_recalls,
         source: None,
         amendment: None,
