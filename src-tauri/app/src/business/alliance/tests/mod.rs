@@ -1,6 +1,7 @@
 //! Tests of alliance ledgers.
 
 mod applications;
+mod first_order;
 mod joining;
 mod light_update;
 mod solo_to_alliance;
