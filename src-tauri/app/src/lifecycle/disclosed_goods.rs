@@ -123,19 +123,21 @@ impl Refresher {
         let mut withheld = BTreeSet::from_iter(workspace.node.withheld_subjects()?);
         // Our own goods are withheld only while they do not exist.
         withheld.retain(|subject| is_lot_or_item(subject) && subject.owner() != Some(workspace.party()));
+        // The views know which shipments hold the goods.
+        workspace.node.wait_for_views();
         let shown = workspace.node.disclosed_subjects()?;
-        let unknown: Vec<DisclosedGoods> = withheld.difference(&shown).map(DisclosedGoods::unknown).collect();
-        let mut readable = Vec::new();
+        let (mut unknown, mut readable) = (Vec::new(), Vec::new());
+        for subject in withheld.difference(&shown) {
+            // An id that was only searched for may not exist.
+            let exists = !workspace.node.derived_from(subject)?.is_empty() || workspace.node.entry(subject)?.is_some();
+            unknown.extend(exists.then(|| DisclosedGoods::unknown(subject)));
+        }
         for subject in shown.difference(&withheld) {
             readable.extend(is_readable(workspace, subject)?.then(|| subject.clone()));
         }
         publish(workspace, &unknown, &readable)?;
         for covered in self.held.values().flat_map(|held| &held.goods) {
             withheld.remove(covered);
-        }
-        if !withheld.is_empty() {
-            // The views know which shipments hold the goods.
-            workspace.node.wait_for_views();
         }
         let mut sources = BTreeSet::new();
         for goods in &withheld {

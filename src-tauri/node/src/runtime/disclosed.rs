@@ -12,10 +12,14 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn disclosed_goods(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
-        self.views.disclosed_goods(subject)
+        Ok(match self.views.disclosed_goods(subject)? {
+            // Records from before it was withheld tell more than nothing.
+            Some(goods) if goods.facts.is_none() && self.entry(subject)?.is_some() => None,
+            found => found,
+        })
     }
 
-    /// The subjects for which there are [`Node::disclosed_goods`].
+    /// The subjects that are shown as disclosed or unknown.
     ///
     /// # Errors
     /// On storage errors.

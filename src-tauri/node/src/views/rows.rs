@@ -226,7 +226,9 @@ impl<'a> RowWriter<'a> {
 
     /// Writes the row of a subject from `touched`, or else from the ledger.
     fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<SearchTextChange>> {
-        if let Some(goods) = self.disclosed(subject)? {
+        if let Some(goods) = self.disclosed(subject)?
+            && (goods.facts.is_some() || self.ledger.subject(subject)?.is_none())
+        {
             return self.write_disclosed_row(&goods);
         }
         let known = touched.get(subject);
@@ -333,7 +335,12 @@ impl<'a> RowWriter<'a> {
             state if is_fully_packed(state) => row.shipment = self.containing_shipment(subject)?,
             _ => {}
         }
-        let recall = recalls::inherit_recalls(self.views, subject, &entry.state, &mut row)?;
+        let mut recall = recalls::inherit_recalls(self.views, subject, &entry.state, &mut row)?;
+        if recall.is_empty() && self.disclosed(subject)?.is_some() {
+            // It is withheld now, so its records here may be out of date.
+            row.mark_recall_unknown();
+            recall = recalls::UNKNOWN;
+        }
         let names = join_languages(&row.name);
         let after = search_text(subject, &row, &entry.state, &names, &terms, &|other| self.state(other));
         let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
