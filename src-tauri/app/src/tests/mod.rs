@@ -1,6 +1,7 @@
 //! Tests of API calls that span several folders, each in its own data folder.
 
 mod amendments;
+mod audiences;
 mod calls;
 mod missing_private_fields;
 

@@ -135,6 +135,42 @@ fn verify_prints_recall_first() {
             assert!(line.starts_with(word), "{word}: {output}");
         }
     }
+    let export_for = |audience| {
+        sealroad(&[
+            "export",
+            "--subject",
+            &lot,
+            "--for",
+            audience,
+            "--data",
+            &data,
+            "--out",
+            &file,
+        ])
+    };
+    let export = export_for("public");
+    assert!(export.status.success(), "{export:?}");
+    let output = String::from_utf8(sealroad(&["verify", &file]).stdout).unwrap();
+    let answers: Vec<&str> = output
+        .lines()
+        .take_while(|line| !line.starts_with("Consistent"))
+        .collect();
+    assert!(answers[0].starts_with("RECALLED"), "{output}");
+    for answer in [
+        "Buttons come off",
+        "(PC-1098)",
+        "Made by: Jilin",
+        "Country of origin: China",
+        "are withheld",
+    ] {
+        assert!(answers.iter().any(|line| line.contains(answer)), "{answer}: {output}");
+    }
+    let refused = export_for("Nobody");
+    let message = String::from_utf8_lossy(&refused.stderr);
+    assert!(
+        !refused.status.success() && message.contains("“Nobody” has nothing to do"),
+        "{refused:?}"
+    );
 }
 
 #[test]

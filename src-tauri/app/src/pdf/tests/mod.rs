@@ -78,6 +78,15 @@ fn every_document_shows_party_title_and_amount_in_each_language() {
 }
 
 #[test]
+fn document_says_when_requested_evidence_is_missing() {
+    let (_, mut document) = all_documents(2).into_iter().next().unwrap();
+    let says_so = |document: &PdfDocument| text_of(document, Language::En).contains("No evidence is attached");
+    assert!(!says_so(&document));
+    document.source.evidence_omitted = true;
+    assert!(says_so(&document));
+}
+
+#[test]
 fn output_is_deterministic_and_embeds_evidence() {
     // Incompressible data.
     let evidence: Vec<u8> = (0_u32..2_000)

@@ -134,6 +134,15 @@ fn credentials_of_every_subject_type_verify_externally() {
         export_credential(&app, &subject, &Value::Null)
     });
     assert_eq!(verify_externally(&all), [true; 5]);
+    let mut call = export_call(
+        &list_table(&app, "items", "all")["rows"][0]["subject"],
+        &Value::Null,
+        "credential",
+    );
+    call["for"] = json!("public");
+    let public: Value = serde_json::from_slice(&exported_bytes(&app, call)).unwrap();
+    assert_eq!(public["evidence"][1]["type"], "DisclosureEvidence");
+    assert_eq!(verify_externally(&[public]), [true]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::features::export::DisclosureScan;
 use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, pieces, place};
-use crate::testing::{TestFolder, app_with_sample, call_ok, list_table};
+use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, list_table, party_with_role};
 use serde_json::{Value, json};
 
 /// One line for each firm and each type of subject, and for prices and notes.
@@ -64,9 +64,9 @@ fn disclosure_matches_content_of_each_format() {
         "shipment S-1",
     ];
     assert_eq!(pdf_disclosure(&trade, "packing-list", &ours, false), plain);
-    // Evidence holds every record of the lot, and so the shipment to the other customer.
+    assert_eq!(pdf_disclosure(&trade, "packing-list", &ours, true), plain);
+    // Full evidence holds every record of the lot, and so the shipment to the other customer.
     let both = "shipment S-1 S-2".to_owned();
-    assert!(pdf_disclosure(&trade, "packing-list", &ours, true).contains(&both));
     let proof = ["Jilin address", "lot TL-1", "product T-1", &both];
     assert_eq!(export_disclosure(&trade, &lot, "evidence"), proof);
     let epcis = export_disclosure(&trade, &lot, "epcis");
@@ -98,6 +98,48 @@ fn disclosure_matches_content_of_each_format() {
 }
 
 #[test]
+fn export_for_an_audience_names_no_other_customer() {
+    let trade = TradeFixture::new();
+    let (product, lot) = create_goods(&trade);
+    let partner = entered_order_body(&trade, &product)["buyer"].clone();
+    let shipment = ship(&trade, &lot, "S-1", &partner);
+    let choices = |subject: &str| call_ok(&trade.app, json!({ "call": "audiences", "subject": subject }));
+    assert_eq!(choices(&lot)["suggested"], partner["partner"]);
+    ship(&trade, &lot, "S-2", &json!({ "party": trade.buyer }));
+    assert_eq!(choices(&shipment)["suggested"], partner["partner"]);
+    let offered = choices(&lot);
+    assert_eq!(offered["suggested"], "public");
+    assert_eq!(offered["parties"].as_array().unwrap().len(), 2, "{offered:#}");
+    let call = |form: &str, audience: &str| json!({ "call": "export", "subject": lot, "as": form, "for": audience });
+    let customer = trade.buyer.as_str().unwrap();
+    for form in ["evidence", "credential"] {
+        for (audience, shipments) in [("public", None), ("rhine", Some("S-1")), (customer, Some("S-2"))] {
+            let preview = call_ok(&trade.app, call(form, audience))["disclosure"].clone();
+            let lines = disclosure_lines(&preview);
+            let shown = lines.iter().find_map(|line| line.strip_prefix("shipment "));
+            assert_eq!(shown, shipments, "{form} for {audience}: {lines:?}");
+            let packed = shipments.map(|_| json!({ "number": "TL-1", "quantity": pieces(10) }));
+            assert_eq!(preview["quantities"], json!(Vec::from_iter(packed)), "{audience}");
+            assert_eq!(preview["places"][0]["zh"], "长春", "{audience}");
+        }
+    }
+    let full = call_ok(&trade.app, call("evidence", "full"))["disclosure"].clone();
+    assert_eq!(full["quantities"][1]["quantity"], pieces(50), "{full:#}");
+    let file = call_ok(&trade.app, call("evidence", "public"))["content"].clone();
+    let verdict = call_ok(&trade.app, json!({ "call": "verify", "file": file }));
+    assert_eq!(verdict["name"]["en"], "Duvet cover", "{verdict:#}");
+    assert_eq!(verdict["attested"]["goods"][0]["facts"]["origin"], "CN");
+    let stranger = party_with_role(&trade.app, "authority");
+    for (form, audience, code) in [
+        ("evidence", stranger.as_str(), "export-audience-unrelated"),
+        ("evidence", "Nobody Ltd.", "export-audience-unrelated"),
+        ("epcis", "public", "export-audience-format"),
+    ] {
+        assert_eq!(call_error_code(&trade.app, call(form, audience)), code);
+    }
+}
+
+#[test]
 fn item_evidence_lists_every_firm_whose_address_it_contains() {
     use base64::Engine as _;
     let folder = TestFolder::new();
@@ -113,6 +155,11 @@ fn item_evidence_lists_every_firm_whose_address_it_contains() {
     let profiles = records.map(|shown| &shown["record"]["body"]["profile"]);
     let profiles: Vec<&Value> = profiles.filter(|profile| profile["address"].is_string()).collect();
     assert!(profiles.len() > 1);
+    let groups = disclosure_lines(&exported["disclosure"]);
+    assert!(
+        !groups.iter().any(|line| line.contains("01/")),
+        "no raw GS1 code: {groups:?}"
+    );
     for profile in profiles {
         let listed = json!({ "name": profile["name"], "named": true, "address": true });
         assert!(
