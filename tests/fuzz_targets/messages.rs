@@ -145,6 +145,12 @@ pub fn fuzz_page(bytes: &[u8]) {
     assert_stable_round_trip("question", bytes, request, |request| {
         serde_json::to_vec(request).unwrap()
     });
+    if let Ok(Some(notices)) = node::sans_io::ReadingNotices::parse(bytes) {
+        assert!(
+            notices.withheld.len() <= page::SUBJECTS,
+            "accepts more notices than subjects"
+        );
+    }
     with_raw_and_canonical(bytes, |bytes| {
         let Some(page) = assert_stable_round_trip("page", bytes, Page::parse, |page| page.to_bytes().unwrap()) else {
             return;

@@ -1,6 +1,7 @@
 //! The message that two desktops exchange, in both directions (section 16 of `docs/protocol.md`). The sender is not
 //! trusted: records carry signatures and evidence carries proofs.
 
+use crate::reading::WithheldSubject;
 use ledger::{Hash, Opening, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -88,6 +89,8 @@ pub struct ExchangeMessage {
     pub restored: Option<Time>,
     /// Subjects needed before the peer's records can be validated.
     pub wanted: Vec<Subject>,
+    /// The subjects that the peer wanted and may not read.
+    pub withheld: Vec<WithheldSubject>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -105,6 +108,8 @@ struct WireMessage {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     restored: Option<Time>,
     wanted: Vec<Subject>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    withheld: Vec<WithheldSubject>,
 }
 
 /// A malformed message, with the reason.
@@ -131,6 +136,7 @@ impl ExchangeMessage {
             && self.openings.is_empty()
             && self.records.is_empty()
             && self.wanted.is_empty()
+            && self.withheld.is_empty()
     }
 
     /// Encodes the message.
@@ -156,6 +162,7 @@ impl ExchangeMessage {
                 .collect::<Result<_, _>>()?,
             restored: self.restored,
             wanted: self.wanted.clone(),
+            withheld: self.withheld.clone(),
         };
         serde_json::to_vec(&wire).map_err(malformed_error)
     }
@@ -171,11 +178,13 @@ impl ExchangeMessage {
             wire.not_kept.len(),
             wire.wanted.len(),
             wire.opened.len(),
+            wire.withheld.len(),
         ];
         if wire.records.len() > MAX_RECORDS
             || wire.evidence.len() > MAX_EVIDENCE_FILES
             || listed.iter().any(|length| *length > MAX_LIST_ITEMS)
             || wire.openings.len() > MAX_OPENINGS
+            || !wire.withheld.iter().all(WithheldSubject::is_within_limits)
         {
             return Err(malformed_error("more than a message may hold"));
         }
@@ -192,6 +201,7 @@ impl ExchangeMessage {
             openings: wire.openings,
             restored: wire.restored,
             wanted: wire.wanted,
+            withheld: wire.withheld,
         })
     }
 }

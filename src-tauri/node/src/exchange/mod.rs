@@ -3,6 +3,7 @@
 
 mod import;
 mod message;
+mod reading;
 
 pub use message::{ExchangeMessage, MAX_OPENINGS, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
 
@@ -15,7 +16,7 @@ use crate::runtime::{Driver, Node};
 use crate::store::{ConflictingRecord, RejectedRecord, Store};
 use import::RecordSender;
 use ledger::{Evidence, Hash, Party, PublicKey, Record, Subject, Time, record};
-use message::{MAX_EVIDENCE_BYTES, MAX_EVIDENCE_FILES, MAX_LIST_ITEMS, MAX_RECORDS};
+use message::{MAX_EVIDENCE_BYTES, MAX_LIST_ITEMS, MAX_RECORDS};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use serde::{Deserialize, Serialize};
@@ -74,17 +75,16 @@ fn is_addressed_to(store: &Store, waiting: &[Record], record: &Record, party: &P
 }
 
 /// Selects the outbox records that concern a contact, with their dependencies, in signing order. Records the peer has
-/// are sent only if `wanted`. `awaited`: records awaiting its confirmation. `max_bytes`: the size budget; at least one
-/// record is returned.
+/// are sent only if `wanted`. `awaited`: records awaiting its confirmation. `unreadable`: records that it may not
+/// read. `max_bytes`: the size budget; at least one record is returned.
 fn select_records(
     store: &Store,
-    contact: &Contact,
+    (contact, waiting): (&Contact, &[Record]),
     wanted: &[Subject],
-    awaited: &BTreeSet<Hash>,
+    (awaited, unreadable): (&BTreeSet<Hash>, &BTreeSet<Hash>),
     max_bytes: usize,
 ) -> Result<Vec<Record>> {
     let party = &contact.party;
-    let waiting = store.pending_records()?;
     let held = store
         .peer_copies()?
         .into_iter()
@@ -98,9 +98,9 @@ fn select_records(
     let mut subjects: BTreeSet<&Subject> = BTreeSet::new();
     let mut chosen: BTreeSet<Hash> = BTreeSet::new();
     // Newest first, because a selected record's dependencies were signed before it.
-    for record in waiting.iter().rev() {
+    for record in waiting.iter().rev().filter(|record| !unreadable.contains(&record.id())) {
         let is_dependency = record.subjects().iter().any(|subject| subjects.contains(subject));
-        if is_dependency || awaited.contains(&record.id()) || is_addressed_to(store, &waiting, record, party, &name)? {
+        if is_dependency || awaited.contains(&record.id()) || is_addressed_to(store, waiting, record, party, &name)? {
             // A credit file subscribes to all of a firm's trade; following it would leak unrelated records.
             let dependencies = record.subjects().iter().chain(record.reads());
             subjects.extend(dependencies.filter(|subject| !systems::is_sink(subject)));
@@ -133,8 +133,18 @@ impl Node {
         let mut awaited = self.awaited_confirmations()?;
         awaited.retain(|_, one| one.party == contact.party);
         let awaited = awaited.into_keys().collect();
-        let records = self.read(|store| select_records(store, contact, wanted, &awaited, max_bytes))?;
-        let anchor = self.anchor();
+        let outbox = self.outbox()?;
+        let shareable = self.shareable_with(contact, &outbox, wanted)?;
+        let select = |store: &Store| {
+            select_records(
+                store,
+                (contact, &outbox),
+                wanted,
+                (&awaited, &shareable.unreadable),
+                max_bytes,
+            )
+        };
+        let records = self.read(select)?;
         let mut evidence = Vec::new();
         let max_evidence_bytes = if max_bytes < MAX_RECORD_BYTES {
             max_bytes
@@ -142,10 +152,7 @@ impl Node {
             MAX_EVIDENCE_BYTES
         };
         let mut bytes = 0;
-        for subject in wanted.iter().take(MAX_EVIDENCE_FILES) {
-            let Some(file) = self.evidence_cache().get(subject, &anchor) else {
-                continue;
-            };
+        for file in shareable.evidence {
             bytes += file.len();
             if bytes > max_evidence_bytes && !evidence.is_empty() {
                 break;
@@ -155,6 +162,7 @@ impl Node {
         Ok(ExchangeMessage {
             evidence,
             records,
+            withheld: shareable.withheld,
             ..ExchangeMessage::default()
         })
     }
@@ -170,7 +178,7 @@ impl Node {
     ) -> Result<(ExchangeMessage, ExchangeOutcome)> {
         let mut random = StdRng::from_seed(crate::random()?);
         let good = record::verify_batch(&message.records, &mut random);
-        let (mut candidates, mut forged) = (Vec::new(), Vec::new());
+        let (mut candidates, mut forged): (Vec<Candidate>, _) = (Vec::new(), Vec::new());
         for (record, good) in message.records.into_iter().zip(good) {
             match good {
                 true => candidates.push(Candidate::parse(record)),
@@ -193,19 +201,23 @@ impl Node {
             party: contact.party,
             node: contact.node,
         };
-        let have = message.have;
-        let (imported, held) = self.with_driver(move |driver| {
+        let (have, withheld) = (message.have, message.withheld);
+        let received: Vec<Record> = candidates.iter().map(|one| one.record.clone()).collect();
+        let needing = received.clone();
+        let (mut imported, held) = self.with_driver(move |driver| {
             let now = driver.wall_time();
             adopt_proved_states(driver, &proved)?;
             let held = import::note_peer_copies(driver, &from.node, &have, now)?;
+            let adopted = reading::adopt_withheld(driver, &from.party, &needing, &withheld)?;
             let mut imported = import::import_records(driver, &from, candidates)?;
             if driver.light().is_some() {
                 imported
                     .wanted
                     .extend(driver.chain.unknown_subscribers(now, &from.party)?);
             }
-            Ok((imported, held))
+            Ok((imported, held || adopted))
         })?;
+        self.hide_reasons(contact, &received, &mut imported.refusal)?;
         let mut answer = ExchangeMessage {
             have: imported.have,
             refused: imported.refusal,

@@ -278,9 +278,13 @@ impl Contacts {
             self.mark_changed();
             self.exchange_signal.notify();
         }
-        let ExchangeMessage { evidence, records, .. } =
-            node.build_exchange(contact, &wanted, self.send_window(&contact.node))?;
-        (answer.evidence, answer.records) = (evidence, records);
+        let ExchangeMessage {
+            evidence,
+            records,
+            withheld,
+            ..
+        } = node.build_exchange(contact, &wanted, self.send_window(&contact.node))?;
+        (answer.evidence, answer.records, answer.withheld) = (evidence, records, withheld);
         let (opened, misbehaved) = self.receive_openings(node, contact, openings)?;
         (answer.opened, answer.openings) = (opened, self.openings_to_send(node, contact)?);
         answer.restored = self.restored_at();
