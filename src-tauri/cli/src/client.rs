@@ -136,7 +136,7 @@ pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<()> {
 }
 
 /// The passphrase, if it was supplied or is stored in the folder.
-fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String>> {
+pub(super) fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String>> {
     let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
     Ok(supplied_passphrase(context)?
         .or_else(stored)

@@ -2,6 +2,7 @@
 
 use super::{CliContext, print_json};
 use crate::output::outln;
+use app::business::alliance::connect::read_node_key;
 use app::business::alliance::local_state::is_full_node;
 use app::lifecycle::storage;
 use app::{ErrorCode, Result};
@@ -26,7 +27,8 @@ pub(super) fn run(context: &CliContext, json: bool) -> Result<u8> {
     // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.
     let whole = node::LocalStore::open(&folder).map(|context| is_full_node(&folder, &context));
     let light = invitation.is_some() && matches!(whole, Ok(Ok(false)));
-    let report = node::repair(&folder, light, &mut |height, of| {
+    let node_key = read_node_key(&folder, super::client::known_passphrase(context, &place)?);
+    let report = node::repair_with_key(&folder, light, node_key, &mut |height, of| {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {
             last = Instant::now();
             let values = [("height", &*height.to_string()), ("of", &*of.to_string())];

@@ -41,7 +41,7 @@ pub use keystore::{KeyLock, KeyState, Keystore};
 pub use maintenance::backup::restore;
 pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
 pub use maintenance::repair::{
-    RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, reset_after_fork,
+    RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, repair_with_key, reset_after_fork,
 };
 pub use membership::{BadInvitation, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
 pub use p2p::MailboxStatus;

@@ -237,7 +237,11 @@ fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<Proof
     ));
     steps.push(quorum_step(workspace, &header, &certificate)?);
     if let Some(subject) = display_subject(record) {
-        steps.push(completeness_step(workspace, subject)?);
+        match completeness_step(workspace, subject) {
+            // Validators give no evidence that leads to subjects we may not read.
+            Err(error) if error.code == ErrorCode::NodeWithheld => {}
+            step => steps.push(step?),
+        }
     }
     Ok(steps)
 }

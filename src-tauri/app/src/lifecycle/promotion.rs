@@ -1,4 +1,5 @@
-//! Reopens a candidate validator as a full node once it is voted in, since the network may be waiting for its vote.
+//! Reopens a candidate validator as a full node once it is voted in, since the network may be waiting for its vote,
+//! and a full node that is no validator as a light node.
 
 use super::app::{App, Stage};
 use super::session;
@@ -23,7 +24,7 @@ pub(super) fn start(app: App) -> Result<BackgroundTask> {
                 .try_read()
                 .is_some_and(|stage| due_workspace(&stage).is_some());
             if is_due {
-                warn_on_error("become a full node", promote(&app));
+                warn_on_error("change the kind of node", promote(&app));
             }
         }
     })
@@ -32,7 +33,11 @@ pub(super) fn start(app: App) -> Result<BackgroundTask> {
 fn due_workspace(stage: &Stage) -> Option<Arc<Workspace>> {
     match stage {
         // A failed read is repeated by the next check.
-        Stage::Ready(workspace) if candidacy::is_due(workspace).unwrap_or(false) => Some(Arc::clone(workspace)),
+        Stage::Ready(workspace)
+            if candidacy::is_due(workspace).unwrap_or(false) || candidacy::is_left_out(workspace).unwrap_or(false) =>
+        {
+            Some(Arc::clone(workspace))
+        }
         _ => None,
     }
 }
@@ -43,9 +48,14 @@ fn promote(app: &App) -> Result<()> {
         let Some(workspace) = due_workspace(&stage) else {
             return Ok(());
         };
-        run_logged("reopen as full node", || {
-            session::reopen(app, &mut stage, workspace, |closed| candidacy::end(&closed.local_store))
-        })
+        match candidacy::is_due(&workspace)? {
+            true => run_logged("reopen as full node", || {
+                session::reopen(app, &mut stage, workspace, |closed| candidacy::end(&closed.local_store))
+            }),
+            false => run_logged("reopen as light node", || {
+                session::reopen(app, &mut stage, workspace, candidacy::step_down)
+            }),
+        }
     };
     app.listeners.emit_session_changed();
     promoted

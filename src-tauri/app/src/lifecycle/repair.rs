@@ -5,6 +5,7 @@ use super::storage::fault_reply;
 use crate::api::RepairResult;
 use crate::business::alliance::local_state;
 use crate::core::convert::saturating_u32;
+use crate::core::keys::NODE_KEY;
 use crate::core::logging::run_logged;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::import;
@@ -16,7 +17,11 @@ const PROGRESS_EVENT: &str = "repair";
 
 /// Closes the ledger, repairs it and reopens it. Other calls block meanwhile.
 pub(crate) fn repair(app: &App) -> Result<RepairResult> {
-    while_closed(app, "repair", || run_repair(app))
+    // Validators give blocks only to a validator's node key, which is at hand if the ledger is unlocked.
+    let workspace = app.workspace().ok().filter(|workspace| workspace.is_alliance());
+    let keys = workspace.and_then(|workspace| workspace.keys().take());
+    let node_key = keys.and_then(|keys| keys.with_all_keys().take(NODE_KEY));
+    while_closed(app, "repair", || run_repair(app, node_key))
 }
 
 /// Restarts from the newly stored invitation after the network has forked.
@@ -48,10 +53,10 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
     result
 }
 
-fn run_repair(app: &App) -> Result<RepairResult> {
+fn run_repair(app: &App, node_key: Option<ledger::SecretKey>) -> Result<RepairResult> {
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
     let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
-    let report = node::repair(&app.folder, light, &mut |height, of| {
+    let report = node::repair_with_key(&app.folder, light, node_key, &mut |height, of| {
         let (height, of) = (saturating_u32(height), saturating_u32(of));
         app.listeners
             .emit(&json!({ "event": PROGRESS_EVENT, "height": height, "of": of }));

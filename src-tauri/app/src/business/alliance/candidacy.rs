@@ -1,11 +1,11 @@
 //! Decides when a candidate validator becomes a full node. From rule set 2 on only validators get whole blocks, so it
-//! stays a light node until its vote key is in force.
+//! stays a light node until its vote key is in force, and becomes one again when it is voted out.
 
-use super::local_state::{CANDIDATE, NAMESPACE, is_candidate, read_validator_file};
+use super::local_state::{CANDIDATE, FULL_NODE, NAMESPACE, is_candidate, read_validator_file};
 use super::validators::current_validators;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use node::{LocalStore, Node};
+use node::{Invitation, LocalStore, Node};
 use serde_json::json;
 use systems::RuleSet;
 
@@ -35,4 +35,25 @@ pub(crate) fn is_due(workspace: &Workspace) -> Result<bool> {
     };
     let is_served = are_blocks_public(node) || current_validators(node)?.get(&own.vote).is_some();
     Ok(is_served && node.halt_reason().is_none())
+}
+
+/// Whether this is a full node that is no validator, and to which the validators therefore refuse their blocks.
+pub(crate) fn is_left_out(workspace: &Workspace) -> Result<bool> {
+    if !workspace.network().is_some_and(|network| network.is_refused_blocks()) || workspace.node.is_light()? {
+        return Ok(false);
+    }
+    let set = current_validators(&workspace.node)?;
+    let own = read_validator_file(&workspace.path)?;
+    Ok(own.is_none_or(|own| set.get(&own.vote).is_none()))
+}
+
+/// Makes a full node that is left out a light node the next time that it is opened.
+pub(crate) fn step_down(workspace: &Workspace) -> Result<()> {
+    let own = workspace.network().map(|network| *network.key());
+    if let Some(mut invitation) = Invitation::load(&workspace.path)? {
+        invitation.seats.retain(|descriptor| Some(descriptor.node) != own);
+        invitation.save(&workspace.path)?;
+    }
+    workspace.local_store.delete(NAMESPACE, FULL_NODE)?;
+    begin(&workspace.local_store)
 }

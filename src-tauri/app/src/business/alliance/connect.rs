@@ -64,6 +64,9 @@ pub(crate) fn open(
             local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
         }
     }
+    if stays_light {
+        Node::convert_to_light_node(folder, &invitation.trusted_state()?)?;
+    }
     let key = keys.take(NODE_KEY).ok_or(ErrorCode::NoKey)?;
     let options = Options {
         follow_only: true,
@@ -168,6 +171,16 @@ pub fn recreate_lost_ledger(folder: &DataFolder, local_store: &LocalStore, lock:
     }
     Node::prepare_light(folder, &invitation.trusted_state()?)?;
     Ok(true)
+}
+
+/// The node key of a folder that is not open, if its keystore can be unlocked with the passphrase or the keychain.
+#[must_use]
+pub fn read_node_key(folder: &DataFolder, passphrase: Option<String>) -> Option<ledger::SecretKey> {
+    let lock = match Keystore::state(folder) {
+        KeyState::Keychain => KeyLock::Keychain,
+        KeyState::Locked | KeyState::None => KeyLock::Passphrase(passphrase?),
+    };
+    Keystore::open(folder, &lock).ok()?.take(NODE_KEY)
 }
 
 /// Opens a ledger without its keys: no signing and no networking.

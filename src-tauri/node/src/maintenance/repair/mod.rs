@@ -20,8 +20,8 @@ use crate::light::{HighWaterMark, LightClient};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
-use crate::store::{LEDGER_FILE, Store, VOTES_FILE, VoteStore};
-use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record};
+use crate::store::{LEDGER_FILE, REFETCHED_KEY, Store, VOTES_FILE, VoteStore};
+use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record, SecretKey};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use salvage::Salvage;
@@ -133,6 +133,20 @@ pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool> {
 /// # Errors
 /// If there is no trace of a ledger, the disk is full, or a file cannot be written. Nothing is changed then.
 pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u64)) -> Result<RepairReport> {
+    repair_with_key(folder, light, None, progress)
+}
+
+/// Like [`repair`], asking for blocks with the folder's node key. From rule set 2 on only a validator's key gets any;
+/// without it the ledger keeps the blocks below the damage, and fetches the rest when it next runs.
+///
+/// # Errors
+/// As [`repair`].
+pub fn repair_with_key(
+    folder: &DataFolder,
+    light: bool,
+    key: Option<SecretKey>,
+    progress: &mut dyn FnMut(u64, u64),
+) -> Result<RepairReport> {
     let path = folder.path();
     let invitation = Invitation::load(path)?;
     let before = match crate::fsck(path) {
@@ -164,7 +178,14 @@ pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u6
                 report.lost_records = reset_light_ledger(path, invitation, old, &[], &quarantine)?;
                 (report.rebuilt, report.light_reset) = (true, true);
             }
-            None => rebuild_ledger(path, invitation.as_ref(), old, &quarantine, &mut report, progress)?,
+            None => rebuild_ledger(
+                path,
+                (invitation.as_ref(), key),
+                old,
+                &quarantine,
+                &mut report,
+                progress,
+            )?,
         }
         if let Some(failure) = report.failure {
             warn!(code = failure.code(), height = failure.height(), "repair failed");
@@ -193,7 +214,7 @@ pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u6
 /// Builds and verifies the new file and swaps it in, or notes in the report why it cannot.
 fn rebuild_ledger(
     path: &Path,
-    invitation: Option<&Invitation>,
+    (invitation, key): (Option<&Invitation>, Option<SecretKey>),
     old: Salvage,
     quarantine: &swap::Quarantine,
     report: &mut RepairReport,
@@ -204,7 +225,9 @@ fn rebuild_ledger(
         report.failure = Some(RepairFailure::NoGenesis);
         return Ok(());
     };
-    let sources = invitation.map(BlockSources::start).transpose()?;
+    let sources = invitation
+        .map(|invitation| BlockSources::start(invitation, key))
+        .transpose()?;
     let draft = swap::StagedLedger::create(path)?;
     let chain = create_empty_chain(draft.path(), &genesis)?;
     let mut rebuild = Rebuild {
@@ -329,6 +352,13 @@ impl Rebuild<'_> {
             if !self.import_local(height)? && !self.import_from_peers(height)? {
                 if self.unknown_rules {
                     return Ok(Some(RepairFailure::UnknownRules(height)));
+                }
+                if self.sources.as_ref().is_some_and(BlockSources::were_refused)
+                    && peer_height >= self.old.newest_height()
+                {
+                    // The running node fetches the rest with its own key.
+                    self.chain.store.set_meta(REFETCHED_KEY, &[])?;
+                    return Ok(None);
                 }
                 // With nothing readable here, the chain ends where the peers' does.
                 if !known && height > 1 {

@@ -6,6 +6,7 @@ use crate::membership::Invitation;
 use bytes::Bytes;
 use ledger::{CommitCertificate, Header, PublicKey, SecretKey};
 use serde::Deserialize;
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -36,6 +37,8 @@ pub struct BlockSources {
     /// Fetched blocks that were not consumed yet.
     ready: BTreeMap<u64, FetchedBlock>,
     newest: u64,
+    /// Whether a validator has refused us its blocks.
+    refused: Cell<bool>,
 }
 
 /// A service that refuses all requests, as there is no ledger to serve.
@@ -58,12 +61,17 @@ struct HeadResponse {
 }
 
 impl BlockSources {
-    /// Connects and requests all validators' heights. A throwaway key suffices, since any node may request blocks, and
-    /// ours may be locked.
-    pub fn start(invitation: &Invitation) -> Result<Self> {
+    /// Connects and requests all validators' heights. Without our node key, which may be locked, a throwaway key is
+    /// used; that gets blocks only under rule set 1.
+    pub fn start(invitation: &Invitation, key: Option<SecretKey>) -> Result<Self> {
+        let key = match key {
+            Some(key) => key,
+            None => SecretKey::from_seed(&crate::random()?),
+        };
+        let own = key.public();
         let net = Transport::start(
             TransportConfig {
-                key: Arc::new(SecretKey::from_seed(&crate::random()?)),
+                key: Arc::new(key),
                 network: invitation.genesis.network(),
                 listen: None,
                 workers: 1,
@@ -72,7 +80,7 @@ impl BlockSources {
             Arc::new(RefuseAll),
         )?;
         let mut peers = BTreeSet::new();
-        for validator in &invitation.seats {
+        for validator in invitation.seats.iter().filter(|validator| validator.node != own) {
             net.book()
                 .invite(validator.node, &validator.addresses, Instant::now())
                 .map_err(|error| NodeError::Unknown(error.to_string()))?;
@@ -84,6 +92,7 @@ impl BlockSources {
             preferred: 0,
             ready: BTreeMap::new(),
             newest: 0,
+            refused: Cell::new(false),
         };
         sources.newest = sources
             .peers
@@ -99,6 +108,11 @@ impl BlockSources {
         self.newest
     }
 
+    /// Whether a validator has blocks but does not give them to this key.
+    pub fn were_refused(&self) -> bool {
+        self.refused.get()
+    }
+
     fn request_height(&self, peer: PublicKey) -> Option<u64> {
         let body = self.request(peer, Path::Head, "")?;
         let newest: HeadResponse = serde_json::from_slice(&body).ok()?;
@@ -109,6 +123,10 @@ impl BlockSources {
         for _ in 0..MAX_ATTEMPTS {
             match self.transport.request_blocking(peer, path, query, Bytes::new()) {
                 Ok(body) => return Some(body),
+                Err(error) if error.code().starts_with("reading.") => {
+                    self.refused.set(true);
+                    return None;
+                }
                 Err(RequestError::Refused { wait, .. }) if !wait.is_zero() => {
                     std::thread::sleep(wait.min(MAX_RETRY_WAIT))
                 }
