@@ -1,8 +1,9 @@
-// Checks 2 to 12 of evidence verification (protocol, section 10), from signatures to openings.
+// The checks of evidence verification after the first (protocol, sections 10 and 25), from signatures to openings.
 
-import { hash, bytesEqual } from "./bytes";
-import { checkCertificate, type Genesis } from "./commit";
+import { hash, bytesEqual, toHex } from "./bytes";
+import { checkCertificate, checkQuorumSigned, type Genesis } from "./commit";
 import { checkOpening } from "./commitment";
+import { attestationBytes, type Disclosure } from "./disclosure";
 import { type Evidence, headerAt, recordsOf, type EvidenceRecord, type EvidenceSubject } from "./evidence-parser";
 import { historyRoot, isInHistory } from "./history";
 import { partySubject } from "./schema";
@@ -11,7 +12,7 @@ import { checkMandate } from "./mandate";
 import { checkInclusion, leafHash } from "./merkle";
 import { checkSignature } from "./record";
 import { ensure } from "./refusal";
-import { checkNamedSet, verifySetChanges } from "./set-change";
+import { checkNamedSet, validatorSetAt, verifySetChanges } from "./set-change";
 
 /** The verifier's options besides the file. */
 export type VerifyOptions = {
@@ -41,6 +42,25 @@ export const CHECKS: readonly (readonly [string, EvidenceCheck])[] = [
   ["openings", checkOpenings],
 ];
 
+/** The checks of form 3 after the first (section 25), in order. */
+export const DISCLOSURE_CHECKS: readonly (readonly [string, EvidenceCheck])[] = [
+  ["signature", checkSignatures],
+  ["mandate", checkMandates],
+  ["inclusion", checkInclusions],
+  ["history", checkHistory],
+  ["quorum", checkQuorum],
+  ["network", checkNetwork],
+  ["attestation", checkAttestation],
+  ["completeness", checkStatedRecords],
+  ["freshness", checkFreshness],
+  ["openings", checkOpenings],
+];
+
+/** The checks of a file's form; those of forms 1 and 2 if it could not be parsed. */
+export function checksOf(evidence: Evidence | null): readonly (readonly [string, EvidenceCheck])[] {
+  return evidence?.disclosure === undefined ? CHECKS : DISCLOSURE_CHECKS;
+}
+
 function recordPath(i: number): string {
   return `records[${i}]`;
 }
@@ -56,7 +76,7 @@ function checkMandates(evidence: Evidence): void {
   evidence.records.forEach(({ record, height }, i) => {
     const header = headerAt(evidence, height);
     ensure(header !== null, "no-header", recordPath(i));
-    const state = states.get(partySubject(record.party));
+    const state = evidence.disclosure?.mandates.get(record.party) ?? states.get(partySubject(record.party));
     ensure(state !== undefined, "no-party-state", recordPath(i));
     checkMandate(record, state, height, header.time, recordPath(i));
   });
@@ -115,15 +135,39 @@ function checkCompleteness(evidence: Evidence): void {
       recordPath(i),
     );
   });
-  const heights = new Set(evidence.records.map((one) => one.height));
-  evidence.blocks.forEach(({ header }, i) => {
-    ensure(heights.has(header.height), "empty-block", `blocks[${i}]`);
-  });
+  checkNoEmptyBlock(evidence);
   const ids = new Set<string>();
   for (const { record } of evidence.records) {
     ensure(!ids.has(record.id), "record-twice", record.id);
     ids.add(record.id);
   }
+}
+
+function checkNoEmptyBlock(evidence: Evidence): void {
+  const heights = new Set(evidence.records.map((one) => one.height));
+  evidence.blocks.forEach(({ header }, i) => {
+    ensure(heights.has(header.height), "empty-block", `blocks[${i}]`);
+  });
+}
+
+function disclosureOf({ disclosure }: Evidence): Disclosure {
+  ensure(disclosure !== undefined, "members", "file.statement");
+  return disclosure;
+}
+
+function checkAttestation(evidence: Evidence): void {
+  const { genesis, head, sets } = evidence;
+  const disclosure = disclosureOf(evidence);
+  const { block, signatures } = disclosure.attestation;
+  ensure(block === toHex(head.id), "attestation-block", "attestation");
+  const set = validatorSetAt(genesis, sets, head.height);
+  checkQuorumSigned(signatures, attestationBytes(disclosure, head.network), set, "attestation");
+}
+
+function checkStatedRecords(evidence: Evidence): void {
+  const ids = evidence.records.map((one) => one.record.id).sort();
+  ensure(ids.join() === disclosureOf(evidence).records.join(), "stated-records", "records");
+  checkNoEmptyBlock(evidence);
 }
 
 function checkCount({ subject, present }: EvidenceSubject, records: readonly EvidenceRecord[]): void {
@@ -173,6 +217,7 @@ function checkFreshness(evidence: Evidence, { notBefore }: VerifyOptions): void 
   evidence.blocks.forEach(({ header }, i) => {
     ensure(header.time <= head.time, "time-order", `blocks[${i}]`);
   });
+  ensure((evidence.disclosure?.changed ?? 0) <= head.height, "stated-later", "statement.changed");
 }
 
 function checkOpenings(evidence: Evidence): void {

@@ -124,20 +124,21 @@ export function readAnchor(bytes: Uint8Array): Genesis {
   return readGenesis(form.member(object, "genesis", "anchor"), "anchor.genesis");
 }
 
+/** One validator's signature. */
+export type Signature = { readonly key: string; readonly signature: Uint8Array };
+
 /** The validators' precommit signatures for a block: protocol, section 6. */
 export type CommitCertificate = {
   readonly block: string;
   readonly height: number;
   readonly round: number;
-  readonly signatures: readonly { readonly key: string; readonly signature: Uint8Array }[];
+  readonly signatures: readonly Signature[];
 };
 
-/** Reads a commit certificate. */
-export function readCertificate(value: Json, where: string): CommitCertificate {
-  const object = form.exactObject(value, ["block", "height", "round", "signatures"], where);
-  const field = (key: string): Json => form.member(object, key, where);
-  const signatures = form.readArray(field("signatures"), 1, MAX_INTEGER, `${where}.signatures`).map((one, i) => {
-    const path = `${where}.signatures[${i}]`;
+/** Reads at least one signature, sorted by key. */
+export function readSignatures(value: Json, where: string): readonly Signature[] {
+  const signatures = form.readArray(value, 1, MAX_INTEGER, where).map((one, i) => {
+    const path = `${where}[${i}]`;
     const vote = form.exactObject(one, ["key", "signature"], path);
     return {
       key: form.readKey(form.member(vote, "key", path), `${path}.key`),
@@ -146,8 +147,16 @@ export function readCertificate(value: Json, where: string): CommitCertificate {
   });
   form.ensureAscending(
     signatures.map((one) => one.key),
-    `${where}.signatures`,
+    where,
   );
+  return signatures;
+}
+
+/** Reads a commit certificate. */
+export function readCertificate(value: Json, where: string): CommitCertificate {
+  const object = form.exactObject(value, ["block", "height", "round", "signatures"], where);
+  const field = (key: string): Json => form.member(object, key, where);
+  const signatures = readSignatures(field("signatures"), `${where}.signatures`);
   return {
     block: toHex(form.readHex32(field("block"), `${where}.block`)),
     height: form.readInteger(field("height"), 1, MAX_INTEGER, `${where}.height`),
@@ -179,10 +188,19 @@ export function checkCertificate(
   const isOfHeader = certificate.block === toHex(header.id) && certificate.height === header.height;
   ensure(isOfHeader, "certificate-block", where);
   ensure(set.validatorsHash === header.validators, "validator-set", where);
-  const message = precommitBytes(certificate, header.network);
+  checkQuorumSigned(certificate.signatures, precommitBytes(certificate, header.network), set, where);
+}
+
+/** Refuses signatures unless all verify and their signers have more than two thirds of the set's weight. */
+export function checkQuorumSigned(
+  signatures: readonly Signature[],
+  message: Uint8Array,
+  set: ValidatorSet,
+  where: string,
+): void {
   const weights = new Map(set.validators.map((one) => [one.key, one.weight]));
   let signedWeight = 0;
-  for (const { key, signature } of certificate.signatures) {
+  for (const { key, signature } of signatures) {
     const weight = weights.get(key);
     ensure(weight !== undefined, "certificate-stranger", key);
     ensure(isSignedBy(key, signature, message), "certificate-signature", key);

@@ -11,6 +11,7 @@ import {
 } from "./canonical";
 import { type CommitCertificate, type Genesis, type Header, readCertificate, readGenesis, readHeader } from "./commit";
 import { type Opening, readOpenings } from "./commitment";
+import { type Disclosure, readDisclosure } from "./disclosure";
 import * as form from "./schema";
 import type { IndexProof } from "./index-proof";
 import { type LedgerRecord, readRecord } from "./record";
@@ -66,28 +67,61 @@ export type Evidence = {
   readonly records: readonly EvidenceRecord[];
   /** Every change of the validator set since genesis; none in form 1. */
   readonly sets: readonly SetChange[];
+  /** None in form 3. */
   readonly subjects: readonly EvidenceSubject[];
+  /** The statement and its attestation; only in form 3 (protocol, section 25). */
+  readonly disclosure?: Disclosure;
 };
+
+const SHARED_MEMBERS = ["blocks", "commit", "form", "genesis", "head", "openings", "records"];
 
 /** Check 1: the bytes are canonical and every part has the structure its section requires. */
 export function readEvidence(bytes: Uint8Array): Evidence {
   ensure(bytes.length <= MAX_EVIDENCE_BYTES, "size", "file");
-  const keys = ["about", "blocks", "commit", "form", "genesis", "head", "openings", "records", "subjects"];
-  const object = form.exactObject(parseCanonical(bytes, MAX_EVIDENCE_DEPTH), keys, "file", ["sets"]);
+  const object = form.anyObject(parseCanonical(bytes, MAX_EVIDENCE_DEPTH), "file");
+  return object.has("attestation") ? readForAudience(object) : readFull(object);
+}
+
+/** Forms 1 and 2. */
+function readFull(object: JsonObject): Evidence {
+  form.exactObject(object, ["about", ...SHARED_MEMBERS, "subjects"], "file", ["sets"]);
   const field = (key: string): Json => form.member(object, key, "file");
   const version = form.readConstant(field("form"), ["sealroad-evidence.1", "sealroad-evidence.2"], "form");
   ensure(object.has("sets") === (version === "sealroad-evidence.2"), "members", "file.sets");
-  ensure(depthOf(field("commit")) <= MAX_DEPTH, "depth", "commit");
   return {
     about: form.readSubjectId(field("about"), "about"),
+    ...readProofs(field),
+    sets: object.has("sets") ? readSetChanges(field("sets"), "sets") : [],
+    subjects: readSubjects(field("subjects")),
+  };
+}
+
+/** Form 3. */
+function readForAudience(object: JsonObject): Evidence {
+  form.exactObject(object, ["attestation", ...SHARED_MEMBERS, "sets", "statement"], "file");
+  const field = (key: string): Json => form.member(object, key, "file");
+  form.readConstant(field("form"), ["sealroad-evidence.3"], "form");
+  const disclosure = readDisclosure(field("statement"), field("attestation"));
+  const hasChanges = form.readArray(field("sets"), 0, MAX_INTEGER, "sets").length > 0;
+  return {
+    about: disclosure.about,
+    ...readProofs(field),
+    sets: hasChanges ? readSetChanges(field("sets"), "sets") : [],
+    subjects: [],
+    disclosure,
+  };
+}
+
+/** The members that all forms share. */
+function readProofs(field: (key: string) => Json): Omit<Evidence, "about" | "sets" | "subjects" | "disclosure"> {
+  ensure(depthOf(field("commit")) <= MAX_DEPTH, "depth", "commit");
+  return {
     blocks: readBlocks(field("blocks")),
     commit: readCertificate(field("commit"), "commit"),
     genesis: readGenesis(field("genesis"), "genesis"),
     head: readHeader(field("head"), "head"),
     openings: readOpenings(field("openings"), "openings"),
     records: readRecords(field("records")),
-    sets: object.has("sets") ? readSetChanges(field("sets"), "sets") : [],
-    subjects: readSubjects(field("subjects")),
   };
 }
 

@@ -1,6 +1,6 @@
-// Verifies an evidence file: runs the checks of protocol section 10 in order and builds the report.
+// Verifies an evidence file: runs the checks of protocol section 10 or 25 in order and builds the report.
 
-import { CHECKS, type VerifyOptions } from "./checks";
+import { checksOf, type VerifyOptions } from "./checks";
 import { MAX_EVIDENCE_BYTES, type Evidence, readEvidence, recordsOf } from "./evidence-parser";
 import { Refusal } from "./refusal";
 import { validatorSetAt } from "./set-change";
@@ -15,7 +15,9 @@ export type ProofLimitation =
   | "order-and-time-own-word"
   | "simulated-clock"
   | "later-than-as-of"
-  | "not-recorded";
+  | "not-recorded"
+  | "details-withheld"
+  | "attested-by-one";
 
 /** One check that was run. */
 export type CheckReport = {
@@ -76,7 +78,7 @@ export function verifyEvidence(bytes: Uint8Array, options: VerifyOptions): Verif
 }
 
 function runChecks(evidence: Evidence, options: VerifyOptions, checks: CheckReport[]): VerificationResult {
-  for (const [name, check] of CHECKS) {
+  for (const [name, check] of checksOf(evidence)) {
     if (name === "network" && options.expected === undefined) continue;
     const failed = runCheck(name, checks, () => {
       check(evidence, options);
@@ -159,8 +161,16 @@ function isSelfCertified(evidence: Evidence): boolean {
   );
 }
 
+/** The number of parties whose validators attested the statement; 0 in forms 1 and 2. */
+function attesterCount({ disclosure, genesis, head, sets }: Evidence): number {
+  const signers = new Set(disclosure?.attestation.signatures.map((one) => one.key));
+  const { validators } = validatorSetAt(genesis, sets, head.height);
+  return new Set(validators.filter((one) => signers.has(one.key)).map((one) => one.party)).size;
+}
+
 function listLimitations(evidence: Evidence, isKnown: boolean): readonly ProofLimitation[] {
-  const isAbsent = recordsOf(evidence, evidence.about).length === 0;
+  const isForAudience = evidence.disclosure !== undefined;
+  const isAbsent = !isForAudience && recordsOf(evidence, evidence.about).length === 0;
   const applies: readonly (readonly [ProofLimitation, boolean])[] = [
     ["signed-is-not-true", true],
     ["network-unknown", !isKnown],
@@ -168,6 +178,8 @@ function listLimitations(evidence: Evidence, isKnown: boolean): readonly ProofLi
     ["simulated-clock", evidence.genesis.clock === "simulated"],
     ["later-than-as-of", true],
     ["not-recorded", isAbsent],
+    ["details-withheld", isForAudience],
+    ["attested-by-one", attesterCount(evidence) === 1],
   ];
   return applies.filter(([, applicable]) => applicable).map(([code]) => code);
 }

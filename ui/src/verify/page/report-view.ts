@@ -1,13 +1,11 @@
 // Renders the verdict and the verification report: file facts, checks and what is not proved.
 
-import { CHECKS } from "../checks";
+import { checksOf } from "../checks";
 import { certificationOf, type VerificationResult, FIRST_CHECK, type Report } from "../evidence";
 import type { Evidence } from "../evidence-parser";
 import { element, type IconName, createIcon } from "./dom";
 import type { PdfProblem } from "./pdf";
 import type { Translator } from "./i18n";
-
-const CHECK_ORDER = [FIRST_CHECK, ...CHECKS.map(([name]) => name)];
 
 /** Message key suffixes for the counts 0 and 1. */
 const COUNT_KEYS = ["none", "once"] as const;
@@ -72,7 +70,7 @@ function checksView(i18n: Translator, bytes: number, result: VerificationResult)
   const { report } = result;
   const run = new Map(report.checks.map((one) => [one.name, one]));
   const list = element("ol", { class: "checks" });
-  for (const name of CHECK_ORDER) {
+  for (const name of [FIRST_CHECK, ...checksOf(result.evidence).map(([check]) => check)]) {
     const outcome = run.get(name);
     // The network check runs only if a network was required.
     if (outcome === undefined && (name === "network" || report.first_failed === null)) continue;

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import en from "../../../../locales/en/verifier.json";
-import { CHECKS } from "../checks";
+import { CHECKS, DISCLOSURE_CHECKS } from "../checks";
 import { FIRST_CHECK } from "../evidence";
 import { preferredLanguage, Translator } from "../page/i18n";
 
@@ -18,14 +18,14 @@ function unionMembers(file: string, name: string): readonly string[] {
 
 test("every check, reason, verdict and limit has a message", () => {
   const keys = [
-    ...[FIRST_CHECK, ...CHECKS.map(([name]) => name)].flatMap((name) => [
+    ...[FIRST_CHECK, ...[...CHECKS, ...DISCLOSURE_CHECKS].map(([name]) => name)].flatMap((name) => [
       `check.${name}.title`,
       `check.${name}.compared`,
       `check.${name}.refused`,
       `count.${name}`,
     ]),
     ...unionMembers("refusal.ts", "RefusalCode").map((code) => `reason.${code}`),
-    ...unionMembers("evidence.ts", "NotProved").map((code) => `not-proved.${code}`),
+    ...unionMembers("evidence.ts", "ProofLimitation").map((code) => `not-proved.${code}`),
     ...unionMembers("evidence.ts", "Verdict").map((verdict) => `word.${verdict}`),
   ];
   expect(keys.length).toBeGreaterThan(100);

@@ -44,6 +44,9 @@ test("every vector file is covered by a test", () => {
     "commit.json",
     "commitments.json",
     "evidence-absent.json",
+    // `disclosure.test.ts` reads these two.
+    "evidence-audience-good.json",
+    "evidence-audience.json",
     "evidence-good.json",
     "evidence-lies.json",
     "evidence-sets-good.json",
