@@ -317,7 +317,12 @@ _EVIDENCE = ("about", "blocks", "commit", "form", "genesis", "head", "openings",
 def evidence(data):
     """Check 1 of section 10: the evidence that the bytes stand for."""
     need(len(data) <= MAX_FILE, "a file above 16 MiB")
-    value = exactly(read(data, 24), _EVIDENCE, ("sets",))
+    return members(read(data, 24))
+
+
+def members(value):
+    """The members of evidence of form 1 or 2."""
+    exactly(value, _EVIDENCE, ("sets",))
     form = {False: "sealroad-evidence.1", True: "sealroad-evidence.2"}["sets" in value]
     need(value["form"] == form, "another form of evidence, or sets where the form has none")
     if "sets" in value:

@@ -10,6 +10,7 @@ import argparse
 import json
 import sys
 
+import sealroad_disclosure as disclosure
 import sealroad_forms as forms
 from sealroad_canonical import Refusal, write
 from sealroad_curve import verifies
@@ -290,7 +291,10 @@ def verify(data, anchor=None, not_before=None):
     if not data or len(data) > forms.MAX_FILE or not (data.startswith(b"{") or data.endswith(b"}")):
         return _report("unreadable")
     try:
-        evidence = Evidence(forms.evidence(data), anchor, not_before)
+        if disclosure.is_form_3(data):
+            evidence = disclosure.Disclosure(Evidence(disclosure.parse(data), anchor, not_before), mandated)
+        else:
+            evidence = Evidence(forms.evidence(data), anchor, not_before)
     except Refusal:
         return _report("refused", "canonical bytes")
     as_of = None

@@ -23,6 +23,8 @@ from sealroad_curve import L, P, is_key, multiple_of_base, point, verifies
 OTHER = bytes(range(32))
 # What is no evidence; the TypeScript verifier reads it.
 ELSEWHERE = {"light.json"}
+# test_disclosure.py reads these.
+ELSEWHERE |= {"evidence-audience.json", "evidence-audience-good.json"}
 
 
 class Vectors(unittest.TestCase):
