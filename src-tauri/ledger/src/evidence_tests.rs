@@ -215,11 +215,20 @@ fn empty_oversized_or_non_json_input_is_unreadable() {
 #[test]
 fn committed_vectors_match_generated_ones() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/vectors");
+    let mut differing = Vec::new();
     for (name, generated) in crate::testing::vectors::files() {
         let committed = std::fs::read(folder.join(name)).unwrap_or_default();
-        assert!(
-            committed == generated,
-            "docs/vectors/{name} differs: cargo run -p ledger --example vectors --features testing"
-        );
+        if committed != generated {
+            std::fs::write(
+                std::env::temp_dir().join(format!("sealroad-generated-{name}")),
+                &generated,
+            )
+            .unwrap();
+            differing.push(name);
+        }
     }
+    assert!(
+        differing.is_empty(),
+        "{differing:?} in docs/vectors differ from sealroad-generated-* in the temporary folder"
+    );
 }

@@ -264,3 +264,7 @@ impl Disclosure {
         }
     }
 }
+
+#[cfg(test)]
+#[path = "disclosure_tests.rs"]
+mod tests;

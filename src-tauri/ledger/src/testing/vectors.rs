@@ -15,6 +15,7 @@ use crate::validators::Clock;
 use crate::{history, index, merkle, sealing};
 
 pub mod alliance;
+pub mod audience;
 
 /// A deterministic RNG: SHA-256 of a counter.
 pub struct CountingRng(pub u64);
@@ -62,6 +63,8 @@ pub fn files() -> Vec<(&'static str, Vec<u8>)> {
             "evidence-absent.json",
             good.ledger.evidence(&absent).to_bytes().unwrap(),
         ),
+        ("evidence-audience.json", pretty(audience::vectors())),
+        ("evidence-audience-good.json", audience::good().to_bytes().unwrap()),
         ("evidence-good.json", lies::good(&good).to_bytes().unwrap()),
         (
             "evidence-solo.json",
