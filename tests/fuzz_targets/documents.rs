@@ -136,7 +136,7 @@ pub fn fuzz_evidence(bytes: &[u8]) {
     let anchors = &FuzzFixture::get().anchors;
     with_raw_and_canonical(bytes, |bytes| {
         let read = Evidence::parse(bytes);
-        let is_read = read.is_ok();
+        let is_read = read.is_ok() || ledger::disclosure::Disclosure::parse(bytes).is_ok();
         let written = |evidence: &Evidence| evidence.to_bytes().unwrap_or_default();
         assert_exact_round_trip("evidence", bytes, read, written);
         for anchor in anchors {

@@ -26,6 +26,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "certificate" => certificate_seeds(),
         "paper" => trust_documents(),
         "evidence" => evidence_seeds(),
+        "attestation" => super::attestations::seeds(),
         "sealed" => sealed_document_seeds(),
         "frames" => frame_seeds(),
         "said" => peer_messages(),
