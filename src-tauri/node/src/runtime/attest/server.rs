@@ -13,6 +13,7 @@ use ledger::{Attestation, Hash, Header, Party, SecretKey, Subject};
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use systems::access::Reading;
 use systems::projection::{ProjectionError, project};
 
 /// Records that one file may hold.
@@ -182,7 +183,7 @@ impl Node {
             Err(ProjectionError::Unreadable(what)) => return Err(NodeError::damaged(LEDGER_FILE, what)),
         };
         for linked in &projection.linked {
-            if !self.reads_whole(asker, linked)? {
+            if self.reading_of(asker, linked)? != Reading::Whole {
                 return Ok(Err(Declined::Refused));
             }
         }
@@ -190,10 +191,10 @@ impl Node {
         Ok(fits.then_some(projection.statement).ok_or(Declined::TooLarge))
     }
 
-    fn reads_whole(&self, asker: Asker, subject: &Subject) -> Result<bool> {
+    fn reading_of(&self, asker: Asker, subject: &Subject) -> Result<Reading> {
         match asker {
-            Asker::Validator => Ok(true),
-            Asker::Reader(party) => Ok(party.is_some() && subject.owner() == party && self.entry(subject)?.is_some()),
+            Asker::Validator => Ok(Reading::Whole),
+            Asker::Reader(party) => self.may_read(party.as_ref(), subject),
         }
     }
 
@@ -205,14 +206,18 @@ impl Node {
         let for_another = match audience {
             Audience::Public => false,
             Audience::Party(named) => Some(*named) != party,
-            Audience::Partner(partner) if !self.reads_whole(asker, partner)? => return Ok(false),
+            Audience::Partner(partner) if self.reading_of(asker, partner)? != Reading::Whole => return Ok(false),
             Audience::Partner(_) => true,
         };
         let subject_type = about.as_str().split(':').next().unwrap_or_default();
         // The statements about these show the audience's own shipments.
         let shows_sales = matches!(subject_type, "lot" | "item" | "container" | "tracking");
         let is_owner = party.is_some() && about.owner() == party;
-        Ok(self.reads_whole(asker, about)? && (!for_another || !shows_sales || is_owner))
+        Ok(match self.reading_of(asker, about)? {
+            Reading::Whole => !for_another || !shows_sales || is_owner,
+            Reading::Disclosure => !for_another && matches!(subject_type, "product" | "lot" | "item" | "gs1"),
+            Reading::Routing | Reading::None => false,
+        })
     }
 
     /// The evidence file of a statement at `head`, with one signature.
