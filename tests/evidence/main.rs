@@ -4,6 +4,7 @@
 //! The TypeScript verifier is `ui/dist-verify/cli.js` and the page is `ui/dist/verify.html`, both made by `npm --prefix ui run build`; a
 //! missing one is a failure.
 
+mod audience;
 mod bit_flips;
 mod browser;
 mod demo;
