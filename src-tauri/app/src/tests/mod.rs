@@ -6,4 +6,5 @@ mod calls;
 mod missing_private_fields;
 
 mod screens;
+mod statements;
 mod views;
