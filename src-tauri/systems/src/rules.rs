@@ -2,7 +2,7 @@
 
 use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Result, Rule, Violation};
 use crate::shared::rules as common;
-use crate::shared::{amendment, propagation, provenance};
+use crate::shared::{amendment, propagation, provenance, stock};
 use crate::{Payload, alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain};
 use ledger::{Party, Record, Subject};
 use std::collections::BTreeMap;
@@ -42,7 +42,10 @@ impl ValidatedPayload {
     }
 
     fn with_access_modes(record: &Record, payload: Payload, access: &AccessSet) -> Result<Self> {
-        let accesses = common::check_access_lists(record, access, payload.propagates())?;
+        let from_stock =
+            stock::is_written_by(record).then(|| stock::take_from_stock(access.clone(), record.party(), &payload));
+        let from_stock = from_stock.transpose()?;
+        let accesses = common::check_access_lists(record, from_stock.as_ref().unwrap_or(access), payload.propagates())?;
         Ok(Self { payload, accesses })
     }
 
@@ -67,9 +70,11 @@ impl ValidatedPayload {
         match position.and_then(|at| self.accesses.get(at)) {
             Some(Access::Create | Access::Exclusive | Access::Upsert) => false,
             Some(Access::Notify) => is_reference || knows_subscribers,
-            // An inspection names the contract that it notifies.
+            // An inspection names the contract that it notifies, and a plan its orders.
             Some(Access::Commuting) => {
-                is_reference || (knows_subscribers && matches!(self.payload, Payload::Inspected(_)))
+                is_reference
+                    || (knows_subscribers
+                        && matches!(self.payload, Payload::Inspected(_) | Payload::ShipmentPlanned(_)))
             }
             None => is_reference,
         }
@@ -126,6 +131,7 @@ fn check_in_order(record: &Record, validated: &ValidatedPayload, ctx: &Context<'
         alliance::rules::require_membership(&meta, &membership, &validators, ctx)?;
     }
     parties::rules::require_mandate(record, &author, payload, ctx)?;
+    stock::check(record, payload, ctx)?;
     common::check_existence(record, accesses, ctx, withheld)?;
     common::check_turns(record, accesses, ctx)?;
     propagation::check(record, accesses, payload.propagates(), ctx, withheld)?;

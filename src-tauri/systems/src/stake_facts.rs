@@ -80,6 +80,9 @@ pub fn facts(record: &Record) -> Vec<Fact> {
             found.stake(&write.subject, Stakeholder::Party(owner), Role::Party);
         }
     }
+    for stock in record.subjects().iter().filter(|subject| type_of(subject) == "stock") {
+        found.stake(stock, Stakeholder::Party(*record.party()), Role::Party);
+    }
     if let Payload::Processed(processed) = &payload {
         for output in &processed.outputs {
             if let Ok(lot) = Subject::owned("lot", record.party(), &output.number) {

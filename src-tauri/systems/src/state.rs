@@ -17,6 +17,7 @@ use crate::shared::facts::{
 };
 use crate::shared::goods::LocalText;
 use crate::shared::state_parts::PendingConfirmation;
+use crate::shared::stock::StockState;
 use crate::shared::subject_state::SubjectState;
 use crate::supply_chain::captured::EventState;
 use crate::supply_chain::state::{LotState, ProductState, SerialState};
@@ -72,6 +73,7 @@ states! {
     Serial(SerialState, SerialState) = "item.1" "`item:…`.",
     Event(EventState, EventState) = "event.1" "`event:…`.",
     Code(CodeState, CodeState) = "code.1" "`gs1:…`, `container:…`, `tracking:…`.",
+    Stock(StockState, StockState) = "stock.1" "`stock:…`.",
     Shipment(ShipmentState, Box<ShipmentState>) = "shipment.1" "`shipment:…`.",
     Listing(ListingState, Box<ListingState>) = "listing.1" "`listing:…`.",
     Certificate(CertificateState, Box<CertificateState>) = "certificate.1" "`certificate:…`.",

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::sealed;
+use systems::shared::stock;
 use systems::{Access, AccessSet, Alliance, BlockContext, Payload, State, Violation};
 
 /// How long a signed record stays valid while unconfirmed: a week, since an office may be offline that long (at most 30
@@ -31,6 +32,7 @@ pub struct Composer<'a> {
     node: &'a Node,
     /// Subject states after the earlier drafts, which may have changed their subscribers.
     states: RefCell<BTreeMap<Subject, Arc<State>>>,
+    takes_from_stock: bool,
     turns: BTreeMap<Subject, u64>,
 }
 
@@ -43,12 +45,15 @@ impl<'a> Composer<'a> {
     /// A composer on a node that has no workspace.
     pub fn for_node(node: &'a Node, clock: &'a dyn Clock) -> Self {
         let genesis = node.genesis();
+        let alliance = Alliance {
+            profile: genesis.profile(),
+            validators: genesis.validators().clone(),
+            rules: node.rule_status().current,
+        };
+        let has_validators = matches!(node.entry(&Subject::validators()), Ok(Some(_)));
         Self {
-            alliance: Alliance {
-                profile: genesis.profile(),
-                validators: genesis.validators().clone(),
-                rules: node.rule_status().current,
-            },
+            takes_from_stock: stock::is_in_force(&alliance, has_validators),
+            alliance,
             clock,
             node,
             states: RefCell::default(),
@@ -132,7 +137,10 @@ impl<'a> Composer<'a> {
     }
 
     fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft> {
-        let access_set = payload.access_set_with_subscribers(party, |subject| self.subscribers(subject))?;
+        let mut access_set = payload.access_set_with_subscribers(party, |subject| self.subscribers(subject))?;
+        if self.takes_from_stock {
+            access_set = stock::take_from_stock(access_set, party, payload)?;
+        }
         self.preview_states(party, payload, &access_set, claimed);
         let mut seen = BTreeMap::new();
         for write in &access_set.writes {

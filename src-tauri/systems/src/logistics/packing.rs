@@ -8,6 +8,7 @@ use crate::shared::context::{Context, RecordMeta, Result, Violation, owned_by, r
 use crate::shared::facts::GoodsFacts;
 use crate::shared::goods::{PartyRef, Quantity};
 use crate::shared::state_parts::is_party;
+use crate::shared::stock;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -70,7 +71,8 @@ fn check_available(
                 .shipment()
                 .is_some_and(|facts| facts.delivered && *facts.consignee == PartyRef::Party(*meta.party));
             require(delivered_to_author, "logistics.not-received", "received_in")?;
-            Some(state.amount_held(&content.subject).unwrap_or_default())
+            let taken = stock::taken(meta.party, before, &content.subject, ctx);
+            Some(state.amount_held(&content.subject).unwrap_or_default() - taken)
         }
     };
     match facts {
@@ -86,7 +88,9 @@ fn check_available(
             Err(Violation::new("logistics.left", "quantity").with("left", left))
         }
         GoodsFacts::Serial { shipment, .. } => {
-            let free = shipment == content.received_in.as_ref() && received.is_none_or(|held| held >= MILLION);
+            let is_counted = received.is_some() && !stock::items_name_last_shipment(ctx);
+            let is_there = is_counted || shipment == content.received_in.as_ref();
+            let free = is_there && received.is_none_or(|held| held >= MILLION);
             require(free, "logistics.item-packed", "subject")
         }
     }

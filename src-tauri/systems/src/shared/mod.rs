@@ -18,4 +18,5 @@ pub(crate) mod record_body;
 pub mod row;
 pub mod rules;
 pub mod state_parts;
+pub mod stock;
 pub(crate) mod subject_state;

@@ -10,6 +10,7 @@ use crate::shared::check::MILLION;
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Quantity, Unit};
 use crate::shared::rules::rule;
+use crate::shared::stock;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 
@@ -150,7 +151,7 @@ fn check_input<'a>(meta: &RecordMeta<'_>, input: &LotUse, at: Time, ctx: &Contex
                 "supply-chain.not-received",
                 "received_in",
             )?;
-            state.amount_held(&input.lot).unwrap_or_default()
+            state.amount_held(&input.lot).unwrap_or_default() - stock::taken(meta.party, shipment, &input.lot, ctx)
         }
     };
     if requested <= left {
