@@ -138,6 +138,230 @@ media_type: string,
  */
 size: number, };
 
+export type AttestedCertificate = { 
+/**
+ * The issuer has revoked it.
+ */
+revoked: boolean, 
+/**
+ * Standard or scheme.
+ */
+standard: string, 
+/**
+ * Its subject, whose owner is the issuer.
+ */
+subject: string, 
+/**
+ * First moment of validity.
+ */
+valid_from: string, 
+/**
+ * Last moment of validity.
+ */
+valid_until: string, };
+
+export type AttestedGoods = { 
+/**
+ * When a lot or item was made, after corrections.
+ */
+at?: EventTime, 
+/**
+ * Third parties' certificates that name it, oldest first. Those of a product cover its lots.
+ */
+certificates: Array<AttestedCertificate>, 
+/**
+ * The `gs1:` code of a product or item.
+ */
+code?: string, 
+/**
+ * A product's description.
+ */
+description?: LocalText, 
+/**
+ * HS code of its product.
+ */
+hs?: string, 
+/**
+ * The newest inspection of each named author, outcome and standard, newest first. Unnamed authors count as one.
+ */
+inspections: Array<AttestedInspection>, 
+/**
+ * UN/LOCODE of the place where it was made, unless another firm made it.
+ */
+locode?: string, 
+/**
+ * An item's lot.
+ */
+lot?: string, 
+/**
+ * The distinct kinds of input of a lot, at any depth.
+ */
+materials: Array<AttestedMaterial>, 
+/**
+ * Name of its product.
+ */
+name: LocalText, 
+/**
+ * A lot's country of origin.
+ */
+origin?: string, 
+/**
+ * The product of a lot or item, unless it is another firm's.
+ */
+product?: string, 
+/**
+ * The subject.
+ */
+subject: string, 
+/**
+ * The unit of its product.
+ */
+unit: Unit, 
+/**
+ * A correction voided it: it was never made.
+ */
+void: boolean, };
+
+export type AttestedInspection = { 
+/**
+ * When, after corrections.
+ */
+at: EventTime, 
+/**
+ * The author, if it is the owner, an inspector or an authority. Any other could be a customer.
+ */
+author?: string, 
+/**
+ * The certificate, if the author is named and the inspector is not the supplier of the goods.
+ */
+certificate?: CertificateReference, 
+/**
+ * Outcome.
+ */
+outcome: Outcome, };
+
+export type AttestedMaterial = { 
+/**
+ * HS code of its product.
+ */
+hs?: string, 
+/**
+ * Name of its product, if the owner of the shown goods chose it. A supplier's name for it could be searched for.
+ */
+name?: LocalText, 
+/**
+ * Country of origin.
+ */
+origin?: string, 
+/**
+ * Processing steps between it and the shown goods; 0 for their own product.
+ */
+tier: number, };
+
+export type AttestedNotice = { 
+/**
+ * The shown subjects that it concerns, directly or through what is behind them; sorted.
+ */
+affects: Array<string>, 
+/**
+ * What a correction changed: `production`, `inspection` or `movement`.
+ */
+corrects?: string, 
+/**
+ * Severity of a recall.
+ */
+hazard?: Hazard, 
+/**
+ * It is about something withheld, such as an input.
+ */
+hidden: boolean, 
+/**
+ * A recall's instructions, unless hidden.
+ */
+instruction?: LocalText, 
+/**
+ * What it reports.
+ */
+kind: NoticeKind, 
+/**
+ * The input that a hidden notice is about.
+ */
+material?: AttestedMaterial, 
+/**
+ * The shown subjects that its record itself names; sorted, and empty if hidden.
+ */
+names: Array<string>, 
+/**
+ * The reason for a recall or revocation, unless hidden.
+ */
+reason?: LocalText, 
+/**
+ * RecordId, unless hidden: recalls are published, so it would lead to the supplier.
+ */
+record?: string, 
+/**
+ * Witnessed time; if hidden, the beginning of that day in UTC.
+ */
+since: string, 
+/**
+ * The standard of a revoked certificate.
+ */
+standard?: string, };
+
+export type AttestedSummary = { 
+/**
+ * False if the facts are of a newer form. Nothing is then known, not even that there is no recall.
+ */
+readable: boolean, 
+/**
+ * The name of the firm for which it was made; null if for the public.
+ */
+audience: LocalText | null, 
+/**
+ * The goods that it is about, or the first 20 of the lots or products that it covers.
+ */
+goods: Array<DisclosedGoods>, 
+/**
+ * How many there are.
+ */
+goods_count: number, 
+/**
+ * Revocations, voidings and corrections.
+ */
+notices: Array<AttestedNotice>, 
+/**
+ * Of a public code: how many parties claim it.
+ */
+claimants: number | null, 
+/**
+ * Of a shipment: its stage.
+ */
+stage: Stage | null, };
+
+export type AudienceChoices = { 
+/**
+ * The likely one: `public`, `full` or the `id` of one of `parties`.
+ */
+suggested: string, 
+/**
+ * The subject has a public disclosure.
+ */
+public: boolean, 
+/**
+ * The parties and partners that have to do with the subject, likeliest first.
+ */
+parties: Array<AudienceParty>, };
+
+export type AudienceParty = { 
+/**
+ * A did:key, or the subject of a partner.
+ */
+id: string, 
+/**
+ * Its name.
+ */
+name: LocalText, };
+
 export type AwaitedAnswer = { 
 /**
  * The record kind of the answer, without form: `marketplace.accepted`.
@@ -320,7 +544,27 @@ subject: string, } | { "call": "trace",
 /**
  * The subject.
  */
-subject: string, } | { "call": "parties", } | { "call": "save-draft", 
+subject: string, } | { "call": "parties", } | { "call": "erase-preview", 
+/**
+ * Our own party, or one of our partners.
+ */
+subject: string, 
+/**
+ * The name of one of its contact persons, present or former; none: the partner itself.
+ */
+contact?: string, } | { "call": "erase", 
+/**
+ * As in `erase-preview`.
+ */
+subject: string, 
+/**
+ * As in `erase-preview`.
+ */
+contact?: string, 
+/**
+ * Those of the preview's mentions that are destroyed too.
+ */
+mentions: Array<FieldId>, } | { "call": "erasures", } | { "call": "save-draft", 
 /**
  * None creates a new draft.
  */
@@ -437,7 +681,16 @@ record: string | null,
  * `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
  * migrated) and `vc` (the record itself).
  */
-as: string, } | { "call": "paper", 
+as: string, 
+/**
+ * The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
+ * name; none: `full`.
+ */
+for?: string, } | { "call": "audiences", 
+/**
+ * The subject.
+ */
+subject: string, } | { "call": "paper", 
 /**
  * The type of document.
  */
@@ -451,7 +704,7 @@ subject: string,
  */
 language: string, 
 /**
- * Embed the evidence, which names every party in the history of the goods.
+ * Embed the evidence for the document's addressee.
  */
 evidence?: boolean, } | { "call": "import-preview", 
 /**
@@ -682,7 +935,7 @@ contract: string,
 /**
  * As of this height; none: the newest.
  */
-height: number | null, } | { "call": "credit", 
+height: number | null, } | { "call": "grants", } | { "call": "credit", 
 /**
  * did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
  */
@@ -882,7 +1135,7 @@ export type CaseOrigin = {
  */
 lot: string, 
 /**
- * RecordId of the production record.
+ * RecordId of the production record; empty if the lot's records are withheld.
  */
 record: string, 
 /**
@@ -1757,6 +2010,20 @@ forum: string,
  */
 clauses: Array<ClauseView>, };
 
+export type CopyHolder = { 
+/**
+ * did:key.
+ */
+party: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * One from each of its devices that has erased them; empty while none has.
+ */
+receipts: Array<ErasureReceipt>, };
+
 export type CorrectedCell = { 
 /**
  * Row of the sheet: 2 is the first below the header.
@@ -1892,7 +2159,11 @@ missing: number,
 /**
  * Our check of the report that answered the inquiry; null if there is none that we can read.
  */
-answer: ReportCheck | null, };
+answer: ReportCheck | null, 
+/**
+ * Present if the validators calculated the report.
+ */
+attested?: ReportAttestation, };
 
 export type CreditPart = { 
 /**
@@ -2322,6 +2593,10 @@ actions: Array<Action>,
  */
 owed?: Array<AwaitedAnswer>, 
 /**
+ * If we are a party to it, our grants of it that are in force; else the grants of it to us.
+ */
+grants?: Array<GrantLine>, 
+/**
  * Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
  */
 inherited_recalls: Array<[string, RecallView]>, 
@@ -2378,6 +2653,37 @@ named: boolean,
  */
 address: boolean, };
 
+export type DisclosedGoods = { 
+/**
+ * The subject.
+ */
+subject: string, 
+/**
+ * Its lot, serial or article number.
+ */
+number: string, 
+/**
+ * None until a disclosure has arrived. An item has the origin, place and materials of its lot, and both have the
+ * certificates of their product.
+ */
+facts: AttestedGoods | null, 
+/**
+ * The name of its owner.
+ */
+maker: LocalText, 
+/**
+ * The notices that affect it; of what each `names`, only the nearest.
+ */
+notices: Array<AttestedNotice>, 
+/**
+ * The time up to which `notices` is complete.
+ */
+as_of: string | null, 
+/**
+ * False if there is no disclosure, or a newer one could not be obtained. It may then be recalled without a notice.
+ */
+current: boolean, };
+
 export type DisclosedGroup = { 
 /**
  * As the `type` of a row.
@@ -2391,6 +2697,16 @@ count: number,
  * The first 50 by number.
  */
 first: Array<DisclosedSubject>, };
+
+export type DisclosedQuantity = { 
+/**
+ * The number of the lot or product.
+ */
+number: string, 
+/**
+ * How much.
+ */
+quantity: Quantity, };
 
 export type DisclosedSubject = { 
 /**
@@ -2411,6 +2727,22 @@ firms: Array<DisclosedFirm>,
  * Products, lots, shipments, orders and so on, by type.
  */
 groups: Array<DisclosedGroup>, 
+/**
+ * The first 50 quantities of goods.
+ */
+quantities: Array<DisclosedQuantity>, 
+/**
+ * How many quantities there are.
+ */
+quantity_count: number, 
+/**
+ * The first 50 places.
+ */
+places: Array<LocalText>, 
+/**
+ * How many places there are.
+ */
+place_count: number, 
 /**
  * It holds prices or amounts.
  */
@@ -2625,6 +2957,84 @@ lines: Array<Line>,
  * Requested delivery terms.
  */
 delivery: Delivery, };
+
+export type ErasureLine = { 
+/**
+ * The hash of its request.
+ */
+id: string, 
+/**
+ * The partner that was erased, or the firm whose contact person was.
+ */
+row: Row, 
+/**
+ * Whether it was a contact person.
+ */
+contact: boolean, 
+/**
+ * The firm that asked for it.
+ */
+by: LocalText, 
+/**
+ * When it did.
+ */
+time: string, 
+/**
+ * The number of private fields.
+ */
+fields: number, 
+/**
+ * Of our own erasures: our firm, then every firm known to have been sent a copy.
+ */
+holders: Array<CopyHolder>, };
+
+export type ErasurePreview = { 
+/**
+ * The person's name.
+ */
+name: LocalText, 
+/**
+ * The names, addresses and numbers that will be destroyed.
+ */
+values: Array<string>, 
+/**
+ * The number of versions of the profile that hold them.
+ */
+versions: number, 
+/**
+ * Other private fields and documents of ours that mention them; each is destroyed only if chosen.
+ */
+mentions: Array<Mention>, 
+/**
+ * The number of drafts and entries of the import history from which they will be removed.
+ */
+local_entries: number, 
+/**
+ * The firms to which we sent them.
+ */
+holders: Array<LocalText>, 
+/**
+ * Whether a record holds the name in clear, which cannot be erased.
+ */
+in_clear: boolean, 
+/**
+ * The number of backups in the data folder. They are not changed.
+ */
+backups: number, };
+
+export type ErasureReceipt = { 
+/**
+ * When, by its clock.
+ */
+time: string, 
+/**
+ * The number of business documents that it retains.
+ */
+retained: number, 
+/**
+ * The signed statement, as section 27 of the protocol specifies it.
+ */
+signed: unknown, };
 
 export type EventCaptured = { 
 /**
@@ -2954,6 +3364,14 @@ export type ExportReply = {
  */
 disclosure?: Disclosure, 
 /**
+ * Of a PDF: the firm for which its embedded evidence was made.
+ */
+addressee?: LocalText, 
+/**
+ * Of a PDF: true if evidence was requested and could not be obtained.
+ */
+evidence_omitted?: boolean, 
+/**
  * Proposed name.
  */
 name: string, 
@@ -3001,6 +3419,16 @@ record: string | null,
  * Its description.
  */
 what: string, };
+
+export type FieldId = { 
+/**
+ * The field's name.
+ */
+name: string, 
+/**
+ * RecordId.
+ */
+record: string, };
 
 export type FilingAmended = { 
 /**
@@ -3611,6 +4039,26 @@ reader: string,
  */
 until?: string, };
 
+export type GrantLine = { 
+/**
+ * The grant, including our unconfirmed records.
+ */
+grant: GrantView, 
+/**
+ * The granted subject's row; only its type and number if it is not held here.
+ */
+row: Row, 
+/**
+ * The name of the other firm.
+ */
+other: LocalText, 
+/**
+ * Its status.
+ */
+status: GrantStatus, };
+
+export type GrantStatus = "starting" | "in-force" | "not-served" | "ending" | "ended";
+
 export type GrantView = { 
 /**
  * The granted subject.
@@ -3636,6 +4084,20 @@ until: string | null,
  * When it was ended or expired; null while it is in force.
  */
 ended: string | null, };
+
+export type GrantsPage = { 
+/**
+ * Whether grants can be given: this is an alliance under rule set 2 or later.
+ */
+available: boolean, 
+/**
+ * What we share with other firms.
+ */
+given: Array<GrantLine>, 
+/**
+ * What other firms share with us.
+ */
+received: Array<GrantLine>, };
 
 export type GrantsView = { 
 /**
@@ -5059,6 +5521,28 @@ standing: MemberVote,
  */
 reason: string, };
 
+export type Mention = { 
+/**
+ * The field.
+ */
+field: FieldId, 
+/**
+ * The subject of its record; null if the record was never accepted.
+ */
+row: Row | null, 
+/**
+ * The text that mentions the person, shortened; of a document, its file name.
+ */
+text: string, 
+/**
+ * Whether it is a business document, such as a customs declaration, which its other readers retain.
+ */
+retained: boolean, 
+/**
+ * Its other readers.
+ */
+readers: Array<LocalText>, };
+
 export type MigrationLine = { 
 /**
  * Its table row there.
@@ -5279,6 +5763,8 @@ key: string,
  * Four groups of four hex digits.
  */
 fingerprint: string, };
+
+export type NoticeKind = "recall" | "revocation" | "voiding" | "correction";
 
 export type ObligationMet = { 
 /**
@@ -7255,6 +7741,16 @@ text: LocalText,
  */
 at: string, };
 
+export type ReportAttestation = { 
+/**
+ * The number of validators that signed it.
+ */
+signers: number, 
+/**
+ * False if they give no report now, and this is the last one that they gave.
+ */
+current: boolean, };
+
 export type ReportCheck = "same" | "differs" | "other-block" | "unsure";
 
 export type RequiredInfo = "manufacturer" | "responsible" | "picture" | "warnings" | "fibres" | "tariff" | "gross-mass" | "manufacturer-number";
@@ -7419,7 +7915,7 @@ fields: Record<string, unknown>,
  */
 readers: Array<LocalText>, 
 /**
- * Those readers that are not contacts yet; they receive the fields once they are.
+ * Those readers of which no device is known yet; they receive the fields once one is.
  */
 unknown: Array<LocalText>, 
 /**
@@ -7591,6 +8087,10 @@ single_sourced: boolean,
  * It is under recall, directly or through its inputs or contents.
  */
 recalled: boolean, 
+/**
+ * True if it may be under recall: it is, holds or was made from goods without a current disclosure.
+ */
+recall_unknown?: boolean, 
 /**
  * Goods: the latest shipment that carried all of it.
  */
@@ -7875,7 +8375,7 @@ validators: [number, number],
  */
 shared: boolean, 
 /**
- * Records signed and not confirmed.
+ * Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
  */
 unsent: number, 
 /**
@@ -8626,13 +9126,17 @@ timeline: Array<TimelineEntry>,
 /**
  * Active recalls of it or its origins; without reason and time if the file lacks the record.
  */
-recalls: Array<RecallView>, };
+recalls: Array<RecallView>, 
+/**
+ * What evidence for an audience shows in place of the records that it withholds.
+ */
+attested?: AttestedSummary, };
 
 export type VerifyCheck = { name: string, passed: boolean, reason: string | null, };
 
 export type VerifyReport = { verdict: "accepted" | "consistent" | "refused" | "unreadable", network: string | null, as_of: { height: number, time: string } | null, first_failed: string | null, checks: Array<VerifyCheck>, not_proved: Array<string>, };
 
-export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView | { "type": "grant" } & GrantsView;
+export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "disclosed" } & DisclosedGoods | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView | { "type": "grant" } & GrantsView;
 
 export type Worksheet = { 
 /**
