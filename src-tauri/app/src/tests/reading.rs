@@ -317,3 +317,32 @@ fn carrier_gets_ids_and_no_more_by_direct_exchange() {
     trade.network.validators[0].start();
     trade.assert_scan_moved_the_trade(&scan);
 }
+
+#[test]
+fn validator_that_is_voted_out_goes_on_as_a_member() {
+    let network = TestNetwork::new(2);
+    let [staying, leaving] = [&network.validators[0], &network.validators[1]];
+    network.vote(&leaving.party, "admitted");
+    let define = |machine: &Machine, number: &str| {
+        let body = json!({ "number": number, "name": { "en": "Cover" }, "unit": "H87" });
+        sign(machine, "supply-chain.product-defined", body)
+    };
+    confirmed(staying, &define(leaving, "before"));
+    let page = json!({ "call": "network" });
+    let validators = leaving.call(page.clone())["validators"].clone();
+    let own = validators.as_array().unwrap().iter().find(|line| line["mine"] == true);
+    let change = json!({ "key": own.unwrap()["key"], "party": leaving.party, "weight": 0 });
+    let proposed = json!({ "changes": [change], "reason": "it is retired" });
+    let proposal = sign(staying, "alliance.validators-proposed", proposed);
+    confirmed(leaving, &proposal);
+    let vote = json!({ "proposal": proposal, "approve": true });
+    confirmed(staying, &sign(leaving, "alliance.validators-voted", vote));
+    for number in ["1", "2", "3"] {
+        confirmed(staying, &define(staying, number));
+    }
+    leaving.wait_until(&page, "it is a light node", |page| !page["following"].is_null());
+    confirmed(leaving, &define(leaving, "after"));
+    let open = |owner: &Machine, number| json!({ "call": "open", "subject": owner.subject("product", number) });
+    leaving.wait_until(&open(leaving, "before"), "its own business is back", |_| true);
+    assert_eq!(call_error_code(leaving.app(), open(staying, "3")), "unknown-subject");
+}
