@@ -7,7 +7,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type { Detail, HomeEntry, PdfKind } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { ButtonRow, SecondaryButton } from "../components/Blocks";
+import { Banner, ButtonRow, SecondaryButton } from "../components/Blocks";
 import { useActionLabel } from "./actionLabel";
 import { ExportResult } from "./ExportDialog";
 import { openEditForm, openForm, openTourStep, tourStepKind } from "./form/open";
@@ -82,10 +82,16 @@ function RefusedActions({ refused, nameOf }: { refused: Detail["actions"]; nameO
 }
 
 export function Actions(props: ActionsProps) {
+  const { t } = useTranslation();
   return (
     <>
       <ActionBar {...props} />
       <SubjectGrants detail={props.detail} />
+      {props.detail.withheld && !props.detail.grants && (
+        <Banner tone="late" title={t("grants.outdated")} id="copy-withheld">
+          {t("reading.copy-withheld")}
+        </Banner>
+      )}
     </>
   );
 }

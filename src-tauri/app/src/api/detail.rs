@@ -33,6 +33,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub grants: Option<Vec<GrantLine>>,
+    /// Present if the validators no longer serve it to us, so that this is an earlier copy.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub withheld: Option<bool>,
     /// Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
     pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
     /// The file that an external event was imported from, if that happened on this machine.

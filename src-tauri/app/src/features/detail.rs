@@ -71,6 +71,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
             .map(PendingAction::into_reply)
             .collect(),
         grants: Some(grants).filter(|grants| !grants.is_empty()),
+        withheld: (confirmed > 0 && workspace.node.is_withheld(&subject)?).then_some(true),
         inherited_recalls,
         source: match &view {
             View::Event(_) => import::source_file(workspace, records.first())?,
@@ -99,6 +100,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         actions: actions.into_iter().map(action_reply).collect(),
         owed: Vec::new(),
         grants: None,
+        withheld: None,
         inherited_recalls,
         source: None,
         amendment: None,
