@@ -10,6 +10,7 @@ mod credit;
 mod documents;
 mod files;
 pub mod fixture;
+mod mailbox;
 mod messages;
 mod profiles;
 pub mod seeds;
@@ -64,6 +65,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "page", description: "a light node's question and answer about subjects", max_len: 64 * KIB, max_memory: 16 * MIB, run: messages::fuzz_page },
     Target { name: "exchange", description: "a message between desktops", max_len: 64 * KIB, max_memory: 16 * MIB, run: messages::fuzz_exchange },
     Target { name: "piece", description: "the question for a piece of a document", max_len: KIB, max_memory: MIB, run: messages::fuzz_chunk_request },
+    Target { name: "mailbox", description: "a request to a mailbox, its response, a letter", max_len: 64 * KIB, max_memory: 16 * MIB, run: mailbox::fuzz_mailbox },
     Target { name: "invitation", description: "an invitation, a desktop's card", max_len: 32 * KIB, max_memory: 8 * MIB, run: files::fuzz_invitation },
     Target { name: "application", description: "an application to join, a list of applicants", max_len: 16 * KIB, max_memory: 8 * MIB, run: applications::fuzz_application },
     Target { name: "credit", description: "a question for a credit report, its statement", max_len: 16 * KIB, max_memory: 8 * MIB, run: credit::fuzz_credit },

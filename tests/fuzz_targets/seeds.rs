@@ -35,6 +35,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "page" => page_seeds(),
         "exchange" => exchange_seeds(),
         "piece" => chunk_seeds(),
+        "mailbox" => super::mailbox::seeds(),
         "invitation" => invitation_seeds(),
         "credit" => super::credit::seeds(),
         "application" => super::applications::seeds(),
