@@ -29,3 +29,57 @@ pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record]) -> BTreeSet<Ha
     }
     held
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::{Party, RecordDraft, SecretKey, Time};
+
+    struct HoldOne(Hash);
+
+    impl SubmissionGate for HoldOne {
+        fn holds(&self, record: &Record) -> Result<bool> {
+            Ok(record.id() == self.0)
+        }
+    }
+
+    fn record(nonce: u8, writes: &[&str], reads: &[&str]) -> Record {
+        let key = SecretKey::from_seed(&[7; 32]);
+        let party = Party::of(key.public());
+        let subjects = |types: &[&str]| -> Vec<Subject> {
+            types
+                .iter()
+                .map(|name| Subject::owned(name, &party, "1").unwrap())
+                .collect()
+        };
+        let draft = RecordDraft {
+            network: Hash::of(b"network"),
+            kind: "test.sample.1".parse().unwrap(),
+            party,
+            subjects: subjects(writes),
+            reads: subjects(reads),
+            seen: std::collections::BTreeMap::new(),
+            refers: Vec::new(),
+            claimed: Time::MIN,
+            until: Time::MIN.plus_millis(1_000),
+            nonce: [nonce; 16],
+            body: serde_json::json!({}),
+            commits: Vec::new(),
+        };
+        draft.sign(&key).unwrap()
+    }
+
+    #[test]
+    fn dependent_records_wait_and_others_do_not() {
+        let outbox = [
+            record(1, &["order"], &[]),
+            record(2, &["credit", "invoice"], &["order"]),
+            record(3, &["finance"], &["invoice"]),
+            record(4, &["guarantee"], &["finance"]),
+            record(5, &["credit", "lot"], &[]),
+        ];
+        let held = held_records(&HoldOne(outbox[1].id()), &outbox);
+        let waits = outbox.map(|record| held.contains(&record.id()));
+        assert_eq!(waits, [false, true, true, true, false]);
+    }
+}

@@ -592,3 +592,26 @@ fn clone_error(error: &NodeError) -> NodeError {
         other => NodeError::Unknown(other.to_string()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    struct HoldAll;
+
+    impl SubmissionGate for HoldAll {
+        fn holds(&self, _record: &Record) -> Result<bool> {
+            Ok(true)
+        }
+    }
+
+    #[test]
+    fn nothing_waits_under_rule_set_1() {
+        let shared = SharedState::default();
+        assert!(shared.gate.set(Arc::new(HoldAll)).is_ok());
+        for (set, waits) in [(systems::RuleSet::One, false), (systems::RuleSet::Two, true)] {
+            shared.rules.write().current = set;
+            assert_eq!(shared.active_gate().is_some(), waits);
+        }
+    }
+}
