@@ -16,8 +16,8 @@ use crate::features::connection;
 use crate::features::export::{self, pdf};
 use crate::features::sealed;
 use crate::features::{
-    detail, direct_exchange, home, import, ledger_pages, migrate, record_effects, review, search, trusted_networks,
-    verify,
+    detail, direct_exchange, home, import, ledger_pages, mailbox, messages, migrate, record_effects, review, search,
+    trusted_networks, verify,
 };
 use crate::lifecycle::app::App;
 use crate::lifecycle::recover::{self, RecoveryRequest};
@@ -281,7 +281,13 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::BringLook { folder } => to_json(migrate::preview(&*workspace()?, &folder)?),
         Call::Bring { folder, subjects } => to_json(migrate::migrate(&*workspace()?, &folder, &subjects)?),
         Call::Desks {} => to_json(direct_exchange::exchange_page(&*workspace()?)?),
-        Call::DeskListen { port } => update_direct_exchange(app, |workspace| direct_exchange::listen(workspace, port)),
+        Call::DeskListen { port, address } => update_direct_exchange(app, |workspace| {
+            direct_exchange::listen(workspace, port, address.as_deref())
+        }),
+        Call::Mailbox {} => to_json(mailbox::page(&*workspace()?)?),
+        Call::MailboxQuota { mib } => to_json(mailbox::set_quota(&*workspace()?, mib)?),
+        Call::MessageSend { subject, to, text } => to_json(messages::send(&*workspace()?, &subject, &to, &text)?),
+        Call::MessagesRead { ids } => to_json(messages::mark_read(&*workspace()?, &ids)?),
         Call::DeskMeet { card } => {
             update_direct_exchange(app, |workspace| direct_exchange::add_contact(workspace, &card))
         }

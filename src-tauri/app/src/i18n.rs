@@ -80,6 +80,7 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "grants",
     "joining",
     "logistics",
+    "mailbox",
     "marketplace",
     "parties",
     "reading",

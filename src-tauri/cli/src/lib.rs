@@ -13,6 +13,7 @@ mod grants;
 mod import_export;
 mod keys;
 mod keys_output;
+mod mailbox;
 mod maintenance;
 mod migrate;
 mod monitoring;
@@ -143,6 +144,11 @@ enum Command {
         /// Print JSON.
         #[arg(long)]
         json: bool,
+    },
+    /// Show whether the validators have stored our private fields, documents and messages, or set a validator's quota.
+    Mailbox {
+        #[command(subcommand)]
+        command: mailbox::MailboxCommand,
     },
     /// Evaluate contracts.
     Contract {
@@ -325,6 +331,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Documents { command } => documents::run(context, &command),
         Command::Erase(args) => erasure::erase(context, &args),
         Command::Erasures { json } => erasure::list(context, json),
+        Command::Mailbox { command } => mailbox::run(context, &command),
         Command::Contract { command } => contract::run(context, &command),
         Command::Moved(args) => record_effects::run(context, &args),
         Command::Grants { command } => grants::run(context, &command),

@@ -53,6 +53,7 @@ pub use private::attachments::{
 };
 pub use private::fields::{PrivateFields, PrivateValue};
 pub use private::mail::letter::Mail;
+pub use private::mail::queue::is_file_stored;
 pub use private::mail::{is_mail_unsent, read_mail};
 pub use random::random;
 pub use runtime::attest::{Attested, Question};

@@ -72,6 +72,10 @@ pub struct DocumentLine {
     pub of: u32,
     /// Why the last download failed; null if it did not, or the document is complete.
     pub failed: Option<UserError>,
+    /// For our documents: true once enough validators have stored it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stored: Option<bool>,
     /// For our documents: firms that were notified and have not fetched it yet.
     pub shown_to: Vec<LocalText>,
     /// For our documents: firms that have fetched it.

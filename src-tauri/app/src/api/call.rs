@@ -433,6 +433,31 @@ pub enum Call {
     DeskListen {
         /// The port; none: outbound connections only.
         port: Option<u16>,
+        /// The `host:port` at which others reach that port, such as a router's; it goes on our card.
+        #[serde(default)]
+        #[ts(optional)]
+        address: Option<String>,
+    },
+    /// How the validators' mailboxes serve this computer. → [`MailboxPage`]
+    Mailbox {},
+    /// On a validator: set how much each firm may store. → [`MailboxPage`]
+    MailboxQuota {
+        /// The quota in MiB.
+        mib: u32,
+    },
+    /// Send a sealed message about an order or a shipment to another of its parties. → [`Done`]
+    MessageSend {
+        /// The order or shipment.
+        subject: String,
+        /// did:key of the recipient.
+        to: String,
+        /// 1–4,000 characters.
+        text: String,
+    },
+    /// Mark messages as read on this computer. → [`Done`]
+    MessagesRead {
+        /// Their ids.
+        ids: Vec<String>,
     },
     /// Add another firm's desktop as a contact. → [`DirectExchangeOverview`]
     DeskMeet {

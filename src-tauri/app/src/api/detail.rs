@@ -41,6 +41,10 @@ pub struct Detail {
     pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
     /// The file that an external event was imported from, if that happened on this machine.
     pub source: Option<SourceFile>,
+    /// Of an order or shipment in an alliance: the messages between us and its other parties.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub conversation: Option<super::Conversation>,
     /// Of a product, partner or shipment: its next amendment, with nothing changed yet.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -123,6 +123,9 @@ pub struct TimelineEntry {
     /// Names of the other private fields, which are for other readers or have not arrived yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub private_closed: Vec<String>,
+    /// Those of `private_closed` that this device may read, and that are on their way.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub private_awaited: Vec<String>,
     /// The commitment of each private field: name → hash. A record that accepts a field repeats its hash.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[ts(type = "Record<string, string>")]

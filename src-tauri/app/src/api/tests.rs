@@ -97,6 +97,7 @@ fn render_bindings() -> String {
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
     visit!(ApplicationsPage);
     visit!(GrantsPage);
+    visit!(MailboxPage);
     visit!(FilingDraft, CustomsCase, CebExport);
     // Types of private fields.
     collector.visit::<Prices>();

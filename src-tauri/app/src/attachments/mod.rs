@@ -134,6 +134,9 @@ fn document_line(
         have: saturating_u32(have),
         of: saturating_u32(document.bytes),
         failed: failed.map(|code| UserError::relayed(&code)),
+        stored: (attachment.author == *us)
+            .then(|| node::is_file_stored(&workspace.local_store, document.hash))
+            .transpose()?,
         shown_to: names(parties_with_status(false))?,
         fetched_by: names(parties_with_status(true))?,
         refused: refused.map(UserError::relayed),

@@ -42,3 +42,17 @@ pub(crate) fn renew_certificate(workspace: &Workspace) -> Result<()> {
     }
     Ok(())
 }
+
+/// Whether this device's mandate lets it read a scope of private fields and mail. True if that is not known, as while
+/// the keys are locked.
+pub(crate) fn may_read(workspace: &Workspace, scope: &str) -> Result<bool> {
+    let identity = workspace.identity();
+    let (Some(key), Some(state)) = (
+        workspace.public_key(&identity.key),
+        keys::party_state(workspace, &identity.party)?,
+    ) else {
+        return Ok(true);
+    };
+    let newest = state.keys.iter().rfind(|mandate| mandate.key == key);
+    Ok(newest.is_none_or(|mandate| systems::shared::entitlement::may_read(&mandate.kinds, scope)))
+}

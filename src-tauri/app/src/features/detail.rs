@@ -1,6 +1,6 @@
 //! Builds a subject's detail page: its view, history and available actions.
 
-use super::import;
+use super::{import, messages};
 use crate::api::{Action, Detail, View};
 use crate::business;
 use crate::business::system::{AvailableAction, PendingAction, Viewer};
@@ -77,6 +77,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
             View::Event(_) => import::source_file(workspace, records.first())?,
             _ => None,
         },
+        conversation: messages::conversation(workspace, &subject, &view)?,
         amendment: crate::query::amendment::initial_amendment(&entry.state, &records),
         view,
         timeline,
@@ -103,6 +104,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         withheld: None,
         inherited_recalls,
         source: None,
+        conversation: None,
         amendment: None,
         view,
         timeline: Vec::new(),

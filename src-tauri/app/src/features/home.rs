@@ -1,6 +1,6 @@
 //! Builds the home page: actions required, answers awaited from others, and items to watch.
 
-use super::{direct_exchange, sample};
+use super::{direct_exchange, mailbox, messages, sample};
 use crate::api::{Home, HomeEntry};
 use crate::business::home_entries::{MAX_OPEN_SUBJECTS, entry_with_party, home_entry, open_rows};
 use crate::business::system::HomeColumn;
@@ -43,6 +43,8 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
         home.now
             .push(home_entry(code, None, None, &[("count", count.to_string())]));
     }
+    messages::add_home_entries(workspace, &mut home)?;
+    mailbox::add_home_entry(workspace, &mut home)?;
     let unsent = workspace.node.outbox()?;
     if let Some(oldest) = unsent.first() {
         let time = Some(oldest.claimed().to_string());

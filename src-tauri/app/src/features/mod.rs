@@ -10,6 +10,7 @@ pub(crate) mod home;
 pub mod import;
 pub(crate) mod ledger_pages;
 pub(crate) mod mailbox;
+pub(crate) mod messages;
 pub(crate) mod migrate;
 pub(crate) mod record_effects;
 pub mod review;

@@ -3,8 +3,8 @@
 use super::names;
 use crate::api::TimelineEntry;
 use crate::core::convert::saturating_u32;
-use crate::core::keys;
 use crate::core::workspace::Workspace;
+use crate::core::{device, keys};
 use crate::error::Result;
 use crate::records::compose::PrivateValues;
 use crate::records::{private, profiles};
@@ -12,6 +12,7 @@ use ledger::{Hash, Record, Subject};
 use node::{ATTACHMENT_PREFIX, StoredRecord};
 use std::collections::BTreeMap;
 use systems::parties::sealed::{self, PROFILE_FIELD};
+use systems::shared::entitlement::field_scope;
 use systems::shared::goods::LocalText;
 use systems::view::CommittedRecord;
 use systems::{Alliance, BlockContext, Payload, State};
@@ -173,7 +174,31 @@ pub(crate) fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload:
         }
         reveal_private_fields(&mut entry, fields);
     }
+    entry.private_awaited = awaited_fields(workspace, record, &entry)?;
     Ok(entry)
+}
+
+/// The undisclosed fields of an entry that this device will receive.
+fn awaited_fields(workspace: &Workspace, record: &Record, entry: &TimelineEntry) -> Result<Vec<String>> {
+    let lookup = |subject: &Subject| workspace.state(subject);
+    // A profile may be missing because it was erased.
+    if entry.private_closed.is_empty()
+        || !workspace.is_alliance()
+        || sealed::profile_of(&entry.payload).is_some()
+        || !entry
+            .payload
+            .readers(record.party(), &lookup)
+            .contains(&workspace.party())
+    {
+        return Ok(Vec::new());
+    }
+    let mut awaited = Vec::new();
+    for name in &entry.private_closed {
+        if device::may_read(workspace, field_scope(record.kind(), name))? {
+            awaited.push(name.clone());
+        }
+    }
+    Ok(awaited)
 }
 
 /// Adds the disclosed private fields to an entry. Those of a sealed profile go into its payload.
@@ -225,6 +250,7 @@ pub(crate) fn base_entry(record: &Record, payload: Payload, party_name: LocalTex
             .filter(|name| *name != private::INTERNAL_NOTE)
             .cloned()
             .collect(),
+        private_awaited: Vec::new(),
         committed,
     }
 }

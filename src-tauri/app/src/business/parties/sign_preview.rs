@@ -7,12 +7,20 @@ use crate::error::Result;
 use systems::Payload;
 use systems::parties::records::Visibility;
 use systems::parties::sealed::profile_of;
+use systems::shared::entitlement::{PRICES_SCOPE, may_read};
 use systems::shared::goods::PartyRef;
 
 /// The effects of signing one of our kinds.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
-        Payload::MandateGranted(grant) => effect_message("consequence.may-speak", []).with_value("label", &grant.label),
+        Payload::MandateGranted(grant) => {
+            let reads = match may_read(&grant.kinds, PRICES_SCOPE) {
+                true => "consequence.reads-prices",
+                false => "consequence.reads-no-prices",
+            };
+            let effect = |code| effect_message(code, []).with_value("label", &grant.label);
+            return Ok(vec![effect("consequence.may-speak"), effect(reads)]);
+        }
         Payload::PartnerLinked(linked) => party_effect(
             signing.workspace,
             "consequence.may-confirm",

@@ -32,6 +32,8 @@ use systems::shared::goods::{LocalText, PartyRef};
 const SETTINGS_NAMESPACE: &str = "own-desk";
 /// The port we listen on.
 const PORT_KEY: &str = "port";
+/// The address at which others reach that port, if the user has given one.
+const ADDRESS_KEY: &str = "address";
 /// Maximum number of contacts.
 const MAX_CONTACTS: usize = 200;
 
@@ -59,8 +61,12 @@ pub(crate) fn open(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Listens on a port (0 for any), or stops listening.
-pub(crate) fn listen(workspace: &Workspace, port: Option<u16>) -> Result<()> {
+/// Listens on a port (0 for any), or stops listening. `address` goes on our card, before the local one.
+pub(crate) fn listen(workspace: &Workspace, port: Option<u16>, address: Option<&str>) -> Result<()> {
+    let address = address.map(str::trim).filter(|text| !text.is_empty() && port.is_some());
+    if let Some(text) = address.filter(|text| text.parse::<Address>().is_err()) {
+        return Err(ErrorCode::BadAddress.at("address").with("value", text));
+    }
     let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
     if descriptors.iter().any(|descriptor| descriptor.node == *network.key()) {
@@ -76,6 +82,7 @@ pub(crate) fn listen(workspace: &Workspace, port: Option<u16>) -> Result<()> {
             .with("value", value)
             .with("what", what)
     })?;
+    (workspace.local_store).put(SETTINGS_NAMESPACE, ADDRESS_KEY, &json!(address))?;
     match network.address().filter(|_| port.is_some()) {
         Some(address) => workspace
             .local_store
@@ -204,7 +211,7 @@ pub(crate) fn exchange_page(workspace: &Workspace) -> Result<DirectExchangeOverv
     let waiting = context.outbox.iter().map(|record| context.pending_line(record));
     let card = own_card(workspace)?.map(|card| card.to_text()).transpose()?;
     Ok(DirectExchangeOverview {
-        listening: public_address(workspace).map(|address| address.to_string()),
+        listening: own_addresses(workspace)?.first().map(ToString::to_string),
         card,
         desks: contacts,
         waiting: waiting.collect::<Result<_, _>>()?,
@@ -214,13 +221,20 @@ pub(crate) fn exchange_page(workspace: &Workspace) -> Result<DirectExchangeOverv
     })
 }
 
-/// The address at which peers reach this desktop.
-fn public_address(workspace: &Workspace) -> Option<SocketAddr> {
-    let address = workspace.network()?.address()?;
-    Some(match address.ip().is_unspecified() {
-        true => SocketAddr::new(node::transport::own_address(), address.port()),
-        false => address,
-    })
+/// The addresses at which peers reach this desktop, best first; none unless it listens.
+fn own_addresses(workspace: &Workspace) -> Result<Vec<Address>> {
+    let Some(bound) = workspace.network().and_then(node::Network::address) else {
+        return Ok(Vec::new());
+    };
+    let local = match bound.ip().is_unspecified() {
+        true => SocketAddr::new(node::transport::own_address(), bound.port()),
+        false => bound,
+    };
+    let given = workspace.local_store.get(SETTINGS_NAMESPACE, ADDRESS_KEY)?;
+    let given = given.and_then(|text| text.as_str()?.parse::<Address>().ok());
+    let mut addresses: Vec<Address> = given.into_iter().chain([Address::from(local)]).collect();
+    addresses.dedup();
+    Ok(addresses)
 }
 
 fn own_card(workspace: &Workspace) -> Result<Option<ContactCard>> {
@@ -229,7 +243,7 @@ fn own_card(workspace: &Workspace) -> Result<Option<ContactCard>> {
     };
     let party = workspace.party();
     Ok(Some(ContactCard {
-        addresses: public_address(workspace).map(Address::from).into_iter().collect(),
+        addresses: own_addresses(workspace)?,
         form: CardVersion::One,
         name: names::party_name(workspace, &party)?,
         network: workspace.node.network(),

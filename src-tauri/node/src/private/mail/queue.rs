@@ -226,6 +226,15 @@ pub fn is_unsent(store: &LocalStore, key: &str) -> Result<bool> {
     Ok(store.get(UNSENT_SPACE, key)?.is_some())
 }
 
+/// Whether a document or picture of our firm was queued, and enough validators have it.
+///
+/// # Errors
+/// If the local store cannot be read.
+pub fn is_file_stored(store: &LocalStore, hash: Hash) -> Result<bool> {
+    let key = Item::File { hash, public: false }.key();
+    Ok(store.get(QUEUED_SPACE, &key)?.is_some() && !is_unsent(store, &key)?)
+}
+
 /// Holds back records with unsent fields.
 struct UnsentFields {
     party: Party,
