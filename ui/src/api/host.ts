@@ -70,6 +70,10 @@ export interface Replies {
   "desk-forget": G.DirectExchangeOverview;
   "desk-choose": G.DirectExchangeOverview;
   "aside-done": G.DirectExchangeOverview;
+  mailbox: G.MailboxPage;
+  "mailbox-quota": G.MailboxPage;
+  "message-send": G.Done;
+  "messages-read": G.Done;
   "document-attach": G.AttachedFile;
   "document-detach": G.Done;
   "picture-keep": G.StoredPicture;

@@ -15,6 +15,7 @@ import "../features/contracts/contracts.css";
 import "../features/marketplace/market.css";
 import "../features/credit/credit.css";
 import "../features/orders/orders.css";
+import "../shared/conversation.css";
 import "../features/customs/customs.css";
 import "../components/drawings.css";
 import "../features/network/direct-exchange.css";

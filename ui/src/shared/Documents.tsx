@@ -47,7 +47,7 @@ function DeliveryProgress({ doc }: { doc: DocumentLine }) {
         <p className="sr-tight sr-soft">{t("documents.shown", { names: joinNames(doc.shown_to) })}</p>
       )}
       {doc.fetched_by.length + doc.shown_to.length === 0 && !doc.refused && (
-        <p className="sr-tight sr-soft">{t("documents.unsent")}</p>
+        <p className="sr-tight sr-soft">{t(doc.stored ? "documents.stored" : "documents.unsent")}</p>
       )}
       {doc.refused && <Warning>{t("documents.refused", { why: errorText(doc.refused) })}</Warning>}
     </>

@@ -169,14 +169,18 @@ export function useAdoptedFields(props: {
 export function PrivateFields(props: { entry: TimelineEntry; names: SubjectNames }) {
   const { t, f } = useLocale();
   const { entry } = props;
-  const { payload, private: disclosed = {}, private_closed: undisclosed = [] } = entry;
+  const { payload, private: disclosed = {}, private_closed: undisclosed = [], private_awaited: awaited = [] } = entry;
   if (!Object.keys(disclosed).length && !undisclosed.length) return null;
   const kind = kindOf(payload);
-  const names = undisclosed.map((name) => t(labelKeys(kind, name), name));
+  const label = (name: string) => t(labelKeys(kind, name), name);
+  const names = undisclosed.filter((name) => !awaited.includes(name)).map(label);
   return (
     <section className="sr-confided" aria-label={t("records.private")} data-testid="confided">
       <Hint>{t("records.private")}</Hint>
       <PrivateFieldList payload={payload} fields={disclosed} names={props.names} />
+      {awaited.length > 0 && (
+        <Hint data-testid="confided-awaited">{t("mailbox.on-its-way", { what: f.list(awaited.map(label)) })}</Hint>
+      )}
       {names.length > 0 && (
         <Hint data-testid="confided-closed">
           {t("records.private-closed", { what: f.list(names), name: f.local(entry.party_name) })}

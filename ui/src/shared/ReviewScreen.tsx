@@ -14,7 +14,7 @@ import type {
   Row,
   SigningEffect,
 } from "../api/generated";
-import { Banner, Hint, Link, PageHead, PlainList, Section, Soft, UnfoldButton, Warning } from "../components/Blocks";
+import { Banner, Hint, PageHead, PlainList, Section, Soft, UnfoldButton, Warning } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
 import { AttachmentPreview } from "./Documents";
@@ -22,7 +22,7 @@ import { displayNumber, useLocale } from "./format";
 import { PrivateFieldList, useAdoptedFields } from "./PrivateFields";
 import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
-import { navigate, routeUrl } from "./route";
+import { navigate } from "./route";
 import { useSession } from "./session";
 import { SIGN_KEY_QUIET_MS, useSigning } from "./signing";
 import { titleKey } from "./versions";
@@ -106,8 +106,7 @@ function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payl
           <PrivateFieldList payload={props.payload} fields={Object.fromEntries(shared)} names={props.names} />
           {unknown.length > 0 && (
             <Warning data-testid="review-unknown">
-              {t("review.private-unknown", { names: f.list(local(unknown)) })}{" "}
-              <Link href={routeUrl(["network", "desks"])}>{t("review.private-meet")}</Link>
+              {t("review.private-unknown", { names: f.list(local(unknown)) })}
             </Warning>
           )}
         </Section>

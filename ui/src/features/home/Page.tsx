@@ -19,6 +19,7 @@ import { useSession } from "../../shared/session";
 /** Link targets for entries that concern no single subject. */
 const ENTRY_LINKS: Record<string, string> = {
   unsent: routeUrl(["ledger"]),
+  "mailbox-full": routeUrl(["network"]),
   "more-recalls": routeUrl(["goods", "lots"], { chip: "recalled" }),
   "desk-offers": routeUrl(["network", "desks"], { at: "waiting" }),
   "desk-statements": routeUrl(["network", "desks"], { at: "waiting" }),

@@ -13,6 +13,7 @@ import {
   StateRow,
 } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
+import { ConversationSection } from "../../shared/Conversation";
 import { ProofLink } from "../../shared/controls";
 import { idOf, joinParts, useLocale } from "../../shared/format";
 import { useTimeZone } from "../../shared/LocalTime";
@@ -229,6 +230,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
         </Section>
       )}
       <ShipmentDeclarations view={view} names={names} />
+      <ConversationSection detail={detail} />
       <TimelineSection detail={detail} awaited={awaited} />
     </DetailPage>
   );

@@ -60,6 +60,7 @@ function OwnContactCard({ page, card }: { page: DirectExchangeOverview; card: st
 function ListenerSettings(props: { page: DirectExchangeOverview }) {
   const { t } = useLocale();
   const [port, setPort] = useInputState("");
+  const [address, setAddress] = useInputState("");
   const [invalid, setInvalid] = useState(false);
   const mutation = useExchangeMutation<"desk-listen">();
   const { listening } = props.page;
@@ -68,9 +69,10 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
     const portNumber = Number(text || "0");
     const isValid = /^\d{0,5}$/.test(text) && portNumber <= 65_535;
     setInvalid(!isValid);
-    if (isValid) mutation.mutate({ call: "desk-listen", port: portNumber });
+    if (isValid) mutation.mutate({ call: "desk-listen", port: portNumber, ...(address.trim() && { address }) });
   };
   const errorText = mutation.isError ? errorMessage(t, mutation.error) : undefined;
+  const [portError, addressError] = mutation.error?.field === "address" ? [undefined, errorText] : [errorText];
   return (
     <section className="sr-card sr-exchange-card" aria-label={t("desks.listen")}>
       <strong>{t("desks.listen")}</strong>
@@ -98,9 +100,17 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
             description={t("desks.port-hint")}
             inputMode="numeric"
             value={port}
-            error={invalid ? errorMessage(t, { code: "not-a-port" }) : errorText}
+            error={invalid ? errorMessage(t, { code: "not-a-port" }) : portError}
             onChange={setPort}
             data-testid="listen-port"
+          />
+          <TextInput
+            label={t("desks.address")}
+            description={t("desks.address-hint")}
+            value={address}
+            error={addressError}
+            onChange={setAddress}
+            data-testid="listen-address"
           />
           <Button type="submit" size="sm" variant="default" loading={mutation.isPending} data-testid="listen-start">
             {t("desks.listen-start")}

@@ -16,6 +16,7 @@ import { navigate, replaceRoute, routeUrl, useRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { useDurationFormat } from "./duration";
 import { InviteDialog } from "./Invite";
+import { MailboxSection } from "./Mailbox";
 import { MembersSection } from "./Members";
 import { PeersSection } from "./Peers";
 import { ProposalsSection } from "./Proposals";
@@ -202,6 +203,7 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
       {!isAlliance && <SoloLedgerSection confidential={page.rules.current >= 2} />}
       <ValidatorsSection page={page} showActions={isAlliance} />
       {isAlliance && <RunValidatorSection page={page} own={applications?.own ?? null} />}
+      {isAlliance && !locked && <MailboxSection />}
       {isAlliance && <MembersSection page={page} />}
       {isAlliance && <PeersSection page={page} />}
     </>

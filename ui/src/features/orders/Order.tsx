@@ -4,6 +4,7 @@ import type { OrderView, PartyRef, PdfKind } from "../../api/generated";
 import { Banner, DetailPage, DetailTop, Facts, PageHead, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
+import { ConversationSection } from "../../shared/Conversation";
 import { currentTime } from "../../shared/clock";
 import { idOf, nameOf, useLocale } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
@@ -144,6 +145,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <OrderContract detail={detail} view={view} />
       <OrderInvoices detail={detail} view={view} />
       <OrderReturns detail={detail} view={view} />
+      <ConversationSection detail={detail} />
       <TimelineSection detail={detail} />
     </DetailPage>
   );

@@ -49,7 +49,7 @@ describe("a form with prices", () => {
 
     const review = await screen.findByTestId("review-private");
     expect(within(review).getByTestId("prices")).toHaveTextContent("EUR 1,203.80");
-    expect(within(review).getByTestId("review-unknown")).toHaveTextContent("There is no connection to Nordhaus yet");
+    expect(within(review).getByTestId("review-unknown")).toHaveTextContent("No computer of Nordhaus is known yet");
     expect(requestsOf(transport, "review")[0]?.private).toEqual([{ prices: { ...PRICES, lines: [120_380] } }]);
     expect(JSON.stringify(requestsOf(transport, "review")[0]?.payloads)).not.toContain("120380");
     const draft = requestsOf(transport, "save-draft").at(-1)?.form as { values: { prices: { lines: object } } };

@@ -20,7 +20,7 @@ export function PrivateFieldInputs(props: FieldsProps & { readers: Array<LocalTe
           }
           id="private"
         >
-          <Hint>{t("forms.private-why")}</Hint>
+          <Hint>{t(names.length ? "forms.private-why" : "forms.private-why-no-reader")}</Hint>
           <Fields {...props} fields={shared} />
         </Section>
       )}
