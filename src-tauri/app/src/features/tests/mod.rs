@@ -2,5 +2,6 @@
 
 mod home;
 mod lists;
+mod mailbox;
 mod record_effects;
 mod review;

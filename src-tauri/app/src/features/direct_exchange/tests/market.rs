@@ -4,7 +4,7 @@ use super::{LaneFixture, sign, wait_until};
 use crate::core::convert::encode_base64;
 use crate::testing::{call_ok, product_payload};
 use ledger::Subject;
-use serde_json::{Value, json};
+use serde_json::json;
 
 #[test]
 fn listings_are_found_by_product_with_sellers_pictures() {
@@ -23,8 +23,6 @@ fn listings_are_found_by_product_with_sellers_pictures() {
         "descending": true, "offset": 0, "limit": 9 });
     wait_until(&lane.carrier, &list, "the goods are found", |page| page["total"] == 1);
     let picture = json!({ "call": "picture", "hash": stored["hash"], "seller": seller });
-    assert_eq!(call_ok(&lane.carrier, picture.clone())["address"], Value::Null);
-    lane.exchange_cards();
     wait_until(&lane.carrier, &picture, "the picture comes", |shown| {
         shown["address"] == format!("data:image/jpeg;base64,{file}")
     });

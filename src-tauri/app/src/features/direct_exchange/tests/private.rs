@@ -216,6 +216,61 @@ fn restored_peer_regains_private_fields_of_both_sides() {
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
 }
 
+/// The author's disk dies before any validator has seen its order.
+#[test]
+fn contact_stores_the_price_of_a_record_that_it_submits() {
+    let mut lane = LaneFixture::new();
+    lane.exchange_cards();
+    let backup = call_ok(&lane.seller, json!({ "call": "backup" }))["path"].clone();
+    let is_stored = |page: &Value| page["validators"][0]["complete"] == true;
+    wait_until(
+        &lane.seller,
+        &json!({ "call": "mailbox" }),
+        "its device is known",
+        is_stored,
+    );
+    lane.stop_validator();
+    let (_, record) = place_order(&lane, "O-4");
+    wait_until(
+        &lane.carrier,
+        &json!({ "call": "desks" }),
+        "the price is handed over",
+        |page| {
+            let mut waiting = page["waiting"].as_array().into_iter().flatten();
+            waiting.any(|line| line["private"] == private_prices())
+        },
+    );
+    let folder = TestFolder::new();
+    lane.seller = folder.open();
+    lane.start_validator();
+    wait_until_confirmed(&lane.carrier, &record);
+    lane.carrier = TestFolder::new().open();
+    call_ok(&lane.seller, json!({ "call": "restore", "folder": backup }));
+    call_ok(&lane.seller, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    wait_until_readable(&lane.seller, &record, &private_prices());
+    lane.seller = TestFolder::new().open();
+}
+
+#[test]
+fn card_takes_any_address() {
+    let lane = LaneFixture::new();
+    let listen = |address: &str| {
+        lane.seller
+            .call(json!({ "call": "desk-listen", "port": 0, "address": address }))
+    };
+    let refused = listen("no port").unwrap_err();
+    assert_eq!(
+        (&refused["code"], &refused["field"]),
+        (&json!("bad-address"), &json!("address"))
+    );
+    let page = listen("terminal.example:4747").unwrap();
+    let card = crate::core::contacts::ContactCard::parse(page["card"].as_str().unwrap()).unwrap();
+    assert_eq!(
+        (card.addresses.len(), card.addresses[0].to_string()),
+        (2, "terminal.example:4747".to_owned())
+    );
+}
+
 #[test]
 fn sample_parties_read_only_their_own_private_fields() {
     let folder = TestFolder::new();

@@ -1,7 +1,7 @@
 //! Tests document transfer against a mock peer that serves the seller's document fully, partly or corrupted, and logs
 //! the requests.
 
-use super::super::{LaneFixture, open_unlocked, profile, wait_until, wait_until_confirmed};
+use super::super::{LaneFixture, open_unlocked, profile};
 use super::{
     TestFolder, attach, card_without, is_downloaded, offer_payload, saved_content, sign_with_attachments, test_content,
     wait_for_document,
@@ -37,6 +37,7 @@ enum ServeMode {
 
 #[derive(Default)]
 struct MockState {
+    records: Vec<Value>,
     openings: Vec<Opening>,
     document: Vec<u8>,
     mode: ServeMode,
@@ -64,7 +65,7 @@ impl PeerService for MockSource {
                     .push((opened["name"].as_str().unwrap().to_owned(), rule));
             }
             let message = json!({ "evidence": [], "form": "sealroad-exchange.1", "have": [], "not_kept": [],
-                "openings": state.openings, "records": [], "wanted": [] });
+                "openings": state.openings, "records": state.records, "wanted": [] });
             return Reply::whole(message.to_string());
         }
         let number = |name: &str| -> u64 {
@@ -99,26 +100,24 @@ struct TransferFixture {
 
 impl TransferFixture {
     fn new(number: &str) -> Self {
-        let lane = LaneFixture::new();
+        let mut lane = LaneFixture::new();
+        // Its mailbox would be a second source.
+        lane.stop_validator();
         let page = call_ok(&lane.carrier, json!({ "call": "desks" }));
         call_ok(&lane.seller, json!({ "call": "desk-meet", "card": page["card"] }));
         let shipment = lane.create_shipment(number);
         let bytes = test_content(2_800_000);
         let attached = attach(&lane.seller, "big.pdf", &bytes);
         let offer = sign_with_attachments(&lane.seller, &offer_payload(&lane, &shipment), &[&attached]);
-        wait_until_confirmed(&lane.seller, &offer);
-        wait_until(
-            &lane.carrier,
-            &json!({ "call": "record", "id": offer }),
-            "the carrier has the record",
-            |record| record["entry"]["height"].as_u64() > Some(0),
-        );
         let firm = lane.seller.workspace().unwrap();
         let attachments = firm.attachments().unwrap();
         let attachment = attachments.for_record(&offer.parse().unwrap()).remove(0);
         let document = attachments.documents().get(&attachment.document.hash).unwrap().unwrap();
         assert!((3 * MIB..4 * MIB).contains(&(document.len() as u64)));
         let state = Arc::new(Mutex::new(MockState {
+            records: (firm.node.outbox().unwrap().iter())
+                .map(|record| serde_json::from_slice(record.bytes()).unwrap())
+                .collect(),
             openings: vec![attachment.opening],
             document,
             ..MockState::default()

@@ -239,21 +239,15 @@ fn invalid_attachments_give_specific_errors() {
         call_error_code(&lane.seller, review(offer(), json!(vec!["0"; 9]))),
         "documents.too-many"
     );
-    // First the carrier is not a contact; then it is one without a reading key.
-    assert_eq!(
-        call_error_code(&lane.seller, review(offer(), attached.clone())),
-        "documents.no-card"
-    );
+    // The mailbox needs neither a card nor a reading key on it.
+    call_ok(&lane.seller, review(offer(), attached.clone()));
     let card = call_ok(&lane.carrier, json!({ "call": "desks" }))["card"].clone();
     let page = call_ok(
         &lane.seller,
         json!({ "call": "desk-meet", "card": card_without(&card, "reading") }),
     );
     assert_eq!(page["desks"][0]["reads"], false);
-    assert_eq!(
-        call_error_code(&lane.seller, review(offer(), attached.clone())),
-        "documents.no-reading-key"
-    );
+    call_ok(&lane.seller, review(offer(), attached.clone()));
     let page = call_ok(&lane.seller, json!({ "call": "desk-meet", "card": card }));
     assert_eq!(page["desks"][0]["reads"], true);
     assert_eq!(
@@ -317,7 +311,9 @@ fn unsigned_forms_and_reviews_leave_no_blobs() {
 
 #[test]
 fn save_never_overwrites_and_refuses_missing_document() {
-    let lane = LaneFixture::new();
+    let mut lane = LaneFixture::new();
+    // Its mailbox would replace the missing file.
+    lane.stop_validator();
     let page = call_ok(&lane.carrier, json!({ "call": "desks" }));
     call_ok(&lane.seller, json!({ "call": "desk-meet", "card": page["card"] }));
     let shipment = lane.create_shipment("D-5");
