@@ -292,18 +292,18 @@ fn number(workspace: &Workspace, lines: &mut [PendingDecision]) -> Result<()> {
 
 /// Our application and the pending decisions. `fresh` waits for the validators' lists.
 pub(crate) fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
+    let own = application::status(workspace)?;
+    // The validators list nothing to a device that still waits for its mandate.
+    let has_mandate = own.as_ref().is_none_or(|own| own.kind != DecisionKind::Device);
     if let Some(network) = workspace.network() {
         network.applications().watch();
-        if fresh && workspace.try_state(&Subject::party(&workspace.party()))?.is_some() {
+        if fresh && has_mandate && workspace.try_state(&Subject::party(&workspace.party()))?.is_some() {
             network.applications().review(&[])?;
         }
     }
     let mut lines: Vec<PendingDecision> = pending(workspace)?.into_iter().map(|one| one.line).collect();
     number(workspace, &mut lines)?;
-    Ok(ApplicationsPage {
-        own: application::status(workspace)?,
-        pending: lines,
-    })
+    Ok(ApplicationsPage { own, pending: lines })
 }
 
 /// Adds the decisions on which we have not voted.
