@@ -227,15 +227,6 @@ function cannedLedgerReply(request: Call): unknown {
       const file = { name: "invitation.json", content, path: null, size: content.length };
       return { file, qr: "█", qr_until: "2026-10-31T08:00:00.000Z" };
     }
-    case "keys":
-    case "kit-forget":
-      return KEYS_PAGE;
-    case "kit-make":
-      return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, file: KIT_FILE };
-    case "kit-try":
-      return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, named: true };
-    case "next-root":
-      return { key: CLERK_KEY.key, fingerprint: CLERK_KEY.fingerprint };
     case "desks":
     case "desk-listen":
     case "desk-meet":
@@ -261,6 +252,22 @@ function cannedLedgerReply(request: Call): unknown {
       return VERDICT;
     case "about":
       return { version: "0.1.0", folder: "data", sizes: { "ledger.db": 4096 }, last_backup: null };
+    default:
+      return cannedKeysReply(request);
+  }
+}
+
+function cannedKeysReply(request: Call): unknown {
+  switch (request.call) {
+    case "keys":
+    case "kit-forget":
+      return KEYS_PAGE;
+    case "kit-make":
+      return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, file: KIT_FILE };
+    case "kit-try":
+      return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, named: true };
+    case "next-root":
+      return { key: CLERK_KEY.key, fingerprint: CLERK_KEY.fingerprint };
     default:
       throw UNMOCKED_CALL_ERROR;
   }
