@@ -6,9 +6,11 @@ use crate::api::{Journey, TimelineEntry, Verdict};
 use crate::core::convert::{decode_base64, parse_anchor, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::query::evidence::with_names;
 use crate::query::timeline::{self, Backlinks};
 use crate::query::{codes, disclosures, names};
-use crate::records::private;
+use crate::records::subjects::parse_payload;
+use crate::records::{private, profiles};
 use crate::reference::gs1;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::evidence::ShownRecord;
@@ -17,6 +19,7 @@ use node::NodeError;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use systems::parties::sealed;
 use systems::projection::AttestedFacts;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::supply_chain::records::Hazard;
@@ -89,7 +92,7 @@ fn readable_evidence(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>
     }
     match workspace.node.evidence(subject, Vec::new()) {
         Err(NodeError::Withheld(_)) => ours(),
-        full => Ok(full?),
+        full => with_names(workspace, full?, |_| true),
     }
 }
 
@@ -314,9 +317,30 @@ fn party_names(evidence: &Evidence) -> BTreeMap<String, LocalText> {
             Payload::Updated(updated) => updated.profile,
             _ => continue,
         };
-        names.insert(shown.record.party().to_string(), profile.name);
+        let party = shown.record.party();
+        names.insert(
+            party.to_string(),
+            firm_name(evidence, &Subject::party(party), profile.name),
+        );
     }
     names
+}
+
+/// The name of a party or partner: the public one, or else the newest that the file opens, or else a neutral label.
+fn firm_name(evidence: &Evidence, subject: &Subject, public: LocalText) -> LocalText {
+    if public.texts().next().is_some() {
+        return public;
+    }
+    let records = evidence.records.iter().rev().map(|shown| &shown.record);
+    let mut versions = records.filter(|record| record.subjects().first() == Some(subject));
+    let opened = versions.find_map(|record| {
+        let (id, mut payload) = (record.id(), parse_payload(record)?);
+        let fields = profiles::field_values(evidence.openings.iter().filter(|opening| opening.record == id));
+        sealed::open(&mut payload, record.party(), &fields);
+        let profile = sealed::profile_of(&payload).filter(|profile| profile.is_unlisted())?;
+        profile.name.texts().next().map(|_| profile.name.clone())
+    });
+    opened.unwrap_or_else(|| sealed::neutral_name(subject))
 }
 
 /// Returns a subject's state from the file.
@@ -331,8 +355,8 @@ fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
     let direct = subject_state(evidence, subject)?;
     let product = match &direct {
         State::Product(product) => return Some(product.name.clone()),
-        State::Party(party) => return Some(party.name.clone()),
-        State::Partner(partner) => return Some(partner.name.clone()),
+        State::Party(party) => return Some(firm_name(evidence, subject, party.name.clone())),
+        State::Partner(partner) => return Some(firm_name(evidence, subject, partner.name.clone())),
         State::Lot(lot) => lot.links.iter().find(|link| link.as_str().starts_with("product:")),
         State::Serial(item) => item.links.iter().find(|link| link.as_str().starts_with("product:")),
         _ => None,

@@ -1,10 +1,13 @@
 //! Builds a subject's evidence and verifies it before it leaves this machine.
 
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, Result};
-use crate::records::private;
-use ledger::{Opening, Subject, Trust, Verdict};
+use crate::error::{ErrorCode, Result, UserError};
+use crate::records::subjects::parse_payload;
+use crate::records::{private, profiles};
+use ledger::{Evidence, Opening, Record, Subject, Trust, Verdict};
 use node::Node;
+use std::collections::BTreeMap;
+use systems::parties::sealed::{PROFILE_FIELD, profile_of};
 
 /// Builds evidence for a subject and verifies it as the recipient will, so that a damaged ledger cannot export false
 /// claims. Internal notes are never disclosed.
@@ -20,6 +23,36 @@ pub(crate) fn build(node: &Node, subject: &Subject, mut openings: Vec<Opening>) 
         format!("{}: {}", check.name, check.reason.as_deref().unwrap_or_default())
     });
     Err(ErrorCode::ExportDoesNotHold.with("subject", subject).with("what", what))
+}
+
+/// Like [`build`], and opens the names of our own firm and partners. Other unlisted firms decide who learns theirs.
+pub(crate) fn build_named(workspace: &Workspace, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
+    let (file, us) = (build(&workspace.node, subject, openings)?, workspace.party());
+    with_names(workspace, file, |record| *record.party() == us)
+}
+
+/// Adds to full evidence the newest profile that we hold of each unlisted firm and partner whose record is `wanted`.
+pub(crate) fn with_names(workspace: &Workspace, bytes: Vec<u8>, wanted: impl Fn(&Record) -> bool) -> Result<Vec<u8>> {
+    let mut file = Evidence::parse(&bytes).map_err(UserError::bad_reply)?;
+    let mut newest = BTreeMap::new();
+    for record in file.records.iter().map(|shown| &shown.record).filter(|one| wanted(one)) {
+        let is_unlisted = |payload| profile_of(&payload).is_some_and(|profile| profile.is_unlisted());
+        let Some(subject) = profiles::sealed_subject(record) else {
+            continue;
+        };
+        if parse_payload(record).is_some_and(is_unlisted) {
+            let mut held = profiles::held_openings(workspace, record)?.into_iter();
+            let profile = held.find(|opening| opening.name == PROFILE_FIELD);
+            newest.extend(profile.map(|opening| (subject.clone(), opening)));
+        }
+    }
+    if newest.is_empty() {
+        return Ok(bytes);
+    }
+    let openings = file.openings.drain(..).chain(newest.into_values());
+    let sorted: BTreeMap<_, _> = openings.map(|one| ((one.record, one.name.clone()), one)).collect();
+    file.openings = sorted.into_values().collect();
+    file.to_bytes().map_err(UserError::bad_reply)
 }
 
 /// Verifies a subject's evidence before it is exported in another format. It is still exported if there is no evidence

@@ -21,7 +21,7 @@ export const ownerOf = (subject: string): string | null => OWNED_SUBJECT.exec(su
 /** The number the owner gave a subject; null if it is a key, a hash or `self`. */
 function numberOf(subject: string): string | null {
   const local = OWNED_SUBJECT.exec(subject)?.[2] ?? subject.slice(subject.indexOf(":") + 1);
-  if (/^self$|[0-9a-f]{64}|z6Mk\w{40}/.test(local)) return null;
+  if (/^self$|^sealed-[0-9a-f]{32}$|[0-9a-f]{64}|z6Mk\w{40}/.test(local)) return null;
   try {
     return decodeURIComponent(local);
   } catch {
@@ -42,8 +42,11 @@ export class EvidenceIndex {
   private readonly corrections = new Map<string, LedgerRecord[]>();
   /** Maps a partner that confirmed with its own key to that party, which replaces it in the file. */
   private readonly partyByPartner = new Map<string, string>();
+  /** The newest name that the file opens of each unlisted party or partner. */
+  private readonly openedNames = new Map<string, LocalText>();
 
   constructor(evidence: Evidence) {
+    const profiles = new Map(evidence.openings.filter((one) => one.name === "profile").map((one) => [one.record, one.value]));
     this.stateBySubject = new Map(evidence.subjects.map((one) => [one.subject, one.present]));
     for (const { record } of evidence.records) {
       this.byId.set(record.id, record);
@@ -52,6 +55,8 @@ export class EvidenceIndex {
       if (kind.endsWith(".corrected")) appendToList(this.corrections, asText(valueAt(record.body, "record")) ?? "", record);
       const partner = asText(valueAt(record.body, "partner"));
       if (kind.endsWith(".confirmed") && partner !== null) this.partyByPartner.set(partner, record.party);
+      const name = asLocalText(valueAt(profiles.get(record.id), "value", "name"));
+      if (kind.startsWith("parties.") && name !== null) this.openedNames.set(record.subjects[0] ?? "", name);
     }
   }
 
@@ -88,23 +93,27 @@ export class EvidenceIndex {
     return valueAt((last ?? record).body, name);
   }
 
+  private name(subject: string | undefined): LocalText | null {
+    return asLocalText(this.state(subject, "name")) ?? this.openedNames.get(subject ?? "") ?? null;
+  }
+
   /** A party's name; null if the file does not contain it. */
   partyName(key: string | null | undefined): LocalText | null {
-    return key ? asLocalText(this.state(partySubject(key), "name")) : null;
+    return key ? this.name(partySubject(key)) : null;
   }
 
   /** The name of `{party}` or `{partner}`. */
   companyName(reference: Json): LocalText | null {
     const partner = asText(valueAt(reference, "partner"));
     if (partner === null) return this.partyName(asText(valueAt(reference, "party")));
-    return asLocalText(this.state(partner, "name")) ?? this.partyName(this.partyByPartner.get(partner));
+    return this.name(partner) ?? this.partyName(this.partyByPartner.get(partner));
   }
 
   label(subject: string): SubjectLabel {
     const type = typeOf(subject);
     const named = type === "lot" || type === "item" ? this.links(subject, "product")[0] : subject;
     const serial = type === "item" ? asText(valueAt(this.creatingRecord(subject)?.body, "serial")) : null;
-    return { type, number: serial ?? numberOf(subject), name: asLocalText(this.state(named, "name")) };
+    return { type, number: serial ?? numberOf(subject), name: this.name(named) };
   }
 
   /**

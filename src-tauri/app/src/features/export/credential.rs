@@ -91,7 +91,7 @@ fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Re
     if !mandates.any(|one| one.key == *key && one.is_active(now)) {
         return Err(UserError::new(ErrorCode::ExportNoMandate));
     }
-    let file = evidence::build(&workspace.node, &Subject::party(party), Vec::new())?;
+    let file = evidence::build_named(workspace, &Subject::party(party), Vec::new())?;
     Ok(json!({
         "id": data_url(&file),
         "type": "MandateEvidence",

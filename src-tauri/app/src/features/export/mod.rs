@@ -15,7 +15,7 @@ use crate::business::supply_chain::epcis;
 use crate::core::convert::{encode_base64, parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use crate::query::evidence::{build, verify_subject};
+use crate::query::evidence::{build_named, verify_subject};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::{disclosures, trace};
 use crate::records::private;
@@ -117,7 +117,7 @@ fn build_file(
             let subject = parse_subject(&subject)?;
             (
                 file_name(&subject, "evidence.json"),
-                build(&workspace.node, &subject, Vec::new())?,
+                build_named(workspace, &subject, Vec::new())?,
             )
         }
         // Exporting a single record deliberately discloses its private fields too.
@@ -128,7 +128,7 @@ fn build_file(
             let openings = held_openings(workspace, &decoded.stored.record.id())?;
             (
                 file_name(&subject, "evidence.json"),
-                build(&workspace.node, &subject, openings)?,
+                build_named(workspace, &subject, openings)?,
             )
         }
         ("first-evidence", None, Some(record)) => {

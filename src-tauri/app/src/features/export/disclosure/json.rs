@@ -7,6 +7,7 @@ use crate::features::export::credential::EVIDENCE_URL_PREFIX;
 use ledger::{Party, Subject};
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
+use systems::parties::sealed::PROFILE_FIELD;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
 
@@ -40,15 +41,18 @@ impl DisclosureScan {
 
     fn scan_object(&mut self, members: &Map<String, Value>) {
         let has_address = members.get("address").is_some_and(Value::is_string);
+        let is_firm = || members.contains_key("country") || members.contains_key("identifiers");
         match members.get("name") {
+            // It counts as the firm that it names.
+            Some(Value::String(field)) if field == PROFILE_FIELD => {}
             Some(Value::String(field)) if members.contains_key("salt") => {
                 match MONEY_FIELDS.contains(&field.as_str()) {
                     true => self.prices = true,
                     false => self.confidential = true,
                 }
             }
-            // A profile, or a firm in a statement.
-            Some(name) if members.contains_key("roles") || (name.is_object() && members.contains_key("country")) => {
+            // A profile, sealed or not, or a firm in a statement.
+            Some(name) if members.contains_key("roles") || (name.is_object() && is_firm()) => {
                 self.add_firm(&LocalText::deserialize(name).unwrap_or_default(), has_address);
             }
             _ => {}

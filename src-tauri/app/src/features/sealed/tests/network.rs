@@ -113,6 +113,30 @@ fn names_reach_those_who_need_them_and_so_does_an_erasure() {
 }
 
 #[test]
+fn seller_learns_the_name_of_an_unlisted_buyer_with_its_enquiry() {
+    let network = TestNetwork::new(1);
+    let (seller, buyer) = (network.join("Seller", "DE", "exporter"), join_unlisted(&network));
+    let product = crate::testing::product_payload("P-1")["body"].clone();
+    seller.sign("supply-chain.product-defined.1", product, json!({}));
+    let product = seller.subject("product", "P-1");
+    let page = json!({ "origin": "DE", "materials": [], "pictures": [], "identifiers": {}, "claims": [] });
+    let listing = json!({ "product": product, "page": page });
+    seller.sign("marketplace.listed.1", listing, json!({}));
+    seller.wait_until_sent();
+    buyer.wait_until(&open(&product), "the product", |page| page["view"].is_object());
+
+    let enquiry = json!({ "number": "PO-1", "seller": seller.party,
+        "lines": [{ "product": product, "quantity": { "value": 20, "unit": "H87", "scale": 0 } }],
+        "delivery": { "incoterm": "DAP", "place": { "name": "Ningbo" }, "by": "2099-01-20T23:59:59.000Z" } });
+    buyer.sign("marketplace.enquired.1", enquiry, json!({}));
+    wait_for_profile(&seller, &buyer.subject("party", "self"), json!([FIRM, FIRM_STREET, 0]));
+    seller.wait_until(&search("PO-1"), "the order shows the buyer", |found| {
+        found["rows"][0]["other"]["en"] == FIRM
+    });
+    assert_no_trace(&network.validators[0], &[FIRM, FIRM_STREET]);
+}
+
+#[test]
 fn erased_person_does_not_return_with_an_old_backup() {
     let network = TestNetwork::new(1);
     let mut firm = join_unlisted(&network);
