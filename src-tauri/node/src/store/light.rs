@@ -93,6 +93,18 @@ impl Store {
         Ok(marks.iter().all(|mark| mark.is_some_and(|mark| mark <= trusted)))
     }
 
+    /// Whether every entry of `meta` is one that a light node checks otherwise, or has an intact checksum.
+    pub(crate) fn light_meta_is_intact(&self) -> Result<bool> {
+        let checked_otherwise = ["genesis", TRUSTED_KEY, SCANNED_HEIGHT_KEY, OFFERS_HEIGHT_KEY, FORK_KEY];
+        for key in self.connection.query_column::<String>("SELECT key FROM meta", [])? {
+            let is_known = checked_otherwise.contains(&key.as_str()) || key.starts_with(TOO_NEW_PREFIX);
+            if !is_known && self.checked_meta(&key)?.is_none() {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
     pub(crate) fn save_scanned_height(&self, height: u64) -> Result<()> {
         self.set_meta(SCANNED_HEIGHT_KEY, &height.to_be_bytes())
     }

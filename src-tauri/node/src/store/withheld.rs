@@ -3,7 +3,7 @@
 use super::light::parse_subject;
 use super::{LEDGER_FILE, Sql, Store};
 use crate::error::{NodeError, Result};
-use ledger::Subject;
+use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 
 /// The marks are the keys of `meta` from this prefix up to [`END`].
@@ -27,19 +27,38 @@ impl WithheldMark {
     }
 }
 
+/// The checksum that precedes a mark or the standing, which nothing else in the ledger could confirm.
+fn checksum(key: &str, value: &[u8]) -> [u8; 4] {
+    let [a, b, c, d, ..] = Hash::of(&[key.as_bytes(), value].concat()).0;
+    [a, b, c, d]
+}
+
 impl Store {
+    /// A value of `meta` that was stored with a checksum; `None` if it is damaged.
+    pub(super) fn checked_meta(&self, key: &str) -> Result<Option<Vec<u8>>> {
+        let bytes = self.meta(key)?.unwrap_or_default();
+        let intact = bytes
+            .split_first_chunk()
+            .filter(|(sum, value)| **sum == checksum(key, value));
+        Ok(intact.map(|(_, value)| value.to_vec()))
+    }
+
+    fn set_checked_meta(&self, key: &str, value: &[u8]) -> Result<()> {
+        self.set_meta(key, &[checksum(key, value).as_slice(), value].concat())
+    }
+
     pub(crate) fn withheld_mark(&self, subject: &Subject) -> Result<Option<WithheldMark>> {
         if !self.light {
             return Ok(None);
         }
         // A damaged mark is made again by the next request.
-        let bytes = self.meta(&format!("{PREFIX}{subject}"))?;
+        let bytes = self.checked_meta(&format!("{PREFIX}{subject}"))?;
         Ok(bytes.and_then(|bytes| serde_json::from_slice(&bytes).ok()))
     }
 
     pub(crate) fn save_withheld_mark(&self, subject: &Subject, mark: &WithheldMark) -> Result<()> {
         let bytes = serde_json::to_vec(mark).map_err(|error| NodeError::damaged(LEDGER_FILE, error))?;
-        self.set_meta(&format!("{PREFIX}{subject}"), &bytes)
+        self.set_checked_meta(&format!("{PREFIX}{subject}"), &bytes)
     }
 
     pub(crate) fn delete_withheld_mark(&self, subject: &Subject) -> Result<()> {
@@ -81,11 +100,11 @@ impl Store {
 
     /// The rank of the standing under which validators have named all our subjects; 0 for none.
     pub(crate) fn listed_standing(&self) -> Result<u64> {
-        let bytes = self.meta(STANDING_KEY)?.unwrap_or_default();
+        let bytes = self.checked_meta(STANDING_KEY)?.unwrap_or_default();
         Ok(bytes.first().copied().map_or(0, u64::from))
     }
 
     pub(crate) fn save_listed_standing(&self, rank: u64) -> Result<()> {
-        self.set_meta(STANDING_KEY, &[u8::try_from(rank).unwrap_or(0)])
+        self.set_checked_meta(STANDING_KEY, &[u8::try_from(rank).unwrap_or(0)])
     }
 }

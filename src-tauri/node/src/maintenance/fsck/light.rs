@@ -26,6 +26,9 @@ impl Checker {
         if !self.store.scan_heights_are_valid(height)? {
             self.report_ledger("how far blocks were looked through, and offers named, is not known");
         }
+        if !self.store.light_meta_is_intact()? {
+            self.report_ledger("a note of what validators withhold is damaged");
+        }
         for height in self.store.header_heights()? {
             let description = match self.is_header_valid(height) {
                 Ok(true) => continue,
