@@ -100,6 +100,13 @@ impl LightClient {
             }
             let answers = self.refusals.subjects.entry(subject.clone()).or_default();
             let settled = add_answer(answers, (*peer, weighed.weight), subscribers, total);
+            // Listings are public, so a peer has made this one up. It must not take the place of a real one.
+            if settled && subject.as_str().starts_with("listing:") && store.unfollow_offer(subject)? {
+                self.refusals.forget(subject);
+                self.wanted.remove(subject);
+                store.delete_withheld_mark(subject)?;
+                continue;
+            }
             let known = store.withheld_mark(subject)?.unwrap_or_default();
             let (first, second) = match settled {
                 true => (subscribers.clone(), known.subscribers),
