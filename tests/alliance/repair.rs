@@ -15,9 +15,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 /// Tables derived from the blocks alone.
 const DERIVED_TABLES: [&str; 7] = ["bodies", "records", "subjects", "touches", "history", "sets", "tree"];
 
+/// Repairs the folder of a validator, which is named after its index, with that validator's node key.
 fn run_repair(path: &Path) -> RepairReport {
     let folder = DataFolder::open(path).unwrap();
-    node::repair(&folder, false, &mut |_, _| {}).unwrap()
+    let at = path.file_name().unwrap().to_str().unwrap()[1..].parse().unwrap();
+    node::repair_with_key(&folder, false, Some(node_key(at)), &mut |_, _| {}).unwrap()
 }
 
 /// Flips a bit in the first record of a block and returns the record's id.

@@ -17,9 +17,18 @@ pub struct ExchangeRequest {
     pub rejected: Vec<Value>,
     pub records: Vec<String>,
     pub wanted: Vec<String>,
+    pub withheld: Vec<Value>,
 }
 
 impl ExchangeRequest {
+    /// A lot's records and its shipment's, as an honest desktop sends them to the consignee: the lot is only named.
+    pub fn without_lot(records: &[Record]) -> Self {
+        Self {
+            withheld: vec![json!({"subject": records[0].subjects()[0], "subscribers": null})],
+            ..Self::from_records(&records[1..])
+        }
+    }
+
     pub fn from_records(records: &[Record]) -> Self {
         Self {
             records: records.iter().map(|record| record.text().to_owned()).collect(),
@@ -28,8 +37,12 @@ impl ExchangeRequest {
     }
 
     pub fn to_json(&self) -> String {
+        let withheld = match self.withheld.is_empty() {
+            true => String::new(),
+            false => format!(r#","withheld":{}"#, json!(self.withheld)),
+        };
         format!(
-            r#"{{"evidence":[{}],"form":"sealroad-exchange.1","have":{},"not_kept":{},"records":[{}],"wanted":{}}}"#,
+            r#"{{"evidence":[{}],"form":"sealroad-exchange.1","have":{},"not_kept":{},"records":[{}],"wanted":{}{withheld}}}"#,
             self.evidence.join(","),
             json!(self.have),
             json!(self.rejected),

@@ -210,12 +210,8 @@ fn answer_to_newer_offer_survives_earlier_rejection() {
     let mut author = RecordSigner::new(&world);
     let offered = author.pack_and_offer(HONEST_FIRM, OWN_FIRM, "1");
     assert_eq!(
-        honest
-            .send(&ExchangeRequest::from_records(&offered))
-            .unwrap()
-            .have
-            .len(),
-        4
+        honest.send(&ExchangeRequest::without_lot(&offered)).unwrap().have.len(),
+        3
     );
     let declined = author.clone().end_offer(OWN_FIRM, &offered[3]);
     desktop.submit(std::slice::from_ref(&declined));
@@ -271,11 +267,11 @@ fn double_sale_is_rejected_once_online() {
     let records = [packed.clone(), vec![to_us.clone()]].concat();
     assert_eq!(
         byzantine
-            .send(&ExchangeRequest::from_records(&records))
+            .send(&ExchangeRequest::without_lot(&records))
             .unwrap()
             .have
             .len(),
-        4
+        3
     );
     let own = author.accept_offer(OWN_FIRM, &to_us);
     // Signed on top of our acceptance, at the same turn that the shipment has after the other sale.
