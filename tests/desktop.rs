@@ -1,7 +1,7 @@
 //! A firm's desktop in this process, driven by the calls of the window. It accepts no connection.
 
 use app::{App, Options};
-use ledger::{Hash, Party, SecretKey, Subject};
+use ledger::{Hash, Party, SecretKey};
 use node::{DataFolder, KeyLock, Keystore};
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -57,15 +57,19 @@ impl Desktop {
         result
     }
 
-    /// The key with which the stopped application signs.
-    pub fn signing_key(&self) -> SecretKey {
+    fn keystore(&self) -> Keystore {
         let (folder, lock) = (DataFolder::open(&self.folder), KeyLock::Passphrase(PASSPHRASE.into()));
-        Keystore::open(&folder.unwrap(), &lock).unwrap().take("root").unwrap()
+        Keystore::open(&folder.unwrap(), &lock).unwrap()
     }
 
-    /// A subject of this firm.
-    pub fn subject(&self, subject_type: &str, number: &str) -> Subject {
-        Subject::owned(subject_type, &self.party, number).unwrap()
+    /// The key with which the stopped application signs.
+    pub fn signing_key(&self) -> SecretKey {
+        self.keystore().take("root").unwrap()
+    }
+
+    /// The public key to which mail for the stopped application is sealed.
+    pub fn reading_key(&self) -> [u8; 32] {
+        self.keystore().recipient_secret("reading").unwrap().public()
     }
 
     /// A call that may fail.

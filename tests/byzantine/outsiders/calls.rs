@@ -13,7 +13,8 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     save-draft drafts discard-draft sign verify pin-network unpin-network pinned import-preview import-template \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
-    aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about";
+    aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
+    found-network apply decide erase proxy set-proxy test-connection";
 
 /// The names that the application lists when it is given an unknown one.
 fn known_names(desktop: &Desktop, call: Value) -> Vec<String> {
@@ -41,6 +42,9 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         "desks",
         "documents",
         "keys",
+        "grants",
+        "erasures",
+        "applications",
     ];
     let mut calls = Vec::from(pages.map(|call| json!({ "call": call })));
     calls.extend(
@@ -63,6 +67,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
     let mut calls = vec![
         json!({ "call": "open", "subject": subject }),
         json!({ "call": "trace", "subject": subject }),
+        json!({ "call": "audiences", "subject": subject }),
+        json!({ "call": "export", "subject": subject, "record": null, "as": "evidence", "for": "public" }),
         json!({ "call": "search", "text": subject, "limit": 100 }),
         json!({ "call": "verify-code", "code": subject }),
     ];
@@ -98,6 +104,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "ceb-export", "filing": subject, "particulars": null }),
         ],
         "invoice" => vec![paper("invoice")],
+        "partner" => vec![json!({ "call": "erase-preview", "subject": subject })],
         _ => Vec::new(),
     });
     calls

@@ -1,7 +1,8 @@
-//! A competitor signs records about subjects that it has guessed, to learn from their fate whether those exist.
+//! A competitor signs records about subjects that it has guessed, in the hope of becoming one of their readers.
+//!
+//! The confirmation of such a record shows that its guess was right (`docs/limits.md`). It must bring nothing more.
 
 use super::routes::Asker;
-use super::target::Target;
 use super::trade::{CONTAINER, Trade, in_days, now};
 use bench::traffic::build_payload;
 use bytes::Bytes;
@@ -19,8 +20,8 @@ fn own_shipment(competitor: &Asker, trade: &Trade, number: &str) -> Value {
         "legs": [leg] })
 }
 
-/// A record that names the subject, and that any member could sign under rule set 1.
-fn record_about(subject: &Subject, number: &str, competitor: &Asker, trade: &Trade, network: Hash) -> Record {
+/// A record by the competitor that names the subject.
+fn record_about(subject: &Subject, competitor: &Asker, trade: &Trade, network: Hash) -> Record {
     let (kind, body) = match subject.as_str().split(':').next().unwrap() {
         "lot" => (
             "supply-chain.inspected.1",
@@ -28,11 +29,11 @@ fn record_about(subject: &Subject, number: &str, competitor: &Asker, trade: &Tra
         ),
         "contract" => (
             "credit.guarantee-offered.1",
-            json!({ "number": number, "contract": subject, "debtor": trade.seller, "creditor": trade.buyer,
+            json!({ "number": "G-1", "contract": subject, "debtor": trade.seller, "creditor": trade.buyer,
                 "cap": 500, "until": in_days(30) }),
         ),
         _ => {
-            let mut plan = own_shipment(competitor, trade, number);
+            let mut plan = own_shipment(competitor, trade, "C-1");
             plan["orders"] = json!([subject]);
             ("logistics.shipment-planned.1", plan)
         }
@@ -57,45 +58,24 @@ fn record_about(subject: &Subject, number: &str, competitor: &Asker, trade: &Tra
     draft.sign(competitor.key.as_ref().unwrap()).unwrap()
 }
 
-/// Submits a record about some of the trade's subjects and about their absent twins, and ships in the trade's container.
-/// Returns the subjects whose record fared otherwise than their twin's.
-pub fn intrude(
-    competitor: &Asker,
-    desktop: &Desktop,
-    client: &PeerClient,
-    trade: &Trade,
-    network: Hash,
-) -> Vec<Subject> {
-    let submit = |subject: &Subject, number: String| {
-        let record = record_about(subject, &number, competitor, trade, network);
-        client
-            .request(Path::Records, "", Bytes::from(record.text().to_owned()))
-            .unwrap();
+/// Inspects the trade's lot, offers a guarantee on its contract, plans a shipment for its order, and ships in its
+/// container. Returns once the validators have judged all that.
+pub fn intrude(competitor: &Asker, desktop: &Desktop, client: &PeerClient, trade: &Trade, network: Hash) {
+    let [inspection, _, plan] = ["lot", "contract", "order"].map(|subject_type| {
+        let record = record_about(&trade.subject(subject_type), competitor, trade, network);
+        let body = Bytes::from(record.text().to_owned());
+        client.request(Path::Records, "", body).unwrap();
         record.id()
-    };
-    let pairs = ["lot", "contract", "order"].map(|subject_type| {
-        let subject = trade.subject(subject_type);
-        let Some(Target::Subject(twin)) = Target::Subject(subject.clone()).absent_twin() else {
-            panic!("{subject} has no twin");
-        };
-        let ids = [(&subject, "A"), (&twin, "B")].map(|(one, letter)| submit(one, format!("{letter}-{subject_type}")));
-        (subject, ids)
     });
-    // Once this later record is confirmed, the validators have judged the others.
-    let mut plan = own_shipment(competitor, trade, "C-1");
-    plan["container"] = json!(CONTAINER);
-    let later = desktop.sign("logistics.shipment-planned", plan);
-    desktop.wait_until_sent();
+    let mut shipment = own_shipment(competitor, trade, "C-2");
+    shipment["container"] = json!(CONTAINER);
+    let shipment = desktop.sign("logistics.shipment-planned", shipment);
     let is_confirmed = |id: Hash| {
         let status = client.request(Path::RecordStatus, "", Bytes::from(id.0.to_vec()));
-        status.unwrap() != "[null]"
+        status.is_ok_and(|status| status != "[null]")
     };
-    crate::testnet::wait(
-        || is_confirmed(later),
-        || "its own shipment is not confirmed".to_owned(),
-    );
-    let differs = |(subject, [present, absent]): (Subject, [Hash; 2])| {
-        (is_confirmed(present) != is_confirmed(absent)).then_some(subject)
-    };
-    pairs.into_iter().filter_map(differs).collect()
+    desktop.wait_until_sent();
+    let describe = || "the competitor's valid records are not confirmed".to_owned();
+    crate::testnet::wait(|| is_confirmed(shipment) && is_confirmed(inspection), describe);
+    assert!(!is_confirmed(plan), "a stranger ships for the order");
 }

@@ -4,11 +4,12 @@ use crate::processes::{Process, run_json};
 use crate::testnet::TempFolder;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use ledger::Party;
+use ledger::{Hash, Party};
 use node::Invitation;
 use sealroad_tests::desktop::Desktop;
 use sealroad_tests::ports::reserve_range;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 /// Each is needed for a quorum, so that both see every record and message.
@@ -56,6 +57,19 @@ impl Lane {
     pub fn height(&self) -> u64 {
         let heights = (0..VALIDATORS).map(|at| self.run(at, "status")["height"].as_u64().unwrap());
         heights.min().unwrap()
+    }
+
+    /// The hashes of the files in the validators' mailboxes.
+    pub fn stored_files(&self) -> BTreeSet<Hash> {
+        let mut hashes = BTreeSet::new();
+        for at in 0..VALIDATORS {
+            let mailbox = rusqlite::Connection::open(self.data(at).join("mailbox.db")).unwrap();
+            let mut statement = mailbox.prepare("SELECT hash FROM files").unwrap();
+            let rows = statement.query_map([], |row| row.get(0).map(Hash)).unwrap();
+            hashes.extend(rows.map(Result::unwrap));
+        }
+        assert!(!hashes.is_empty(), "the document did not go through a mailbox");
+        hashes
     }
 
     /// One vote of two admits a party.

@@ -37,6 +37,11 @@ pub const DESTINATION: &str = "Ruhrort quay four";
 pub const FORUM: &str = "Arbitration in Hamburg";
 pub const TRAIN: &str = "X8085 wagon 33";
 
+/// A member that only a credit report has.
+pub const CREDIT_REPORT: &str = r#""merchant":{"#;
+/// A member that only an envelope from the mailbox has.
+pub const ENVELOPE: &str = r#""sealed":""#;
+
 /// What not even a validator may hold.
 pub fn private_values() -> Vec<String> {
     let people = [SELLER_CONTACT, BUYER_CONTACT, PHONE, NOTE, DOCUMENT];

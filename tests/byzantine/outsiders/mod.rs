@@ -14,7 +14,7 @@ mod trade;
 
 use lane::{Lane, VALIDATORS, profile};
 use ledger::{Party, Subject};
-use marks::{BUYER_ADDRESS, BUYER_CONTACT, BUYER_NAME, Marks, ORDER_NUMBER, PHONE};
+use marks::{BUYER_ADDRESS, BUYER_CONTACT, BUYER_NAME, CREDIT_REPORT, ENVELOPE, Marks, ORDER_NUMBER, PHONE};
 use node::transport::Path;
 use routes::{Asker, Finding, Survey};
 use sealroad_tests::desktop::Desktop;
@@ -33,6 +33,8 @@ struct Case {
     contents: Marks,
     /// The same, and the ids of its subjects.
     everything: Marks,
+    /// The same, and envelopes.
+    on_routes: Marks,
 }
 
 impl Case {
@@ -40,20 +42,28 @@ impl Case {
         let mut targets = vec![Target::Any];
         targets.extend(trade.subjects().into_iter().map(Target::Subject));
         targets.extend(trade.records.iter().map(|(_, id)| Target::Record(*id)));
+        targets.extend(lane.stored_files().into_iter().map(Target::Record));
         let parties = [trade.seller, trade.buyer, trade.carrier, trade.lender];
         targets.extend(parties.map(Target::Party));
         let mut published = vec![trade.published("product"), trade.published("listing")];
         published.extend(parties.iter().map(Subject::party));
         published.push(Subject::code("container", CONTAINER).unwrap());
         targets.extend(published.into_iter().map(Target::Published));
-        let mut contents = [marks::private_values(), marks::ledger_values()].concat();
+        let mut contents = [
+            marks::private_values(),
+            marks::ledger_values(),
+            vec![CREDIT_REPORT.to_owned()],
+        ]
+        .concat();
         contents.extend(trade.records.iter().map(|(_, id)| id.to_string()));
         let ids = trade
             .subjects()
             .into_iter()
             .map(|subject| marks::telling_part(&subject));
+        let everything: Vec<String> = ids.chain(contents.clone()).collect();
         Self {
-            everything: Marks::new(ids.chain(contents.clone())),
+            on_routes: Marks::new(everything.iter().cloned().chain([ENVELOPE.to_owned()])),
+            everything: Marks::new(everything),
             contents: Marks::new(contents),
             lane,
             trade,
@@ -61,27 +71,48 @@ impl Case {
         }
     }
 
-    fn ask_routes(&self, asker: &Asker, at: usize) -> Vec<Finding> {
-        let survey = Survey {
-            asker,
-            network: self.lane.invitation.genesis.network(),
-            validator: &self.lane.invitation.seats[at],
-            height: self.lane.height(),
-            audiences: &[self.trade.seller, self.trade.buyer],
+    fn ask_routes(&self, asker: &Asker) -> Vec<Finding> {
+        let (invitation, height) = (&self.lane.invitation, self.lane.height());
+        let ask = |validator| {
+            let survey = Survey {
+                asker,
+                network: invitation.genesis.network(),
+                validator,
+                height,
+                audiences: &[self.trade.seller, self.trade.buyer],
+            };
+            survey.run(&self.targets, &self.on_routes)
         };
-        survey.run(&self.targets, &self.everything)
+        invitation.seats.iter().flat_map(ask).collect()
     }
 
     /// The control: the parties' own requests bring every subject and record, on every route that serves them.
     fn assert_parties_are_served(&self, parties: [&Asker; 2]) {
-        let findings: Vec<Finding> = parties.iter().flat_map(|asker| self.ask_routes(asker, 0)).collect();
-        let secret = self.targets.iter().filter(|target| target.absent_twin().is_some());
+        let findings: Vec<Finding> = parties.iter().flat_map(|asker| self.ask_routes(asker)).collect();
+        // A tracking number's subject lists other firms' claims, so that nobody is served it.
+        let is_code = |target: &Target| matches!(target, Target::Subject(subject) if subject.owner().is_none());
+        let secret = self
+            .targets
+            .iter()
+            .filter(|target| target.absent_twin().is_some() && !is_code(target));
         let unseen: Vec<&Target> = secret
             .filter(|target| findings.iter().all(|found| found.target != **target))
             .collect();
         assert!(unseen.is_empty(), "not even the parties get {unseen:?}");
         let routes: BTreeSet<Path> = findings.iter().map(|found| found.path).collect();
-        let serving = [Path::RecordStatus, Path::Follow, Path::Evidence, Path::Attest];
+        let serving = [
+            Path::RecordStatus,
+            Path::Follow,
+            Path::Evidence,
+            Path::Attest,
+            Path::Mailbox,
+        ];
+        for mark in [CREDIT_REPORT, ENVELOPE] {
+            assert!(
+                findings.iter().any(|found| found.what.contains(&format!("{mark:?}"))),
+                "{mark}"
+            );
+        }
         assert!(serving.iter().all(|path| routes.contains(path)), "{routes:?}");
     }
 
@@ -131,7 +162,7 @@ impl Case {
     }
 
     fn leaks_in_routes(&self, asker: &Asker) -> Vec<String> {
-        let findings = (0..VALIDATORS).flat_map(|at| self.ask_routes(asker, at));
+        let findings = self.ask_routes(asker).into_iter();
         let describe = |Finding { path, target, what }| format!("{}: {path:?}: {target:?}: {what}", asker.name);
         let leaks: BTreeSet<String> = findings.map(describe).collect();
         leaks.into_iter().collect()
@@ -151,11 +182,12 @@ impl Case {
     }
 }
 
-fn asker(name: &'static str, desktop: &Desktop) -> Asker {
+fn asker(name: &'static str, desktop: &Desktop, reading: [u8; 32]) -> Asker {
     Asker {
         name,
         party: desktop.party,
         key: Some(desktop.signing_key()),
+        reading,
     }
 }
 
@@ -182,6 +214,8 @@ fn outsiders_learn_nothing_of_a_trade() {
     let mut invited = lane.invite("invited", profile("Curious", "DE", "buyer"));
     invited.stop();
     let clerk = lane.add_clerk(&mut firms.seller);
+    // Everybody asks for the mail of the clerk's device, which the trade's letters are sealed to.
+    let reading = clerk.reading_key();
     let trade = Trade::run(&mut firms);
     let mut case = Case::new(lane, trade);
     let mut desktops = [
@@ -190,10 +224,11 @@ fn outsiders_learn_nothing_of_a_trade() {
         ("invited", invited),
         ("revoked", clerk),
     ];
-    let mut askers = Vec::from(desktops.each_ref().map(|(name, desktop)| asker(name, desktop)));
+    let mut askers = Vec::from(desktops.each_ref().map(|(name, desktop)| asker(name, desktop, reading)));
 
     // Until it is revoked, the clerk's key reads for the seller.
-    case.assert_parties_are_served([&askers[3], &asker("buyer", &firms.buyer)]);
+    let buyer = asker("buyer", &firms.buyer, firms.buyer.reading_key());
+    case.assert_parties_are_served([&askers[3], &buyer]);
     firms.seller.run(|seller| {
         case.assert_seller_sees_trade(seller);
         let key = askers[3].key.as_ref().unwrap().public();
@@ -207,17 +242,13 @@ fn outsiders_learn_nothing_of_a_trade() {
     let mut leaks = case.leaks_in_calls(&desktops);
     let network = case.lane.invitation.genesis.network();
     let client = askers[0].connect(network, &case.lane.invitation.seats[0]);
-    let revealed = intrusions::intrude(&askers[0], &desktops[0].1, &client, &case.trade, network);
-    leaks.extend(
-        revealed
-            .iter()
-            .map(|subject| format!("a record about {subject} shows that it exists")),
-    );
+    intrusions::intrude(&askers[0], &desktops[0].1, &client, &case.trade, network);
     desktops.iter_mut().for_each(|(_, desktop)| desktop.stop());
     askers.push(Asker {
         name: "without a certificate",
         party: askers[2].party,
         key: None,
+        reading,
     });
     leaks.extend(askers.iter().flat_map(|asker| case.leaks_in_routes(asker)));
     leaks.extend(case.leaks_in_validators());

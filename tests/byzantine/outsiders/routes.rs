@@ -6,7 +6,7 @@ use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, Known, OffersRequest, PageRequest};
 use ledger::{DeviceCertificate, Hash, Party, SecretKey, Subject};
 use node::ValidatorDescriptor;
-use node::fuzzing::{ApplyRequest, ChunkRequest};
+use node::fuzzing::{ApplyRequest, ChunkRequest, MailboxAction, MailboxRequest};
 use node::transport::{Path, ROUTES, RequestError};
 use sealroad_tests::peer_client::PeerClient;
 use serde_json::{Value, json};
@@ -18,6 +18,8 @@ pub struct Asker {
     pub party: Party,
     /// `None` presents no certificate.
     pub key: Option<SecretKey>,
+    /// The reading key that its certificates name, which need not be its own.
+    pub reading: [u8; 32],
 }
 
 impl Asker {
@@ -26,7 +28,7 @@ impl Asker {
             return PeerClient::connect(network, validator);
         };
         PeerClient::as_device(validator, |node| {
-            DeviceCertificate::issue(network, self.party, node, [9; 32], key)
+            DeviceCertificate::issue(network, self.party, node, self.reading, key)
         })
     }
 }
@@ -126,11 +128,17 @@ impl Survey<'_> {
                 let ask = |question: Value| post(json!({ "height": self.height, "question": question }));
                 self.questions(target).into_iter().map(ask).collect()
             }
-            Path::Mailbox => general(post(json!({}))),
+            Path::Mailbox => {
+                let request = |action| MailboxRequest { action, since: None }.to_bytes(&[]);
+                Vec::from_iter(mailbox_action(target).map(|action| (String::new(), request(action))))
+            }
         }
     }
 
     fn questions(&self, target: &Target) -> Vec<Value> {
+        if let Target::Party(party) = target {
+            return vec![json!({ "credit": { "firm": party } })];
+        }
         let Some(subject) = subject_of(target) else {
             return Vec::new();
         };
@@ -150,6 +158,16 @@ const fn subject_of(target: &Target) -> Option<&Subject> {
     match target {
         Target::Subject(subject) | Target::Published(subject) => Some(subject),
         Target::Any | Target::Record(_) | Target::Party(_) => None,
+    }
+}
+
+fn mailbox_action(target: &Target) -> Option<MailboxAction> {
+    let (after, most, offset, length) = (0, 1 << 20, 0, 1_024);
+    match *target {
+        Target::Any => Some(MailboxAction::Collect { after, most }),
+        Target::Party(party) => Some(MailboxAction::Devices(vec![party])),
+        Target::Record(hash) => Some(MailboxAction::Download { hash, length, offset }),
+        Target::Subject(_) | Target::Published(_) => None,
     }
 }
 

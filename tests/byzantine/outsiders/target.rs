@@ -10,7 +10,7 @@ pub enum Target {
     Any,
     /// A subject that nobody published.
     Subject(Subject),
-    /// A record that nobody published.
+    /// A record that nobody published, or an attached file, by its hash.
     Record(Hash),
     /// A subject that every member may read.
     Published(Subject),
