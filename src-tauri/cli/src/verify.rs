@@ -6,7 +6,7 @@ use crate::output::{errln, outln};
 use app::Result;
 use app::core::convert::{in_language, parse_anchor};
 use app::features::attested;
-use app::features::verify::{contract_view, open_recalls, report_json, verified_evidence};
+use app::features::verify::{attested_contract_view, contract_view, open_recalls, report_json, verified_evidence};
 use ledger::disclosure::Disclosure;
 use ledger::{Report, Subject, Trust, Verdict};
 use serde_json::json;
@@ -40,6 +40,9 @@ pub(super) fn run(
     } else if let Some(file) = attested::verified_disclosure(&report, &bytes) {
         print_attested(context, &file);
         print_report(context, &report, Some(file.statement.about.as_str()));
+        if let Some(contract) = attested_contract_view(&file) {
+            print_clauses(context, &json!(contract));
+        }
     } else {
         let evidence = verified_evidence(&report, &bytes);
         for (recall, goods) in evidence.iter().flat_map(open_recalls) {

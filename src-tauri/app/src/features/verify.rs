@@ -25,7 +25,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
 use systems::view::ContractView;
-use systems::{CommittedRecord, Entry, Payload, State};
+use systems::{CommittedRecord, Entry, Lookup, Payload, State};
 
 /// Verifies a file against the given anchor, or else against the locally trusted networks.
 pub(crate) fn verify(
@@ -201,6 +201,29 @@ pub fn contract_view(evidence: &Evidence) -> Option<ContractView> {
         turn: value.turn,
         changed: value.changed,
     };
+    build_contract_view(evidence, &entry, &lookup)
+}
+
+/// Builds the view of the contract that evidence for an audience is about, if it shows the contract's state.
+#[must_use]
+pub fn attested_contract_view(file: &Disclosure) -> Option<ContractView> {
+    let deals = AttestedFacts::of(&file.statement).ok()?.deals;
+    let lookup = |subject: &Subject| {
+        let state = deals.iter().find(|deal| deal.subject == *subject)?.state.clone()?;
+        serde_json::from_value::<State>(state).ok().map(Arc::new)
+    };
+    // A statement has no counters, and the view needs none.
+    let entry = Entry {
+        state: lookup(&file.statement.about)?,
+        count: 0,
+        turn: 0,
+        changed: file.statement.changed,
+    };
+    build_contract_view(&file.proofs(), &entry, &lookup)
+}
+
+fn build_contract_view(evidence: &Evidence, entry: &Entry, lookup: &Lookup<'_>) -> Option<ContractView> {
+    let about = &evidence.about;
     let decoded = parse_payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(about));
     let decoded: Vec<(&ShownRecord, Payload)> = decoded.collect();
     let committed = decoded.iter().map(|(shown, payload)| {
@@ -212,7 +235,7 @@ pub fn contract_view(evidence: &Evidence) -> Option<ContractView> {
         })
     });
     let committed: Vec<CommittedRecord<'_>> = committed.collect::<Option<_>>()?;
-    systems::view::contract_view(about, &entry, &committed, evidence.head.time, &lookup)
+    systems::view::contract_view(about, entry, &committed, evidence.head.time, lookup)
 }
 
 /// Parses the evidence only if it passed every check; otherwise none of it can be trusted.

@@ -253,6 +253,15 @@ fn contract_and_penalties_export_as_pdf() {
         assert!(exported["size"].as_u64().unwrap() > 10_000, "{kind}");
     }
     assert_penalty_continues_after_claim(&deal);
+    let subject = deal.contract_subject();
+    let other_side = call_ok(&deal.app, json!({ "call": "audiences", "subject": subject }))["suggested"].clone();
+    let export = json!({ "call": "export", "subject": subject, "as": "evidence", "for": other_side });
+    let file = crate::core::convert::decode_base64(call_ok(&deal.app, export)["content"].as_str().unwrap(), "");
+    let file = ledger::disclosure::Disclosure::parse(&file.unwrap()).unwrap();
+    let attested = json!(crate::features::verify::attested_contract_view(&file));
+    let page = call_ok(&deal.app, json!({ "call": "open", "subject": subject }));
+    assert_eq!(attested["stage"], "binding", "{attested:#}");
+    assert_eq!(attested["clauses"][0]["text"], page["view"]["clauses"][0]["text"]);
 }
 
 /// Asserts that the penalty keeps running after a two-day claim is met, while the goods are still missing.
