@@ -19,7 +19,7 @@ const OWNED_SUBJECT = /^[^:]+:(did:key:[^:]+):(.*)$/;
 export const ownerOf = (subject: string): string | null => OWNED_SUBJECT.exec(subject)?.[1] ?? null;
 
 /** The number the owner gave a subject; null if it is a key, a hash or `self`. */
-function numberOf(subject: string): string | null {
+export function numberOf(subject: string): string | null {
   const local = OWNED_SUBJECT.exec(subject)?.[2] ?? subject.slice(subject.indexOf(":") + 1);
   if (/^self$|^sealed-[0-9a-f]{32}$|[0-9a-f]{64}|z6Mk\w{40}/.test(local)) return null;
   try {

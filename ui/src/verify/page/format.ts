@@ -2,7 +2,7 @@
 
 import { findTradePlace } from "../../shared/places";
 import type { SubjectLabel } from "./evidence-index";
-import type { LocalText, Moment, Place, Quantity } from "./values";
+import type { LocalText, Material, Moment, Place, Quantity } from "./values";
 import type { Translator } from "./i18n";
 
 /** Joins the non-empty parts into one line. */
@@ -29,12 +29,19 @@ export function countryName(i18n: Translator, code: string): string {
   return new Intl.DisplayNames(i18n.tag, { type: "region" }).of(code) ?? code;
 }
 
+/** A material by its name, or else by its tariff heading, and its origin. */
+export function materialText(i18n: Translator, { name, hs, origin }: Material): string {
+  const unnamed = hs === null ? i18n.translate("material.unnamed") : i18n.translate("material.hs", { hs });
+  const from = origin && i18n.translate("summary.origin-of", { country: countryName(i18n, origin) });
+  return joinParts(localText(i18n, name) ?? unnamed, from);
+}
+
 /** Translates a known town. Any other name is shown as written, followed by its town if known. */
 export function placeText(i18n: Translator, place: Place | null): string | null {
   if (place === null) return null;
   const names = findTradePlace(place.locode ?? undefined)?.name;
   const town = names?.[i18n.language];
-  const isTown = Object.values(names ?? {}).includes(place.name);
+  const isTown = names !== undefined && [...Object.values(names), place.locode].includes(place.name);
   const parts = [
     isTown ? town : place.name,
     isTown || place.name.includes(town ?? "") ? null : town,

@@ -7,12 +7,12 @@ import type { EvidenceSummary } from "./summary";
 import type { Translator } from "./i18n";
 
 /** The journey section, oldest event first; empty if there are no events. */
-export function journeyView(i18n: Translator, { journey, label }: EvidenceSummary): readonly HTMLElement[] {
+export function journeyView(i18n: Translator, { journey, label, attested }: EvidenceSummary): readonly HTMLElement[] {
   if (journey.length === 0) return [];
   const list = element("ol", {}, ...journey.map((event) => eventView(i18n, event)));
   const section = element("section", { class: "story" }, element("h3", {}, i18n.translate("journey")), list);
   // A lot does not link to its shipments, so its file ends at the packing.
-  if (label.type === "lot" && journey.some((event) => event.what === "packed")) {
+  if (label.type === "lot" && !attested && journey.some((event) => event.what === "packed")) {
     section.append(element("p", { class: "soft" }, i18n.translate("journey.ends")));
   }
   return [section];

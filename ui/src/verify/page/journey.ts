@@ -4,6 +4,7 @@ import type { Json } from "../canonical";
 import type { LedgerRecord } from "../record";
 import { type EvidenceIndex, kindOf, type SubjectLabel, typeOf } from "./evidence-index";
 import { asMoment, asPlace, asText, valueAt, type LocalText, type Moment, type Place } from "./values";
+import { atPlace } from "./zones";
 
 export type JourneyEvent = {
   /** The key of its label, after `event.`. */
@@ -65,7 +66,7 @@ export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: str
     by: isAuthor ? author : index.companyName(actor),
     enteredBy: isAuthor || isConfirmed(index, record, subject) ? null : author,
     place: asPlace(place),
-    at: at ?? { time: record.claimed, offset: 0 },
+    at: atPlace(at ?? { time: record.claimed, offset: 0 }, asPlace(place)),
     timeIsOfSigning: at === null,
     note: asText(valueAt(record.body, "note") ?? valueAt(record.body, "remark")),
     corrected: corrections.length > 0,

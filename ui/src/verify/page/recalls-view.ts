@@ -1,7 +1,7 @@
 // Renders recall warnings on the verifier page.
 
 import { element, createIcon } from "./dom";
-import { joinParts, labelText, localText } from "./format";
+import { joinParts, labelText, localText, materialText } from "./format";
 import type { RecallSummary } from "./summary";
 import type { Translator } from "./i18n";
 
@@ -11,13 +11,19 @@ export function recallsView(i18n: Translator, recalls: readonly RecallSummary[])
   return [element("section", { class: "recalls" }, ...recalls.map((recall) => recallView(i18n, recall)))];
 }
 
-function recallView(i18n: Translator, { hazard, reason, instruction, scope, goods }: RecallSummary): HTMLElement {
+function recallView(i18n: Translator, recall: RecallSummary): HTMLElement {
+  const { hazard, reason, instruction, scope, goods, hidden } = recall;
   const risk = i18n.find(`hazard.${hazard}`) ?? i18n.translate("hazard.other");
   const instructionText = localText(i18n, instruction);
+  const heading = element("h2", {}, createIcon("recalled"), i18n.translate(`recalls.${scope}`));
+  if (hidden) {
+    const what = element("p", {}, joinParts(risk, hidden.material && materialText(i18n, hidden.material)));
+    return element("div", {}, heading, what, element("p", { class: "instruction" }, i18n.translate("recalls.withheld")));
+  }
   return element(
     "div",
     {},
-    element("h2", {}, createIcon("recalled"), i18n.translate(`recalls.${scope}`)),
+    heading,
     element("p", {}, goods.map((one) => labelText(i18n, one)).join("; ")),
     element("p", {}, joinParts(risk, localText(i18n, reason) ?? i18n.translate("recalls.unshown"))),
     instructionText && element("p", { class: "instruction" }, instructionText),

@@ -2,6 +2,7 @@
 
 import { canonicalText } from "../canonical";
 import { type Evidence, headerAt, recordsOf, type EvidenceRecord } from "../evidence-parser";
+import { attestedPartyName } from "./attested-summary";
 import { element } from "./dom";
 import { EvidenceIndex } from "./evidence-index";
 import { companyName } from "./format";
@@ -11,14 +12,16 @@ import type { Translator } from "./i18n";
 export function recordsView(i18n: Translator, evidence: Evidence): HTMLElement {
   const index = new EvidenceIndex(evidence);
   const entries = recordsOf(evidence, evidence.about).map((included) => recordView(i18n, evidence, index, included));
-  const list = entries.length === 0 ? element("p", {}, i18n.translate("story.empty")) : element("ol", {}, ...entries);
+  const empty = i18n.translate(evidence.disclosure ? "withheld" : "story.empty");
+  const list = entries.length === 0 ? element("p", {}, empty) : element("ol", {}, ...entries);
   return element("section", { class: "story" }, element("h3", {}, i18n.translate("story")), list);
 }
 
 function recordView(i18n: Translator, evidence: Evidence, index: EvidenceIndex, included: EvidenceRecord): HTMLElement {
   const { record, height } = included;
   const witnessed = headerAt(evidence, height)?.time ?? evidence.head.time;
-  const party = companyName(i18n, index.partyName(record.party));
+  const name = evidence.disclosure ? attestedPartyName(evidence.disclosure, record.party) : index.partyName(record.party);
+  const party = companyName(i18n, name);
   const entry = element(
     "li",
     {},

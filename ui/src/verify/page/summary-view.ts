@@ -2,7 +2,7 @@
 
 import { element, createIcon } from "./dom";
 import { countryName, dayText, companyName, joinParts, labelText, localText, momentText } from "./format";
-import { numberText, placeText, quantityText } from "./format";
+import { materialText, numberText, placeText, quantityText } from "./format";
 import { eventTitle } from "./journey-view";
 import type { LotSummary, EvidenceSummary } from "./summary";
 import type { Translator } from "./i18n";
@@ -30,23 +30,34 @@ export function summaryView(i18n: Translator, summary: EvidenceSummary, asOf: st
   if (summary.recalls.length === 0) {
     section.append(element("p", { class: "no-recall" }, i18n.translate(`recalls.covers.${summary.coverage}`, { day })));
   }
+  if (summary.attested?.isCopied) section.append(element("p", { class: "warning" }, i18n.translate("summary.copied")));
   const list = element("dl", { class: "answers" });
   for (const [term, value] of summaryRows(i18n, summary)) {
     if (value) list.append(element("dt", {}, i18n.translate(`summary.${term}`)), element("dd", {}, value));
   }
+  if (summary.attested) {
+    const withheld = i18n.translate(`withheld.${summary.attested.audience}`);
+    list.append(element("dt", {}, i18n.translate("withheld")), element("dd", { class: "soft" }, withheld));
+  }
   section.append(list);
+  for (const { what, ...values } of summary.attested?.notices ?? []) {
+    const text = i18n.find(`notice.${what}`, values) ?? i18n.translate("notice.other", values);
+    section.append(element("p", { class: what.startsWith("correction") ? "soft" : "warning" }, text));
+  }
   return section;
 }
 
 function summaryRows(i18n: Translator, summary: EvidenceSummary): readonly SummaryRow[] {
   const { lot, product, shipment } = summary;
-  if (lot !== null) return lotRows(i18n, lot, summary.inputs, localText(i18n, product?.description ?? null));
+  if (lot !== null) return lotRows(i18n, lot, inputsView(i18n, summary), localText(i18n, product?.description ?? null));
   if (shipment !== null) {
     const last = summary.journey.at(-1);
     const latest = last && joinParts(eventTitle(i18n, last), placeText(i18n, last.place));
+    const side = (name: typeof shipment.consignor) =>
+      summary.attested?.audience === "public" ? i18n.translate("withheld") : companyName(i18n, name);
     return [
-      ["from", twoLines(companyName(i18n, shipment.consignor), placeText(i18n, shipment.from))],
-      ["to", twoLines(companyName(i18n, shipment.consignee), placeText(i18n, shipment.to))],
+      ["from", twoLines(side(shipment.consignor), placeText(i18n, shipment.from))],
+      ["to", twoLines(side(shipment.consignee), placeText(i18n, shipment.to))],
       ["latest", last && latest ? twoLines(latest, momentText(i18n, last.at)) : i18n.translate("summary.planned")],
       ["contents", lotsView(i18n, shipment.contents, true)],
       ["container", shipment.container],
@@ -60,7 +71,7 @@ function summaryRows(i18n: Translator, summary: EvidenceSummary): readonly Summa
 }
 
 /** Without input lots, the product description is shown instead, since it names the materials. */
-function lotRows(i18n: Translator, lot: LotSummary, inputs: readonly LotSummary[], description: string | null): readonly SummaryRow[] {
+function lotRows(i18n: Translator, lot: LotSummary, inputs: HTMLElement | null, description: string | null): readonly SummaryRow[] {
   const { made, origin } = lot;
   const unconfirmed = made?.enteredBy ? i18n.translate("entered-by", { firm: companyName(i18n, made.enteredBy) }) : null;
   return [
@@ -68,10 +79,16 @@ function lotRows(i18n: Translator, lot: LotSummary, inputs: readonly LotSummary[
     ["place", placeText(i18n, made?.place ?? null)],
     ["day", made && dayText(i18n, made.at)],
     ["origin", origin && countryName(i18n, origin)],
-    inputs.length === 0 && description !== null
+    inputs === null && description !== null
       ? ["made-of", description]
-      : ["inputs", lotsView(i18n, inputs, false) ?? i18n.translate("summary.no-inputs")],
+      : ["inputs", inputs ?? i18n.translate("summary.no-inputs")],
   ];
+}
+
+function inputsView(i18n: Translator, { attested, inputs }: EvidenceSummary): HTMLElement | null {
+  if (!attested) return lotsView(i18n, inputs, false);
+  const texts = new Set(attested.materials.map((material) => materialText(i18n, material)));
+  return foldedLines(i18n, [...texts].map((text) => twoLines(text, null)));
 }
 
 function twoLines(first: string, second: string | null): HTMLElement {
@@ -80,7 +97,6 @@ function twoLines(first: string, second: string | null): HTMLElement {
 
 /** Inputs have no quantity, because processing does not record how much of each went into one output. */
 function lotsView(i18n: Translator, lots: readonly LotSummary[], isContent: boolean): HTMLElement | null {
-  if (lots.length === 0) return null;
   const lines = lots.map(({ label, made, origin, quantity }) => {
     const where =
       origin === null
@@ -93,6 +109,11 @@ function lotsView(i18n: Translator, lots: readonly LotSummary[], isContent: bool
     );
     return twoLines(joinParts(labelText(i18n, label), isContent ? quantityText(i18n, quantity) : null), source);
   });
+  return foldedLines(i18n, lines);
+}
+
+function foldedLines(i18n: Translator, lines: HTMLElement[]): HTMLElement | null {
+  if (lines.length === 0) return null;
   const rest = lines.splice(MAX_VISIBLE_LOTS);
   const more = element("summary", {}, i18n.translate("summary.more", { count: rest.length }));
   return element("div", { class: "lots" }, ...lines, rest.length > 0 ? element("details", {}, more, ...rest) : null);

@@ -3,10 +3,11 @@
 
 import { isObject } from "../canonical";
 import type { Evidence } from "../evidence-parser";
+import { summarizeAttested } from "./attested-summary";
 import { EvidenceIndex, kindOf, type SubjectLabel, ownerOf, typeOf } from "./evidence-index";
 import { eventOf, type JourneyEvent, journeyOf } from "./journey";
 import { asCountry, asList, asLocalText, asPlace, asQuantity, asText, valueAt } from "./values";
-import type { LocalText, Place, Quantity } from "./values";
+import type { LocalText, Material, Place, Quantity } from "./values";
 
 export type LotSummary = {
   readonly label: SubjectLabel;
@@ -24,6 +25,8 @@ export type RecallSummary = {
   /** The recalled goods: the subject itself, a shipment's contents, an input of either, or other goods in the file. */
   readonly scope: "own" | "content" | "input" | "related";
   readonly goods: readonly SubjectLabel[];
+  /** Set if the recalled goods are withheld. */
+  readonly hidden?: { readonly material: Material | null };
 };
 
 export type ShipmentSummary = {
@@ -45,7 +48,7 @@ export type EvidenceSummary = {
    * The recalls the file is guaranteed to contain. A product does not link to its lots, nor a lot to its serialised
    * items.
    */
-  readonly coverage: "all" | "product" | "lot" | "none";
+  readonly coverage: "all" | "product" | "lot" | "none" | "unknown";
   readonly recalls: readonly RecallSummary[];
   /** The lot itself, or an item's lot. */
   readonly lot: LotSummary | null;
@@ -54,11 +57,24 @@ export type EvidenceSummary = {
   readonly product: { readonly gtin: string | null; readonly description: LocalText | null } | null;
   readonly shipment: ShipmentSummary | null;
   readonly journey: readonly JourneyEvent[];
+  /** Set for evidence for an audience. */
+  readonly attested?: AttestedExtras;
+};
+
+/** What evidence for an audience states in place of the records that it withholds. */
+export type AttestedExtras = {
+  readonly audience: "public" | "party";
+  readonly materials: readonly Material[];
+  /** Several companies claim the code on the label. */
+  readonly isCopied: boolean;
+  /** Revocations, voidings and corrections; `what` is the key of the text, after `notice.`. */
+  readonly notices: readonly { readonly what: string; readonly day: string; readonly standard: string }[];
 };
 
 const GOODS_TYPES = ["product", "lot", "item", "shipment"];
 
 export function summarize(evidence: Evidence): EvidenceSummary {
+  if (evidence.disclosure) return summarizeAttested(evidence.disclosure);
   const index = new EvidenceIndex(evidence);
   const { about } = evidence;
   const type = typeOf(about);

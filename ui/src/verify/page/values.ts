@@ -10,6 +10,8 @@ export type Place = { readonly name: string; readonly country: string | null; re
 /** A UTC time with the local offset in minutes. */
 export type Moment = { readonly time: string; readonly offset: number };
 export type Quantity = { readonly millionths: bigint; readonly unit: string };
+/** A kind of input whose lot and supplier are withheld. */
+export type Material = { readonly name: LocalText | null; readonly hs: string | null; readonly origin: string | null };
 
 /** The member at the end of a path of names. */
 export function valueAt(value: Json | undefined, ...path: readonly string[]): Json {

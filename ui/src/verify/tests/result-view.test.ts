@@ -2,11 +2,14 @@
 
 // @vitest-environment jsdom
 import { expect, test, vi } from "vitest";
+import type { Disclosure } from "../disclosure";
 import { verifyEvidence } from "../evidence";
+import { summarizeAttested } from "../page/attested-summary";
 import { momentText, placeText, quantityText } from "../page/format";
 import { recallsView } from "../page/recalls-view";
 import { resultView } from "../page/result-view";
 import { LANGUAGES, type Language, Translator } from "../page/i18n";
+import { atPlace } from "../page/zones";
 import { readSample } from "./samples";
 
 function renderResult(bytes: Uint8Array, language: Language): HTMLElement {
@@ -49,6 +52,47 @@ test("shows an input's recall and instruction above the summary", () => {
   expect(root.querySelector(".no-recall")).toBeNull();
 });
 
+test("shows a hidden input's recall, the goods, and what is withheld", () => {
+  const root = renderResult(readSample("piece-for-public.json"), "en");
+  expect(textsMatching(root, ".verdict + .recalls :is(h2, p)")).toEqual([
+    "Made from recalled goods",
+    "Serious risk · LED driver · origin: Vietnam",
+    "The details are withheld. Ask your supplier before you use or sell the goods.",
+  ]);
+  expect(textsMatching(root, ".summary :is(h2, p, dd)")).toEqual([
+    "LED desk lamp",
+    "Serial no. SN0001 · Lot L-3",
+    "Ningbo Minghui Lighting Co., Ltd.",
+    "Ningbo, China",
+    "October 10, 2026",
+    "China",
+    "LED driver · origin: Vietnam",
+    "Suppliers, customers and quantities. Recalls cannot be withheld.",
+  ]);
+  expect(textsMatching(root, ".story li small")).toEqual(["Oct 10, 2026, 06:30 UTC+8"]);
+});
+
+test("shows a buyer its shipment with the contents by lot", () => {
+  const root = renderResult(readSample("shipment-for-buyer.json"), "en");
+  const text = root.querySelector(".summary")?.textContent;
+  for (const part of ["No recall as of", "ConsigneeRheinlicht GmbH", "Lot L-3 · 41\u00a0pieces", "Packed · Ningbo"])
+    expect(text).toContain(part);
+});
+
+test("does not rule out a recall in facts of another form", () => {
+  const { evidence } = verifyEvidence(readSample("shipment-for-buyer.json"), {});
+  const disclosure = { ...(evidence?.disclosure as Disclosure), facts: new Map() };
+  expect(summarizeAttested(disclosure).coverage).toBe("unknown");
+});
+
+test("gives a time the offset of its place, and leaves a whole day alone", () => {
+  const duisburg = { name: "Duisburg", locode: null, country: "DE" };
+  const offsets = ["2026-07-01T10:00:00.000Z", "2026-12-01T10:00:00.000Z", "2026-12-01T00:00:00.000Z"].map(
+    (time) => atPlace({ time, offset: 0 }, duisburg).offset,
+  );
+  expect(offsets).toEqual([120, 60, 0]);
+});
+
 test("shows a recall as plain text in any available language", () => {
   const i18n = new Translator("zh");
   const recall = { hazard: null, reason: null, instruction: { en: "<b>Stop</b>" }, scope: "own", goods: [] } as const;
@@ -63,11 +107,13 @@ test("shows a recall as plain text in any available language", () => {
 });
 
 test.each(Object.keys(LANGUAGES) as Language[])("shows no key, hash or missing message outside the details: %s", (language) => {
-  const root = renderResult(readSample("piece.json"), language);
-  expect(root.querySelector<HTMLDetailsElement>(".technical")?.open).toBe(false);
-  root.querySelector(".technical")?.remove();
-  expect(root.textContent).not.toMatch(/z6Mk|did:|[0-9a-f]{16}|[{}]|null|undefined|(summary|recalls|journey)\./);
-  expect(root.querySelector("#verdict")?.textContent).toBe(new Translator(language).translate("verdict.consistent"));
+  for (const sample of ["piece.json", "piece-for-public.json", "shipment-for-buyer.json"] as const) {
+    const root = renderResult(readSample(sample), language);
+    expect(root.querySelector<HTMLDetailsElement>(".technical")?.open).toBe(false);
+    root.querySelector(".technical")?.remove();
+    expect(root.textContent).not.toMatch(/z6Mk|did:|[0-9a-f]{16}|[{}]|null|undefined|(summary|recalls|journey)\.[a-z]/);
+    expect(root.querySelector("#verdict")?.textContent).toBe(new Translator(language).translate("verdict.consistent"));
+  }
 });
 
 test("shows none of a refused file's contents", () => {
