@@ -41,6 +41,7 @@ export interface Replies {
   "unpin-network": G.PinnedNetwork[];
   pinned: G.PinnedNetwork[];
   export: G.ExportReply;
+  audiences: G.AudienceChoices;
   paper: G.ExportReply;
   "import-preview": G.ImportPreview;
   "import-template": G.GeneratedFile;

@@ -75,6 +75,7 @@ describe("the command palette", () => {
     transport.overrides.export = () => ({ name: "lot.json", path: "exports/lot.json", content: null, size: 4 });
     await type("evidence");
     await user.keyboard("{Enter}");
+    await user.click(await screen.findByTestId("export-confirm"));
     expect(await screen.findByTestId("palette-said")).toHaveTextContent("exports/lot.json");
     expect(requestsOf(transport, "export").at(-1)).toMatchObject({
       subject: lotRow(0).subject,

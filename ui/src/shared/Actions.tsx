@@ -161,7 +161,10 @@ function ActionBar(props: ActionsProps) {
       )}
       {share && <ShareButton subject={subject} />}
       {props.pdfs && <PdfMenu subject={detail.row.subject} kinds={props.pdfs} />}
-      <ExportMenu subject={detail.row.subject} type={detail.view.type} />
+      <ExportMenu
+        subject={detail.row.subject}
+        type={detail.view.type === "disclosed" ? detail.row.type : detail.view.type}
+      />
     </ButtonRow>
   );
 }

@@ -1,10 +1,11 @@
-// Confirmation dialog before an export: shows what the file discloses and how evidence is opened.
+// Confirmation dialog before an export: offers its audience, and shows what the file discloses and how evidence is
+// opened.
 
-import { Button } from "@mantine/core";
+import { Button, NativeSelect } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { DisclosedFirm, DisclosedGroup, Disclosure } from "../api/generated";
-import { ButtonRow, Facts, Hint, Paragraph, Section } from "../components/Blocks";
-import { ErrorBanner } from "./CallStatus";
+import type { AudienceChoices, DisclosedFirm, DisclosedGroup, Disclosure, ExportReply } from "../api/generated";
+import { ButtonRow, Facts, Hint, Paragraph, Section, Warning } from "../components/Blocks";
+import { ErrorBanner, LoadingSkeleton } from "./CallStatus";
 import { Dialog } from "./controls";
 import { isReadableNumber, useLocale } from "./format";
 import { type ExportCall, type ExportState, useExport } from "./useExport";
@@ -17,11 +18,12 @@ const COUNT_ONLY_TYPES = ["event", "review", "credit"];
 const groupRank = ({ type }: DisclosedGroup) =>
   TYPE_ORDER.includes(type) ? TYPE_ORDER.indexOf(type) : TYPE_ORDER.length;
 const disclosureLevel = (firm: DisclosedFirm) => (firm.address ? "address" : firm.named ? "name" : "identifier");
-const containsEvidence = (call: ExportCall) => (call.call === "paper" ? call.evidence : call.as.endsWith("evidence"));
+const containsEvidence = (call: ExportCall, file: ExportReply | undefined) =>
+  call.call === "paper" ? call.evidence && !file?.evidence_omitted : call.as.endsWith("evidence");
 
 function DisclosureSummary(props: { disclosure: Disclosure }) {
   const { t, f } = useLocale();
-  const { firms, groups, prices, confidential } = props.disclosure;
+  const { firms, groups, quantities, quantity_count, places, place_count, prices, confidential } = props.disclosure;
   const listed = (texts: string[], count: number) =>
     texts.length
       ? f.list(count > texts.length ? [...texts, t("exports.more", { n: count - texts.length })] : texts)
@@ -38,11 +40,15 @@ function DisclosureSummary(props: { disclosure: Disclosure }) {
       const texts = readable.map((one) => `${one.number} ${f.local(one.name)}`.trim());
       return [t(`types.${type}`, type), listed(texts, count)];
     });
+  const amounts = quantities.map(({ number, quantity }) => f.pair(number, f.quantity(quantity)));
+  const towns = places.map((place) => f.localPart(f.local(place)));
   return (
     <Facts
       items={[
         ...firmFacts,
         ...groupFacts,
+        [t("audience.quantities"), quantity_count > 0 && listed(amounts, quantity_count)],
+        [t("audience.places"), place_count > 0 && listed(towns, place_count)],
         [t("exports.prices"), <strong key="prices">{t(prices ? "exports.included" : "exports.left-out")}</strong>],
         [t("exports.confidential"), confidential && t("exports.included")],
       ]}
@@ -76,23 +82,57 @@ function HowToOpen() {
   );
 }
 
+function AudienceSelect(props: { choices: AudienceChoices; value: string; onChange(audience: string): void }) {
+  const { t, f } = useLocale();
+  const { choices, value } = props;
+  const parties = choices.parties.map(({ id, name }) => ({ value: id, label: f.local(name) }));
+  const option = (audience: string) => ({ value: audience, label: t(`audience.${audience}`) });
+  return (
+    <NativeSelect
+      label={t("audience.for")}
+      description={t(`audience.${value === "public" || value === "full" ? value : "party"}-why`)}
+      inputWrapperOrder={["label", "input", "description"]}
+      data={[...(choices.public ? [option("public")] : []), ...parties, option("full")]}
+      value={value}
+      onChange={(event) => props.onChange(event.currentTarget.value)}
+      data-testid="export-audience"
+    />
+  );
+}
+
+/** Says for whom a PDF's evidence was made, or why it has none. */
+function EmbeddedEvidence({ file }: { file: ExportReply }) {
+  const { t, f } = useLocale();
+  if (file.evidence_omitted) return <Warning role="status">{t("audience.not-embedded")}</Warning>;
+  return file.addressee && <Hint>{t("audience.embedded-for", { name: f.local(file.addressee) })}</Hint>;
+}
+
 export function ExportDialog(props: { exporter: ExportState }) {
   const { t } = useLocale();
-  const { unconfirmed, confirm, reset } = props.exporter;
+  const { unconfirmed, chooseAudience, confirm, reset, pending, error } = props.exporter;
   if (!unconfirmed) return null;
+  const { call, file, audiences } = unconfirmed;
   return (
     <Dialog opened onClose={reset} title={t("exports.reveals")} size="lg">
       <div className="sr-stack" data-testid="export-dialog">
-        <DisclosureSummary disclosure={unconfirmed.disclosure} />
+        {audiences && call.call === "export" && (
+          <AudienceSelect choices={audiences} value={call.for ?? "full"} onChange={chooseAudience} />
+        )}
+        {pending && <LoadingSkeleton lines={4} />}
+        <ErrorBanner error={error} />
+        {file && <EmbeddedEvidence file={file} />}
+        {file?.disclosure && <DisclosureSummary disclosure={file.disclosure} />}
         <ButtonRow>
-          <Button onClick={confirm} data-autofocus data-testid="export-confirm">
-            {t("exports.confirm")}
-          </Button>
+          {file && (
+            <Button onClick={confirm} data-autofocus data-testid="export-confirm">
+              {t("exports.confirm")}
+            </Button>
+          )}
           <Button variant="default" onClick={reset} data-testid="export-cancel">
             {t("exports.cancel")}
           </Button>
         </ButtonRow>
-        {containsEvidence(unconfirmed.call) && <HowToOpen />}
+        {containsEvidence(call, file) && <HowToOpen />}
       </div>
     </Dialog>
   );
@@ -101,7 +141,7 @@ export function ExportDialog(props: { exporter: ExportState }) {
 /** Renders the outcome of an export request: the confirmation dialog, then the file name or the error. */
 export function ExportResult({ exporter, id }: { exporter: ExportState; id?: string }) {
   const { t } = useLocale();
-  const { saved, error } = exporter;
+  const { saved, error, unconfirmed } = exporter;
   return (
     <>
       <ExportDialog exporter={exporter} />
@@ -110,7 +150,7 @@ export function ExportResult({ exporter, id }: { exporter: ExportState; id?: str
           {t("common.saved-as", { name: saved })}
         </span>
       )}
-      <ErrorBanner error={error} />
+      {!unconfirmed && <ErrorBanner error={error} />}
     </>
   );
 }

@@ -11,7 +11,7 @@ import { useExport } from "./useExport";
 
 const LANGUAGES = ["en", "zh", "de"] as const;
 
-/** Evidence is opt-in because it discloses much more than the PDF does. */
+/** Evidence is opt-in because it discloses more than the PDF does. */
 function EvidenceToggle({ checked, onChange }: { checked: boolean; onChange(checked: boolean): void }) {
   const { t } = useLocale();
   return (

@@ -19,7 +19,7 @@ export function RecallBanners(props: {
   ];
   return all.map(([subject, recall]) => (
     <Banner
-      key={`${recall.record}${subject}`}
+      key={JSON.stringify([subject, recall])}
       tone="refused"
       id="recall-banner"
       title={
@@ -30,14 +30,25 @@ export function RecallBanners(props: {
     >
       <Paragraph>{f.local(recall.instruction) || t("records.recall-unshown")}</Paragraph>
       <Paragraph>
-        {recall.since && `${t("records.recalled-since", { time: f.zoned(recall.since) })} `}
+        {/* Of a withheld recall only the day is known. */}
+        {recall.since && `${t("records.recalled-since", { time: (recall.record ? f.zoned : f.date)(recall.since) })} `}
         {subject && (
           <>
             {t("records.recall-of")} <SubjectLink id={subject} names={props.names} />{" "}
           </>
         )}
-        <ProofLink record={recall.record} />
+        {recall.record && <ProofLink record={recall.record} />}
       </Paragraph>
     </Banner>
   ));
+}
+
+/** Warns that a recall of another firm's goods cannot be ruled out. */
+export function RecallUnknown() {
+  const { t } = useLocale();
+  return (
+    <Banner tone="late" id="recall-unknown" title={t("states.recall-unknown")}>
+      {t("disclosed.recall-unknown-why")}
+    </Banner>
+  );
 }

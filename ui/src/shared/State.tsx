@@ -57,6 +57,7 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   unverified: ["unverified", IconCircleDashed],
   "single-sourced": ["unverified", IconCircleDashed],
   recalled: ["refused", IconAlertTriangle],
+  "recall-unknown": ["late", IconQuestionMark],
   ok: ["confirmed", IconCircleCheck],
   planned: ["draft", IconFlag],
   packed: ["signed", IconPackage],
@@ -237,6 +238,7 @@ function useProblemChips(row: Row): ReactNode[] {
   const plainChip = (state: string) => <StateChip key={state} state={state} />;
   return [
     row.type === "shipment" && row.recalled && plainChip("recalled"),
+    row.recall_unknown && row.status !== "recall-unknown" && plainChip("recall-unknown"),
     row.recalled_lots && countChip("recalled-lots", row.recalled_lots),
     shortage && (missing > 0 ? countChip("missing", missing) : plainChip("shortage")),
     damage && plainChip("damage"),

@@ -18,6 +18,10 @@ const DISCLOSURE: Disclosure = {
     { type: "product", count: 1, first: [{ number: "L-100", name: { en: "Desk lamp" } }] },
     { type: "shipment", count: 52, first: [{ number: "S-2", name: {} }] },
   ],
+  quantities: [{ number: "L-7", quantity: { value: 10, scale: 0, unit: "KGM" } }],
+  quantity_count: 1,
+  places: [{ en: "Ningbo" }],
+  place_count: 3,
   prices: false,
   confidential: false,
 };
@@ -52,6 +56,8 @@ it("lists the disclosures of a proof of origin and offers verify.html", async ()
     "Companies, by identifier onlyRhine Home",
     "ProductL-100 Desk lamp",
     "ShipmentS-2 and 51 more",
+    "QuantitiesL-7: 10 kg",
+    "PlacesNingbo and 2 more",
     "Prices and amountsNot included",
   ])
     expect(dialog).toHaveTextContent(line);
@@ -95,4 +101,36 @@ it("warns that a PDF contains prices before saving", async () => {
   expect([savedFiles, screen.queryByTestId("export-how")]).toEqual([[], null]);
   await userEvent.click(screen.getByTestId("export-confirm"));
   expect(savedFiles).toEqual(["order.pdf"]);
+});
+
+it("suggests the customer, and offers another audience when that fails", async () => {
+  const audiences = () => ({
+    suggested: "did:rhine",
+    public: true,
+    parties: [{ id: "did:rhine", name: { en: "Rhine" } }],
+  });
+  const exported = (request: { for?: string }) => {
+    if (request.for === "did:rhine") throw { code: "export-unreachable", field: null, values: {}, retry: true };
+    return exportedFile(request.for ?? "", DISCLOSURE);
+  };
+  renderApp(READY_SESSION, LOT_URL, { audiences, export: exported });
+  await userEvent.click(await screen.findByTestId("proof-of-origin"));
+  const audience = await screen.findByLabelText("For whom");
+  expect(audience).toHaveDisplayValue("Rhine");
+  await screen.findByText(/No validator is reachable/);
+  expect(screen.queryByTestId("export-confirm")).toBeNull();
+  await userEvent.selectOptions(audience, "full");
+  await screen.findByText(/It names your suppliers/);
+  await userEvent.click(await screen.findByTestId("export-confirm"));
+  expect(savedFiles).toEqual(["full"]);
+});
+
+it("says so when a PDF got no evidence", async () => {
+  const paper = () => ({ ...exportedFile("order.pdf", DISCLOSURE), evidence_omitted: true });
+  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.orderDetail(), paper });
+  await userEvent.click(await screen.findByTestId("papers"));
+  await userEvent.click(await screen.findByTestId("paper-evidence"));
+  await userEvent.click(await screen.findByTestId("paper-order-confirmation"));
+  expect(await screen.findByTestId("export-dialog")).toHaveTextContent("No evidence is attached");
+  expect(screen.queryByTestId("export-how")).toBeNull();
 });

@@ -10,6 +10,8 @@ export type ExportState = ReturnType<typeof useExport>;
 
 /** Export formats that take no subject or record; the core rejects an anchor request that names one. */
 const SUBJECTLESS_FORMATS = ["anchor", "verifier"];
+/** Export formats of a subject that are made for an audience. */
+const AUDIENCE_FORMATS = ["evidence", "credential"];
 
 export function useExport(about: { subject?: string | null; record?: string | null } = {}) {
   const [saved, setSaved] = useState<string | null>(null);
@@ -17,27 +19,36 @@ export function useExport(about: { subject?: string | null; record?: string | nu
     if (file.content) saveFile(file.name, file.content);
     setSaved(file.path ?? file.name);
   };
-  const mutation = useCallMutation<ExportCall["call"]>((file) => {
-    if (!file.disclosure) save(file);
-  });
-  const request = (call: ExportCall) => {
+  const audiences = useCallMutation<"audiences">();
+  const mutation = useCallMutation<ExportCall["call"]>();
+  const reset = () => {
     setSaved(null);
-    mutation.mutate(call);
+    audiences.reset();
+    mutation.reset();
+  };
+  const request = (call: ExportCall) => {
+    reset();
+    mutation.mutate(call, { onSuccess: (file) => !file.disclosure && save(file) });
   };
   const run = (format: string) => {
     const { subject = null, record = null } = SUBJECTLESS_FORMATS.includes(format) ? {} : about;
-    request({ call: "export", subject, record, as: format });
+    const call = { call: "export", subject, record, as: format } as const;
+    if (subject === null || !AUDIENCE_FORMATS.includes(format)) return request(call);
+    reset();
+    audiences.mutate(
+      { call: "audiences", subject },
+      { onSuccess: ({ suggested }) => mutation.mutate({ ...call, for: suggested }) },
+    );
   };
-  const reset = () => {
-    setSaved(null);
-    mutation.reset();
-  };
+  const { data: file, variables: call } = mutation;
+  const chooseAudience = (audience: string) => call?.call === "export" && mutation.mutate({ ...call, for: audience });
   // Save exactly the file whose contents were listed, not a newer one.
   const confirm = () => {
-    if (mutation.data) save(mutation.data);
-    mutation.reset();
+    reset();
+    if (file) save(file);
   };
-  const unconfirmed = mutation.data?.disclosure &&
-    mutation.variables && { disclosure: mutation.data.disclosure, call: mutation.variables };
-  return { run, request, confirm, reset, unconfirmed, pending: mutation.isPending, error: mutation.error, saved };
+  // With a choice of audience the dialog stays open after an error, since another choice may work.
+  const unconfirmed = call && (audiences.data || file?.disclosure) && { call, file, audiences: audiences.data };
+  const [pending, error] = [audiences.isPending || mutation.isPending, audiences.error ?? mutation.error];
+  return { run, request, chooseAudience, confirm, reset, unconfirmed, pending, error, saved };
 }

@@ -248,6 +248,8 @@ function cannedLedgerReply(request: Call): unknown {
       return { own: null, pending: [] };
     case "repair":
       return REPAIR_RESULT;
+    case "audiences":
+      return { suggested: "public", public: true, parties: [] };
     case "verify":
       return VERDICT;
     case "about":

@@ -169,7 +169,7 @@ export function OriginSteps(props: { file: CaseFile }) {
             <SubjectLink id={one.lot} names={names} />
             <span>{f.place(one.place)}</span>
             {one.origin && <span>{f.country(one.origin)}</span>}
-            <Link href={recordUrl(one.record)}>{f.day(one.at.time)}</Link>
+            {one.record ? <Link href={recordUrl(one.record)}>{f.day(one.at.time)}</Link> : f.day(one.at.time)}
           </li>
         ))}
       </ol>

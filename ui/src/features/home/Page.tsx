@@ -21,6 +21,7 @@ const ENTRY_LINKS: Record<string, string> = {
   unsent: routeUrl(["ledger"]),
   "mailbox-full": routeUrl(["network"]),
   "more-recalls": routeUrl(["goods", "lots"], { chip: "recalled" }),
+  "recall-unknown": routeUrl(["goods", "lots"]),
   "desk-offers": routeUrl(["network", "desks"], { at: "waiting" }),
   "desk-statements": routeUrl(["network", "desks"], { at: "waiting" }),
   "desk-choices": routeUrl(["network", "desks"], { at: "choices" }),
@@ -31,6 +32,8 @@ const ENTRY_LINKS: Record<string, string> = {
 const ENTRY_STATES: Record<string, string> = {
   recall: "recalled",
   "recall-inherited": "recalled",
+  "recall-hidden": "recalled",
+  "recall-unknown": "recall-unknown",
   shortage: "shortage",
   damage: "damage",
 };

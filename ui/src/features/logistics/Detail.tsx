@@ -18,7 +18,7 @@ import { ProofLink } from "../../shared/controls";
 import { idOf, joinParts, useLocale } from "../../shared/format";
 import { useTimeZone } from "../../shared/LocalTime";
 import { bodyOf } from "../../shared/payload";
-import { RecallBanners } from "../../shared/Recalls";
+import { RecallBanners, RecallUnknown } from "../../shared/Recalls";
 import { PartyLink, type SubjectNames } from "../../shared/RecordBody";
 import { routeUrl } from "../../shared/route";
 import { RowStates, StateChip } from "../../shared/State";
@@ -203,6 +203,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
       />
       <DetailTop>
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
+        {row.recall_unknown && <RecallUnknown />}
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />

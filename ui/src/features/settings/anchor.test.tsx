@@ -15,11 +15,12 @@ it("exports the anchor without a subject and evidence with one", async () => {
   for (const as of ["anchor", "evidence"]) {
     await userEvent.click(await screen.findByTestId("export"));
     await userEvent.click(await screen.findByTestId(`export-${as}`));
+    if (as === "evidence") await userEvent.click(await screen.findByTestId("export-confirm"));
     expect(await screen.findByText(new RegExp(`${as}\\.json`))).toBeVisible();
   }
   expect(requestsOf(transport, "export")).toEqual([
     EXPORT_ANCHOR_CALL,
-    { ...EXPORT_ANCHOR_CALL, subject: LOT, as: "evidence" },
+    { ...EXPORT_ANCHOR_CALL, subject: LOT, as: "evidence", for: "public" },
   ]);
 });
 

@@ -17,13 +17,14 @@ import {
 import { Actions } from "../../shared/Actions";
 import { useLocale } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
-import { RecallBanners } from "../../shared/Recalls";
+import { RecallBanners, RecallUnknown } from "../../shared/Recalls";
 import { PartyLink, SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
 import { RowStates, StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { TariffCode } from "../../shared/Tariff";
 import { TimelineSection } from "../../shared/Timeline";
+import { DisclosedDetail } from "./DisclosedDetail";
 import { TraceView } from "./Trace";
 
 function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
@@ -142,6 +143,7 @@ const DOWNSTREAM_ACTIONS = ["supply-chain.processed", "supply-chain.serial-made"
 export function GoodsDetail({ detail, full }: DetailProps) {
   const { t, f } = useLocale();
   const { view, names, row } = detail;
+  if (view.type === "disclosed") return <DisclosedDetail detail={detail} full={full} />;
   if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
   const isDuplicated = view.type === "item" && view.claims > 1;
   return (
@@ -153,6 +155,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <Actions detail={detail} later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined} />
       <DetailTop>
         <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
+        {row.recall_unknown && <RecallUnknown />}
         {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         <GoodsFacts detail={detail} />

@@ -31,7 +31,7 @@ function useTraceGraph(trace: Trace, subject: string): { nodes: FlowNode[]; edge
       title: f.local(row.name) || row.number,
       kind: t(`types.${row.type}`),
       number: row.number,
-      tone: row.status === "recalled" ? "bad" : row.single_sourced ? "unverified" : "plain",
+      tone: row.status === "recalled" ? "bad" : row.single_sourced || row.recall_unknown ? "unverified" : "plain",
       self: row.subject === subject,
     }),
   );

@@ -143,8 +143,14 @@ const processingForm: Form = {
   Extra: MassBalance,
   start: (from) => {
     const view = lotOf(from);
+    const received = viewOf(from.detail, "disclosed");
+    const input = received && {
+      lot: received.subject,
+      quantity: { text: "", unit: received.facts?.unit },
+      received_in: from.detail?.row.shipment ?? undefined,
+    };
     return {
-      inputs: [view ? { lot: view.subject, quantity: toQuantityInput(view.left) } : {}],
+      inputs: [view ? { lot: view.subject, quantity: toQuantityInput(view.left) } : (input ?? {})],
       outputs: [{}],
       place: subjectPlace(from),
       at: nowInput(),

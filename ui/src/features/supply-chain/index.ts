@@ -11,7 +11,7 @@ const EventDetail = lazyComponent(async () => (await import("./EventDetail")).Ev
 
 export const supplyChain = {
   pages: { goods: ({ id }) => createElement(GoodsPage, { tab: id }) },
-  details: { product: GoodsDetail, lot: GoodsDetail, item: GoodsDetail, event: EventDetail },
+  details: { product: GoodsDetail, lot: GoodsDetail, item: GoodsDetail, disclosed: GoodsDetail, event: EventDetail },
   forms,
   nav: { name: "goods", path: ["goods", "lots"], icon: IconBox },
 } satisfies Feature;

@@ -2,6 +2,7 @@
 
 import type { Detail, Place, Trace } from "../../api/generated";
 import type { MapLine, MapPoint } from "../../components/WorldMap";
+import { disclosedPlace } from "../../shared/DisclosedGoods";
 import { lastReachedIndex, pointOf, shipmentStops } from "../../shared/stops";
 
 export interface TraceGeometry {
@@ -22,6 +23,8 @@ const pointKey = (at: { lat: number; lon: number }) => `${at.lat.toFixed(1)} ${a
 function endpointsOf(detail: Detail): { from: Place; to: Place } | null {
   const { view } = detail;
   if (view.type === "lot" || view.type === "item") return { from: view.place, to: view.place };
+  const made = view.type === "disclosed" && disclosedPlace(view);
+  if (made) return { from: made, to: made };
   if (view.type !== "shipment") return null;
   const stops = shipmentStops(view);
   const [first] = stops;
@@ -30,9 +33,10 @@ function endpointsOf(detail: Detail): { from: Place; to: Place } | null {
 }
 
 /** All places that the map may draw for a subject. */
-export function placesOf({ view }: Detail): Place[] {
-  if (view.type === "shipment") return shipmentStops(view).map((stop) => stop.place);
-  return view.type === "lot" || view.type === "item" ? [view.place] : [];
+export function placesOf(detail: Detail): Place[] {
+  if (detail.view.type === "shipment") return shipmentStops(detail.view).map((stop) => stop.place);
+  const ends = endpointsOf(detail);
+  return ends ? [ends.from] : [];
 }
 
 export function traceGeometry(

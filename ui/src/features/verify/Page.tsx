@@ -29,6 +29,7 @@ import { nameOf, useLocale } from "../../shared/format";
 import { RecallBanners } from "../../shared/Recalls";
 import { subjectUrl } from "../../shared/route";
 import { Timeline } from "../../shared/Timeline";
+import { AttestedGoodsSummary } from "./Attested";
 import { detectFileKind, type KnownFileKind } from "./fileKind";
 
 type VerifyCheck = VerifyReport["checks"][number] & {
@@ -116,8 +117,9 @@ const RECALLABLE_SUBJECT = /^(product|lot|item|event|shipment):/;
 
 function VerdictBanner(props: { verdict: Verdict }) {
   const { t, f } = useLocale();
-  const { report, name, maker, recalls, about } = props.verdict;
-  const noRecallKey = about && !RECALLABLE_SUBJECT.test(about) ? "check.as-of" : "check.no-recall";
+  const { report, name, maker, recalls, about, attested } = props.verdict;
+  const isSilentOnRecalls = attested?.readable === false || (about && !RECALLABLE_SUBJECT.test(about));
+  const noRecallKey = isSilentOnRecalls ? "check.as-of" : "check.no-recall";
   const known = report.verdict === "accepted" || report.verdict === "consistent";
   const failed = report.first_failed?.replaceAll(" ", "-");
   const parts = [
@@ -195,6 +197,7 @@ function VerificationResult({ verdict }: { verdict: Verdict }) {
       <VerdictBanner verdict={verdict} />
       {verdict.journey && <ShipmentSummary journey={verdict.journey} />}
       {verdict.about && !RECALLABLE_SUBJECT.test(verdict.about) && <SubjectSummary about={verdict.about} />}
+      {verdict.attested && <AttestedGoodsSummary summary={verdict.attested} />}
       {report.checks.length > 0 && (
         <Section title={t("check.checks")}>
           <ul className="sr-checks">

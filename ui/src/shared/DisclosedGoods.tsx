@@ -1,0 +1,91 @@
+// Shows what validators attest of goods whose records are withheld.
+
+import type { ReactNode } from "react";
+import type { AttestedGoods, AttestedMaterial, AttestedNotice, DisclosedGoods, Place } from "../api/generated";
+import { Facts, Paragraph, PlainList, Soft, Warning } from "../components/Blocks";
+import { currentTime } from "./clock";
+import { useLocale } from "./format";
+import { LocalTime } from "./LocalTime";
+import { findTradePlace } from "./places";
+import { StateChip } from "./State";
+import { TariffCode } from "./Tariff";
+
+/** The town where goods were made, if their disclosure names it. */
+export function disclosedPlace({ facts }: DisclosedGoods): Place | undefined {
+  const locode = facts?.locode;
+  return locode ? { name: findTradePlace(locode)?.name.en ?? locode, locode } : undefined;
+}
+
+function Material({ material }: { material: AttestedMaterial }) {
+  const { t, f } = useLocale();
+  const { name, hs, origin } = material;
+  return (
+    <li>
+      {origin && <Soft>{f.country(origin)} · </Soft>}
+      {f.local(name) || (hs ? <TariffCode code={hs} /> : t("disclosed.material-unnamed"))}
+    </li>
+  );
+}
+
+function Approvals({ facts }: { facts: AttestedGoods }) {
+  const { t, f } = useLocale();
+  const now = currentTime().toISOString();
+  return (
+    <PlainList>
+      {facts.certificates.map((one) => (
+        <li key={one.subject} className="sr-line">
+          {one.standard} <Soft>{t("goods.valid-until", { day: f.date(one.valid_until) })}</Soft>
+          {(one.revoked || one.valid_until < now) && <StateChip state={one.revoked ? "revoked" : "expired"} />}
+        </li>
+      ))}
+      {facts.inspections.map((one) => (
+        <li key={JSON.stringify(one)} className="sr-line">
+          <StateChip state={one.outcome} /> {one.certificate?.standard} <Soft>{f.day(one.at.time)}</Soft>
+        </li>
+      ))}
+    </PlainList>
+  );
+}
+
+/** Who made the goods, where and from what. `more` follows the maker. */
+export function DisclosedFacts(props: { goods: DisclosedGoods; maker?: ReactNode; more?: Array<[string, ReactNode]> }) {
+  const { t, f } = useLocale();
+  const { facts, maker } = props.goods;
+  const place = disclosedPlace(props.goods);
+  if (!facts) return null;
+  const materials = facts.materials.map((one) => <Material key={JSON.stringify(one)} material={one} />);
+  const isApproved = facts.certificates.length + facts.inspections.length > 0;
+  return (
+    <>
+      {facts.void && <Warning role="status">{t("disclosed.void")}</Warning>}
+      <Facts
+        items={[
+          [t("disclosed.maker"), props.maker ?? f.local(maker)],
+          ...(props.more ?? []),
+          [t("disclosed.place"), place && f.town(place)],
+          [t("goods.made-on"), facts.at && <LocalTime key="at" time={facts.at} place={place} />],
+          [t("disclosed.origin"), facts.origin && f.country(facts.origin)],
+          [t("disclosed.materials"), materials.length > 0 && <PlainList key="m">{materials}</PlainList>],
+          [t("fields.description"), f.local(facts.description)],
+          [t("disclosed.certificates"), isApproved && <Approvals key="a" facts={facts} />],
+          [t("disclosed.withheld"), <Soft key="w">{t("disclosed.withheld-what")}</Soft>],
+        ]}
+      />
+    </>
+  );
+}
+
+/** Revocations, voidings and corrections. Recalls have banners of their own. */
+export function Notices({ notices }: { notices: AttestedNotice[] }) {
+  const { t, f } = useLocale();
+  const others = notices.filter(({ kind }) => kind !== "recall");
+  return others.map((notice) => {
+    const { kind, hidden, since, standard } = notice;
+    const Line = kind === "correction" ? Paragraph : Warning;
+    return (
+      <Line key={JSON.stringify(notice)}>
+        {t(`disclosed.notice.${kind}${hidden ? "-hidden" : ""}`, { day: f.date(since), standard })}
+      </Line>
+    );
+  });
+}
