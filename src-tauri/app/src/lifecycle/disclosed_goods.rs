@@ -19,13 +19,15 @@ use std::time::{Duration, Instant};
 use systems::RuleSet;
 use systems::projection::{AttestedFacts, DisclosedGoods};
 
-/// The pause between steps, each of which makes at most one request unless it finds changes.
+/// The pause between steps, each of which makes at most two requests unless it finds changes.
 const STEP_PAUSE: Duration = Duration::from_millis(250);
 /// The list of withheld goods is read at most this often, and for at most a twentieth of the time.
 const SCAN_PAUSE: Duration = Duration::from_millis(500);
 /// Disclosures checked by one request.
 const POLL_BATCH: usize = 16;
-/// The pause after such a request for each disclosure checked, which bounds the work of the validators.
+/// Disclosures of goods that only a listing cites, checked in one round.
+const CITED_PER_ROUND: usize = 4;
+/// The pause after a request for each disclosure checked, which bounds the work of the validators.
 const PAUSE_PER_POLLED: Duration = Duration::from_secs(1);
 /// The first and the longest pause before a failed request is repeated; it doubles in between.
 const RETRY_PAUSES: [Duration; 2] = [Duration::from_secs(2), Duration::from_secs(600)];
@@ -66,6 +68,8 @@ struct Refresher {
     /// The disclosures still to be checked in this round, and the height and time of the block at its start.
     unchecked: Vec<Subject>,
     round: Option<(u64, Time)>,
+    /// The disclosures of merely cited goods that await their turn.
+    cited: Vec<Subject>,
     next_scan: Option<Instant>,
     next_poll: Option<Instant>,
     offline_until: Option<Instant>,
@@ -111,9 +115,12 @@ impl Refresher {
         if !is_due(self.offline_until) {
             return Ok(());
         }
-        match self.wanted.pop_first() {
+        if is_due(self.next_poll) {
+            self.poll(workspace, &audience)?;
+        }
+        // Shipments sort last, and come first.
+        match self.wanted.pop_last() {
             Some(subject) => self.fetch(workspace, &subject, &audience),
-            None if is_due(self.next_poll) => self.poll(workspace, &audience),
             None => Ok(()),
         }
     }
@@ -147,7 +154,10 @@ impl Refresher {
             let is_new = !self.held.contains_key(&source) && !self.failed.contains_key(&source);
             let stored = is_new.then(|| disclosures::stored(workspace, &source, audience));
             match stored.transpose()?.flatten() {
-                Some(file) => self.adopt(workspace, &file)?,
+                Some(file) => {
+                    self.adopt(workspace, &file)?;
+                    self.unchecked.push(source);
+                }
                 None => drop(self.wanted.insert(source)),
             }
         }
@@ -235,14 +245,30 @@ impl Refresher {
         Ok(())
     }
 
-    /// Checks the next held disclosures for changes. A round begins only after a new block.
+    /// Selects all disclosures of goods that we handle, and a few of those that listings cite, which may be thousands.
+    fn begin_round(&mut self, workspace: &Workspace, is_new_block: bool) -> Result<()> {
+        let refill = self.cited.is_empty();
+        for subject in self.held.keys().filter(|_| is_new_block) {
+            if !is_lot_or_item(subject) || !workspace.node.derived_from(subject)?.is_empty() {
+                self.unchecked.push(subject.clone());
+            } else if refill {
+                self.cited.push(subject.clone());
+            }
+        }
+        let rest = self.cited.len().saturating_sub(CITED_PER_ROUND);
+        self.unchecked.extend(self.cited.drain(rest..));
+        Ok(())
+    }
+
+    /// Checks the next held disclosures for changes. Nothing changes without a new block.
     fn poll(&mut self, workspace: &Workspace, audience: &Audience) -> Result<()> {
         if self.unchecked.is_empty() {
             let head = workspace.node.head().map(|head| (head.height, head.time));
-            if self.held.is_empty() || head == self.round {
+            if self.held.is_empty() || (head == self.round && self.cited.is_empty()) {
                 return Ok(());
             }
-            (self.unchecked, self.round) = (self.held.keys().cloned().collect(), head);
+            self.begin_round(workspace, head != self.round)?;
+            self.round = head;
         }
         let batch = self
             .unchecked

@@ -25,7 +25,8 @@ pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Di
     let Some(mut goods) = workspace.node.disclosed_goods(subject)? else {
         return Ok(None);
     };
-    if goods.current {
+    // Goods that only a listing cites are not checked in every round.
+    if goods.current && !workspace.node.derived_from(subject)?.is_empty() {
         let checked = workspace.local_store.get(CHECKED_KEY.0, CHECKED_KEY.1)?;
         goods.as_of = goods
             .as_of

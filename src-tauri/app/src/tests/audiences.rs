@@ -135,6 +135,26 @@ fn assert_outdated_goods_are_unknown(buyer: &Machine, lot: &str, shipment: &str)
     assert!(watched(&buyer.call(json!({ "call": "home" }))).contains(&"recall-unknown"));
 }
 
+/// A listing's claim is judged from the disclosure of the lot that it cites.
+fn assert_claim_rests_on_disclosure(seller: &Machine, buyer: &Machine) {
+    let product = seller.subject("product", "LAMP");
+    let made = json!({ "number": "L-9", "product": product, "quantity": pieces(9), "origin": "VN" });
+    sign_event(seller, "supply-chain.lot-made.1", made);
+    let claim =
+        json!({ "about": "origin", "text": { "en": "Made in Vietnam" }, "evidence": seller.subject("lot", "L-9") });
+    let page = json!({ "materials": [], "pictures": [], "identifiers": {}, "origin": "VN", "claims": [claim] });
+    seller.sign(
+        "marketplace.listed.1",
+        json!({ "product": product, "page": page }),
+        json!({}),
+    );
+    buyer.wait_until(
+        &open(&seller.subject("listing", "LAMP")),
+        "the claim is judged",
+        |page| page["view"]["claims"][0]["standing"] == "own-word",
+    );
+}
+
 fn packing_list(seller: &Machine, shipment: &str) -> Value {
     seller.call(
         json!({ "call": "paper", "paper": "packing-list", "subject": shipment, "language": "en", "evidence": true }),
@@ -156,6 +176,7 @@ fn buyer_sees_withheld_goods_and_hidden_recall_and_seller_prints_offline() {
     let rivals = ship(&seller, "S-RIVAL", &network.validators[0].party, &[(&lot, 300)]);
     seller.wait_until_sent();
     assert_goods_are_shown(&buyer, [&lot, &item, &first]);
+    assert_claim_rests_on_disclosure(&seller, &buyer);
     for shipment in [&first, &second] {
         assert_eq!(packing_list(&seller, shipment)["addressee"]["en"], "Rheinlicht");
     }
