@@ -38,7 +38,7 @@ describe("documents of records", () => {
     expect(coming.queryByRole("button")).toBeNull();
     const stuck = await findDocument(2);
     expect(stuck.getByText("4.7 KiB")).toBeVisible();
-    expect(stuck.getByText(/Last attempt: the computer that has it cannot be reached/)).toBeVisible();
+    expect(stuck.getByText(/Last attempt: neither a validator nor its sender/)).toBeVisible();
     expect((await findDocument(3)).getByText("Duisburg Port Logistics: received")).toBeVisible();
     expect((await findDocument(4)).getByText(/notified, not downloaded yet/)).toBeVisible();
     expect(here.getByRole("link", { name: "Record" })).toHaveAttribute("href", `#/record/${M.OFFER}`);
@@ -87,7 +87,7 @@ describe("documents of records", () => {
 
   it("marks a peer without a reading key", async () => {
     renderApp(freshSession, PAGE_URL);
-    const not = "Cannot read attachments: its connection card has no reading key";
+    const not = "Cannot read attachments offline: its connection card has no reading key";
     expect(await screen.findByTestId(`desk-${M.NODES[1]}`)).toHaveTextContent(not);
     expect(screen.getByTestId(`desk-${M.NODES[0]}`)).not.toHaveTextContent(not);
   });
