@@ -826,7 +826,31 @@ subjects: Array<string>, } | { "call": "desks", } | { "call": "desk-listen",
 /**
  * The port; none: outbound connections only.
  */
-port: number | null, } | { "call": "desk-meet", 
+port: number | null, 
+/**
+ * The `host:port` at which others reach that port, such as a router's; it goes on our card.
+ */
+address?: string, } | { "call": "mailbox", } | { "call": "mailbox-quota", 
+/**
+ * The quota in MiB.
+ */
+mib: number, } | { "call": "message-send", 
+/**
+ * The order or shipment.
+ */
+subject: string, 
+/**
+ * did:key of the recipient.
+ */
+to: string, 
+/**
+ * 1–4,000 characters.
+ */
+text: string, } | { "call": "messages-read", 
+/**
+ * Their ids.
+ */
+ids: Array<string>, } | { "call": "desk-meet", 
 /**
  * Its contact card, in the form in which [`DirectExchangeOverview`] shows ours.
  */
@@ -2010,6 +2034,16 @@ forum: string,
  */
 clauses: Array<ClauseView>, };
 
+export type Conversation = { 
+/**
+ * The other firms that can be written to.
+ */
+parties: Array<Correspondent>, 
+/**
+ * Oldest first.
+ */
+messages: Array<MessageLine>, };
+
 export type CopyHolder = { 
 /**
  * did:key.
@@ -2039,6 +2073,16 @@ field: string,
 value: string, };
 
 export type CorrectionReason = "incorrect-entry" | "did-not-occur" | "remeasured";
+
+export type Correspondent = { 
+/**
+ * Its did:key.
+ */
+party: string, 
+/**
+ * Its name.
+ */
+name: LocalText, };
 
 export type CreatedKit = { 
 /**
@@ -2597,6 +2641,10 @@ owed?: Array<AwaitedAnswer>,
  */
 grants?: Array<GrantLine>, 
 /**
+ * Present if the validators no longer serve it to us, so that this is an earlier copy.
+ */
+withheld?: boolean, 
+/**
  * Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
  */
 inherited_recalls: Array<[string, RecallView]>, 
@@ -2604,6 +2652,10 @@ inherited_recalls: Array<[string, RecallView]>,
  * The file that an external event was imported from, if that happened on this machine.
  */
 source: SourceFile | null, 
+/**
+ * Of an order or shipment in an alliance: the messages between us and its other parties.
+ */
+conversation?: Conversation, 
 /**
  * Of a product, partner or shipment: its next amendment, with nothing changed yet.
  */
@@ -2821,6 +2873,10 @@ of: number,
  * Why the last download failed; null if it did not, or the document is complete.
  */
 failed: UserError | null, 
+/**
+ * For our documents: true once enough validators have stored it.
+ */
+stored?: boolean, 
 /**
  * For our documents: firms that were notified and have not fetched it yet.
  */
@@ -5378,6 +5434,30 @@ inspections: Array<InspectionView>,
  */
 difference: string | null, };
 
+export type MailboxLine = { 
+/**
+ * The validator's name.
+ */
+name: string, 
+/**
+ * Whether it has everything that this computer has to send.
+ */
+complete: boolean, 
+/**
+ * Why it does not take our mail now; null if it does.
+ */
+problem: UserError | null, };
+
+export type MailboxPage = { 
+/**
+ * The validators in force, by name; empty on a solo ledger and while the keys are locked.
+ */
+validators: Array<MailboxLine>, 
+/**
+ * This validator's own mailbox; null on a desktop.
+ */
+own: OwnMailbox | null, };
+
 export type MandateGranted = { 
 /**
  * The key that gets the mandate.
@@ -5542,6 +5622,36 @@ retained: boolean,
  * Its other readers.
  */
 readers: Array<LocalText>, };
+
+export type MessageLine = { 
+/**
+ * Its id.
+ */
+id: string, 
+/**
+ * The other firm.
+ */
+other: Correspondent, 
+/**
+ * Whether our firm wrote it.
+ */
+mine: boolean, 
+/**
+ * The sender's clock.
+ */
+sent: string, 
+/**
+ * Its text.
+ */
+text: string, 
+/**
+ * Of ours: whether too few validators have stored it yet.
+ */
+unsent: boolean, 
+/**
+ * Of theirs: whether it was neither shown on this computer nor answered.
+ */
+unread: boolean, };
 
 export type MigrationLine = { 
 /**
@@ -6180,6 +6290,16 @@ fingerprint: string,
  * Its authority for the firm.
  */
 standing: KeyAuthority, };
+
+export type OwnMailbox = { 
+/**
+ * What all senders have stored, in MiB, rounded up.
+ */
+used_mib: number, 
+/**
+ * What one firm may store as envelopes, as copies and as files each, in MiB.
+ */
+quota_mib: number, };
 
 export type Package = { 
 /**
@@ -8834,6 +8954,10 @@ private?: Record<string, unknown>,
  * Names of the other private fields, which are for other readers or have not arrived yet.
  */
 private_closed?: Array<string>, 
+/**
+ * Those of `private_closed` that this device may read, and that are on their way.
+ */
+private_awaited?: Array<string>, 
 /**
  * The commitment of each private field: name → hash. A record that accepts a field repeats its hash.
  */
