@@ -14,10 +14,7 @@ const MAX_LENDERS: usize = 8;
 
 /// The subject of a party's credit file.
 #[must_use]
-#[expect(
-    clippy::expect_used,
-    reason = "a key has a fixed length, and tests build this subject"
-)]
+#[expect(clippy::expect_used, reason = "a key has a fixed length")]
 pub fn credit_file(party: &Party) -> Subject {
     Subject::owned("credit", party, "self").expect("a key fits in a subject")
 }
