@@ -30,6 +30,8 @@ function disputeSubject(record: RecordDetail): string | undefined {
 function RecordLine({ id, own }: { id: string; own: boolean }) {
   const { t, f } = useLocale();
   const record = useCall({ call: "record", id });
+  // Consent covers the report, not the records behind it.
+  if (record.isError) return <li title={id}>{t("report.record-not-held")}</li>;
   const entry = record.data?.entry;
   const subject = record.data && disputeSubject(record.data);
   const labelParts = entry && [t(`kinds.${kindOf(entry.payload)}`), f.local(entry.party_name), f.day(entry.witnessed)];
