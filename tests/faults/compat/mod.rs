@@ -1,6 +1,7 @@
 //! Backward compatibility tests: data stored by the first release still opens and can be extended, and scripts written
 //! against it still work.
 
+mod credit;
 mod interface;
 mod reading;
 mod upgrade;

@@ -131,7 +131,7 @@ fn register_firms(scratch: &ScratchDir, invitation: &Invitation, traffic: &mut T
     }
 }
 
-fn switch_to_set_2(scratch: &ScratchDir) {
+pub fn switch_to_set_2(scratch: &ScratchDir) {
     let dirs = (0..VALIDATORS).map(|at| validator_dir(scratch.path(), at));
     for data in dirs.clone().take(3) {
         run_json(scratch, &format!("network approve-rules --json --data {data}"));

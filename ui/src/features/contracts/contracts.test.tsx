@@ -124,9 +124,12 @@ const depositProposal = () => {
   return { proposal: { keeps: false, threshold: 0, deposit: 3_400, explanation }, curve: [], note: {} };
 };
 
-function openOfferForm() {
+function openOfferForm(refusal?: string) {
   const score = { score: { score: 200 } };
-  const credit = () => ({ report: { buyer: score, merchant: score }, missing: 0, answer: null });
+  const credit = () => {
+    if (refusal) throw { code: refusal, field: null, values: {}, retry: false };
+    return { report: { buyer: score, merchant: score }, missing: 0, answer: null };
+  };
   return renderApp(READY_SESSION, `#/form/contracts.offered?about=${encodeURIComponent(ORDER)}`, {
     open: () => orderDetail(),
     "contract-templates": () => TEMPLATES,
@@ -159,6 +162,13 @@ describe("offering a contract", () => {
       dispute_days: 14,
       clauses: [{ when: { late: { grace: 2, held_apart: false } }, owes: { "per-day": { share: 50, cap: 500 } } }],
     });
+  });
+
+  it("says that a deposit rests on no score without consent, and how to ask", async () => {
+    openOfferForm("credit-no-consent");
+    fireEvent.click(within(await screen.findByTestId("clause-clauses.-1")).getByRole("checkbox"));
+    expect(await screen.findByTestId("deposit-no-score")).toHaveTextContent("treats it like a new company");
+    expect(screen.getByTestId("no-consent")).toHaveTextContent("Request a credit report");
   });
 
   it("proposes a deposit with a reason and applies it", async () => {

@@ -212,6 +212,18 @@ impl Firms {
         assert_eq!(existing.1, "credit-no-consent");
     }
 
+    /// Suspends the bank while it has consent, and waits until every running validator has that block.
+    fn suspend_bank(&self) {
+        self.assert_attested(&self.bank);
+        self.network.vote(&self.bank.party, "suspended");
+        let is_suspended = |member: &Value| member["party"] == self.bank.party && member["standing"] == "suspended";
+        for validator in [0, 1, 3] {
+            self.network.validators[validator].wait_until(&json!({ "call": "network" }), "suspended", |page| {
+                page["members"].as_array().unwrap().iter().any(is_suspended)
+            });
+        }
+    }
+
     /// An answer gives the inquirer that one report, which the validators confirm, and no later one.
     fn answer_inquiry(&self) {
         let (buyer, bank) = (&self.buyer, &self.bank);
@@ -265,8 +277,11 @@ fn granted_order_is_followed_and_consented_score_is_attested() {
     let bank = firms.bank.app().workspace().unwrap();
     let held = |subject: &Subject| bank.node.entry(subject).unwrap().map(|entry| entry.count);
     assert_eq!((held(&file), held(&order.parse().unwrap())), (None, Some(2)));
-    confirm(&firms.buyer, "grants.ended.1", consent);
+    confirm(&firms.buyer, "grants.ended.1", consent.clone());
     wait_for_grant(&firms.bank, "received", file.as_str(), "ended");
+    firms.assert_no_consent();
+    confirm(&firms.buyer, "grants.given.1", consent);
+    firms.suspend_bank();
     firms.assert_no_consent();
 
     // One honest validator and the liar are too few, so the buyer has its last score, also after a restart.
