@@ -1,11 +1,12 @@
 //! An alliance of two validator processes that log everything, and the desktops that join it.
 
 use crate::processes::{Process, run_json};
-use crate::testnet::TempFolder;
+use crate::testnet::{TempFolder, wait};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use ledger::{Hash, Party};
+use ledger::{Hash, Party, PublicKey};
 use node::Invitation;
+use rusqlite::{Connection, OpenFlags};
 use sealroad_tests::desktop::Desktop;
 use sealroad_tests::ports::reserve_range;
 use serde_json::{Value, json};
@@ -59,11 +60,26 @@ impl Lane {
         heights.min().unwrap()
     }
 
+    fn mailbox(&self, at: usize) -> rusqlite::Result<Connection> {
+        Connection::open_with_flags(self.data(at).join("mailbox.db"), OpenFlags::SQLITE_OPEN_READ_ONLY)
+    }
+
+    /// Waits until a device of this key has called at every mailbox, so that others can seal to it.
+    fn wait_until_listed(&self, key: &PublicKey) {
+        let sql = "SELECT 1 FROM devices WHERE instr(CAST(certificate AS TEXT), ?1)";
+        let member = format!(r#""key":"{key}""#);
+        let lists = |at: usize| self.mailbox(at)?.query_row(sql, [&member], |_| Ok(()));
+        wait(
+            || (0..VALIDATORS).all(|at| lists(at).is_ok()),
+            || format!("{key}: {:?}", lists(0)),
+        );
+    }
+
     /// The hashes of the files in the validators' mailboxes.
     pub fn stored_files(&self) -> BTreeSet<Hash> {
         let mut hashes = BTreeSet::new();
         for at in 0..VALIDATORS {
-            let mailbox = rusqlite::Connection::open(self.data(at).join("mailbox.db")).unwrap();
+            let mailbox = self.mailbox(at).unwrap();
             let mut statement = mailbox.prepare("SELECT hash FROM files").unwrap();
             let rows = statement.query_map([], |row| row.get(0).map(Hash)).unwrap();
             hashes.extend(rows.map(Result::unwrap));
@@ -104,6 +120,7 @@ impl Lane {
         let mut desktop = self.invite(name, profile);
         self.admit(&desktop.party);
         desktop.wait_until_sent();
+        self.wait_until_listed(desktop.party.root_key());
         desktop.stop();
         desktop
     }
@@ -112,11 +129,10 @@ impl Lane {
     pub fn add_clerk(&self, firm: &mut Desktop) -> Desktop {
         let mut clerk = self.set_up("clerk", json!({ "call": "join-firm", "party": firm.party }));
         clerk.stop();
-        let mandate =
-            json!({ "key": clerk.signing_key().public(), "label": "Clerk", "holder": "clerk", "kinds": ["*"] });
+        let key = clerk.signing_key().public();
+        let mandate = json!({ "key": key, "label": "Clerk", "holder": "clerk", "kinds": ["*"] });
         firm.run(|firm| firm.sign("parties.mandate-granted", mandate));
-        let keys = json!({ "call": "keys" });
-        clerk.run(|clerk| clerk.wait_until(&keys, |page| page["ours"]["standing"] == "granted"));
+        clerk.run(|_| self.wait_until_listed(&key));
         clerk
     }
 

@@ -16,6 +16,7 @@ use lane::{Lane, VALIDATORS, profile};
 use ledger::{Party, Subject};
 use marks::{BUYER_ADDRESS, BUYER_CONTACT, BUYER_NAME, CREDIT_REPORT, ENVELOPE, Marks, ORDER_NUMBER, PHONE};
 use node::transport::Path;
+use node::{Clock as _, SystemClock};
 use routes::{Asker, Finding, Survey};
 use sealroad_tests::desktop::Desktop;
 use sealroad_tests::peer_client::random_key;
@@ -72,6 +73,7 @@ impl Case {
     }
 
     fn ask_routes(&self, asker: &Asker) -> Vec<Finding> {
+        println!("{} {} asks the routes", SystemClock.now(), asker.name);
         let (invitation, height) = (&self.lane.invitation, self.lane.height());
         let ask = |validator| {
             let survey = Survey {
@@ -153,6 +155,7 @@ impl Case {
         }
         self.wait_for_rounds(desktops);
         for (name, desktop) in desktops {
+            println!("{} {name} makes the calls", SystemClock.now());
             let findings = calls::survey(desktop, &self.targets, &self.contents).into_iter();
             leaks.extend(findings.map(|(target, what)| format!("{name}: {target:?}: {what}")));
             let held = self.contents.in_files(&desktop.folder).into_iter();

@@ -156,6 +156,7 @@ impl Trade {
 
     #[track_caller]
     fn sign_private(&mut self, desktop: &Desktop, kind: &'static str, body: Value, private: Value) {
+        println!("{} {kind}", SystemClock.now());
         self.records.push((kind, desktop.sign_with(kind, body, private, &[])));
     }
 
