@@ -258,9 +258,11 @@ pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
     }
     let (client, _copy) = super::maintenance::open_existing(context)?;
     let mut call = json!({ "call": "export", "subject": export.subject, "record": export.record, "as": kind });
-    if let Some(audience) = export.audience.as_deref().filter(|audience| *audience != "full") {
+    if let Some(audience) = &export.audience {
         // The keys sign the statement on a solo ledger, and the request to the validators otherwise.
-        client.ensure_ready(context, false)?;
+        if audience != "full" {
+            client.ensure_ready(context, false)?;
+        }
         call["for"] = json!(audience);
     }
     let exported = client.call(call)?;

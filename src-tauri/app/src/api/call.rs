@@ -274,7 +274,7 @@ pub enum Call {
         /// migrated) and `vc` (the record itself).
         r#as: String,
         /// The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
-        /// name; none: `full`.
+        /// name; none: `full`, or our own party if that is withheld.
         #[ts(optional)]
         r#for: Option<String>,
     },

@@ -41,7 +41,13 @@ pub(crate) fn export(
 ) -> Result<ExportReply> {
     let (name, content) = match audience.filter(|wanted| !audience::is_full(wanted)) {
         Some(wanted) => build_for_audience(workspace, (subject, record), kind, wanted)?,
-        None => build_file(workspace, subject, record, kind)?,
+        None => match build_file(workspace, subject.clone(), record.clone(), kind) {
+            // Unless the full evidence was asked for by name, the most that our firm may see serves.
+            Err(error) if error.code == ErrorCode::NodeWithheld && audience.is_none() && kind == "evidence" => {
+                build_for_audience(workspace, (subject, record), kind, &workspace.party().to_string())?
+            }
+            built => built?,
+        },
     };
     let mut findings = DisclosureScan::default();
     // The anchor is the network's public genesis document.

@@ -194,6 +194,10 @@ fn document_of_immediately_confirmed_record_is_delivered() {
     assert_eq!(verdict["report"]["verdict"], "accepted", "{verdict:#}");
     let text = String::from_utf8(STANDARD.decode(exported["content"].as_str().unwrap()).unwrap()).unwrap();
     assert!(text.contains("cmr.pdf"));
+    // It is made for the carrier, since in full it would hold the seller's lot.
+    assert!(!text.contains("supply-chain.lot-made"));
+    let full = json!({ "call": "export", "record": offer, "as": "evidence", "for": "full" });
+    assert_eq!(call_error_code(&lane.carrier, full), "node.withheld");
     // Signing released the form's staged attachment.
     let gone = json!({ "call": "review", "payloads": [offer_payload(&lane, &shipment)], "attached": [attached["id"]] });
     assert_eq!(call_error_code(&lane.seller, gone), "documents.gone");
