@@ -12,6 +12,7 @@ use network::{Alliance, Machine, OPERATORS, node_key, party, subject, vote_key};
 use node::NodeError;
 use node::transport::{Limits, Path, PeerRequest, PeerService, Reply, Role, Transport, TransportConfig};
 use serde_json::{Value, json};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use systems::projection::AttestedFacts;
@@ -126,17 +127,14 @@ fn assert_forgeries_are_refused(alliance: &Alliance, file: &Disclosure, earlier:
         (earlier.clone(), Some(file.head.height), Some("freshness")),
         (without_record, None, Some("completeness")),
     ];
-    let (anchor, anchor_path) = (
-        alliance.validators[0].node.anchor().to_bytes(),
-        alliance.folder.path().join("anchor"),
-    );
+    // With this variable the files are kept, to be looked at.
+    let folder =
+        std::env::var_os("SEALROAD_EVIDENCE_OUT").map_or_else(|| alliance.folder.path().to_owned(), PathBuf::from);
+    let (anchor, anchor_path) = (alliance.validators[0].node.anchor().to_bytes(), folder.join("anchor"));
     std::fs::write(&anchor_path, &anchor).unwrap();
     let (mut files, mut reports) = (Vec::new(), Vec::new());
     for (number, (forged, not_before, first_failed)) in cases.into_iter().enumerate() {
-        let (bytes, path) = (
-            forged.to_bytes().unwrap(),
-            alliance.folder.path().join(format!("{number}.json")),
-        );
+        let (bytes, path) = (forged.to_bytes().unwrap(), folder.join(format!("{number}.json")));
         let report = verify_in_rust(&bytes, Some(&anchor), not_before);
         let verdict = first_failed.map_or("accepted", |_| "refused");
         assert_eq!(

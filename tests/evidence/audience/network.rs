@@ -12,6 +12,7 @@ use serde_json::Value;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use systems::shared::stock::take_from_stock;
 use systems::{Access, Payload};
 
 pub const OPERATORS: [&str; 4] = ["Operator 0", "Operator 1", "Operator 2", "Operator 3"];
@@ -151,6 +152,7 @@ impl Alliance {
         let access = payload
             .access_set_with_subscribers(&party(author), subscribers)
             .unwrap();
+        let access = take_from_stock(access, &party(author), &payload).unwrap();
         let exclusive = access.writes.iter().filter(|write| write.access == Access::Exclusive);
         let turns = exclusive.map(|write| {
             (
