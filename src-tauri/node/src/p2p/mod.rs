@@ -334,6 +334,11 @@ impl Network {
 
     /// Signals new outbox records, so that they are sent at once.
     pub fn notify_outbox(&self) {
+        // A firm that registers has just been admitted, and the mailboxes should learn of its device at once.
+        let links = self.mailbox.get().map(|mailbox| mailbox.all_links());
+        for link in links.iter().flatten().filter(|link| !link.status.lock().online) {
+            link.signal.notify();
+        }
         self.poll_signal.notify();
         self.contacts.exchange_signal.notify();
     }
