@@ -8,7 +8,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::evidence::with_names;
 use crate::query::timeline::{self, Backlinks};
-use crate::query::{codes, disclosures, names};
+use crate::query::{codes, disclosed, disclosures, names};
 use crate::records::subjects::parse_payload;
 use crate::records::{private, profiles};
 use crate::reference::gs1;
@@ -72,8 +72,17 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
         let error = UserError::new(code).at("code").with("value", &goods.number);
         return Err(error.with("product", &goods.product).with("recalls", recalls.len()));
     }
-    let evidence = readable_evidence(workspace, resolved.exact_subject().ok_or_else(unknown)?)?;
+    let subject = resolved.exact_subject().ok_or_else(unknown)?;
+    let evidence = readable_evidence(workspace, subject)?;
     let mut verdict = build_verdict(&evidence, &Trust::Expect(workspace.node.anchor()), None)?;
+    for goods in verdict.attested.iter_mut().flat_map(|summary| &mut summary.goods) {
+        if let Some(name) = disclosed::opened_maker(workspace, &goods.subject)? {
+            goods.maker = name;
+        }
+        if goods.subject == *subject {
+            verdict.maker = Some(goods.maker.clone());
+        }
+    }
     // Hidden recalls have no id by which to merge them, and evidence for an audience has them all.
     recalls.retain(|known| !known.record.is_empty() || verdict.attested.is_none());
     verdict

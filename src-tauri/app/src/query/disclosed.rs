@@ -25,6 +25,7 @@ pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Di
     let Some(mut goods) = workspace.node.disclosed_goods(subject)? else {
         return Ok(None);
     };
+    goods.maker = opened_maker(workspace, subject)?.unwrap_or(goods.maker);
     // Goods that only a listing cites are not checked in every round.
     if goods.current && !workspace.node.derived_from(subject)?.is_empty() {
         let checked = workspace.local_store.get(CHECKED_KEY.0, CHECKED_KEY.1)?;
@@ -33,6 +34,13 @@ pub(crate) fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Di
             .max(checked.and_then(|time| serde_json::from_value(time).ok()));
     }
     Ok(Some(goods))
+}
+
+/// The name of the unlisted owner of goods, if it has been opened to us. No statement has it.
+pub(crate) fn opened_maker(workspace: &Workspace, goods: &Subject) -> Result<Option<LocalText>> {
+    let Some(owner) = goods.owner() else { return Ok(None) };
+    let opened = workspace.node.opened_name(&Subject::party(&owner))?;
+    Ok(opened.map(|opened| opened.name))
 }
 
 /// The recalls that affect disclosed goods, each with the recalled subject. A hidden one counts as their lot's.

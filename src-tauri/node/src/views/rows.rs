@@ -284,7 +284,10 @@ impl<'a> RowWriter<'a> {
         let mut row = goods.row();
         row.shipment = self.containing_shipment(subject)?;
         let owner = subject.owner().map(|owner| Subject::party(&owner));
+        self.missing.borrow_mut().clear();
+        self.sealed.borrow_mut().clear();
         let owner = owner.map(|owner| name_of(&owner, &|other| self.state(other)));
+        self.save_dependencies(subject)?;
         row.owner = owner.filter(|name| name.texts().next().is_some()).unwrap_or(row.owner);
         let names = join_languages(&row.name);
         let after = match &state {

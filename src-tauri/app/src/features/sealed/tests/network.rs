@@ -1,8 +1,9 @@
 //! Tests who learns a sealed name in a network, and that an erasure reaches all who did.
 
 use super::*;
-use crate::testing::TestFolder;
 use crate::testing::network::{PASSPHRASE, TestNetwork};
+use crate::testing::trade::{pieces, place};
+use crate::testing::{TestFolder, product_payload};
 
 const FIRM: &str = "Veilchen Lampenwerk";
 const FIRM_STREET: &str = "Kobaltgasse 12";
@@ -37,6 +38,26 @@ fn hand_over(from: &Machine, to: &Machine, shipment: &str) {
     to.wait_until_sent();
 }
 
+/// Makes a lot, packs it into two packages and returns its subject.
+fn pack_lot(firm: &Machine, shipment: &str) -> String {
+    let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+08:00" });
+    let town = place("Ningbo", "CNNGB");
+    firm.sign(
+        "supply-chain.product-defined.1",
+        product_payload("P-1")["body"].clone(),
+        json!({}),
+    );
+    let made = json!({ "number": "L-1", "product": firm.subject("product", "P-1"), "quantity": pieces(50),
+        "place": town, "at": at, "origin": "CN" });
+    firm.sign("supply-chain.lot-made.1", made, json!({}));
+    let lot = firm.subject("lot", "L-1");
+    let packages = ["A", "B"]
+        .map(|mark| json!({ "mark": mark, "kind": "CT", "contents": [{ "subject": lot, "quantity": pieces(10) }] }));
+    let packed = json!({ "shipment": shipment, "packages": packages, "place": town, "at": at });
+    firm.sign("logistics.packed.1", packed, json!({}));
+    lot
+}
+
 fn wait_for_profile(reader: &Machine, subject: &str, expected: Value) {
     reader.wait_until(&open(subject), &format!("{expected}"), |page| {
         let profile = &page["view"]["profile"];
@@ -67,7 +88,11 @@ fn names_reach_those_who_need_them_and_so_does_an_erasure() {
     assert!(label.starts_with("Unlisted company "), "{unknown:#}");
 
     let shipment = plan_shipment(&firm, &partner, json!({}));
+    let lot = pack_lot(&firm, &shipment);
     hand_over(&firm, &forwarder, &shipment);
+    forwarder.wait_until(&open(&lot), "the withheld lot names its maker", |page| {
+        page["view"]["maker"]["en"] == FIRM && page["row"]["owner"]["en"] == FIRM
+    });
     wait_for_profile(&forwarder, &own, json!([FIRM, FIRM_STREET, 0]));
     wait_for_profile(&forwarder, &partner, json!([NAME, STREET, 2]));
     // The forwarder passes on name and address, but no contact person.
@@ -116,7 +141,7 @@ fn names_reach_those_who_need_them_and_so_does_an_erasure() {
 fn seller_learns_the_name_of_an_unlisted_buyer_with_its_enquiry() {
     let network = TestNetwork::new(1);
     let (seller, buyer) = (network.join("Seller", "DE", "exporter"), join_unlisted(&network));
-    let product = crate::testing::product_payload("P-1")["body"].clone();
+    let product = product_payload("P-1")["body"].clone();
     seller.sign("supply-chain.product-defined.1", product, json!({}));
     let product = seller.subject("product", "P-1");
     let page = json!({ "origin": "DE", "materials": [], "pictures": [], "identifiers": {}, "claims": [] });
