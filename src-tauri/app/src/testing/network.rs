@@ -133,9 +133,12 @@ impl TestNetwork {
         for operator in self.validators.iter().filter(|operator| operator.app.is_some()) {
             let payloads = json!([{ "kind": "alliance.member-voted.1", "body": body }]);
             let review = operator.call(json!({ "call": "review", "payloads": payloads }));
-            // The earlier votes may have decided already.
+            // The earlier votes may have decided already, or do so before this one is signed.
             if review["problems"] == json!([]) {
-                operator.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+                let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
+                if let Err(error) = operator.app().call(sign) {
+                    assert_eq!(error["code"], "alliance.vote-unchanged");
+                }
             }
         }
     }
