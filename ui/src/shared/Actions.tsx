@@ -160,11 +160,8 @@ function ActionBar(props: ActionsProps) {
         </Menu>
       )}
       {share && <ShareButton subject={subject} />}
-      {props.pdfs && <PdfMenu subject={detail.row.subject} kinds={props.pdfs} />}
-      <ExportMenu
-        subject={detail.row.subject}
-        type={detail.view.type === "disclosed" ? detail.row.type : detail.view.type}
-      />
+      {props.pdfs && <PdfMenu subject={subject} kinds={props.pdfs} />}
+      <ExportMenu subject={subject} type={detail.view.type === "disclosed" ? detail.row.type : detail.view.type} />
     </ButtonRow>
   );
 }
