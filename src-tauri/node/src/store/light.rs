@@ -224,6 +224,14 @@ impl Store {
         Ok(seen.map(from_sql_int))
     }
 
+    /// When a peer last answered a request for a followed subject.
+    pub(crate) fn last_answered(&self, subject: &Subject) -> Result<Option<Time>> {
+        let at: Option<i64> = self
+            .connection
+            .query_optional("SELECT at FROM followed WHERE subject = ?1", [subject.as_str()])?;
+        Ok(at.and_then(|at| Time::from_millis(at).ok()))
+    }
+
     /// Subjects that concern us and were last refreshed before `since`, oldest first.
     pub(crate) fn followed_before(&self, since: Time, limit: u32) -> Result<Vec<Subject>> {
         self.query_subjects(

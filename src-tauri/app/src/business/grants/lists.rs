@@ -7,7 +7,7 @@ use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::names;
 use crate::query::timeline::{self, DecodedRecord};
-use ledger::{Record, Subject};
+use ledger::{Record, Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::grants::{grant_reader, grant_subject, is_grantable};
@@ -63,8 +63,25 @@ pub(crate) fn grants_of_subject(workspace: &Workspace, subject: &Subject, outbox
     for pair in pairs {
         grants.extend(grants_in(workspace, &pair, outbox)?);
     }
-    grants.retain(|(grant, status)| grant.subject == subject.as_str() && !(is_party && *status == GrantStatus::Ended));
+    grants.retain(|(grant, _)| grant.subject == subject.as_str());
+    if is_party || outlasts_grants(workspace, subject, &grants)? {
+        grants.retain(|(_, status)| *status != GrantStatus::Ended);
+    }
     into_lines(workspace, grants)
+}
+
+/// Whether we still read a subject after the end of our grants, for another reason, as a guarantor reads its contract.
+fn outlasts_grants(workspace: &Workspace, subject: &Subject, grants: &[(GrantView, GrantStatus)]) -> Result<bool> {
+    let ends = grants
+        .iter()
+        .filter_map(|(grant, _)| grant.ended.as_ref()?.parse::<Time>().ok());
+    let Some(end) = ends.max() else { return Ok(false) };
+    let is_served = workspace.node.was_served_after(subject, end)?;
+    if !is_served && !workspace.node.is_withheld(subject)? {
+        // No record announces that a grant has expired, so the validators have not been asked since.
+        workspace.request_subjects(vec![subject.clone()])?;
+    }
+    Ok(is_served)
 }
 
 /// The `grant:` subjects of which our firm is owner or reader, including those that only the outbox has.

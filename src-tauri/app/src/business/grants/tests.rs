@@ -147,7 +147,9 @@ impl Firms {
 
         confirm(supplier, "grants.ended.1", grant);
         wait_for_grant(bank, "received", order, "ended");
-        assert_eq!(bank.call(open(order))["grants"][0]["status"], "ended");
+        bank.wait_until(&open(order), "the copy is outdated", |page| {
+            page["grants"][0]["status"] == "ended" && page["withheld"] == true
+        });
         assert_eq!(supplier.call(open(order))["grants"], Value::Null);
     }
 

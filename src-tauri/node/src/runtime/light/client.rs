@@ -74,6 +74,16 @@ impl Node {
         self.read(|store| store.synced_height(subject))
     }
 
+    /// Whether our copy of a subject was still served after this time. A full node's always is.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn was_served_after(&self, subject: &Subject, time: Time) -> Result<bool> {
+        self.read(|store| {
+            Ok(!store.light || (store.withheld_mark(subject)?.is_none() && store.last_answered(subject)? > Some(time)))
+        })
+    }
+
     /// Trusts a new checkpoint supplied by the user.
     ///
     /// # Errors
