@@ -251,6 +251,9 @@ fn contract_and_penalties_export_as_pdf() {
     for kind in ["contract", "penalties"] {
         let exported = call_ok(&deal.app, pdf(kind));
         assert!(exported["size"].as_u64().unwrap() > 10_000, "{kind}");
+        let mut embedding = pdf(kind);
+        embedding["evidence"] = json!(true);
+        assert!(call_ok(&deal.app, embedding)["addressee"].is_object(), "{kind}");
     }
     assert_penalty_continues_after_claim(&deal);
     let subject = deal.contract_subject();

@@ -88,6 +88,15 @@ fn disclosure_matches_content_of_each_format() {
         confirmation
     );
     assert!(!export_disclosure(&trade, &order, "evidence").contains(&"prices".to_owned()));
+    for (audience, has_prices) in [("Rhine", true), ("public", false)] {
+        let export = json!({ "call": "export", "record": record, "as": "evidence", "for": audience });
+        let preview = call_ok(&trade.app, export)["disclosure"].clone();
+        assert_eq!(
+            (&preview["prices"], &preview["confidential"]),
+            (&json!(has_prices), &json!(false)),
+            "{audience}"
+        );
+    }
     let opened = json!({ "call": "export", "subject": null, "record": record, "as": "evidence" });
     assert_eq!(
         disclosure_lines(&call_ok(&trade.app, opened)["disclosure"])
