@@ -61,12 +61,14 @@ impl ValidatedPayload {
         self.accesses.iter().map(|access| *access == Access::Exclusive)
     }
 
-    /// Whether `record` can be signed without the state of `subject`: other firms' goods that it cites, and, if their
+    /// Whether `record` can be judged without the state of `subject`: the goods that it cites, and, if their
     /// subscribers are known, the subjects that it only notifies.
     #[must_use]
     pub fn can_do_without(&self, record: &Record, subject: &Subject, knows_subscribers: bool) -> bool {
         let position = record.subjects().binary_search(subject).ok();
-        let is_reference = crate::access::is_reference(subject) && subject.owner() != Some(*record.party());
+        // An author is refused its own goods only if they do not exist. Its contact may know that they do.
+        let may_exist = knows_subscribers || subject.owner() != Some(*record.party());
+        let is_reference = crate::access::is_reference(subject) && may_exist;
         match position.and_then(|at| self.accesses.get(at)) {
             Some(Access::Create | Access::Exclusive | Access::Upsert) => false,
             Some(Access::Notify) => is_reference || knows_subscribers,
@@ -76,7 +78,8 @@ impl ValidatedPayload {
                     || (knows_subscribers
                         && matches!(self.payload, Payload::Inspected(_) | Payload::ShipmentPlanned(_)))
             }
-            None => is_reference,
+            // A reseller's packing reads the shipment in which it received the goods.
+            None => is_reference || matches!(self.payload, Payload::Packed(_)),
         }
     }
 }

@@ -24,7 +24,7 @@ impl ExchangeRequest {
     /// A lot's records and its shipment's, as an honest desktop sends them to the consignee: the lot is only named.
     pub fn without_lot(records: &[Record]) -> Self {
         Self {
-            withheld: vec![json!({"subject": records[0].subjects()[0], "subscribers": null})],
+            withheld: vec![json!({"subject": records[0].subjects()[0], "subscribers": []})],
             ..Self::from_records(&records[1..])
         }
     }

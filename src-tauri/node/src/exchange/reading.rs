@@ -104,10 +104,14 @@ impl Node {
     }
 }
 
-/// The subscribers of all subjects that are notified of records on the outbox's subjects which the contact reads.
+/// The subscribers of the outbox's subjects of which the contact gets at least a disclosure, and of all that they notify.
 fn routes(store: &Store, gate: &Gate<'_>, outbox: &[Record]) -> Result<BTreeMap<Subject, Vec<Subject>>> {
-    let mut open = gate.whole_among(outbox.iter().flat_map(Record::subjects))?;
-    let mut routes = BTreeMap::new();
+    let (mut open, mut routes) = (Vec::new(), BTreeMap::new());
+    for subject in outbox.iter().flat_map(Record::subjects) {
+        if gate.reading(subject)? >= Reading::Disclosure {
+            open.push(subject.clone());
+        }
+    }
     while let Some(subject) = open.pop() {
         if routes.contains_key(&subject) {
             continue;
