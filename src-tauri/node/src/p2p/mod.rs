@@ -125,10 +125,8 @@ impl Network {
             node.set_party(party)?;
         }
         if node.is_light()? {
-            node.follow(crate::light::core_subjects(
-                membership.party.as_ref(),
-                &node.validators_of(u64::MAX)?,
-            ))?;
+            let set = node.validators_of(u64::MAX)?;
+            node.follow(crate::light::core_subjects(membership.party.as_ref(), &set))?;
             let provider = ProofClient::new(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators));
             node.set_proof_provider(Arc::new(provider));
         }
@@ -147,11 +145,8 @@ impl Network {
             Arc::clone(&contacts),
             max_exchanges,
         )?);
-        threads.push(documents::start(
-            Arc::downgrade(node),
-            Arc::clone(&net),
-            Arc::clone(&contacts),
-        )?);
+        let downloads = documents::start(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&contacts))?;
+        threads.push(downloads);
         Ok(Self {
             transport: net,
             links,
