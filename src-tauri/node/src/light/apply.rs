@@ -72,7 +72,7 @@ impl LightClient {
         Ok(applied)
     }
 
-    /// Marks what the peer withheld, and stores our own records that came without a subject.
+    /// Marks what the peer withheld, and stores our own and pending records that came without a subject.
     fn apply_notices(
         &mut self,
         chain: &mut Chain,
@@ -83,7 +83,8 @@ impl LightClient {
     ) -> Result<()> {
         let shown: BTreeSet<&usize> = page.subjects.iter().flat_map(|shown| &shown.records).collect();
         for (at, placed) in page.records.iter().enumerate() {
-            if !shown.contains(&at) && Some(*placed.record.party()) == self.party {
+            let is_ours = Some(*placed.record.party()) == self.party;
+            if !shown.contains(&at) && (is_ours || chain.store.is_pending(&placed.record.id())?) {
                 let place = RecordPosition {
                     height: placed.height,
                     index: placed.index,

@@ -71,7 +71,7 @@ impl<'a> Scan<'a> {
 
     /// Keeps only what the reader may read whole, and adds the subjects in which it gained a stake. Returns the numbers
     /// of its own records that it can learn of through no subject, such as an inspection of another firm's lot.
-    pub fn restrict(&mut self, gate: &Gate<'_>) -> Result<Vec<u64>> {
+    pub fn restrict(&mut self, store: &Store, gate: &Gate<'_>) -> Result<Vec<u64>> {
         let (mut loose, mut kept) = (Vec::new(), 0);
         for (height, block) in (self.from + 1..).zip(&mut self.blocks) {
             if loose.len() >= MAX_LOOSE_RECORDS {
@@ -85,6 +85,13 @@ impl<'a> Scan<'a> {
             for (number, record) in &block.own {
                 let is_loose = !record.subjects().iter().any(|subject| block.subjects.contains(subject));
                 loose.extend(is_loose.then_some(*number));
+                // Confirming a statement ends the right to read the goods, but the statement may still be in the
+                // reader's outbox.
+                if is_loose && record.kind().as_str() == "supply-chain.confirmed.1" {
+                    for statement in record.refers() {
+                        loose.extend(store.record_number(statement)?);
+                    }
+                }
             }
             block.subjects.extend(gate.gained_at(height)?);
         }

@@ -187,7 +187,7 @@ fn restrict(
             true => gate.held_after(request.after.as_ref(), TOUCHED)?,
             false => Vec::new(),
         },
-        loose: scan.map_or(Ok(Vec::new()), |scan| scan.restrict(gate))?,
+        loose: scan.map_or(Ok(Vec::new()), |scan| scan.restrict(store, gate))?,
         notices: Some(ReadingNotices {
             refused: refused_records(store, gate, &proofs.refused)?,
             standing: gate.standing(),
