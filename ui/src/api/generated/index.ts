@@ -684,7 +684,7 @@ record: string | null,
 as: string, 
 /**
  * The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
- * name; none: `full`.
+ * name; none: `full`, or our own party if that is withheld.
  */
 for?: string, } | { "call": "audiences", 
 /**
