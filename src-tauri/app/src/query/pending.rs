@@ -74,8 +74,9 @@ impl<'a> PendingView<'a> {
     }
 
     fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
-        let known = self.workspace.node.entry(subject)?;
+        // In this order, or a record that is confirmed in between would be in neither.
         let pending = self.pending_entries()?.get(subject).cloned();
+        let known = self.workspace.node.entry(subject)?;
         // An entry proved by evidence may be older than the one we have reached since.
         Ok(known.into_iter().chain(pending).max_by_key(|entry| entry.count))
     }

@@ -15,6 +15,9 @@ const QUESTION: &str = "Can you ship before the third of May?";
 const INVENTED_READING: [u8; 32] = [9; 32];
 
 fn send_message(from: &Machine, subject: &str, to: &Machine, text: &str) {
+    from.wait_until(&json!({ "call": "open", "subject": subject }), "the page", |page| {
+        page["conversation"].is_object()
+    });
     from.call(json!({ "call": "message-send", "subject": subject, "to": to.party, "text": text }));
 }
 
