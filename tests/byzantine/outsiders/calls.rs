@@ -14,7 +14,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
-    found-network apply decide erase proxy set-proxy test-connection";
+    found-network apply decide erase proxy set-proxy test-connection mailbox-quota message-send messages-read";
 
 /// The names that the application lists when it is given an unknown one.
 fn known_names(desktop: &Desktop, call: Value) -> Vec<String> {
@@ -43,6 +43,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         "documents",
         "keys",
         "grants",
+        "mailbox",
         "erasures",
         "applications",
     ];

@@ -3,6 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 use std::path::Path;
 
@@ -92,20 +93,51 @@ pub fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Values to search for.
-pub struct Marks(Vec<(String, Vec<String>)>);
+/// Values to search for, all in one pass.
+pub struct Marks {
+    /// Each encoding with its value, by the encoding's first four bytes.
+    by_start: BTreeMap<u32, Vec<(String, String)>>,
+    /// Whether a start with this remainder is among them, which is quicker to ask.
+    has_start: Vec<bool>,
+}
+
+/// A prime.
+const REMAINDERS: u32 = 1_000_003;
 
 impl Marks {
     pub fn new(values: impl IntoIterator<Item = String>) -> Self {
-        let encode = |value: String| (value.clone(), encodings(&value));
-        Self(values.into_iter().map(encode).collect())
+        let mut marks = Self {
+            by_start: BTreeMap::new(),
+            has_start: vec![false; REMAINDERS as usize],
+        };
+        for value in values {
+            for encoded in encodings(&value) {
+                let start = u32::from_be_bytes(*encoded.as_bytes().first_chunk().unwrap());
+                marks.has_start[(start % REMAINDERS) as usize] = true;
+                marks.by_start.entry(start).or_default().push((encoded, value.clone()));
+            }
+        }
+        marks
     }
 
     /// The values that a text holds.
     pub fn in_text(&self, text: &str) -> Vec<String> {
-        let holds = |encodings: &[String]| encodings.iter().any(|encoded| text.contains(encoded.as_str()));
-        let found = self.0.iter().filter(|(_, encodings)| holds(encodings));
-        found.map(|(value, _)| value.clone()).collect()
+        self.in_bytes(text.as_bytes())
+    }
+
+    fn in_bytes(&self, bytes: &[u8]) -> Vec<String> {
+        let (mut found, mut window, mut end) = (BTreeSet::new(), 0_u32, 0);
+        let has_start = self.has_start.as_slice();
+        while end < bytes.len() {
+            window = (window << 8) | bytes[end] as u32;
+            end += 1;
+            if end >= 4 && has_start[(window % REMAINDERS) as usize] {
+                let candidates = self.by_start.get(&window).into_iter().flatten();
+                let here = candidates.filter(|(encoded, _)| bytes[end - 4..].starts_with(encoded.as_bytes()));
+                found.extend(here.map(|(_, value)| value.clone()));
+            }
+        }
+        found.into_iter().collect()
     }
 
     /// The values in the files under a path, each with its file.
@@ -121,10 +153,7 @@ impl Marks {
             Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
             read => read.unwrap(),
         };
-        // Most of a database is zeros, and every value is ASCII.
-        let runs = bytes.split(|byte| !(b' '..=b'~').contains(byte));
-        let text = runs.filter(|run| run.len() > 5).collect::<Vec<_>>().join(&b'\n');
-        let found = self.in_text(std::str::from_utf8(&text).unwrap()).into_iter();
+        let found = self.in_bytes(&bytes).into_iter();
         found.map(|value| format!("{}: {value}", path.display())).collect()
     }
 }

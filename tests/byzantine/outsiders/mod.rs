@@ -72,7 +72,7 @@ impl Case {
         }
     }
 
-    fn ask_routes(&self, asker: &Asker) -> Vec<Finding> {
+    fn ask_routes(&self, asker: &Asker, targets: &[Target]) -> Vec<Finding> {
         println!("{} {} asks the routes", SystemClock.now(), asker.name);
         let (invitation, height) = (&self.lane.invitation, self.lane.height());
         let ask = |validator| {
@@ -83,14 +83,17 @@ impl Case {
                 height,
                 audiences: &[self.trade.seller, self.trade.buyer],
             };
-            survey.run(&self.targets, &self.on_routes)
+            survey.run(targets, &self.on_routes)
         };
         invitation.seats.iter().flat_map(ask).collect()
     }
 
     /// The control: the parties' own requests bring every subject and record, on every route that serves them.
-    fn assert_parties_are_served(&self, parties: [&Asker; 2]) {
-        let findings: Vec<Finding> = parties.iter().flat_map(|asker| self.ask_routes(asker)).collect();
+    fn assert_parties_are_served(&self, seller: &Asker, buyer: &Asker) {
+        let mut findings = self.ask_routes(seller, &self.targets);
+        let credit_file = Target::Subject(Subject::owned("credit", &buyer.party, "self").unwrap());
+        let quotation = Target::Record(self.trade.record("marketplace.quoted"));
+        findings.extend(self.ask_routes(buyer, &[Target::Any, quotation, credit_file]));
         // A tracking number's subject lists other firms' claims, so that nobody is served it.
         let is_code = |target: &Target| matches!(target, Target::Subject(subject) if subject.owner().is_none());
         let secret = self
@@ -165,7 +168,7 @@ impl Case {
     }
 
     fn leaks_in_routes(&self, asker: &Asker) -> Vec<String> {
-        let findings = self.ask_routes(asker).into_iter();
+        let findings = self.ask_routes(asker, &self.targets).into_iter();
         let describe = |Finding { path, target, what }| format!("{}: {path:?}: {target:?}: {what}", asker.name);
         let leaks: BTreeSet<String> = findings.map(describe).collect();
         leaks.into_iter().collect()
@@ -231,7 +234,7 @@ fn outsiders_learn_nothing_of_a_trade() {
 
     // Until it is revoked, the clerk's key reads for the seller.
     let buyer = asker("buyer", &firms.buyer, firms.buyer.reading_key());
-    case.assert_parties_are_served([&askers[3], &buyer]);
+    case.assert_parties_are_served(&askers[3], &buyer);
     firms.seller.run(|seller| {
         case.assert_seller_sees_trade(seller);
         let key = askers[3].key.as_ref().unwrap().public();

@@ -67,9 +67,12 @@ impl Survey<'_> {
     /// Everything that the replies give away.
     pub fn run(&self, targets: &[Target], marks: &Marks) -> Vec<Finding> {
         let (mut findings, mut asked) = (Vec::new(), BTreeSet::new());
-        for target in targets {
-            // One device for each target keeps the requests within the routes' rates.
-            let client = self.asker.connect(self.network, self.validator);
+        let mut client = self.asker.connect(self.network, self.validator);
+        for (number, target) in targets.iter().enumerate() {
+            // Further devices keep the requests within the routes' rates.
+            if number.is_multiple_of(4) || subject_of(target).is_some() {
+                client = self.asker.connect(self.network, self.validator);
+            }
             for path in ROUTES.map(|route| route.path) {
                 for at in 0..self.requests(path, target).len() {
                     asked.insert(path);

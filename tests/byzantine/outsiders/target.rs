@@ -52,6 +52,7 @@ impl Target {
             let mut found = marks.in_text(&reply);
             found.retain(|value| value != ORDER_NUMBER || !matches!(self, Self::Any | Self::Published(_)));
             if !found.is_empty() {
+                // The marks of a kind of reply begin with a quotation mark, and so come first.
                 return Some(format!("holds {:?}", &found[..found.len().min(3)]));
             }
             let twin = self.absent_twin()?;
