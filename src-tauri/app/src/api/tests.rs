@@ -71,9 +71,6 @@ fn render_bindings() -> String {
         AudienceChoices,
         ImportPreview,
         ImportProgress,
-        Settings,
-        ProxySetting,
-        ConnectionResult,
         Fsck,
         DirectExchangeOverview,
         DocumentsPage,
@@ -91,13 +88,12 @@ fn render_bindings() -> String {
         NextKey,
         About
     );
+    visit!(Settings, ProxySetting, ConnectionResult);
     visit!(ErasurePreview, ErasureLine);
     collector.visit::<PartyView>();
     collector.visit::<Template>();
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
-    visit!(ApplicationsPage);
-    visit!(GrantsPage);
-    visit!(MailboxPage);
+    visit!(ApplicationsPage, GrantsPage, MailboxPage);
     visit!(FilingDraft, CustomsCase, CebExport);
     // Types of private fields.
     collector.visit::<Prices>();

@@ -121,15 +121,7 @@ impl Network {
         node.set_broadcast(Arc::clone(&links) as Arc<dyn crate::runtime::workers::Broadcast>)?;
         attest::connect(node, &net, &validators);
         let mut threads = vec![fetching];
-        if let Some(party) = membership.party {
-            node.set_party(party)?;
-        }
-        if node.is_light()? {
-            let set = node.validators_of(u64::MAX)?;
-            node.follow(crate::light::core_subjects(membership.party.as_ref(), &set))?;
-            let provider = ProofClient::new(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators));
-            node.set_proof_provider(Arc::new(provider));
-        }
+        follow_own_party(node, membership.party, &net, &validators)?;
         let polling = Arc::new(WakeSignal::default());
         threads.push(poll::start(
             Arc::downgrade(node),
@@ -368,6 +360,25 @@ impl Drop for Network {
     fn drop(&mut self) {
         self.stop();
     }
+}
+
+/// Sets the node's party. A light node follows its core subjects and gets its evidence from the validators.
+fn follow_own_party(
+    node: &Arc<Node>,
+    party: Option<Party>,
+    net: &Arc<Transport>,
+    validators: &Arc<ValidatorDirectory>,
+) -> Result<()> {
+    if let Some(party) = party {
+        node.set_party(party)?;
+    }
+    if node.is_light()? {
+        let set = node.validators_of(u64::MAX)?;
+        node.follow(crate::light::core_subjects(party.as_ref(), &set))?;
+        let provider = ProofClient::new(Arc::downgrade(node), Arc::clone(net), Arc::clone(validators));
+        node.set_proof_provider(Arc::new(provider));
+    }
+    Ok(())
 }
 
 /// Adds a configured peer to the book, evicting unknown peers if it is full.
