@@ -77,11 +77,11 @@ fn outlasts_grants(workspace: &Workspace, subject: &Subject, grants: &[(GrantVie
         .filter_map(|(grant, _)| grant.ended.as_ref()?.parse::<Time>().ok());
     let Some(end) = ends.max() else { return Ok(false) };
     let is_served = workspace.node.was_served_after(subject, end)?;
-    if !is_served && !workspace.node.is_withheld(subject)? {
-        // No record announces that a grant has expired, so the validators have not been asked since.
+    if is_served.is_none() {
+        // No record announces that a grant has expired. Asking more than once would restart the count of refusals.
         workspace.request_subjects(vec![subject.clone()])?;
     }
-    Ok(is_served)
+    Ok(is_served == Some(true))
 }
 
 /// The `grant:` subjects of which our firm is owner or reader, including those that only the outbox has.

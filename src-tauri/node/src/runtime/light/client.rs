@@ -74,13 +74,15 @@ impl Node {
         self.read(|store| store.synced_height(subject))
     }
 
-    /// Whether our copy of a subject was still served after this time. A full node's always is.
+    /// Whether a subject was still served after this time; `None` if no peer has answered about it since. A full node
+    /// has everything.
     ///
     /// # Errors
     /// On storage errors.
-    pub fn was_served_after(&self, subject: &Subject, time: Time) -> Result<bool> {
+    pub fn was_served_after(&self, subject: &Subject, time: Time) -> Result<Option<bool>> {
         self.read(|store| {
-            Ok(!store.light || (store.withheld_mark(subject)?.is_none() && store.last_answered(subject)? > Some(time)))
+            let is_known = !store.light || store.last_answered(subject)? > Some(time);
+            Ok(is_known.then_some(store.withheld_mark(subject)?.is_none()))
         })
     }
 
