@@ -73,14 +73,18 @@ fn consignee_home_shows_recalled_material() {
     record("logistics.packed", packed);
     let recall = json!({ "about": [own("lot", "L-0")], "hazard": "serious", "reason": { "en": "Lead" }, "instruction": { "en": "Return" } });
     record("supply-chain.recalled", recall);
-    wait_until(
+    let home = wait_until(
         &lane.carrier,
         &json!({ "call": "home" }),
         "the recall is shown",
         |home| {
             let mut lines = home["watch"].as_array().into_iter().flatten();
-            lines.any(|line| line["row"]["number"] == "L-2" && line["values"]["source_number"] == "L-0")
+            lines.any(|line| line["row"]["number"] == "L-2" && line["code"] == "recall-hidden")
         },
+    );
+    assert!(
+        !home.to_string().contains("L-0"),
+        "the material's lot is the seller's business"
     );
     assert_eq!(list_table(&lane.carrier, "shipments", "recalled")["total"], 1);
 }
