@@ -31,6 +31,23 @@ fn confirmed(machine: &Machine, id: &str) -> Value {
     reply["entry"].clone()
 }
 
+/// Signs a record whose review finds no problem, and returns the code with which the validators refuse it. Signing
+/// reports that itself if they answer in time.
+#[track_caller]
+fn refusal_of(machine: &Machine, kind: &str, body: &Value) -> Value {
+    let review = json!({ "call": "review", "payloads": [{ "kind": format!("{kind}.1"), "body": body }] });
+    let review = machine.wait_until(&review, kind, |review| review["problems"] == json!([]));
+    let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
+    let id = match machine.app().call(sign) {
+        Ok(signed) => signed["records"][0][0].clone(),
+        Err(error) => return error["code"].clone(),
+    };
+    let page = machine.wait_until(&json!({ "call": "desks" }), "it is refused", |page| {
+        page["aside"][0]["id"] == id
+    });
+    page["aside"][0]["why"]["code"].clone()
+}
+
 #[track_caller]
 fn wait_for(what: &str, holds: impl Fn() -> bool) {
     let started = Instant::now();
@@ -239,11 +256,9 @@ impl Trade {
             let inputs = json!([{ "lot": lot, "quantity": pieces(count), "received_in": shipment }]);
             let outputs =
                 json!([{ "number": number, "product": buyer.subject("product", "2"), "quantity": pieces(1) }]);
-            let body = json!({ "inputs": inputs, "outputs": outputs, "place": end, "at": at(20) });
-            sign(buyer, "supply-chain.processed", body)
+            json!({ "inputs": inputs, "outputs": outputs, "place": end, "at": at(20) })
         };
-        let processed = process("2", 15);
-        confirmed(buyer, &processed);
+        confirmed(buyer, &sign(buyer, "supply-chain.processed", process("2", 15)));
         let export = |machine: &Machine, about: &str| {
             let node = &machine.app().workspace().unwrap().node;
             node.evidence(&subject(about), Vec::new())
@@ -258,25 +273,21 @@ impl Trade {
         );
         // Only the validators can judge this one, and the buyer learns their reason.
         let too_much = process("3", 6);
-        buyer.wait_until(&json!({ "call": "desks" }), "it is refused", |page| {
-            page["aside"][0]["id"] == too_much && page["aside"][0]["why"]["code"] == "supply-chain.left"
-        });
+        assert_eq!(
+            refusal_of(buyer, "supply-chain.processed", &too_much),
+            "supply-chain.left"
+        );
     }
 
     /// Citing another firm's lot gives no access to it, and the author still learns the outcome.
     fn assert_writing_opens_nothing(&self) {
         let [_, lot, ..] = self.subjects();
-        let inspect = |about: &str| {
-            let body = json!({ "about": about, "outcome": "passed", "at": at(21) });
-            sign(&self.lender, "supply-chain.inspected", body)
-        };
-        confirmed(&self.lender, &inspect(&lot));
+        let (lender, kind) = (&self.lender, "supply-chain.inspected");
+        let inspect = |about: &str| json!({ "about": about, "outcome": "passed", "at": at(21) });
+        confirmed(lender, &sign(lender, kind, inspect(&lot)));
         self.assert_readings();
         let blind = inspect(&self.seller.subject("lot", "none"));
-        self.lender
-            .wait_until(&json!({ "call": "desks" }), "it is refused", |page| {
-                page["aside"][0]["id"] == blind && page["aside"][0]["why"]["code"] == "node.refused"
-            });
+        assert_eq!(refusal_of(lender, kind, &blind), "node.refused");
     }
 }
 
