@@ -263,11 +263,11 @@ fn card_takes_any_address() {
         (&refused["code"], &refused["field"]),
         (&json!("bad-address"), &json!("address"))
     );
-    let page = listen("terminal.example:4747").unwrap();
+    let page = listen("gate.example:4747").unwrap();
     let card = crate::core::contacts::ContactCard::parse(page["card"].as_str().unwrap()).unwrap();
     assert_eq!(
         (card.addresses.len(), card.addresses[0].to_string()),
-        (2, "terminal.example:4747".to_owned())
+        (2, "gate.example:4747".to_owned())
     );
 }
 
