@@ -98,8 +98,10 @@ pub fn sync_offer_to_honest_peer(desktop: &Desktop) -> (MockPeer, Vec<Record>) {
     let ours = RecordSigner::new(&desktop.world).pack_and_offer(OWN_FIRM, HONEST_FIRM, "1");
     desktop.submit(&ours);
     desktop.running().network.notify_outbox();
-    let handed = || ours.iter().all(|record| taken.lock().unwrap().contains(&record.id()));
-    wait(handed, || format!("{} were handed over", taken.lock().unwrap().len()));
+    let was_handed = |record: &Record| taken.lock().unwrap().contains(&record.id());
+    let describe = || format!("{} were handed over", taken.lock().unwrap().len());
+    wait(|| ours[1..].iter().all(was_handed), describe);
+    assert!(!was_handed(&ours[0]), "the consignee is sent the record of our lot");
     (honest, ours)
 }
 

@@ -49,9 +49,10 @@ fn third_party_acknowledgement_does_not_affect_recipient() {
     assert!(response.records.is_empty(), "{response:?}");
     let held = desktop.snapshot().held_by_peers;
     assert!(held.iter().all(|(_, node)| *node == byzantine.key), "{held:?}");
-    // The intended recipient still gets all records.
+    // The intended recipient still gets all records of the shipment.
     let response = honest.send(&ExchangeRequest::default()).unwrap();
-    assert_eq!(response.record_ids().len(), 4, "{response:?}");
+    let of_shipment: Vec<_> = own_records[1..].iter().map(ledger::Record::id).collect();
+    assert_eq!(response.record_ids(), of_shipment, "{response:?}");
     desktop.assert_still_syncs();
 }
 

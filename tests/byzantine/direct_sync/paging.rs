@@ -10,7 +10,7 @@ fn remaining_records_follow_the_first_batch() {
     let desktop = Desktop::new("desk-rest");
     let honest = desktop.new_contact(HONEST_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
-    let own_records: Vec<Record> = (0..70)
+    let own_records: Vec<Record> = (0..90)
         .flat_map(|_| author.pack_and_offer(OWN_FIRM, HONEST_FIRM, &desktop.next_shipment_number()))
         .collect();
     desktop.submit(&own_records);
@@ -21,7 +21,12 @@ fn remaining_records_follow_the_first_batch() {
         ..ExchangeRequest::default()
     };
     let rest = honest.send(&have).unwrap().record_ids();
-    let all: Vec<Hash> = own_records.iter().map(Record::id).collect();
+    // The first of each four makes the lot, which the consignee does not read.
+    let all: Vec<Hash> = own_records
+        .chunks(4)
+        .flat_map(|four| &four[1..])
+        .map(Record::id)
+        .collect();
     assert_eq!([first, rest].concat(), all);
     desktop.assert_still_syncs_with(&honest);
 }
