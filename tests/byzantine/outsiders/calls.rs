@@ -4,9 +4,11 @@ use super::marks::{Marks, USED};
 use super::target::Target;
 use super::trade::{CONTAINER, now};
 use ledger::Subject;
+use node::transport::{Limits, Path};
 use sealroad_tests::desktop::Desktop;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use std::time::{Duration, Instant};
 
 /// The calls that read nothing from the ledger, or that change something.
 const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample step-into unlock tariff places locate \
@@ -73,14 +75,15 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "search", "text": subject, "limit": 100 }),
         json!({ "call": "verify-code", "code": subject }),
     ];
-    for form in ["evidence", "epcis", "credential"] {
-        calls.push(json!({ "call": "export", "subject": subject, "record": null, "as": form }));
-    }
+    let export = |form: &str| json!({ "call": "export", "subject": subject, "record": null, "as": form });
+    calls.push(export("evidence"));
     let paper = |paper: &str| json!({ "call": "paper", "paper": paper, "subject": subject, "language": "en" });
     let inspection = json!({ "kind": "supply-chain.inspected.1",
         "body": { "about": subject, "outcome": "passed", "at": now() } });
     calls.extend(match subject.as_str().split(':').next().unwrap() {
         "lot" => vec![
+            export("epcis"),
+            export("credential"),
             json!({ "call": "check", "payload": inspection }),
             json!({ "call": "review", "payloads": [inspection] }),
         ],
@@ -134,12 +137,24 @@ fn calls_about(desktop: &Desktop, target: &Target) -> Vec<Value> {
 
 /// The reply or the error, as text.
 fn send(desktop: &Desktop, call: Value) -> String {
-    match desktop.try_call(call.clone()) {
+    let started = Instant::now();
+    let reply = desktop.try_call(call.clone());
+    let fetches = ["export", "paper", "verify-code"]
+        .iter()
+        .any(|name| call["call"] == *name);
+    if fetches && call["record"].is_null() {
+        // A validator bans a desktop that asks for evidence faster than the route allows.
+        let interval = Duration::from_secs(60) / Limits::default().route(Path::Evidence).per_minute;
+        std::thread::sleep(interval.saturating_sub(started.elapsed()));
+    }
+    match reply {
         // The rest of a review is random.
         Ok(review) if call["call"] == "review" => review["problems"].to_string(),
         Ok(reply) => reply.to_string(),
         Err(error) => {
-            assert_ne!(error["code"], "bad-call", "{call}: {error}");
+            // A call that was not understood, or that no validator answered, would prove nothing.
+            let code = error["code"].as_str().unwrap();
+            assert!(code != "bad-call" && !code.contains("unreachable"), "{call}: {error}");
             error.to_string()
         }
     }
@@ -153,6 +168,19 @@ pub fn assert_no_call_is_forgotten(desktop: &Desktop, targets: &[Target]) {
     let mut all = known_names(desktop, json!({ "call": "?" }));
     all.retain(|call| !covered.contains(call));
     assert_eq!(all, [""; 0], "make these calls here, or list them as reading nothing");
+}
+
+/// Makes the desktop request the targets and their twins from the validators.
+pub fn request_all(desktop: &Desktop, targets: &[Target]) {
+    let twins: Vec<Target> = targets.iter().filter_map(Target::absent_twin).collect();
+    for target in targets.iter().chain(&twins) {
+        match target {
+            Target::Subject(subject) | Target::Published(subject) => {
+                send(desktop, json!({ "call": "open", "subject": subject }));
+            }
+            Target::Any | Target::Record(_) | Target::Party(_) => {}
+        }
+    }
 }
 
 /// What the replies give away, by target.

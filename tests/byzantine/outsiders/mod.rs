@@ -75,7 +75,7 @@ impl Case {
     fn ask_routes(&self, asker: &Asker, targets: &[Target]) -> Vec<Finding> {
         println!("{} {} asks the routes", SystemClock.now(), asker.name);
         let (invitation, height) = (&self.lane.invitation, self.lane.height());
-        let ask = |validator| {
+        in_parallel(&invitation.seats, |validator| {
             let survey = Survey {
                 asker,
                 network: invitation.genesis.network(),
@@ -84,8 +84,7 @@ impl Case {
                 audiences: &[self.trade.seller, self.trade.buyer],
             };
             survey.run(targets, &self.on_routes)
-        };
-        invitation.seats.iter().flat_map(ask).collect()
+        })
     }
 
     /// The control: the parties' own requests bring every subject and record, on every route that serves them.
@@ -153,14 +152,19 @@ impl Case {
             let mut held = self.everything.in_files(&desktop.folder);
             held.retain(|found| !found.ends_with(ORDER_NUMBER));
             leaks.extend(held.iter().map(|found| format!("{name} was sent {found}")));
-            // The first calls make the desktop request what it lacks.
-            calls::survey(desktop, &self.targets, &self.contents);
+            calls::request_all(desktop, &self.targets);
         }
         self.wait_for_rounds(desktops);
-        for (name, desktop) in desktops {
+        leaks.extend(in_parallel(desktops, |(name, desktop)| {
             println!("{} {name} makes the calls", SystemClock.now());
             let findings = calls::survey(desktop, &self.targets, &self.contents).into_iter();
-            leaks.extend(findings.map(|(target, what)| format!("{name}: {target:?}: {what}")));
+            findings
+                .map(|(target, what)| format!("{name}: {target:?}: {what}"))
+                .collect()
+        }));
+        // This also shows that no validator has stopped answering them.
+        self.wait_for_rounds(desktops);
+        for (name, desktop) in desktops {
             let held = self.contents.in_files(&desktop.folder).into_iter();
             leaks.extend(held.map(|found| format!("{name} has fetched {found}")));
         }
@@ -186,6 +190,15 @@ impl Case {
         }
         leaks
     }
+}
+
+/// Works on each item in a thread of its own, and joins the results.
+fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> Vec<R> + Sync) -> Vec<R> {
+    std::thread::scope(|scope| {
+        let work = &work;
+        let threads: Vec<_> = items.iter().map(|item| scope.spawn(move || work(item))).collect();
+        threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
+    })
 }
 
 fn asker(name: &'static str, desktop: &Desktop, reading: [u8; 32]) -> Asker {
@@ -246,6 +259,7 @@ fn outsiders_learn_nothing_of_a_trade() {
 
     desktops.iter_mut().for_each(|(_, desktop)| desktop.start());
     let mut leaks = case.leaks_in_calls(&desktops);
+    println!("{} leaks in calls: {leaks:#?}", SystemClock.now());
     let network = case.lane.invitation.genesis.network();
     let client = askers[0].connect(network, &case.lane.invitation.seats[0]);
     intrusions::intrude(&askers[0], &desktops[0].1, &client, &case.trade, network);
