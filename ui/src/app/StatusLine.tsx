@@ -2,6 +2,7 @@
 // page.
 
 import { IconClockHour4, IconFileImport, IconKey, IconSend } from "@tabler/icons-react";
+import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useReducer } from "react";
 import { useCall } from "../api/hooks";
 import { joinParts, shortId, useLocale } from "../shared/format";
@@ -55,18 +56,25 @@ function SyncStatus() {
   const { t, f } = useLocale();
   const session = useSession();
   const [, rerender] = useReducer((turn: number) => turn + 1, 0);
+  const client = useQueryClient();
   useEffect(() => {
-    // Re-render on a timer, since the block grows stale without any event.
-    const clock = setInterval(rerender, REFRESH_INTERVAL_MS);
+    // The block grows stale without any event, and blocks of other firms' trade arrive without one.
+    const clock = setInterval(() => {
+      rerender();
+      if (session.shared) void client.invalidateQueries({ queryKey: ["session"] });
+    }, REFRESH_INTERVAL_MS);
     return () => clearInterval(clock);
-  }, []);
+  }, [client, session.shared]);
   const [up, all] = session.validators;
   const syncState = syncStatus(session);
   const asOf = session.time
     ? t("status.as-of", { height: f.number(session.height), time: f.time(session.time) })
     : t("status.no-block");
   const validators = all > 0 && t(syncState === "lost" ? "status.lost" : "status.validators", { up, count: all });
-  const upToDate = syncState === "fresh" && session.time && t("status.up-to-date", { time: f.recent(session.time) });
+  // Without its keys a member cannot identify itself to the validators.
+  const paused = session.shared && session.locked;
+  const upToDate =
+    !paused && syncState === "fresh" && session.time && t("status.up-to-date", { time: f.recent(session.time) });
   const tooltip = upToDate ? joinParts(asOf, validators) : (session.time ?? undefined);
   const late = syncState === "old" ? "sr-status-late" : undefined;
   return (
@@ -74,6 +82,7 @@ function SyncStatus() {
       <a href={routeUrl(["ledger"])} className={late}>
         <IconClockHour4 size={14} aria-hidden="true" />
         {upToDate || asOf}
+        {paused && ` · ${t("status.unlock-to-receive")}`}
         {session.simulated_clock && ` · ${t("status.simulated")}`}
         {syncState === "old" && session.time && ` · ${t("status.old", { ago: f.ago(session.time) })}`}
       </a>

@@ -58,6 +58,12 @@ describe("status line", () => {
     expect(status.title).toMatch(/^As of block 48,120, .* · 3 of 4 validators$/);
   });
 
+  it("does not call a locked member up to date", async () => {
+    renderApp({ ...READY_SESSION, shared: true, locked: true, time: new Date().toISOString() });
+    const status = await screen.findByTestId("status-asof");
+    expect(status).toHaveTextContent(/^As of block .* unlock to receive news/);
+  });
+
   it("refreshes on a core event", async () => {
     const transport = renderApp(READY_SESSION);
     await screen.findByTestId("status-key");
