@@ -158,7 +158,9 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   const [text, setText] = useState("");
   const rows = useSubjectSearch(c.from, text);
   const value = (c.value as string) || null;
-  const all = new Map([...c.known, ...rows].map((row) => [row.subject, row]));
+  // Rows that other fields of the form know would otherwise come before the ones that were searched for.
+  const matches = (row: Row) => row.subject === value || label(row).toLowerCase().includes(text.trim().toLowerCase());
+  const all = new Map([...c.known.filter(matches), ...rows].map((row) => [row.subject, row]));
   const data = [...all.values()]
     .filter((r) => c.from.includes(tableOf(r)))
     .map((row) => ({ value: row.subject, label: label(row) }));

@@ -1,0 +1,30 @@
+// Tests picking a subject in a form.
+
+import { MantineProvider } from "@mantine/core";
+import { QueryClientProvider } from "@tanstack/react-query";
+import { render, screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import { createQueryClient } from "../../api/hooks";
+import { setTransport } from "../../api/host";
+import { lotRow, mockTransport, READY_SESSION } from "../../test/mock-core";
+import { SubjectField } from "./pickers";
+
+it("leaves out subjects of other fields that do not match the search", async () => {
+  const transport = mockTransport(READY_SESSION);
+  transport.overrides = { list: () => ({ rows: [lotRow(22)], total: 1 }) };
+  setTransport(transport);
+  const control = { label: "Lot", path: "lot", required: true, error: undefined, value: undefined, set: () => {} };
+  render(
+    <QueryClientProvider client={createQueryClient()}>
+      <MantineProvider env="test">
+        <SubjectField {...control} from={["lots"]} known={[lotRow(11)]} />
+      </MantineProvider>
+    </QueryClientProvider>,
+  );
+  await userEvent.click(screen.getByTestId("field-lot"));
+  expect(await screen.findByText(/^L.11/)).toBeInTheDocument();
+  await userEvent.type(screen.getByTestId("field-lot"), "22");
+  expect(await screen.findByText(/^L.22/)).toBeInTheDocument();
+  expect(screen.queryByText(/^L.11/)).toBeNull();
+});
