@@ -108,7 +108,7 @@ function EntryItem({ entry }: { entry: HomeEntry }) {
         {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}
         {entry.time && (
           <time dateTime={entry.time} title={entry.time}>
-            {f.ago(entry.time)}
+            {entry.code === "recall-hidden" ? f.date(entry.time) : f.ago(entry.time)}
           </time>
         )}
       </span>
