@@ -84,3 +84,14 @@ it.each([true, false])("Verify speaks of recalls only if it can read the facts: 
   expect((await screen.findByTestId("verify-verdict")).textContent?.includes("No recall known")).toBe(readable);
   expect(document.body).toHaveTextContent(readable ? "Copper wire" : "cannot tell whether the goods are recalled");
 });
+
+it("warns of a recall that is newer than the verified file", async () => {
+  const report = { ...VERDICT.report, verdict: "accepted", as_of: { height: 7, time: GOODS.as_of } };
+  renderApp(READY_SESSION, "#/verify?code=L-1", {
+    "verify-code": () => ({ ...VERDICT, about: subject, report, recalls: [] }),
+    open: () => ({ ...lotDetail(subject), row: { ...lotRow(0), recalled: true } }),
+  });
+  await userEvent.click(await screen.findByTestId("verify-code-go"));
+  expect(await screen.findByText(/under recall now/)).toBeVisible();
+  expect(screen.getByTestId("verify-verdict")).toHaveClass("sr-tone-refused");
+});

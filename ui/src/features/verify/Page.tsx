@@ -7,7 +7,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { asUserError } from "../../api/errors";
 import type { Journey, PinnedNetwork, Verdict, VerifyReport } from "../../api/generated";
-import { useCall, useCallMutation } from "../../api/hooks";
+import { useCall, useCallMutation, useSubject } from "../../api/hooks";
 import {
   Banner,
   Facts,
@@ -115,6 +115,12 @@ function CheckLine({
 /** Only goods, their events and their shipments can be recalled. */
 const RECALLABLE_SUBJECT = /^(product|lot|item|event|shipment):/;
 
+/** Whether our own ledger knows of a recall that the file lacks, as it is older. */
+function useLaterRecall({ about, recalls, report }: Verdict): boolean {
+  const clean = about !== null && RECALLABLE_SUBJECT.test(about) && !recalls.length && report.verdict !== "refused";
+  return useSubject(clean ? about : null).data?.row.recalled === true;
+}
+
 function VerdictBanner(props: { verdict: Verdict }) {
   const { t, f } = useLocale();
   const { report, name, maker, recalls, about, attested } = props.verdict;
@@ -122,7 +128,9 @@ function VerdictBanner(props: { verdict: Verdict }) {
   const noRecallKey = isSilentOnRecalls ? "check.as-of" : "check.no-recall";
   const known = report.verdict === "accepted" || report.verdict === "consistent";
   const failed = report.first_failed?.replaceAll(" ", "-");
+  const recalledLater = useLaterRecall(props.verdict);
   const parts = [
+    recalledLater && t("check.recalled-later"),
     report.verdict === "refused" && failed
       ? t([`check.lies.${failed}`, "check.verdict.refused"])
       : t(`check.verdict.${report.verdict}`),
@@ -136,7 +144,7 @@ function VerdictBanner(props: { verdict: Verdict }) {
   ];
   return (
     <div
-      className={`sr-verdict sr-tone-${recalls.length ? "refused" : (VERDICT_TONES[report.verdict] ?? "late")}`}
+      className={`sr-verdict sr-tone-${recalls.length || recalledLater ? "refused" : (VERDICT_TONES[report.verdict] ?? "late")}`}
       data-testid="verify-verdict"
       data-verdict={report.verdict}
       role="status"
