@@ -249,6 +249,8 @@ function useProblemChips(row: Row): ReactNode[] {
 export function RowStates({ row, brief, place }: { row: Row; brief?: boolean; place?: string }) {
   const { f } = useLocale();
   const findings = useProblemChips(row);
+  // The row of a subject that is not held has only its number.
+  if (row.status === "") return <StateChip state="not-held" />;
   if (row.type === "review") return <Stars count={Number(row.status)} />;
   // Reported damage or shortage has its own chip.
   const reported = Number(!!row.discrepancy?.damage) + Number(!!row.discrepancy?.shortage && !row.discrepancy.missing);

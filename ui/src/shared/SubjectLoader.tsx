@@ -7,9 +7,10 @@ import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
 import { useSubject } from "../api/hooks";
-import { IconButton } from "../components/Blocks";
+import { EmptyState, IconButton } from "../components/Blocks";
 import { QueryStatus } from "./CallStatus";
 import { subjectUrl } from "./route";
+import { useSession } from "./session";
 
 export interface DetailProps {
   detail: Detail;
@@ -18,7 +19,11 @@ export interface DetailProps {
 }
 
 export function SubjectLoader(props: { subject: string; children(detail: Detail): ReactNode }) {
+  const { t } = useTranslation();
+  const { shared } = useSession();
   const detail = useSubject(props.subject);
+  // Validators do not say whether a subject that they withhold exists.
+  if (shared && detail.error?.code === "unknown-subject") return <EmptyState>{t("grants.not-shared")}</EmptyState>;
   if (!detail.isSuccess) return <QueryStatus query={detail} lines={8} />;
   return props.children(detail.data);
 }

@@ -32,6 +32,7 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
     supply_chain::home::add_entries(workspace, now, &mut home)?;
     home.watch.extend(marketplace::home::warning_entries(workspace, now)?);
     business::alliance::decisions::add_home_entries(workspace, &mut home)?;
+    business::grants::add_home_entries(workspace, &mut home)?;
     parties::home::add_expiring_keys(workspace, now, &mut home)?;
     parties::home::add_recovery_tasks(workspace, &mut home)?;
     for draft in drafts::load_all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {

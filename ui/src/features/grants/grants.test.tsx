@@ -75,6 +75,23 @@ describe("grants", () => {
   });
 });
 
+describe("a subject that is not shared with us", () => {
+  it("says so without its id", async () => {
+    const open = () => {
+      throw { code: "unknown-subject", field: "subject", values: { value: LOT }, retry: false };
+    };
+    renderApp(READY_SESSION, subjectUrl(LOT), { open });
+    expect(await screen.findByText(/not shared with you, or it does not exist/)).toBeVisible();
+    expect(screen.queryByText(/did:key/)).toBeNull();
+  });
+
+  it("has a labelled badge", async () => {
+    const list = () => ({ rows: [{ ...lotRow(0), status: "" }], total: 1, chips: { all: 1 } });
+    renderApp(READY_SESSION, "#/goods/lots", { list });
+    expect(await screen.findByTestId("state-not-held")).toHaveTextContent("Not available to you");
+  });
+});
+
 describe("another firm's score", () => {
   const open = (): Detail => ({ ...lotDetail(BANK_VIEW.subject), view: { type: "party", ...BANK_VIEW }, actions: [] });
   const list = () => ({ rows: [], total: 0, chips: {} });

@@ -1,7 +1,8 @@
 //! Lists the grants that our firm gave and received, all of them or those of one subject.
 
 use super::parties_to;
-use crate::api::{GrantLine, GrantStatus, GrantsPage};
+use crate::api::{GrantLine, GrantStatus, GrantsPage, Home};
+use crate::business::home_entries::entry_with_party;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -17,6 +18,10 @@ use systems::{RuleSet, State};
 
 /// Maximum ended grants per list. All grants in force are listed.
 const MAX_ENDED: usize = 500;
+/// How long Home announces a grant to us: a week.
+const NEWS_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+/// Maximum such announcements.
+const MAX_NEWS: usize = 10;
 
 /// All grants of our firm.
 pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
@@ -33,6 +38,39 @@ pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
         given: into_lines(workspace, given)?,
         received: into_lines(workspace, received)?,
     })
+}
+
+/// Announces what other firms have recently shared with us.
+pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let (us, since) = (workspace.party(), workspace.clock.now().plus_millis(-NEWS_MILLIS));
+    let mut grants = Vec::new();
+    for pair in our_pairs(workspace, &[])?
+        .iter()
+        .filter(|pair| pair.owner() != Some(us))
+    {
+        let count = workspace.node.entry(pair)?.map_or(0, |entry| entry.count);
+        let last = workspace.node.history(pair, count.saturating_sub(1), 1)?.pop();
+        if last.is_some_and(|last| last.time >= since) {
+            grants.extend(grants_in(workspace, pair, &[])?);
+        }
+    }
+    grants.retain(|(grant, _)| grant.ended.is_none() && grant.given.parse::<Time>().is_ok_and(|given| given >= since));
+    let lines = into_lines(workspace, grants)?.into_iter();
+    for shared in lines
+        .filter(|shared| shared.status == GrantStatus::InForce)
+        .take(MAX_NEWS)
+    {
+        let is_score = shared.row.r#type == "credit";
+        let code = if is_score { "score-shared" } else { "subject-shared" };
+        let mut announcement = entry_with_party(code, &shared.row, Some(shared.grant.given), shared.other);
+        if is_score {
+            // A firm's score is on its page.
+            announcement.subject = Some(format!("party:{}:self", shared.grant.owner));
+            announcement.row = None;
+        }
+        home.watch.push(announcement);
+    }
+    Ok(())
 }
 
 /// For a subject's page: if we are a party to it, our grants of it that are in force; else the grants of it to us.

@@ -5,7 +5,7 @@ mod sign_preview;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use lists::{grants_of_subject, grants_page};
+pub(crate) use lists::{add_home_entries, grants_of_subject, grants_page};
 
 use super::system::{AvailableAction, BusinessSystem, SigningContext};
 use crate::api::SigningEffect;

@@ -74,6 +74,19 @@ fn wait_for_grant(machine: &Machine, list: &str, subject: &str, status: &str) ->
     find(&machine.wait_until(&json!({ "call": "grants" }), status, |page| find(page).is_some())).unwrap()
 }
 
+/// The subjects of Home's entries with this code.
+fn announced(machine: &Machine, code: &str) -> Vec<String> {
+    let home = machine.call(json!({ "call": "home" }));
+    let entries = home["watch"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["code"] == code);
+    entries
+        .map(|entry| entry["subject"].as_str().unwrap().to_owned())
+        .collect()
+}
+
 fn review(machine: &Machine, kind: &str, body: &Value) -> Value {
     machine.call(json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }))
 }
@@ -116,6 +129,7 @@ impl Firms {
         // The bank never asks for the order.
         let line = wait_for_grant(bank, "received", order, "in-force");
         assert_eq!(line["other"]["en"], "Supplier");
+        assert_eq!(announced(bank, "subject-shared"), [order]);
         assert_eq!(
             wait_for_grant(supplier, "given", order, "in-force")["other"]["en"],
             "Bank"
@@ -147,6 +161,7 @@ impl Firms {
 
         confirm(supplier, "grants.ended.1", grant);
         wait_for_grant(bank, "received", order, "ended");
+        assert!(announced(bank, "subject-shared").is_empty());
         bank.wait_until(&open(order), "the copy is outdated", |page| {
             page["grants"][0]["status"] == "ended" && page["withheld"] == true
         });
@@ -273,6 +288,10 @@ fn granted_order_is_followed_and_consented_score_is_attested() {
     let consent = json!({ "subject": file, "reader": firms.bank.party });
     confirm(&firms.buyer, "grants.given.1", consent.clone());
     wait_for_grant(&firms.bank, "received", file.as_str(), "in-force");
+    assert_eq!(
+        announced(&firms.bank, "score-shared"),
+        [firms.buyer.subject("party", "self")]
+    );
     firms.assert_attested(&firms.bank);
     let own = firms.assert_attested(&firms.buyer);
     // The bank has neither the file nor what happened to the order after its grant ended.
