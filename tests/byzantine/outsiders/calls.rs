@@ -189,9 +189,22 @@ pub fn survey(desktop: &Desktop, targets: &[Target], marks: &Marks) -> Vec<(Targ
     for target in targets {
         for (at, call) in calls_about(desktop, target).iter().enumerate() {
             let ask = |target: &Target| send(desktop, calls_about(desktop, target).swap_remove(at));
-            let found = target.disclosed_by(marks, ask);
+            let found = if call["call"] == "search" && is_named_after_id(target) {
+                let held = marks.in_text(&ask(target));
+                (!held.is_empty()).then(|| format!("holds {held:?}"))
+            } else {
+                target.disclosed_by(marks, ask)
+            };
             findings.extend(found.map(|what| (target.clone(), format!("{} {what}", call["call"]))));
         }
     }
     findings
+}
+
+/// Whether a search result's name is made from the id that was typed, so that no two are the same.
+fn is_named_after_id(target: &Target) -> bool {
+    let Target::Subject(subject) = target else {
+        return false;
+    };
+    matches!(subject.as_str().split(':').next(), Some("partner" | "credit"))
 }

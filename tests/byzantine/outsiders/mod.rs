@@ -171,11 +171,26 @@ impl Case {
         leaks
     }
 
-    fn leaks_in_routes(&self, asker: &Asker) -> Vec<String> {
-        let findings = self.ask_routes(asker, &self.targets).into_iter();
-        let describe = |Finding { path, target, what }| format!("{}: {path:?}: {target:?}: {what}", asker.name);
-        let leaks: BTreeSet<String> = findings.map(describe).collect();
-        leaks.into_iter().collect()
+    /// What the routes give the competitor once it has signed records that name the trade's subjects.
+    fn leaks_after_intrusion(&self, competitor: &Asker, desktop: &mut Desktop) -> BTreeSet<String> {
+        let network = self.lane.invitation.genesis.network();
+        let client = competitor.connect(network, &self.lane.invitation.seats[0]);
+        desktop.start();
+        intrusions::intrude(competitor, desktop, &client, &self.trade, network);
+        desktop.stop();
+        let mut findings = self.ask_routes(competitor, &self.targets);
+        // It gets its own inspection back, which names the lot and so the seller.
+        let (lot, seller) = (
+            Target::Subject(self.trade.subject("lot")),
+            Target::Party(self.trade.seller),
+        );
+        let only_the_number = format!("holds {:?}", [marks::telling_part(&self.trade.subject("lot"))]);
+        findings.retain(|Finding { path, target, what }| {
+            let is_own = (*target == lot && what.contains("but if absent"))
+                || (*target == seller && what.ends_with(&only_the_number));
+            *path != Path::Follow || !is_own
+        });
+        describe(competitor, findings)
     }
 
     /// The private values in the validators' files, which include their logs.
@@ -190,6 +205,11 @@ impl Case {
         }
         leaks
     }
+}
+
+fn describe(asker: &Asker, findings: Vec<Finding>) -> BTreeSet<String> {
+    let line = |Finding { path, target, what }| format!("{}: {path:?}: {target:?}: {what}", asker.name);
+    findings.into_iter().map(line).collect()
 }
 
 /// Works on each item in a thread of its own, and joins the results.
@@ -260,9 +280,6 @@ fn outsiders_learn_nothing_of_a_trade() {
     desktops.iter_mut().for_each(|(_, desktop)| desktop.start());
     let mut leaks = case.leaks_in_calls(&desktops);
     println!("{} leaks in calls: {leaks:#?}", SystemClock.now());
-    let network = case.lane.invitation.genesis.network();
-    let client = askers[0].connect(network, &case.lane.invitation.seats[0]);
-    intrusions::intrude(&askers[0], &desktops[0].1, &client, &case.trade, network);
     desktops.iter_mut().for_each(|(_, desktop)| desktop.stop());
     askers.push(Asker {
         name: "without a certificate",
@@ -270,7 +287,12 @@ fn outsiders_learn_nothing_of_a_trade() {
         key: None,
         reading,
     });
-    leaks.extend(askers.iter().flat_map(|asker| case.leaks_in_routes(asker)));
+    leaks.extend(
+        askers
+            .iter()
+            .flat_map(|asker| describe(asker, case.ask_routes(asker, &case.targets))),
+    );
+    leaks.extend(case.leaks_after_intrusion(&askers[0], &mut desktops[0].1));
     leaks.extend(case.leaks_in_validators());
     assert!(leaks.is_empty(), "{} leaks:\n{}", leaks.len(), leaks.join("\n"));
 }

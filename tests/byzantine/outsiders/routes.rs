@@ -217,6 +217,7 @@ fn pages(target: &Target) -> Vec<PageRequest> {
 /// The reply or the refusal, as text.
 fn send(client: &PeerClient, path: Path, (query, body): Request) -> String {
     match client.request(path, &query, Bytes::from(body)) {
+        Ok(reply) if path == Path::Attest => without_signatures(&String::from_utf8_lossy(&reply)),
         Ok(reply) => String::from_utf8_lossy(&reply).into_owned(),
         Err(error) => {
             // A request that was not understood or not looked at would prove nothing.
@@ -228,4 +229,12 @@ fn send(client: &PeerClient, path: Path, (query, body): Request) -> String {
             format!("{error:?}")
         }
     }
+}
+
+/// An attestation's signature covers the question, and so differs for any two subjects.
+fn without_signatures(reply: &str) -> String {
+    let mut parts = reply.split(r#""signature":""#);
+    let first = parts.next();
+    let rest = parts.map(|part| part.trim_start_matches(|digit: char| digit.is_ascii_hexdigit()));
+    first.into_iter().chain(rest).collect()
 }

@@ -42,13 +42,21 @@ impl Target {
         }
     }
 
+    fn without_id(&self, reply: &str) -> String {
+        match self {
+            Self::Subject(subject) => reply.replace(subject.as_str(), "…"),
+            _ => reply.to_owned(),
+        }
+    }
+
     /// What the reply about this target gives away: a marked value, or that the target exists. `ask` sends the request
     /// about it or about its twin.
     pub fn disclosed_by(&self, marks: &Marks, ask: impl Fn(&Self) -> String) -> Option<String> {
         let mut difference = None;
         // A block between the two requests changes the header in the second reply.
         for _ in 0..2 {
-            let reply = self.without_echo(&ask(self));
+            let whole_reply = ask(self);
+            let reply = self.without_echo(&whole_reply);
             let mut found = marks.in_text(&reply);
             found.retain(|value| value != ORDER_NUMBER || !matches!(self, Self::Any | Self::Published(_)));
             if !found.is_empty() {
@@ -56,8 +64,10 @@ impl Target {
                 return Some(format!("holds {:?}", &found[..found.len().min(3)]));
             }
             let twin = self.absent_twin()?;
-            let absent = twin.without_echo(&ask(&twin));
-            if reply == absent {
+            let whole_absent = ask(&twin);
+            let absent = twin.without_echo(&whole_absent);
+            // The owner of a credit file is also named where no request is repeated, as in the list of members.
+            if reply == absent || self.without_id(&whole_reply) == twin.without_id(&whole_absent) {
                 return None;
             }
             difference = Some(describe_difference(&reply, &absent));
