@@ -206,7 +206,7 @@ fn subject_effects(
         let is_passive = systems::is_sink(subject);
         // The record itself shows that such a subject was notified, even if we do not hold the subject.
         let (mut effect, mut changes) = (
-            if is_passive {
+            if is_passive || workspace.node.is_withheld(subject)? {
                 SubjectEffectKind::Heard
             } else {
                 SubjectEffectKind::Unread

@@ -207,6 +207,12 @@ impl Trade {
                 "node.withheld"
             );
         }
+        let effects = self.carrier.call(json!({ "call": "consequences", "record": scan }));
+        let moved = effects["moved"].as_array().unwrap();
+        for notified in ["order", "contract"] {
+            let effect = moved.iter().find(|effect| effect["row"]["type"] == notified);
+            assert_eq!(effect.unwrap()["took"], "heard", "{effects:#}");
+        }
     }
 
     fn assert_readings(&self) {
