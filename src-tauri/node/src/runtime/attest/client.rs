@@ -34,31 +34,31 @@ pub struct Attested {
     pub(super) files: Vec<Vec<u8>>,
 }
 
-/// What came of asking one validator.
-enum Heard {
+/// The result of asking one validator.
+enum ValidatorReply {
     Answer(AttestResponse),
     Declined(Declined),
     /// It is overloaded or restarting.
     Busy,
     /// It responded with something else, as an older program does.
-    Useless,
-    Nothing,
+    Unusable,
+    Unreachable,
 }
 
-impl Heard {
+impl ValidatorReply {
     fn from_reply(reply: Result<Vec<u8>, RequestError>) -> Self {
         match reply {
-            Ok(bytes) => AttestResponse::parse(&bytes).map_or(Self::Useless, Self::Answer),
+            Ok(bytes) => AttestResponse::parse(&bytes).map_or(Self::Unusable, Self::Answer),
             Err(RequestError::Refused { status, code, .. }) if status != 0 => {
                 let declined = Declined::ALL.into_iter().find(|declined| declined.refusal().1 == code);
                 let other = if matches!(status, 429 | 503) {
                     Self::Busy
                 } else {
-                    Self::Useless
+                    Self::Unusable
                 };
                 declined.map_or(other, Self::Declined)
             }
-            Err(_) => Self::Nothing,
+            Err(_) => Self::Unreachable,
         }
     }
 }
@@ -78,7 +78,7 @@ struct Round<'a> {
     set: &'a ValidatorSet,
     signed: BTreeMap<Hash, Signers>,
     /// The weight of those that have responded or failed to, that refused, and that found it too large.
-    heard: u64,
+    reply: u64,
     refused: u64,
     too_large: u64,
     /// The newest block that a validator has moved to.
@@ -90,13 +90,13 @@ struct Round<'a> {
 
 impl Round<'_> {
     /// Counts the response of the validator with this vote key, and returns the outcome if it settles the question.
-    fn count(&mut self, vote: &PublicKey, heard: Heard) -> Option<Result<Attested>> {
+    fn count(&mut self, vote: &PublicKey, reply: ValidatorReply) -> Option<Result<Attested>> {
         let weight = self.set.get(vote).map_or(0, |validator| validator.weight);
-        self.heard += weight;
-        self.any_response |= !matches!(heard, Heard::Nothing);
-        match heard {
+        self.reply += weight;
+        self.any_response |= !matches!(reply, ValidatorReply::Unreachable);
+        match reply {
             // A validator could relay what another one signed for a different question.
-            Heard::Answer(AttestResponse::Signed {
+            ValidatorReply::Answer(AttestResponse::Signed {
                 file,
                 signature,
                 statement,
@@ -106,11 +106,11 @@ impl Round<'_> {
                     .count_signature(signature, statement.get().as_bytes(), file)
                     .map(Ok);
             }
-            Heard::Answer(AttestResponse::Moved(newest)) => self.count_move(*newest),
-            Heard::Declined(Declined::Refused) => self.refused += weight,
-            Heard::Declined(Declined::TooLarge) => self.too_large += weight,
-            Heard::Declined(Declined::Behind) | Heard::Busy => self.may_improve = true,
-            Heard::Answer(_) | Heard::Useless | Heard::Nothing => {}
+            ValidatorReply::Answer(AttestResponse::Moved(newest)) => self.count_move(*newest),
+            ValidatorReply::Declined(Declined::Refused) => self.refused += weight,
+            ValidatorReply::Declined(Declined::TooLarge) => self.too_large += weight,
+            ValidatorReply::Declined(Declined::Behind) | ValidatorReply::Busy => self.may_improve = true,
+            ValidatorReply::Answer(_) | ValidatorReply::Unusable | ValidatorReply::Unreachable => {}
         }
         if includes_honest(self.refused, self.set) {
             return Some(Err(NodeError::AttestationRefused));
@@ -159,18 +159,22 @@ impl Round<'_> {
     }
 
     /// Counts responses as they arrive. A validator that never responds delays only a round that cannot succeed.
-    fn collect(&mut self, responses: &Receiver<(PublicKey, Heard)>, patience: Duration) -> Option<Result<Attested>> {
+    fn collect(
+        &mut self,
+        responses: &Receiver<(PublicKey, ValidatorReply)>,
+        patience: Duration,
+    ) -> Option<Result<Attested>> {
         loop {
             let best = self.signed.values().map(|signers| signers.weight).max().unwrap_or(0);
-            let possible = best + self.set.weight().saturating_sub(self.heard);
+            let possible = best + self.set.weight().saturating_sub(self.reply);
             if self.moved.is_some() && !self.question.is_settled_by(possible, self.set) {
                 return None;
             }
-            let (vote, heard) = match self.may_improve && self.set.is_quorum(self.heard) {
+            let (vote, reply) = match self.may_improve && self.set.is_quorum(self.reply) {
                 true => responses.recv_timeout(patience).ok()?,
                 false => responses.recv().ok()?,
             };
-            if let Some(outcome) = self.count(&vote, heard) {
+            if let Some(outcome) = self.count(&vote, reply) {
                 return Some(outcome);
             }
         }
@@ -198,7 +202,7 @@ impl Node {
                 head: &head,
                 set: &set,
                 signed: BTreeMap::new(),
-                heard: 0,
+                reply: 0,
                 refused: 0,
                 too_large: 0,
                 moved: None,
@@ -250,14 +254,17 @@ impl Node {
             };
             let (sender, body) = (sender.clone(), body.clone());
             // The round may be over when it responds.
-            let ask = move || drop(sender.send((vote, Heard::from_reply(client.ask(&vote, body)))));
+            let ask = move || drop(sender.send((vote, ValidatorReply::from_reply(client.ask(&vote, body)))));
             let spawned = std::thread::Builder::new().name("attest".to_owned()).spawn(ask);
             spawned.map_err(NodeError::io("start the thread attest"))?;
         }
         drop(sender);
         if let Some(vote) = own.filter(|vote| round.set.get(vote).is_some()) {
             let answer = self.answer_attestation(Asker::Validator, &request)?;
-            if let Some(outcome) = round.count(&vote, answer.map_or_else(Heard::Declined, Heard::Answer)) {
+            if let Some(outcome) = round.count(
+                &vote,
+                answer.map_or_else(ValidatorReply::Declined, ValidatorReply::Answer),
+            ) {
                 return Ok(Some(outcome));
             }
         }
