@@ -54,9 +54,10 @@ pub struct Mandate {
 
 impl Mandate {
     /// A root key's mandate: all kinds, until it is replaced.
-    fn for_root_key(key: PublicKey, at: &BlockContext<'_>) -> Self {
+    #[must_use]
+    pub fn for_root_key(key: PublicKey, from: u64) -> Self {
         Self {
-            from: at.height,
+            from,
             holder: None,
             key,
             kinds: vec!["*".to_owned()],
@@ -72,7 +73,7 @@ impl Mandate {
         Self {
             holder: Some(Holder::Kit),
             kinds: vec![RECOVERY_KIT_KINDS.to_owned()],
-            ..Self::for_root_key(record.key, at)
+            ..Self::for_root_key(record.key, at.height)
         }
     }
 
@@ -82,7 +83,7 @@ impl Mandate {
             kinds: record.kinds.clone(),
             label: record.label.clone(),
             until: record.until,
-            ..Self::for_root_key(record.key, at)
+            ..Self::for_root_key(record.key, at.height)
         }
     }
 
@@ -139,7 +140,7 @@ impl PartyState {
     pub(crate) fn from_registration(profile: &Profile, meta: &RecordMeta<'_>, at: &BlockContext<'_>) -> Self {
         let mut founded = Self {
             country: String::new(),
-            keys: vec![Mandate::for_root_key(*meta.key, at)],
+            keys: vec![Mandate::for_root_key(*meta.key, at.height)],
             links: Vec::new(),
             name: LocalText::default(),
             roles: Vec::new(),
@@ -199,7 +200,7 @@ impl PartyState {
     /// From the next block on another key is root.
     fn replace_root(&mut self, record: &RootReplaced, at: &BlockContext<'_>) {
         self.revoke_matching(record.suspected_since, at, |mandate| mandate.holder.is_none());
-        self.keys.push(Mandate::for_root_key(record.key, at));
+        self.keys.push(Mandate::for_root_key(record.key, at.height));
     }
 
     /// Revokes the matching mandates that are still active. The theft date applies to all matches, since a theft may be

@@ -61,16 +61,7 @@ impl Directory {
         }
         // Another party's first key may have been replaced without our knowing.
         let is_registering = party == self.own_party && key == *party.root_key();
-        let root = Mandate {
-            from: 0,
-            holder: None,
-            key,
-            kinds: vec!["*".to_owned()],
-            label: String::new(),
-            revoked: None,
-            suspected_since: None,
-            until: None,
-        };
+        let root = Mandate::for_root_key(key, 0);
         Ok(is_registering.then_some(root).into_iter().collect())
     }
 
