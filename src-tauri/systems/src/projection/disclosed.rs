@@ -22,7 +22,7 @@ pub struct DisclosedGoods {
     /// Its lot, serial or article number.
     pub number: String,
     /// None until a disclosure has arrived. An item has the origin, place and materials of its lot, and both have the
-    /// certificates of their product.
+    /// certificates and publications of their product, after their own.
     pub facts: Option<AttestedGoods>,
     /// The name of its owner.
     pub maker: LocalText,
@@ -61,6 +61,7 @@ impl AttestedFacts {
             }
             for whole in [lot, product].into_iter().flatten() {
                 facts.certificates.extend(whole.certificates.iter().cloned());
+                facts.publications.extend(whole.publications.iter().cloned());
                 facts.description = facts.description.take().or_else(|| whole.description.clone());
             }
             let subject = &goods.subject;

@@ -92,6 +92,10 @@ pub struct AttestedGoods {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub product: Option<Subject>,
+    /// What its owner has published, then what has travelled to a lot from its inputs.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(optional, as = "Option<Vec<AttestedPublication>>")]
+    pub publications: Vec<AttestedPublication>,
     /// The subject.
     #[ts(type = "string")]
     pub subject: Subject,
@@ -99,6 +103,24 @@ pub struct AttestedGoods {
     pub unit: Unit,
     /// A correction voided it: it was never made.
     pub void: bool,
+}
+
+/// The current value of one topic.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[ts(optional_fields)]
+pub struct AttestedPublication {
+    /// The kind of input that it has travelled from; none if it is about the shown goods.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub material: Option<AttestedMaterial>,
+    /// Witnessed time of its block, unless it has travelled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub since: Option<Time>,
+    /// What it is.
+    pub topic: String,
+    /// The content, as its author wrote it. No rule has checked it.
+    #[ts(type = "unknown")]
+    pub value: Value,
 }
 
 /// A kind of input, without its id, maker or quantity.

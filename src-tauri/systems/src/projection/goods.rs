@@ -23,6 +23,7 @@ const DESCRIBING_KINDS: &[KindId] = &[
     KindId::GoodsCorrected,
     KindId::Recalled,
     KindId::RecallEnded,
+    KindId::Published,
     KindId::Certified,
     KindId::CertificateRevoked,
 ];
@@ -181,6 +182,7 @@ impl Projector<'_> {
             name: facts.name.clone(),
             origin: history.origin().or_else(|| own_place?.country.clone()),
             product: product.filter(|product| product.owner() == subject.owner()).cloned(),
+            publications: self.publications(subject)?,
             subject: subject.clone(),
             unit: facts.unit,
             void: history.founded().is_some_and(|founded| history.is_undone(founded)),

@@ -9,6 +9,7 @@ mod disclosed;
 mod facts;
 mod goods;
 mod notices;
+mod publications;
 mod scope;
 mod shipments;
 #[cfg(test)]

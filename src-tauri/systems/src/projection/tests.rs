@@ -354,3 +354,46 @@ fn deals_are_shown_to_their_sides_and_prices_opened_for_their_readers() {
     );
     assert!(!opens("internal_note", "@E") && !opens("note", "partner:@M:Y"));
 }
+
+#[test]
+fn newest_publication_is_shown_and_travels_without_its_author() {
+    let mut world = sewn();
+    let publish = |world: &mut World, who: &str, about: &str, topic: &str, value: Value, travels: bool| {
+        let body = json!({"about": about, "topic": topic, "value": value, "travels": travels});
+        let outcome = world.submit("", who, "supply-chain.published", body);
+        outcome.map_err(|violation| violation.rule)
+    };
+    let shown = |world: &World| {
+        let goods = world.facts(LOT, "public").goods;
+        let all = goods.into_iter().flat_map(|one| one.publications);
+        json!(Vec::from_iter(all.map(|one| (
+            one.topic,
+            one.value,
+            one.material.map(|from| from.tier)
+        ))))
+    };
+    publish(&mut world, "M", LOT, "care", json!(1), false).unwrap();
+    publish(&mut world, "M", LOT, "care", json!(2), false).unwrap();
+    publish(&mut world, "S", "lot:@S:BALE", "carbon", json!(3), true).unwrap();
+    let before = world.statement(LOT, "public");
+    publish(&mut world, "S", "lot:@S:BALE", "farm", json!("Secret"), false).unwrap();
+    assert_eq!(world.statement(LOT, "public"), before);
+    assert_eq!(shown(&world), json!([["care", 2, null], ["carbon", 3, 2]]));
+    assert_withholds(&world.text(LOT, "public"), &["S"]);
+
+    publish(&mut world, "S", "lot:@S:BALE", "carbon", Value::Null, false).unwrap();
+    assert_eq!(shown(&world), json!([["care", 2, null]]));
+    assert!(world.statement(LOT, "public").changed > before.changed);
+
+    let refused = [
+        publish(&mut world, "B", LOT, "care", json!(1), false),
+        publish(&mut world, "M", LOT, "care", json!("x".repeat(16_383)), false),
+        publish(&mut world, "M", LOT, "care", json!([[[[[[[1]]]]]]]), false),
+    ];
+    let rules = [
+        "shared.not-yours",
+        "supply-chain.published-size",
+        "supply-chain.published-form",
+    ];
+    assert_eq!(refused, rules.map(Err));
+}

@@ -1,9 +1,11 @@
 //! Record bodies of the supply-chain system: products, lots, items, processing, inspections and recalls.
 
 mod goods;
+mod publication;
 mod quality;
 
 pub use goods::*;
+pub use publication::*;
 pub use quality::*;
 
 use crate::shared::codes::Gtin;

@@ -36,6 +36,10 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::Recalled(record) => check_recalled(meta, record, ctx),
         Payload::RecallEnded(record) => check_recall_ended(meta, record, ctx),
         Payload::GoodsConfirmed(record) => check_confirmed(meta, record, ctx),
+        Payload::Published(record) => {
+            require(owned_by(&record.about, meta.party), "shared.not-yours", "about")?;
+            goods_status(&record.about, ctx, "about").map(|_| ())
+        }
         _ => Ok(()),
     }
 }
@@ -530,6 +534,16 @@ pub const RULES: &[Rule] = &[
         "supply-chain.correct-used",
         "Goods that were used or packed cannot be voided.",
         "CBV 2.0, error reason did_not_occur"
+    ),
+    rule!(
+        "supply-chain.published-form",
+        "A published value is canonical JSON of at most six levels.",
+        "protocol section 34"
+    ),
+    rule!(
+        "supply-chain.published-size",
+        "A published value is part of every statement about its goods, so it is small.",
+        "protocol section 34"
     ),
     rule!(
         "supply-chain.recalls-full",

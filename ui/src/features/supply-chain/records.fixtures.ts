@@ -56,5 +56,6 @@ export const SUPPLY_CHAIN_BODIES = {
   "supply-chain.corrected.1": { about: LOT, record: HASH, reason: "remeasured", quantity: QUANTITY, note: "New scale" },
   "supply-chain.recalled.1": { about: [LOT], hazard: "serious", reason: TEXT, instruction: TEXT },
   "supply-chain.recall-ended.1": { recall: HASH, about: [LOT], reason: "All came back" },
+  "supply-chain.published.1": { about: LOT, topic: "passport", value: null, travels: false },
   "supply-chain.confirmed.1": { about: LOT, record: HASH, partner: `partner:${M}:Y` },
 } satisfies Partial<Bodies>;
