@@ -6,6 +6,7 @@ pub(crate) mod parts;
 pub(crate) mod pieces;
 pub(crate) mod private;
 pub(crate) mod profiles;
+pub(crate) mod publications;
 mod reservations;
 pub mod subjects;
 pub(crate) mod submit;

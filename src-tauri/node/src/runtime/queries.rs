@@ -132,6 +132,22 @@ impl Node {
         })
     }
 
+    /// All of a subject's records of these kinds, oldest first. The others are not parsed.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn history_of_kinds(&self, subject: &Subject, kinds: &[systems::KindId]) -> Result<Vec<StoredRecord>> {
+        self.read(|store| {
+            let Some(row) = store.subject(subject)? else {
+                return Ok(Vec::new());
+            };
+            let numbers = store.record_numbers(row.number, 0, u32::MAX)?;
+            let mut found = store.stored_records(&store.numbers_naming_kinds(&numbers, kinds)?)?;
+            found.retain(|stored| kinds.iter().any(|kind| kind.text() == stored.record.kind().as_str()));
+            Ok(found)
+        })
+    }
+
     /// The confirmed entries of several subjects, each with its records, oldest first. Records that were signed together
     /// are stored together, so this reads far less than [`Node::history`] for each.
     ///

@@ -3,7 +3,6 @@
 use crate::error::NodeError;
 use crate::store::{Store, StoredRecord};
 use ledger::{Hash, Subject};
-use memchr::memmem::Finder;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use systems::projection::{Committed, ProjectionError, Source};
@@ -15,8 +14,6 @@ const MAX_SUBJECTS: usize = 50_000;
 const MAX_SCANNED_RECORDS: u64 = 500_000;
 /// Records that one request may parse.
 const MAX_PARSED_RECORDS: u64 = 100_000;
-/// Records fewer than this many apart are read in one pass, since they probably share a chunk.
-const NEARBY_RECORDS: u64 = 64;
 
 /// A view of the ledger in which each subject stays as it was first read, while blocks go on being committed.
 pub(super) struct LedgerSource<'a> {
@@ -71,30 +68,6 @@ impl<'a> LedgerSource<'a> {
         subjects.insert(subject.clone(), row.clone());
         Ok(row)
     }
-
-    /// Those of the records whose bytes name one of the kinds. Most records of a lot take from it, and need no parsing.
-    fn matching(&self, numbers: &[u64], kinds: &[KindId]) -> Result<Vec<u64>, ProjectionError> {
-        let member = Finder::new(br#""kind":""#);
-        let is_wanted = |line: &[u8]| {
-            let mut values = member.find_iter(line).map(|at| &line[at + member.needle().len()..]);
-            values.any(|value| kinds.iter().any(|kind| value.starts_with(kind.text().as_bytes())))
-        };
-        let (mut found, mut seen) = (Vec::new(), 0);
-        for near in numbers.chunk_by(|one, next| one < next && next - one < NEARBY_RECORDS) {
-            let (first, last) = (near[0], near[near.len() - 1]);
-            let scanned = self.store.for_each_line(first, last - first + 1, |number, line| {
-                if near.binary_search(&number).is_ok() {
-                    seen += 1;
-                    found.extend(is_wanted(line).then_some(number));
-                }
-            });
-            scanned.map_err(unreadable)?;
-        }
-        match seen == numbers.len() {
-            true => Ok(found),
-            false => Err(ProjectionError::Unreadable("a record is missing".to_owned())),
-        }
-    }
 }
 
 impl Source for LedgerSource<'_> {
@@ -113,7 +86,7 @@ impl Source for LedgerSource<'_> {
             return Err(ProjectionError::Unreadable(format!("records of {subject} are missing")));
         }
         if let Some(kinds) = kinds {
-            numbers = self.matching(&numbers, kinds)?;
+            numbers = self.store.numbers_naming_kinds(&numbers, kinds).map_err(unreadable)?;
         }
         spend(&self.parsable, numbers.len() as u64)?;
         let stored = self.store.stored_records(&numbers).map_err(unreadable)?;
