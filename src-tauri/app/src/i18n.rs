@@ -109,7 +109,16 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "receiving",
     "tracking",
     "trains",
-    "waybills"
+    "waybills",
+    "capture",
+    "conformity",
+    "impact",
+    "labels",
+    "mapping",
+    "passport",
+    "recall",
+    "serials",
+    "sightings"
 ];
 
 /// Returns a language's messages by key.
