@@ -18,6 +18,7 @@ pub(crate) mod recalls;
 pub(crate) mod receiving;
 pub(crate) mod rows;
 pub(crate) mod sales;
+pub(crate) mod serial_warnings;
 pub(crate) mod shipment_map;
 pub mod shipments;
 pub(crate) mod timeline;
