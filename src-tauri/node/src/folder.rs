@@ -70,12 +70,16 @@ impl DataFolder {
             options.mode(0o600);
         }
         let lock = options.open(&file).map_err(NodeError::io_at("open", &file))?;
-        let started = Instant::now();
+        let (mut started, mut has_asked) = (Instant::now(), false);
         while let Err(error) = lock.try_lock() {
             if let TryLockError::Error(error) = error {
                 return Err(NodeError::io_at("lock", &file)(error));
             }
             let holder = read_holder(&path).unwrap_or_default();
+            if holder.url.is_empty() && !std::mem::replace(&mut has_asked, true) {
+                crate::folder_link::ask_to_release(&path);
+                started = Instant::now();
+            }
             if !holder.url.is_empty() || started.elapsed() >= LOCK_TIMEOUT {
                 let pid = holder.pid;
                 return Err(NodeError::InUse { folder: path, pid });
