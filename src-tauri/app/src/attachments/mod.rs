@@ -7,15 +7,13 @@ use crate::api::{DocumentLine, DocumentsPage, DownloadStatus, GeneratedFile};
 use crate::core::contacts::{self, ContactCard};
 use crate::core::convert::saturating_u32;
 use crate::core::files::{self, write_new_file};
-use crate::core::keys::DECRYPTION_KEY;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
-use ledger::sealing::{RecipientSecret, SealError};
+use crate::records::documents::{attachment_index, decrypt, decryption_key};
 use ledger::{Hash, Party};
 use node::{Attachment, AttachmentIndex};
 use std::path::PathBuf;
-use std::sync::Arc;
 use systems::shared::goods::LocalText;
 
 /// Maximum documents listed, newest first.
@@ -23,23 +21,9 @@ const MAX_LISTED: usize = 200;
 /// Maximum numbered file names tried before reporting that the file exists.
 const MAX_NAME_ATTEMPTS: u32 = 1_000;
 
-/// Our document decryption key.
-fn decryption_key(workspace: &Workspace) -> Result<RecipientSecret> {
-    let keys = workspace.keys();
-    let keys = keys.as_ref().ok_or(ErrorCode::Locked)?;
-    keys.recipient_secret(DECRYPTION_KEY)
-        .ok_or_else(|| UserError::new(ErrorCode::DocumentsNoOwnKey))
-}
-
 /// The public key that peers encrypt documents to; `None` while the keystore is locked.
 pub(crate) fn encryption_key(workspace: &Workspace) -> Option<Hash> {
     decryption_key(workspace).ok().map(|secret| Hash(secret.public()))
-}
-
-fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>> {
-    workspace
-        .attachments()
-        .ok_or_else(|| UserError::new(ErrorCode::DocumentsOneSided))
 }
 
 /// All documents, newest first.
@@ -173,25 +157,6 @@ pub(crate) fn contents(workspace: &Workspace, record: &Hash) -> Result<Vec<(node
         Ok((document, content))
     };
     attached.map(open).collect()
-}
-
-/// Decrypts a locally stored document that is encrypted to us, or whose content key we were sent.
-fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>> {
-    let failed = |code: ErrorCode| UserError::new(code).with("value", name);
-    let attachments = attachment_index(workspace)?;
-    let sealed = attachments.documents().get(hash)?;
-    let sealed = sealed.ok_or_else(|| failed(ErrorCode::DocumentsNotHere))?;
-    let secret = decryption_key(workspace)?;
-    let mut opened = ledger::sealing::open(&sealed, &secret);
-    if matches!(opened, Err(SealError::NotForThisKey))
-        && let Some(key) = attachments.content_key(hash, &secret)?
-    {
-        opened = ledger::sealing::open_with_content_key(&sealed, &key);
-    }
-    opened.map_err(|error| match error {
-        SealError::NotForThisKey => failed(ErrorCode::DocumentsOtherKey),
-        _ => failed(ErrorCode::DocumentsDamaged),
-    })
 }
 
 /// The output path: an unused name in the given folder or in the downloads, or the given file path itself.

@@ -2,6 +2,7 @@
 
 pub mod compose;
 pub(crate) mod details;
+pub(crate) mod documents;
 pub(crate) mod parts;
 pub(crate) mod pieces;
 pub(crate) mod private;
