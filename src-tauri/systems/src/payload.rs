@@ -98,6 +98,7 @@ payloads! {
     RecallEnded(supply_chain::records::RecallEnded) = "supply-chain.recall-ended.1",
     GoodsConfirmed(supply_chain::records::Confirmed) = "supply-chain.confirmed.1",
     Published(supply_chain::records::Published) = "supply-chain.published.1",
+    SeriesMade(supply_chain::records::SeriesMade) = "supply-chain.series-made.1",
     ShipmentPlanned(logistics::records::ShipmentPlanned) = "logistics.shipment-planned.1",
     ShipmentAmended(Amendment<logistics::records::ShipmentPlanned>) = "logistics.shipment-amended.1",
     Packed(logistics::records::Packed) = "logistics.packed.1",

@@ -185,6 +185,7 @@ impl DisclosedGoods {
                 packed: 0,
                 place,
                 processed: false,
+                series: None,
                 singled: 0,
                 standing,
                 unit: facts.unit,

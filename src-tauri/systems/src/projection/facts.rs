@@ -3,7 +3,7 @@
 use crate::logistics::records::ExceptionCode;
 use crate::logistics::state::Stage;
 use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Quantity, Unit};
-use crate::supply_chain::records::{CertificateReference, Hazard};
+use crate::supply_chain::records::{CertificateReference, Hazard, SerialSeries};
 use ledger::disclosure::Statement;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -96,6 +96,10 @@ pub struct AttestedGoods {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(optional, as = "Option<Vec<AttestedPublication>>")]
     pub publications: Vec<AttestedPublication>,
+    /// A lot's series that are not withdrawn, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(optional, as = "Option<Vec<AttestedSeries>>")]
+    pub series: Vec<AttestedSeries>,
     /// The subject.
     #[ts(type = "string")]
     pub subject: Subject,
@@ -103,6 +107,16 @@ pub struct AttestedGoods {
     pub unit: Unit,
     /// A correction voided it: it was never made.
     pub void: bool,
+}
+
+/// Serial numbers of a lot.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct AttestedSeries {
+    /// The record that made it.
+    #[ts(type = "string")]
+    pub record: Hash,
+    /// Its range, or the root of its list.
+    pub series: SerialSeries,
 }
 
 /// The current value of one topic.

@@ -1,8 +1,8 @@
 //! States what an audience learns of products, lots and items, and walks what they were made from.
 
 use super::{
-    AttestedCertificate, AttestedGoods, AttestedInspection, AttestedMaterial, Committed, ProjectionError, Projector,
-    Result, content_key,
+    AttestedCertificate, AttestedGoods, AttestedInspection, AttestedMaterial, AttestedSeries, Committed,
+    ProjectionError, Projector, Result, content_key,
 };
 use crate::parties::records::Role;
 use crate::shared::context::{Entry, type_of};
@@ -24,6 +24,7 @@ const DESCRIBING_KINDS: &[KindId] = &[
     KindId::Recalled,
     KindId::RecallEnded,
     KindId::Published,
+    KindId::SeriesMade,
     KindId::Certified,
     KindId::CertificateRevoked,
 ];
@@ -52,6 +53,12 @@ impl GoodsHistory {
             State::Serial(item) => Some(item.founded),
             _ => None,
         }
+    }
+
+    /// Whether a record made one of its series.
+    pub(super) fn is_series(&self, record: Hash) -> bool {
+        let mut records = self.records.iter();
+        records.any(|one| matches!(one.payload, Payload::SeriesMade(_)) && one.record.id() == record)
     }
 
     fn origin(&self) -> Option<String> {
@@ -183,6 +190,7 @@ impl Projector<'_> {
             origin: history.origin().or_else(|| own_place?.country.clone()),
             product: product.filter(|product| product.owner() == subject.owner()).cloned(),
             publications: self.publications(subject)?,
+            series: self.series(&history),
             subject: subject.clone(),
             unit: facts.unit,
             void: history.founded().is_some_and(|founded| history.is_undone(founded)),
@@ -208,6 +216,24 @@ impl Projector<'_> {
             at: history.corrected_time(founded, at),
             supplier: maker.filter(|maker| *maker != PartyRef::Party(*made.record.party())),
         }))
+    }
+
+    fn series(&mut self, history: &GoodsHistory) -> Vec<AttestedSeries> {
+        let mut found: Vec<AttestedSeries> = Vec::new();
+        for one in &history.records {
+            match &one.payload {
+                Payload::SeriesMade(made) => found.push(AttestedSeries {
+                    record: one.record.id(),
+                    series: made.series.clone(),
+                }),
+                Payload::GoodsCorrected(correction) if history.is_series(correction.record) => {
+                    found.retain(|known| known.record != correction.record);
+                }
+                _ => continue,
+            }
+            self.reflect(one.height);
+        }
+        found
     }
 
     fn certificates(&mut self, history: &GoodsHistory) -> Vec<AttestedCertificate> {

@@ -120,6 +120,7 @@ impl Projector<'_> {
                     ..notice_of(NoticeKind::Recall, one)
                 })
             }
+            Payload::GoodsCorrected(correction) if history.is_series(correction.record) => None,
             Payload::GoodsCorrected(correction) => {
                 let of_production = history.founded() == Some(correction.record);
                 let is_voiding = of_production && correction.reason == CorrectionReason::DidNotOccur;

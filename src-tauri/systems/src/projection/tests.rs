@@ -397,3 +397,25 @@ fn newest_publication_is_shown_and_travels_without_its_author() {
     ];
     assert_eq!(refused, rules.map(Err));
 }
+
+#[test]
+fn series_is_shown_until_it_is_withdrawn_and_needs_set_2() {
+    let mut world = sewn();
+    let series = json!({"count": 7000, "range": {"prefix": "A", "first": 1, "digits": 4}});
+    let body = json!({"lot": LOT, "series": series});
+    world.must("series", "M", "supply-chain.series-made", body.clone());
+    let shown = |world: &World| {
+        let all = world.facts(LOT, "public").goods.into_iter().flat_map(|one| one.series);
+        json!(Vec::from_iter(all.map(|one| one.series)))
+    };
+    assert_eq!(shown(&world), json!([series]));
+    let before = world.statement(LOT, "public").changed;
+    let withdrawal = json!({"about": LOT, "record": "#series", "reason": "did-not-occur", "note": "Misprint"});
+    world.must("", "M", "supply-chain.corrected", withdrawal);
+    assert_eq!(shown(&world), json!([]));
+    assert!(world.statement(LOT, "public").changed > before);
+    assert!(world.facts(LOT, "public").notices.is_empty());
+    world.alliance.rules = crate::RuleSet::One;
+    let refused = world.submit("", "M", "supply-chain.series-made", body);
+    assert_eq!(refused.map_err(|violation| violation.rule), Err("shared.rule-set"));
+}

@@ -3,10 +3,12 @@
 mod goods;
 mod publication;
 mod quality;
+mod series;
 
 pub use goods::*;
 pub use publication::*;
 pub use quality::*;
+pub use series::*;
 
 use crate::shared::codes::Gtin;
 use crate::shared::context::{Result, Violation};

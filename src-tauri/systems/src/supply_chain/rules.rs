@@ -2,7 +2,7 @@
 
 use super::records::{
     Confirmed, Corrected, CorrectionReason, Inspected, LotMade, LotOutput, LotUse, Processed, RecallEnded, Recalled,
-    SerialMade,
+    SerialMade, SeriesMade,
 };
 use super::state::{GoodsStatus, LotState, MAX_AWAITING, MAX_OPEN_RECALLS, NetMass, ProductState, SerialState};
 use crate::shared::amendment::require_unchanged;
@@ -16,6 +16,9 @@ use crate::shared::stock;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 
+/// Series per lot, since each is part of every statement about it.
+const MAX_SERIES: u32 = 500;
+
 /// Validates a supply-chain record against the current state.
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
@@ -28,6 +31,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         }
         Payload::LotMade(record) => check_lot_made(record, ctx),
         Payload::SerialMade(record) => check_serial_made(meta, record, ctx),
+        Payload::SeriesMade(record) => check_series_made(meta, record, ctx),
         Payload::Processed(record) => check_processed(meta, record, ctx),
         Payload::InputsReserved(record) => check_reserved(meta, record, ctx),
         Payload::EventCaptured(record) => super::captured::check(meta, record, ctx),
@@ -102,7 +106,30 @@ fn check_serial_made(meta: &RecordMeta<'_>, record: &SerialMade, ctx: &Context<'
         "lot",
     )?;
     require(lot.left >= MILLION, "supply-chain.left", "lot").map_err(|violation| violation.with("left", 0))?;
+    require_units(lot, 1, lot.units(), "lot")?;
     require_not_before(record.at.time, lot.at, "at")
+}
+
+/// Requires a unit for each serial number of a lot, and for `more`. Without series the other rules imply it, as
+/// each item takes a unit, so rule set 1 is unchanged.
+fn require_units(lot: &LotState, more: u32, units: Option<u64>, field: &str) -> Result<()> {
+    let serials = lot.serials().saturating_add(more.into());
+    match units {
+        Some(units) if serials > units => {
+            let violation = Violation::new("supply-chain.series-units", field);
+            Err(violation.with("serials", serials).with("units", units))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn check_series_made(meta: &RecordMeta<'_>, record: &SeriesMade, ctx: &Context<'_>) -> Result<()> {
+    require(owned_by(&record.lot, meta.party), "shared.not-yours", "lot")?;
+    let lot = lot_state(&record.lot, ctx, "lot")?;
+    let count = lot.series.as_ref().map_or(0, |series| series.count);
+    require(count < MAX_SERIES, "supply-chain.series-full", "lot")
+        .map_err(|violation| violation.with("most", MAX_SERIES))?;
+    require_units(lot, record.series.count, lot.units(), "series.count")
 }
 
 /// The net mass of a lot, if one was declared.
@@ -297,6 +324,10 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
         return require(record.quantity.is_none(), "supply-chain.correct-quantity", "quantity");
     }
     let founded = match ctx.require_state(&record.about, "about")? {
+        State::Lot(lot) if lot.series.as_ref().is_some_and(|all| all.can_withdraw(&record.record)) => {
+            require(undone, "supply-chain.series-fixed", "reason")?;
+            record.record
+        }
         State::Lot(lot) => lot.founded,
         State::Serial(serial) => serial.founded,
         _ => return Err(Violation::subject_type("about")),
@@ -308,7 +339,7 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
         "record",
     )?;
     match ctx.require_state(&record.about, "about")? {
-        State::Lot(lot) => check_lot_correction(lot, record, undone),
+        State::Lot(lot) if lot.founded == founded => check_lot_correction(lot, record, undone),
         State::Serial(serial) => check_serial_correction(serial, record, undone),
         _ => Ok(()),
     }
@@ -326,6 +357,8 @@ fn check_lot_correction(lot: &LotState, record: &Corrected, undone: bool) -> Res
         let consumed = Quantity::from_millionths(consumed, lot.unit);
         return Err(Violation::new("supply-chain.correct-left", "quantity").with("gone", consumed));
     }
+    let units = lot.units().map(|_| (made / MILLION).unsigned_abs());
+    require_units(lot, 0, units, "quantity")?;
     require(
         !lot.processed || made <= lot.made,
         "supply-chain.correct-upwards",
@@ -544,6 +577,26 @@ pub const RULES: &[Rule] = &[
         "supply-chain.published-size",
         "A published value is part of every statement about its goods, so it is small.",
         "protocol section 34"
+    ),
+    rule!(
+        "supply-chain.series-form",
+        "A series is either a range or the root of a list.",
+        "protocol section 35"
+    ),
+    rule!(
+        "supply-chain.series-units",
+        "A counted lot has no more serial numbers than units.",
+        "protocol section 35"
+    ),
+    rule!(
+        "supply-chain.series-full",
+        "A lot has at most 500 series, as each is part of its statements.",
+        "protocol section 35"
+    ),
+    rule!(
+        "supply-chain.series-fixed",
+        "A series has no quantity, place or time to correct; it can only be withdrawn.",
+        "protocol section 35"
     ),
     rule!(
         "supply-chain.recalls-full",

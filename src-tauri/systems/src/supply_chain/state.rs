@@ -20,6 +20,8 @@ pub(crate) const MAX_OPEN_RECALLS: usize = 16;
 pub(crate) const MAX_AWAITING: usize = 8;
 /// Inspections stored individually; older ones are only counted.
 const MAX_STORED_INSPECTIONS: usize = 8;
+/// Series stored individually; older ones are only counted.
+const MAX_STORED_SERIES: usize = 8;
 
 /// The confirmations, inspections and recalls of a product, lot or item.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -109,6 +111,9 @@ pub struct LotState {
     pub place: StoredPlace,
     /// It is a processing output without an explained mass difference, so corrections may not increase it.
     pub processed: bool,
+    /// Its series, once it has had one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub series: Option<SeriesTally>,
     /// The amount serialised into items.
     pub singled: i64,
     /// Recalls and inspections.
@@ -119,6 +124,42 @@ pub struct LotState {
     pub used: i64,
     /// A correction voided it: it was never made.
     pub void: bool,
+}
+
+/// A summary of a lot's series.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SeriesTally {
+    /// How many series are not withdrawn.
+    pub count: u32,
+    /// RecordId and size of the newest, at most 8, oldest first: those that can still be withdrawn.
+    pub last: Vec<(Hash, u32)>,
+    /// The serial numbers in all of them.
+    pub serials: u64,
+}
+
+impl SeriesTally {
+    fn add(&mut self, record: Hash, serials: u32) {
+        self.count = self.count.saturating_add(1);
+        self.serials = self.serials.saturating_add(serials.into());
+        self.last.push((record, serials));
+        if self.last.len() > MAX_STORED_SERIES {
+            self.last.remove(0);
+        }
+    }
+
+    fn withdraw(&mut self, record: &Hash) {
+        if let Some(index) = self.last.iter().position(|(known, _)| known == record) {
+            self.count = self.count.saturating_sub(1);
+            self.serials = self.serials.saturating_sub(self.last.remove(index).1.into());
+        }
+    }
+
+    /// Whether a correction can withdraw the series that this record made.
+    #[must_use]
+    pub fn can_withdraw(&self, record: &Hash) -> bool {
+        self.last.iter().any(|(known, _)| known == record)
+    }
 }
 
 /// The net mass of a reference amount.
@@ -349,12 +390,27 @@ impl LotState {
             packed: 0,
             place,
             processed: false,
+            series: None,
             singled: 0,
             standing: GoodsStatus::default(),
             unit: quantity.unit,
             used: 0,
             void: false,
         }
+    }
+
+    /// How many serial numbers it has, in series and as items.
+    #[must_use]
+    pub fn serials(&self) -> u64 {
+        let in_series = self.series.as_ref().map_or(0, |series| series.serials);
+        in_series.saturating_add(self.items)
+    }
+
+    /// How many units were made, if it is counted in pieces, pairs or sets.
+    #[must_use]
+    pub fn units(&self) -> Option<u64> {
+        let is_counted = matches!(self.unit, Unit::H87 | Unit::PR | Unit::SET);
+        is_counted.then(|| (self.made / crate::shared::check::MILLION).unsigned_abs())
     }
 
     /// Creates a lot that was made, harvested or bought in.
@@ -423,6 +479,12 @@ impl LotState {
                 next.items = next.items.saturating_add(1);
             }
             Payload::GoodsCorrected(record) if record.record == self.founded => next.apply_correction(record),
+            Payload::GoodsCorrected(record) => {
+                if let Some(series) = &mut next.series {
+                    series.withdraw(&record.record);
+                }
+            }
+            Payload::SeriesMade(record) => next.series.get_or_insert_default().add(meta.id, record.series.count),
             _ => {}
         }
         next.standing.apply(&mut next.links, meta, payload, rules);

@@ -192,6 +192,40 @@ fn serialised_items() -> Scenario {
     )
 }
 
+fn series_scenario() -> Scenario {
+    let series = |label, who, lot: &str, series: Value, rule| {
+        let body = json!({"lot": format!("lot:@M:{lot}"), "series": series});
+        Step(label, who, "supply-chain.series-made", body, rule)
+    };
+    let range =
+        |count: u32, prefix: &str| json!({"count": count, "range": {"prefix": prefix, "first": 1, "digits": 4}});
+    let correct = |who, body, rule| Step("", who, "supply-chain.corrected", body, rule);
+    let withdrawal = correction_body("lot:@M:COVERS", "wrong", "did-not-occur");
+    let recount = |record| {
+        let body = correction_body("lot:@M:COVERS", record, "remeasured");
+        with_field(body, "quantity", amount(49, "H87"))
+    };
+    let item = |serial, rule| Step("", "M", "supply-chain.serial-made", serial_body(serial, "COVERS"), rule);
+    let mut steps = vec![
+        series("", "B", "COVERS", range(1, ""), "shared.not-yours"),
+        series("", "M", "COVERS", json!({"count": 1}), "supply-chain.series-form"),
+        series("", "M", "YARN", range(1_000_001, ""), "shared.range"),
+        item("1", ""),
+        series("", "M", "COVERS", range(50, "A"), "supply-chain.series-units"),
+        series("wrong", "M", "COVERS", range(49, "A"), ""),
+        item("2", "supply-chain.series-units"),
+        correct("M", recount("covers"), "supply-chain.series-units"),
+        correct("M", recount("wrong"), "supply-chain.series-fixed"),
+        correct("B", withdrawal.clone(), "supply-chain.correct-not-yours"),
+        correct("M", withdrawal.clone(), ""),
+        correct("M", withdrawal, "supply-chain.correct-unknown"),
+        series("", "M", "COVERS", json!({"count": 49, "root": "#covers"}), ""),
+    ];
+    steps.extend((0..500).map(|number| series("", "M", "YARN", range(1_000_000, &number.to_string()), "")));
+    steps.push(series("", "M", "YARN", range(1, ""), "supply-chain.series-full"));
+    scenario("a lot has no more serial numbers than units", steps)
+}
+
 fn processing_scenario() -> Scenario {
     let input = |value: i64| json!([{"lot": "lot:@M:YARN", "quantity": amount(value, "KGM")}]);
     let output = |number: &str, value: i64| json!([{"number": number, "product": "product:@M:COVER", "quantity": amount(value, "H87")}]);
@@ -429,6 +463,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
         malformed_records(),
         serialised_items(),
+        series_scenario(),
         processing_scenario(),
         super::captured::tests::scenario(),
         correction_scenario(),

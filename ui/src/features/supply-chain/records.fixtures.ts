@@ -57,5 +57,6 @@ export const SUPPLY_CHAIN_BODIES = {
   "supply-chain.recalled.1": { about: [LOT], hazard: "serious", reason: TEXT, instruction: TEXT },
   "supply-chain.recall-ended.1": { recall: HASH, about: [LOT], reason: "All came back" },
   "supply-chain.published.1": { about: LOT, topic: "passport", value: null, travels: false },
+  "supply-chain.series-made.1": { lot: LOT, series: { count: 50, range: { prefix: "A", first: 1, digits: 4 } } },
   "supply-chain.confirmed.1": { about: LOT, record: HASH, partner: `partner:${M}:Y` },
 } satisfies Partial<Bodies>;
