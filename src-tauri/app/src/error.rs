@@ -242,6 +242,8 @@ error_codes! {
     KeysWordsChecksum = "keys.words-checksum",
     KeysWordsCount = "keys.words-count",
     GoodsMany = "shared.goods-many",
+    LabelsBaseUrl = "labels.base-url",
+    LabelsNoBaseUrl = "labels.no-base-url",
     LabelsNoPrefix = "labels.no-prefix",
     LabelsOtherComputer = "labels.other-computer",
     LabelsPrefix = "labels.prefix",

@@ -1,0 +1,254 @@
+//! Reads the serial numbers of lots (protocol section 35). A *unit* is a lot and a serial number, whether that is part
+//! of a series or an item of its own.
+
+use super::serial_list::SerialList;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result};
+use crate::records::details::{Details, DetailsReader};
+use crate::records::documents;
+use crate::records::private::read_private_field;
+use crate::reference::gs1::escape;
+use ledger::{Hash, Subject};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+use systems::projection::AttestedSeries;
+use systems::shared::annotation::Annotation;
+use systems::shared::context::type_of;
+use systems::supply_chain::records::{MAX_SERIALS, SerialSeries};
+use systems::{KindId, Payload, State};
+
+/// Crockford's base 32, which has no I, L, O or U to misread.
+pub(crate) const CODE_ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+/// Characters of a hidden code: 40 bits.
+const CODE_LENGTH: usize = 8;
+
+/// The series of a lot that are not withdrawn, oldest first, our unconfirmed ones included.
+pub(crate) fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries>> {
+    if let Some(goods) = workspace.node.disclosed_goods(lot)? {
+        return Ok(goods.facts.map(|facts| facts.series).unwrap_or_default());
+    }
+    let has_series = |state: &State| matches!(state, State::Lot(lot) if lot.series.is_some());
+    if !workspace.pending_state(lot)?.is_some_and(|state| has_series(&state)) {
+        return Ok(Vec::new());
+    }
+    let kinds = [KindId::SeriesMade, KindId::GoodsCorrected];
+    let confirmed = workspace.node.history_of_kinds(lot, &kinds)?;
+    let mut pending = workspace.node.outbox()?;
+    pending.retain(|record| record.subjects().contains(lot));
+    let mut found: Vec<AttestedSeries> = Vec::new();
+    for record in confirmed.into_iter().map(|stored| stored.record).chain(pending) {
+        match Payload::parse(record.kind(), record.body_json())? {
+            Payload::SeriesMade(made) if found.iter().all(|known| known.record != record.id()) => {
+                found.push(AttestedSeries {
+                    record: record.id(),
+                    series: made.series,
+                });
+            }
+            // The only correction of a series withdraws it.
+            Payload::GoodsCorrected(correction) => found.retain(|known| known.record != correction.record),
+            _ => {}
+        }
+    }
+    Ok(found)
+}
+
+/// The lists that were read last, the newest at the end.
+#[derive(Default)]
+struct ListCache(Mutex<Vec<Arc<SerialList>>>);
+
+/// The name of the attachment that holds a list, one serial number on each line.
+pub(crate) fn list_file_name(root: &Hash) -> String {
+    format!("serials-{}.txt", hex::encode(&root.as_bytes()[..8]))
+}
+
+/// The list with this root; `None` if it is not on this computer, as another firm's never is. Needs the keys.
+pub(crate) fn list(workspace: &Workspace, lot: &Subject, root: &Hash) -> Result<Option<Arc<SerialList>>> {
+    let cache = workspace.extension::<ListCache>();
+    let mut cached = cache.0.lock();
+    if let Some(known) = cached.iter().find(|known| known.root() == *root) {
+        return Ok(Some(Arc::clone(known)));
+    }
+    let name = list_file_name(root);
+    let attached = workspace.attachments().into_iter().flat_map(|index| index.all());
+    for one in attached.filter(|one| one.document.name == name && Some(one.author) == lot.owner()) {
+        let content = match documents::decrypt(workspace, &one.document.hash, &name) {
+            Err(error) if error.code == ErrorCode::DocumentsNotHere => continue,
+            content => content?,
+        };
+        let list = Arc::new(SerialList::new(lot, String::from_utf8_lossy(&content).into_owned()));
+        if list.root() == *root {
+            while cached.iter().map(|known| known.count()).sum::<u32>() > MAX_SERIALS {
+                cached.remove(0);
+            }
+            cached.push(Arc::clone(&list));
+            return Ok(Some(list));
+        }
+    }
+    Ok(None)
+}
+
+/// Like [`list`], but an error if it is not here.
+pub(crate) fn require_list(workspace: &Workspace, lot: &Subject, root: &Hash) -> Result<Arc<SerialList>> {
+    list(workspace, lot, root)?.ok_or_else(|| ErrorCode::DocumentsNotHere.with("value", list_file_name(root)))
+}
+
+/// The serial numbers of a series, in the order of their labels.
+pub(crate) fn numbers(workspace: &Workspace, lot: &Subject, series: &SerialSeries) -> Result<Vec<String>> {
+    Ok(match (&series.range, &series.root) {
+        (Some(range), _) => (0..series.count).map(|position| range.serial(position)).collect(),
+        (None, Some(root)) => Vec::from_iter(require_list(workspace, lot, root)?.serials().map(str::to_owned)),
+        (None, None) => Vec::new(),
+    })
+}
+
+/// Whether a lot has a unit with some serial number.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Made {
+    /// Yes, in the series that this record made.
+    InSeries(Hash),
+    /// Yes, as an item that is not void.
+    AsItem(Subject),
+    /// No, though the lot may have others.
+    Never,
+    /// Only the lot's owner can tell: a list is not here, or it may be an item that we cannot read.
+    Undecided,
+}
+
+impl Made {
+    /// Whether the unit is known to exist.
+    pub(crate) fn is_made(&self) -> bool {
+        matches!(self, Self::InSeries(_) | Self::AsItem(_))
+    }
+}
+
+/// Looks for a serial number among a lot's series and items.
+pub(crate) fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> {
+    let mut is_decided = workspace.node.disclosed_goods(lot)?.is_none();
+    for one in series(workspace, lot)? {
+        let is_in_it = match (&one.series.range, &one.series.root) {
+            (Some(range), _) => Some(range.position(serial, one.series.count).is_some()),
+            (None, Some(root)) => list(workspace, lot, root)?.map(|list| list.contains(serial)),
+            (None, None) => None,
+        };
+        match is_in_it {
+            Some(true) => return Ok(Made::InSeries(one.record)),
+            Some(false) => {}
+            None => is_decided = false,
+        }
+    }
+    if let Some(item) = product_of(workspace, lot)?.and_then(|product| item_subject(lot, &product, serial))
+        && matches!(state(workspace, &item)?.as_deref(), Some(State::Serial(it)) if !it.void && it.links.contains(lot))
+    {
+        return Ok(Made::AsItem(item));
+    }
+    Ok(if is_decided { Made::Never } else { Made::Undecided })
+}
+
+/// The state of goods, from their disclosure or with the outbox applied.
+pub(crate) fn state(workspace: &Workspace, goods: &Subject) -> Result<Option<Arc<State>>> {
+    match workspace.node.disclosed_goods(goods)? {
+        Some(_) => workspace.try_state(goods),
+        None => workspace.pending_state(goods),
+    }
+}
+
+fn link(workspace: &Workspace, goods: &Subject, wanted: &str) -> Result<Option<Subject>> {
+    Ok(match state(workspace, goods)?.as_deref() {
+        Some(State::Lot(lot)) => lot.links.iter().find(|one| type_of(one) == wanted).cloned(),
+        Some(State::Serial(item)) => item.links.iter().find(|one| type_of(one) == wanted).cloned(),
+        _ => None,
+    })
+}
+
+/// The product of a lot or item.
+pub(crate) fn product_of(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>> {
+    link(workspace, goods, "product")
+}
+
+/// The lots of a product that we know.
+pub(crate) fn lots_of(workspace: &Workspace, product: &Subject) -> Result<Vec<Subject>> {
+    let mut lots = workspace.node.derived_from(product)?;
+    let pending = workspace.node.pending_entries()?.into_iter();
+    let pending = pending.filter(|(_, entry)| matches!(&*entry.state, State::Lot(lot) if lot.links.contains(product)));
+    lots.extend(pending.map(|(lot, _)| lot));
+    lots.retain(|lot| type_of(lot) == "lot");
+    lots.sort();
+    lots.dedup();
+    Ok(lots)
+}
+
+/// The part of a subject after its owner, percent-encoded.
+pub(crate) fn local_part(subject: &Subject) -> &str {
+    subject.as_str().rsplit(':').next().unwrap_or_default()
+}
+
+/// The subject that a unit has if it is an item.
+pub(crate) fn item_subject(lot: &Subject, product: &Subject, serial: &str) -> Option<Subject> {
+    let text = format!("item:{}:{}.{}", lot.owner()?, local_part(product), escape(serial));
+    text.parse().ok()
+}
+
+/// The lot and serial number of an item.
+pub(crate) fn unit_of(workspace: &Workspace, item: &Subject) -> Result<Option<(Subject, String)>> {
+    let product = product_of(workspace, item)?;
+    let serial = match &product {
+        Some(product) => local_part(item).strip_prefix(&format!("{}.", local_part(product))),
+        None => local_part(item).rsplit('.').next(),
+    };
+    Ok(link(workspace, item, "lot")?.zip(serial.map(ledger::ids::decode)))
+}
+
+/// The secret from which the hidden codes of a lot's units derive.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct CodeSecret {
+    pub(crate) secret: Hash,
+}
+
+impl Details for CodeSecret {
+    const NAME: &'static str = "code_secret";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+impl CodeSecret {
+    /// The hidden code of a unit, as it is printed: `7K2M-9QXD`.
+    pub(crate) fn code(&self, serial: &str) -> String {
+        // Only 40 bits of the hash are shown, so it cannot be extended.
+        let hash = Hash::of_parts(&[b"sealroad/hidden-code\n", self.secret.as_bytes(), serial.as_bytes()]);
+        let bytes = hash.as_bytes().iter().take(CODE_LENGTH);
+        let mut code: String = bytes
+            .map(|byte| char::from(CODE_ALPHABET[usize::from(byte % 32)]))
+            .collect();
+        code.insert(CODE_LENGTH / 2, '-');
+        code
+    }
+}
+
+/// The secrets of one of our lots: none if no label has a hidden code, several if two computers made one at once.
+pub(crate) fn code_secrets(workspace: &Workspace, lot: &Subject) -> Result<Vec<CodeSecret>> {
+    let versions = DetailsReader::new(workspace)?.versions::<CodeSecret>(lot)?;
+    let read = |record: &Hash| -> Result<CodeSecret> {
+        let secret = read_private_field::<CodeSecret>(workspace, record, CodeSecret::NAME)?;
+        secret.ok_or_else(|| ErrorCode::DetailsNotHere.into())
+    };
+    versions.iter().map(read).collect()
+}
+
+/// Whether a typed text is the hidden code of a unit of ours. Case, spaces, hyphens and look-alikes do not matter.
+pub(crate) fn is_hidden_code(workspace: &Workspace, lot: &Subject, serial: &str, typed: &str) -> Result<bool> {
+    // Hashes are compared, so that the time taken tells nothing of the code.
+    let digest = |text: &str| {
+        let plain: String = unicode_normalization::UnicodeNormalization::nfkc(text)
+            .filter(|one| one.is_alphanumeric())
+            .collect();
+        Hash::of(
+            plain
+                .to_uppercase()
+                .replace('O', "0")
+                .replace(['I', 'L'], "1")
+                .as_bytes(),
+        )
+    };
+    let (typed, secrets) = (digest(typed), code_secrets(workspace, lot)?);
+    Ok(secrets.iter().any(|secret| digest(&secret.code(serial)) == typed))
+}
