@@ -35,6 +35,14 @@ impl Node {
         self.views.derived_from(goods)
     }
 
+    /// The shipments that hold items of a lot, found without reading each item.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn shipments_of_items(&self, lot: &Subject) -> Result<Vec<Subject>> {
+        self.views.shipments_of_items(lot)
+    }
+
     /// Shows `goods` as disclosed, unless newer facts are known, and `readable` from their records again. Returns the
     /// subjects that changed. Like all derived data, the goods may be discarded when the node starts.
     ///

@@ -68,6 +68,11 @@ impl Views {
         self.read(|views| recalls::derived_from(views, goods))
     }
 
+    /// The shipments that hold items of a lot.
+    pub fn shipments_of_items(&self, lot: &Subject) -> Result<Vec<Subject>> {
+        self.read(|views| recalls::shipments_of_items(views, lot))
+    }
+
     /// Stores `goods`, forgets `readable`, whose rows come from the ledger again, and returns the subjects that changed.
     pub fn set_disclosed(
         &self,

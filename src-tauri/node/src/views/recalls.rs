@@ -30,12 +30,16 @@ pub fn insert_link(views: &Connection, derived: &Subject, source: &Subject) -> R
     Ok(())
 }
 
-/// Notes the sources of a new lot or item. An item reaches its product through its lot.
+/// Notes the sources of a new lot or item. An item reaches its product through its lot; a voided one has no source.
 pub fn link_sources(views: &Connection, subject: &Subject, state: &State) -> Result<()> {
     let sources: Vec<&Subject> = match state {
         State::Lot(lot) => links_of_type(&lot.links, "lot:")
             .chain(links_of_type(&lot.links, "product:"))
             .collect(),
+        State::Serial(item) if item.void => {
+            views.execute_cached("DELETE FROM sources WHERE derived = ?1", [subject.as_str()])?;
+            Vec::new()
+        }
         State::Serial(item) => links_of_type(&item.links, "lot:").collect(),
         _ => Vec::new(),
     };
@@ -96,6 +100,13 @@ pub fn inherit_recalls(views: &Connection, subject: &Subject, state: &State, row
 /// The subjects that are made of, or hold, `source`.
 pub fn derived_from(views: &Connection, source: &Subject) -> Result<Vec<Subject>> {
     query_subjects(views, "SELECT derived FROM sources WHERE source = ?1", source)
+}
+
+/// The shipments that hold items of a lot.
+pub fn shipments_of_items(views: &Connection, lot: &Subject) -> Result<Vec<Subject>> {
+    let sql = "SELECT DISTINCT packed.derived FROM sources AS items CROSS JOIN sources AS packed
+               ON packed.source = items.derived WHERE items.source = ?1 AND items.derived BETWEEN 'item:' AND 'item;'";
+    query_subjects(views, sql, lot)
 }
 
 /// The subjects whose rows must be written again, now that the column `recall` of this one has changed.

@@ -342,7 +342,7 @@ impl<'a> RowWriter<'a> {
         self.missing.borrow_mut().clear();
         self.sealed.borrow_mut().clear();
         let existing = self.existing_row(subject)?;
-        if existing.is_none() {
+        if existing.is_none() || matches!(&*entry.state, State::Serial(item) if item.void) {
             recalls::link_sources(self.views, subject, &entry.state)?;
         }
         self.link_reserved(&entry.state)?;
