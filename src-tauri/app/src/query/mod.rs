@@ -2,6 +2,7 @@
 
 pub(crate) mod amendment;
 pub(crate) mod billing;
+pub(crate) mod captured;
 pub(crate) mod catalog;
 pub(crate) mod codes;
 pub(crate) mod consignment;

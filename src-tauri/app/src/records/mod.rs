@@ -1,5 +1,6 @@
 //! Writes to the ledger: composes records, commits to their private fields and submits them.
 
+pub(crate) mod captured;
 pub mod compose;
 pub(crate) mod details;
 pub(crate) mod documents;

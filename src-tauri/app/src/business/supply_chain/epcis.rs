@@ -24,7 +24,9 @@ pub(crate) fn capture_document(workspace: &Workspace, records: &[DecodedRecord])
     let mut events = Vec::new();
     for decoded in records {
         match &decoded.payload {
-            Payload::EventCaptured(foreign) => events.push(foreign.event.clone()),
+            Payload::EventCaptured(foreign) => {
+                events.push(crate::records::captured::whole(workspace, &decoded.stored.record.id(), foreign)?.text);
+            }
             _ => events.extend(self::record_events(workspace, decoded)?.iter().map(Value::to_string)),
         }
     }

@@ -5,11 +5,12 @@ use super::table::{self, ReadOptions, Table};
 use super::{status, status_layout};
 use crate::api::StatusEvent;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::reference::epcis;
 use serde::Deserialize;
 
 /// The detected file type; a table is already parsed.
 pub(super) enum DetectedFile {
-    /// JSON that may be an EPCIS document.
+    /// JSON or XML that may be an EPCIS document.
     Epcis,
     /// A carrier's document of status events.
     Events(Vec<StatusEvent>),
@@ -33,7 +34,7 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
         SheetKind::from_name(requested).ok_or_else(|| ErrorCode::ImportKind.at("as").with("value", requested))
     });
     let wanted = wanted.transpose()?;
-    if matches!(first_content_byte(bytes), Some(b'{' | b'[')) {
+    if matches!(first_content_byte(bytes), Some(b'{' | b'[')) || epcis::is_document(bytes) {
         reject_sealroad_file(bytes)?;
         if requested.is_none_or(|kind| kind == SheetKind::Events.name())
             && let Some(events) = status::read_document(bytes)

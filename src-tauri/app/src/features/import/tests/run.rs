@@ -352,7 +352,7 @@ fn file_of_another_kind_is_identified() {
         (&evidence, None, "import.is-evidence"),
         (&evidence, Some("products"), "import.is-evidence"),
         (&anchor, Some("epcis"), "import.is-anchor"),
-        (b"<epcis:EPCISDocument/>", None, "import.is-xml"),
+        (b"<Invoice/>", None, "import.is-xml"),
         (b"\x89PNG\r\n\x1a\n\0\0", None, "import.kind"),
         (b"%PDF-1.7", Some("products"), "import.kind"),
     ];

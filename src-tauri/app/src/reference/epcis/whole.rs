@@ -1,0 +1,114 @@
+//! An event that stands alone, with the context of its document and its hash.
+
+use super::members::{to_text, values};
+use ledger::Hash;
+use systems::supply_chain::formats::epcis::{Context, Event, EventSummary, Json, event_hash, prehash, summarise};
+
+/// A valid event with all that it names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct WholeEvent {
+    /// Its JSON with a `@context`, without white space.
+    pub(crate) text: String,
+    /// Its event hash, `ni:///sha-256;…?ver=CBV2.0`.
+    pub(crate) hash: String,
+    /// Its normalised fields.
+    pub(crate) summary: EventSummary,
+}
+
+impl WholeEvent {
+    /// `None` unless the JSON is one valid event.
+    pub(crate) fn new(json: Json) -> Option<Self> {
+        let (event, context) = (Event::new(json, None).ok()?, Context::default());
+        Some(Self {
+            text: to_text(event.json()),
+            hash: published_hash(&event).unwrap_or_else(|| event_hash(&event, &context)),
+            summary: summarise(&event, &context),
+        })
+    }
+
+    /// Its JSON, parsed again on each call.
+    pub(crate) fn json(&self) -> Json {
+        Json::parse(self.text.as_bytes()).unwrap_or(Json::Null)
+    }
+
+    /// A simple value of its `ilmd` by local name, such as `lotNumber`. Systems disagree about the namespace.
+    pub(crate) fn ilmd(&self, local: &str) -> Option<String> {
+        let extensions = Json::parse(self.summary.extensions.as_bytes()).ok()?;
+        let is_named = |name: &str| {
+            let space = name.strip_suffix(local);
+            space.is_some_and(|space| space.ends_with([':', '/', '#']) || space == "urn:epcglobal:cbv:mda")
+        };
+        let mut members = extensions.get("ilmd")?.members().iter();
+        let (_, value) = members.find(|(name, _)| is_named(name))?;
+        Some(value.text()?.trim().to_owned())
+    }
+}
+
+/// The event with its document's `@context` before its own.
+pub(super) fn with_context(event: &Json, of_document: Option<&Json>) -> Json {
+    let Some(of_document) = of_document else {
+        return event.clone();
+    };
+    let context = match event.get("@context") {
+        Some(own) => Json::Array([values(of_document), values(own)].concat()),
+        None => of_document.clone(),
+    };
+    let others = event.members().iter().filter(|(name, _)| name != "@context").cloned();
+    Json::Object([("@context".to_owned(), context)].into_iter().chain(others).collect())
+}
+
+/// The hash of an event with `bizRules` in a sensor report; `None` for any other.
+///
+/// CBV 2.0 gives that member no place. The published vectors hash it with the extensions, whereas the frozen rule that
+/// names an event's subject leaves it in its report.
+fn published_hash(event: &Event) -> Option<String> {
+    let context = Context::default().extended_by(event.json());
+    event.json().get("sensorElementList")?;
+    let mut json = event.json().clone();
+    let elements = list_mut(&mut json, "sensorElementList").iter_mut();
+    let moved = sorted_under("sensorElementList", elements.map(|one| take_rules(one, &context)));
+    if moved.is_empty() {
+        return None;
+    }
+    let encode = |json: Json| Some(prehash(&Event::new(json, None).ok()?, &context));
+    // These sort after `sensorElementList`.
+    let is_later = |name: &str| name == "sourceList" || name.contains(':');
+    let earlier = json.members().iter().filter(|(name, _)| !is_later(name)).cloned();
+    let before = encode(Json::Object(earlier.collect()))?;
+    let all = encode(json)?;
+    let digest = Hash::of(format!("{before}{moved}{}", all.strip_prefix(&before)?).as_bytes());
+    Some(format!("ni:///sha-256;{}?ver=CBV2.0", hex::encode(digest.0)))
+}
+
+/// Removes `bizRules` from the reports of a sensor element, and returns their canonical text.
+fn take_rules(element: &mut Json, context: &Context) -> String {
+    let rules = list_mut(element, "sensorReport").iter_mut().filter_map(|report| {
+        let Json::Object(members) = report else { return None };
+        let (_, value) = members.remove(members.iter().position(|(name, _)| name == "bizRules")?);
+        Some(format!("sensorReportbizRules={}", canonical_id(value.text()?, context)))
+    });
+    sorted_under("sensorElement", rules)
+}
+
+/// An identifier as the hash has it: expanded, and a GS1 key as its canonical Digital Link.
+pub(crate) fn canonical_id(id: &str, context: &Context) -> String {
+    let expanded = context.expand(id.trim());
+    systems::shared::codes::normalise(&expanded).unwrap_or(expanded)
+}
+
+fn sorted_under(name: &str, texts: impl Iterator<Item = String>) -> String {
+    let mut texts: Vec<String> = texts.collect();
+    texts.sort();
+    match texts.concat() {
+        text if text.is_empty() => text,
+        text => format!("{name}{text}"),
+    }
+}
+
+fn list_mut<'a>(object: &'a mut Json, list: &str) -> &'a mut [Json] {
+    let Json::Object(members) = object else { return &mut [] };
+    match members.iter_mut().find(|(name, _)| name == list) {
+        Some((_, Json::Array(elements))) => elements,
+        _ => &mut [],
+    }
+}
