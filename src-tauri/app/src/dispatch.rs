@@ -40,7 +40,7 @@ use crate::query::catalog;
 use crate::query::eta;
 use crate::query::sales::{customer_terms, order_sheet};
 use crate::query::tracking::status_log;
-use crate::query::{trace, views};
+use crate::query::{impact, trace, views};
 use crate::reference::{gazetteer, tariff};
 use serde::Serialize;
 use serde_json::Value;
@@ -172,7 +172,8 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             language,
         } => to_json(lists::export(&*workspace()?, &query, format, &language)?),
         Call::Open { subject } => to_json(detail::open(&*workspace()?, &subject)?),
-        Call::Trace { subject } => to_json(trace::trace(&*workspace()?, &subject)?),
+        Call::Trace { subject, whole } => to_json(trace::trace(&*workspace()?, &subject, whole == Some(true))?),
+        Call::RecallImpact { scope } => to_json(impact::impact(&*workspace()?, &scope)?),
         Call::Parties {} => to_json(views::party_views(&*workspace()?)?),
         Call::ErasePreview { subject, contact } => {
             to_json(sealed::preview_erasure(&*workspace()?, &subject, contact.as_deref())?)

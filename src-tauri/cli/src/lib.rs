@@ -22,10 +22,12 @@ mod network;
 mod output;
 mod print;
 mod print_transport;
+mod recall;
 mod record_effects;
 mod repair;
 mod serve;
 mod story;
+mod trace;
 mod validator;
 mod verify;
 
@@ -132,6 +134,10 @@ enum Command {
     Export(import_export::ExportArgs),
     /// Write a trade or transport document as PDF or XLSX, or all of a shipment's as ZIP.
     Print(print::PrintArgs),
+    /// Show what goods were made from and where they went.
+    Trace(trace::TraceArgs),
+    /// Find every lot, unit and holder that faulty goods have reached.
+    Recall(recall::RecallArgs),
     /// Import the status of shipments unattended, from a watched folder and from carriers' DCSA endpoints.
     Feeds(feeds::FeedsArgs),
     /// Create or join a network, list its validators, and vote.
@@ -335,6 +341,8 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Template(template) => import_export::write_template(context, &template),
         Command::Export(export) => import_export::export(context, &export),
         Command::Print(args) => print::run(context, &args),
+        Command::Trace(args) => trace::run(context, &args),
+        Command::Recall(args) => recall::run(context, &args),
         Command::Feeds(args) => feeds::run(context, &args),
         Command::Network { command } => network::run(context, command),
         Command::Documents { command } => documents::run(context, &command),

@@ -105,6 +105,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
     let mut calls = vec![
         json!({ "call": "open", "subject": subject }),
         json!({ "call": "trace", "subject": subject }),
+        json!({ "call": "recall-impact", "scope": { "subjects": [subject] } }),
         json!({ "call": "temperature", "subject": subject }),
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),
         json!({ "call": "audiences", "subject": subject }),

@@ -22,6 +22,7 @@ export interface Replies {
   list: G.Rows;
   open: G.Detail;
   trace: G.Trace;
+  "recall-impact": G.RecallImpact;
   parties: G.PartyView[];
   "erase-preview": G.ErasurePreview;
   erase: G.ErasureLine[];

@@ -186,6 +186,15 @@ pub enum Call {
     Trace {
         /// The subject.
         subject: String,
+        /// True for all nodes, however many.
+        #[serde(default)]
+        #[ts(optional)]
+        whole: Option<bool>,
+    },
+    /// What a recall would reach; nothing is signed. → [`RecallImpact`]
+    RecallImpact {
+        /// The faulty goods.
+        scope: RecallScope,
     },
     /// Parties and partners for pick lists. → `PartyView[]`
     Parties {},

@@ -189,6 +189,7 @@ struct Graph<'a> {
     steps: BTreeMap<Subject, i32>,
     /// The sum of all flows between two subjects.
     edges: BTreeMap<(Subject, Subject), Flow>,
+    limit: usize,
     truncated: bool,
 }
 
@@ -215,7 +216,7 @@ impl Graph<'_> {
             for flow in next(self.workspace, &subject)? {
                 let neighbour = if direction < 0 { &flow.from } else { &flow.to };
                 if !self.steps.contains_key(neighbour) {
-                    if self.steps.len() >= MAX_NODES {
+                    if self.steps.len() >= self.limit {
                         self.truncated = true;
                         continue;
                     }
@@ -244,7 +245,7 @@ fn trace_edge(flow: Flow) -> TraceEdge {
 }
 
 /// Returns the graph around a subject in both directions.
-pub(crate) fn trace(workspace: &Workspace, subject: &str) -> Result<Trace> {
+pub(crate) fn trace(workspace: &Workspace, subject: &str, is_whole: bool) -> Result<Trace> {
     let subject = parse_subject(subject)?;
     if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
@@ -253,6 +254,7 @@ pub(crate) fn trace(workspace: &Workspace, subject: &str) -> Result<Trace> {
         workspace,
         steps: BTreeMap::from([(subject.clone(), 0)]),
         edges: BTreeMap::new(),
+        limit: if is_whole { usize::MAX } else { MAX_NODES },
         truncated: false,
     };
     graph.walk(&subject, -1)?;

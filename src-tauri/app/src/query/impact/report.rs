@@ -1,0 +1,276 @@
+//! Turns the accounts of the affected lots into the lists of lots and holders.
+
+use super::balance::{Account, Balance, Carrier};
+use super::reach::{Reach, ReachedLot};
+use super::scope::Faulty;
+use super::snapshot::{Snapshot, link};
+use crate::api::{
+    GapCode, HolderRole, ImpactGap, ImpactGoods, ImpactHolder, ImpactLine, ImpactLot, ImpactShipment, ImpactStage,
+    ImpactTotal, RecallImpact,
+};
+use crate::core::convert::any_language;
+use crate::error::Result;
+use crate::query::names;
+use crate::query::serials::{self, local_part};
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use systems::State;
+use systems::logistics::state::Stage;
+use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::shared::places::localised_name;
+use systems::supply_chain::records::SerialSeries;
+use systems::view::Row;
+
+fn number_of(subject: &Subject) -> String {
+    Row::from_subject(subject).number
+}
+
+/// The serial numbers of the items that entered an account and did not leave it.
+fn held_serials(account: &Account, product: Option<&Subject>) -> Vec<String> {
+    // An item's number is `ARTICLE.SERIAL`.
+    let prefix = product.map(|product| format!("{}.", local_part(product)));
+    let gone: HashSet<&Subject> = account.items_out.iter().collect();
+    let held = account.items_in.iter().filter(|item| !gone.contains(item));
+    let serial = |item: &Subject| {
+        let number = local_part(item);
+        let short = prefix.as_ref().and_then(|prefix| number.strip_prefix(prefix.as_str()));
+        ledger::ids::decode(short.unwrap_or(number))
+    };
+    let mut serials: Vec<String> = held.map(serial).collect();
+    serials.sort();
+    serials
+}
+
+/// The sum of quantities of one lot or product.
+fn sum<'a>(quantities: impl Iterator<Item = &'a Quantity>, unit: Unit) -> Quantity {
+    let amounts = quantities.map(|quantity| quantity.millionths_in(unit));
+    Quantity::from_millionths(amounts.fold(0, i64::saturating_add), unit)
+}
+
+fn totals(lines: &[ImpactLine]) -> Vec<ImpactTotal> {
+    let mut by_product: BTreeMap<(&str, &str, Unit), Vec<&ImpactLine>> = BTreeMap::new();
+    for line in lines {
+        let goods = &line.goods;
+        // Lots of undisclosed products are not added up.
+        let product = if goods.product.is_empty() {
+            &goods.lot
+        } else {
+            &goods.product
+        };
+        let key = (goods.article.as_str(), product.as_str(), line.quantity.unit);
+        by_product.entry(key).or_default().push(line);
+    }
+    let totals = by_product.into_iter().map(|((_, _, unit), lines)| ImpactTotal {
+        product: lines[0].goods.product.clone(),
+        article: lines[0].goods.article.clone(),
+        name: lines[0].goods.name.clone(),
+        quantity: sum(lines.iter().map(|line| &line.quantity), unit),
+    });
+    totals.collect()
+}
+
+struct Report<'a> {
+    snapshot: &'a Snapshot<'a>,
+    balance: &'a Balance,
+    shipments: BTreeMap<&'a Subject, ImpactShipment>,
+    /// Each holder's lines, and whether any of them is not a return.
+    lines: BTreeMap<PartyRef, (Vec<ImpactLine>, bool)>,
+    gaps: BTreeSet<(GapCode, Subject)>,
+}
+
+impl<'a> Report<'a> {
+    fn add_shipment(&mut self, subject: &'a Subject, carrier: &Carrier) -> Result<()> {
+        let (row, state) = (names::row(self.snapshot.workspace, subject)?, &carrier.state);
+        if row.discrepancy.is_some_and(|found| found.shortage) {
+            self.gaps.insert((GapCode::Shortage, subject.clone()));
+        }
+        let departed = row.transport.and_then(|transport| transport.departed);
+        let orders = state.tells.iter().skip(state.held.len());
+        let shipment = ImpactShipment {
+            subject: row.subject,
+            number: row.number,
+            consignor: names::id_of(&state.consignor),
+            reference: row.reference,
+            orders: orders.map(number_of).collect(),
+            destination: localised_name(&state.destination),
+            day: departed.or_else(|| Some(carrier.packed_on.to_string())),
+            delivered: self.snapshot.delivered_on(subject, state)?.map(|day| day.to_string()),
+        };
+        self.shipments.insert(subject, shipment);
+        Ok(())
+    }
+
+    fn goods(&self, subject: &Subject, product: Option<&Subject>) -> Result<ImpactGoods> {
+        let state = product.map(|product| self.snapshot.state(product));
+        let name = match state.transpose()?.flatten().as_deref() {
+            Some(State::Product(product)) => product.name.clone(),
+            _ => names::row(self.snapshot.workspace, subject)?.name,
+        };
+        Ok(ImpactGoods {
+            lot: subject.to_string(),
+            number: number_of(subject),
+            product: product.map(Subject::to_string).unwrap_or_default(),
+            article: product.map(number_of).unwrap_or_default(),
+            name,
+        })
+    }
+
+    fn series(&self, subject: &Subject, lot: &ReachedLot) -> Result<Vec<SerialSeries>> {
+        // The state of a disclosed lot does not count its series.
+        let may_have = !self.snapshot.is_ours(subject) || lot.state.as_ref().is_some_and(|lot| lot.series.is_some());
+        if !(lot.is_whole && may_have) {
+            return Ok(Vec::new());
+        }
+        let found = serials::series(self.snapshot.workspace, subject)?;
+        Ok(found.into_iter().map(|one| one.series).collect())
+    }
+
+    /// Who has the goods of an account, and at which stage.
+    fn locate(&self, shipment: Option<&Subject>, account: &Account) -> (PartyRef, ImpactStage) {
+        let Some(Carrier { state, .. }) = shipment.and_then(|shipment| self.balance.shipments.get(shipment)) else {
+            return (PartyRef::Party(self.snapshot.us), ImpactStage::Stock);
+        };
+        let stage = match state.stage {
+            Stage::Planned | Stage::Packed | Stage::Cancelled => ImpactStage::Packed,
+            Stage::UnderWay | Stage::AtPlace => ImpactStage::InTransit,
+            Stage::Delivered if account.is_return => ImpactStage::Returned,
+            Stage::Delivered if self.snapshot.is_us(&state.consignee) => ImpactStage::Stock,
+            Stage::Delivered => ImpactStage::Delivered,
+        };
+        (state.consignee.clone(), stage)
+    }
+
+    /// Adds a lot's lines to their holders. None for another firm's lot that never came our way, unless it is faulty.
+    fn add_lot(&mut self, subject: &Subject, lot: &ReachedLot) -> Result<Option<ImpactLot>> {
+        let balance = self.balance;
+        let booked = balance.lots.get(subject);
+        if booked.is_none() && lot.tier > 0 {
+            return Ok(None);
+        }
+        let state = lot.state.as_ref();
+        let product = state.and_then(|state| link(&state.links, "product"));
+        let goods = self.goods(subject, product)?;
+        let unit = state.map(|state| state.unit).or(booked.and_then(|booked| booked.unit));
+        let quantity = |amount: i64| Quantity::from_millionths(amount, unit.unwrap_or(Unit::H87));
+        let (own, series) = (self.snapshot.is_ours(subject), self.series(subject, lot)?);
+        let mut units: u64 = series.iter().filter(|_| own).map(|one| u64::from(one.count)).sum();
+        let (mut at, mut used) = (BTreeMap::<ImpactStage, i64>::new(), 0_i64);
+        for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
+            let (holder, stage) = self.locate(shipment.as_ref(), account);
+            let held = account.received - account.returned - account.passed_on - account.used;
+            let line = ImpactLine {
+                goods: goods.clone(),
+                stage,
+                shipment: shipment.as_ref().and_then(|one| self.shipments.get(one)).cloned(),
+                received: quantity(account.received),
+                returned: quantity(account.returned),
+                passed_on: quantity(account.passed_on),
+                used: quantity(account.used),
+                quantity: quantity(held),
+                serials: held_serials(account, product),
+            };
+            let total = at.entry(stage).or_default();
+            *total = total.saturating_add(held);
+            used = used.saturating_add(account.used);
+            units += line.serials.len() as u64;
+            // An empty shelf of our own is not worth a line.
+            if held > 0 || !self.snapshot.is_us(&holder) {
+                let (lines, is_customer) = self.lines.entry(holder).or_default();
+                lines.push(line);
+                *is_customer |= !account.is_return;
+            }
+        }
+        let at_stage = |stage| quantity(at.get(&stage).copied().unwrap_or_default());
+        Ok(Some(ImpactLot {
+            goods,
+            own,
+            tier: lot.tier,
+            made: state.map(|state| Snapshot::made_on(state, lot.founding.as_ref()).to_string()),
+            whole: lot.is_whole,
+            quantity: quantity(at.values().copied().fold(used, i64::saturating_add)),
+            stock: at_stage(ImpactStage::Stock),
+            used: quantity(used),
+            packed: at_stage(ImpactStage::Packed),
+            in_transit: at_stage(ImpactStage::InTransit),
+            delivered: at_stage(ImpactStage::Delivered),
+            returned: at_stage(ImpactStage::Returned),
+            series,
+            units,
+        }))
+    }
+
+    fn holders(&mut self) -> Result<Vec<ImpactHolder>> {
+        let (workspace, mut holders) = (self.snapshot.workspace, Vec::new());
+        for (who, (mut lines, is_customer)) in std::mem::take(&mut self.lines) {
+            lines.sort_by_cached_key(|line| {
+                let shipment = line.shipment.as_ref().map(|one| (one.day.clone(), one.number.clone()));
+                (shipment, line.goods.number.clone())
+            });
+            holders.push(ImpactHolder {
+                id: names::id_of(&who),
+                name: names::display_name(workspace, &who)?,
+                country: names::row(workspace, &names::subject_of(&who))?.country,
+                role: match (self.snapshot.is_us(&who), is_customer) {
+                    (true, _) => HolderRole::Own,
+                    (false, true) => HolderRole::Customer,
+                    (false, false) => HolderRole::Supplier,
+                },
+                totals: totals(&lines),
+                lines,
+            });
+        }
+        holders.sort_by_cached_key(|holder| (holder.role, any_language(&holder.name).to_lowercase()));
+        Ok(holders)
+    }
+}
+
+/// The fewest of our goods whose recall all our affected goods inherit.
+fn to_be_named(snapshot: &Snapshot<'_>, faulty: &Faulty, reach: &Reach) -> Vec<String> {
+    let products = faulty.products.iter().filter(|product| snapshot.is_ours(product));
+    let mut about: BTreeSet<&Subject> = products.collect();
+    for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
+        let product = lot.state.as_ref().and_then(|state| link(&state.links, "product"));
+        if !lot.is_whole {
+            about.extend(&lot.items);
+        } else if !reach.inheriting.contains(subject) && !product.is_some_and(|product| about.contains(product)) {
+            about.insert(subject);
+        }
+    }
+    about.into_iter().map(Subject::to_string).collect()
+}
+
+pub(super) fn build(
+    snapshot: &Snapshot<'_>,
+    faulty: &Faulty,
+    reach: &Reach,
+    balance: &Balance,
+) -> Result<RecallImpact> {
+    let mut report = Report {
+        snapshot,
+        balance,
+        shipments: BTreeMap::new(),
+        lines: BTreeMap::new(),
+        gaps: reach.gaps.union(&balance.gaps).cloned().collect(),
+    };
+    for (subject, carrier) in &balance.shipments {
+        report.add_shipment(subject, carrier)?;
+    }
+    let mut lots = Vec::new();
+    for (subject, lot) in &reach.lots {
+        lots.extend(report.add_lot(subject, lot)?);
+    }
+    lots.sort_by_cached_key(|lot| (lot.tier, lot.goods.number.clone()));
+    let holders = report.holders()?;
+    let gaps = report.gaps.iter().map(|(code, subject)| ImpactGap {
+        code: *code,
+        subject: subject.to_string(),
+        number: number_of(subject),
+    });
+    Ok(RecallImpact {
+        about: to_be_named(snapshot, faulty, reach),
+        lots,
+        holders,
+        gaps: gaps.collect(),
+        unconfirmed: snapshot.is_unconfirmed(),
+    })
+}
