@@ -21,6 +21,7 @@ use crate::features::feeds;
 use crate::features::lists;
 use crate::features::packing;
 use crate::features::papers;
+use crate::features::passport;
 use crate::features::receiving;
 use crate::features::sales;
 use crate::features::sealed;
@@ -273,6 +274,17 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::PaperSet { shipment, language } => {
             to_json(papers::whole_set(&*workspace()?, &shipment, language.as_deref())?)
         }
+        Call::Passport { subject } => to_json(passport::status(&*workspace()?, &subject)?),
+        Call::PassportSave {
+            product,
+            content,
+            picture,
+        } => to_json(passport::content::save(&*workspace()?, &product, &content, picture)?),
+        Call::PassportJourney { lot, shipments } => {
+            to_json(passport::journey::choose(&*workspace()?, &lot, &shipments)?)
+        }
+        Call::PassportFile { subject, serial } => to_json(passport::file(&*workspace()?, &subject, serial.as_deref())?),
+        Call::PassportPublish(request) => to_json(passport::site::publish(&*workspace()?, &request)?),
         Call::Letterhead {} => to_json(papers::letterhead::read(&*workspace()?)?),
         Call::LetterheadSave { letterhead } => to_json(papers::letterhead::save(&*workspace()?, &letterhead)?),
         Call::ImportPreview {

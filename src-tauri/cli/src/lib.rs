@@ -20,6 +20,7 @@ mod migrate;
 mod monitoring;
 mod network;
 mod output;
+mod passport;
 mod print;
 mod print_transport;
 mod recall;
@@ -134,6 +135,11 @@ enum Command {
     Export(import_export::ExportArgs),
     /// Write a trade or transport document as PDF or XLSX, or all of a shipment's as ZIP.
     Print(print::PrintArgs),
+    /// Make product passports: web pages that verify goods in the reader's browser.
+    Passport {
+        #[command(subcommand)]
+        command: passport::PassportCommand,
+    },
     /// Show what goods were made from and where they went.
     Trace(trace::TraceArgs),
     /// Find every lot, unit and holder that faulty goods have reached.
@@ -343,6 +349,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Print(args) => print::run(context, &args),
         Command::Trace(args) => trace::run(context, &args),
         Command::Recall(args) => recall::run(context, &args),
+        Command::Passport { command } => passport::run(context, &command),
         Command::Feeds(args) => feeds::run(context, &args),
         Command::Network { command } => network::run(context, command),
         Command::Documents { command } => documents::run(context, &command),

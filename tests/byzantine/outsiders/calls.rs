@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 /// The calls that read nothing from the ledger, or that change something.
 const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample step-into unlock tariff places locate \
     letterhead-save \
+    passport-save passport-journey passport-publish \
     feeds-check feed-folder feed-save feed-remove \
     sscc-save \
     status-resolve \
@@ -109,6 +110,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "temperature", "subject": subject }),
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),
         json!({ "call": "audiences", "subject": subject }),
+        json!({ "call": "passport", "subject": subject }),
+        json!({ "call": "passport-file", "subject": subject }),
         json!({ "call": "export", "subject": subject, "record": null, "as": "evidence", "for": "public" }),
         json!({ "call": "search", "text": subject, "limit": 100 }),
         json!({ "call": "verify-code", "code": subject }),

@@ -15,6 +15,7 @@ const LEDGER_CALLS = [
   "trace",
   "paper-options",
   "letterhead",
+  "passport",
   "packing-list",
   "shipment-map",
   "temperature",

@@ -52,6 +52,11 @@ export interface Replies {
   "status-report": G.GeneratedFile;
   "sscc-settings": G.SsccSettings;
   "sscc-save": G.SsccSettings;
+  passport: G.PassportStatus;
+  "passport-save": G.SignResult;
+  "passport-journey": G.SignResult;
+  "passport-file": G.GeneratedFile;
+  "passport-publish": G.PassportSite;
   letterhead: G.LetterheadSettings;
   "letterhead-save": G.SignResult;
   "import-preview": G.ImportPreview;

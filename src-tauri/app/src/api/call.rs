@@ -390,6 +390,36 @@ pub enum Call {
         #[ts(optional)]
         take_over: Option<bool>,
     },
+    /// The passport of one of our products or lots. → [`PassportStatus`]
+    Passport {
+        /// The product or lot.
+        subject: String,
+    },
+    /// Sign what a product's passport says. → [`SignResult`]
+    PassportSave {
+        /// The product.
+        product: String,
+        /// All of it.
+        content: PassportContent,
+        /// A new picture, base64, or empty to remove it. None: keep it.
+        picture: Option<String>,
+    },
+    /// Sign whose routes a lot's passport shows. → [`SignResult`]
+    PassportJourney {
+        /// The lot.
+        lot: String,
+        /// Shipments of it.
+        shipments: Vec<String>,
+    },
+    /// A passport as one HTML file. → [`GeneratedFile`]
+    PassportFile {
+        /// A product, lot or item.
+        subject: String,
+        /// One serial number of the lot.
+        serial: Option<String>,
+    },
+    /// Write passports as a static site. → [`PassportSite`]
+    PassportPublish(PassportSiteRequest),
     /// Our logo, stamp, signature and standard texts. → [`LetterheadSettings`]
     Letterhead {},
     /// Sign a new letterhead. → [`SignResult`]

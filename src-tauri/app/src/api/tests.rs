@@ -73,6 +73,7 @@ fn render_bindings() -> String {
     visit!(BillingPage, BillingDraft, CustomerAccount, OwnBankAccount);
     visit!(StatusProblems, ShipmentStatus);
     visit!(PaperOptions, GeneratedFile);
+    visit!(PassportStatus, PassportSite);
     visit!(FeedsPage);
     visit!(TransportOptions);
     // Types of private fields.

@@ -21,6 +21,7 @@ pub(crate) mod migrate;
 pub(crate) mod notes;
 pub(crate) mod packing;
 pub(crate) mod papers;
+pub(crate) mod passport;
 pub(crate) mod production;
 pub(crate) mod receiving;
 pub(crate) mod record_effects;

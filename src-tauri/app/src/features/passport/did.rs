@@ -1,0 +1,58 @@
+//! The `did:web` document with which a firm's domain vouches for its party, network and keys.
+
+use crate::core::keys;
+use crate::core::workspace::Workspace;
+use crate::error::Result;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ledger::{Kind, PublicKey};
+use serde_json::{Value, json};
+use systems::KindId;
+
+/// The DID of a checked base URL: `https://lamps.example/p` is `did:web:lamps.example:p`.
+pub(crate) fn did_web(base_url: &str) -> String {
+    let rest = base_url.split_once("://").map_or(base_url, |(_, rest)| rest);
+    format!("did:web:{}", rest.replace(':', "%3A").replace('/', ":"))
+}
+
+/// The id of a key as a `Multikey`, for Data Integrity proofs.
+pub(crate) fn key_id(did: &str, key: &PublicKey) -> String {
+    format!("{did}#{}", key.multibase())
+}
+
+/// The id of the same key as a `JsonWebKey`: the `kid` of a JOSE header.
+pub(crate) fn jose_key_id(did: &str, key: &PublicKey) -> String {
+    format!("{}-jwk", key_id(did, key))
+}
+
+/// The document of [`did_web`]. It lists the keys that may now publish details of our goods.
+pub(crate) fn did_document(workspace: &Workspace, base_url: &str) -> Result<Value> {
+    let (did, party, now) = (did_web(base_url), workspace.party(), workspace.clock.now());
+    let kind = KindId::Published.text().parse::<Kind>().ok();
+    let mandates = keys::party_state(workspace, &party)?
+        .into_iter()
+        .flat_map(|state| state.keys);
+    let covers = |pattern: &String| kind.as_ref().is_some_and(|kind| kind.matches(pattern));
+    let mut methods = Vec::new();
+    for mandate in mandates.filter(|one| one.is_active(now) && one.kinds.iter().any(covers)) {
+        let key = mandate.key;
+        let jwk = json!({ "kty": "OKP", "crv": "Ed25519", "x": URL_SAFE_NO_PAD.encode(key.as_bytes()) });
+        methods.extend([
+            json!({ "id": key_id(&did, &key), "type": "Multikey", "controller": did,
+                "publicKeyMultibase": key.multibase() }),
+            json!({ "id": jose_key_id(&did, &key), "type": "JsonWebKey", "controller": did, "publicKeyJwk": jwk }),
+        ]);
+    }
+    let ids: Vec<&Value> = methods.iter().map(|method| &method["id"]).collect();
+    Ok(json!({
+        "@context": [
+            "https://www.w3.org/ns/did/v1",
+            "https://w3id.org/security/multikey/v1",
+            "https://w3id.org/security/jwk/v1",
+        ],
+        "id": did,
+        "alsoKnownAs": [party, format!("urn:sealroad:{}:{party}", workspace.node.network())],
+        "verificationMethod": methods,
+        "assertionMethod": ids,
+    }))
+}

@@ -1,0 +1,81 @@
+//! `sealroad passport`: writes product passports as one file or as a static site.
+
+use super::client::Client;
+use super::{CliContext, absolute_path, print_output};
+use app::Result;
+use app::api::PassportSite;
+use app::core::convert::decode_base64;
+use clap::Subcommand;
+use serde_json::json;
+use std::path::PathBuf;
+
+/// The subcommands of `passport`.
+#[derive(Debug, Subcommand)]
+pub(super) enum PassportCommand {
+    /// Write the passport of a product, lot or item as one HTML file that can be mailed.
+    File {
+        /// The goods, or the number of a lot or product.
+        subject: String,
+        /// One serial number of the lot.
+        #[arg(long)]
+        serial: Option<String>,
+        /// File to write.
+        #[arg(long, value_name = "FILE")]
+        out: PathBuf,
+    },
+    /// Write the passport of a product or lot into a folder for any web host; other passports there stay.
+    Publish {
+        /// The goods, or the number of a lot or product.
+        #[arg(required_unless_present = "outdated")]
+        subject: Option<String>,
+        /// Also write all published passports that are out of date.
+        #[arg(long)]
+        outdated: bool,
+        /// The address at which the folder will be served; defaults to that of the labels.
+        #[arg(long, value_name = "URL")]
+        base_url: Option<String>,
+        /// Folder to write into.
+        #[arg(long, value_name = "DIR")]
+        out: PathBuf,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+}
+
+/// Runs a subcommand.
+pub(super) fn run(context: &CliContext, command: &PassportCommand) -> Result<u8> {
+    match command {
+        PassportCommand::File { subject, serial, out } => {
+            let call = json!({ "call": "passport-file", "subject": subject, "serial": serial });
+            let file = Client::open_unlocked(context)?.call(call)?;
+            let content = decode_base64(file["content"].as_str().unwrap_or_default(), "content")?;
+            context.save(out, &content).map(|()| 0)
+        }
+        PassportCommand::Publish {
+            subject,
+            outdated,
+            base_url,
+            out,
+            json,
+        } => {
+            let folder = absolute_path(Some(out.as_path()))?;
+            let call = json!({ "call": "passport-publish", "subject": subject, "outdated": outdated,
+                "base_url": base_url, "out": folder });
+            let site: PassportSite = Client::open_unlocked(context)?.call_as(call)?;
+            print_output(&site, *json, |site| {
+                print_site(context, site, &out.display().to_string())
+            })
+        }
+    }
+}
+
+fn print_site(context: &CliContext, site: &PassportSite, folder: &str) {
+    for url in &site.urls {
+        context.print("terminal.passport-page", &[("url", url.as_str())]);
+    }
+    context.print("terminal.passport-upload", &[("path", folder)]);
+    if site.needs_error_page {
+        context.print("passport.needs-error-page", &[]);
+    }
+}
