@@ -16,6 +16,7 @@ mod measure;
 mod network;
 mod pacer;
 mod reading;
+mod recall;
 mod served_chain;
 mod solo;
 mod validator;
@@ -29,7 +30,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// reading, board.
+    /// reading, board, recall.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -58,6 +59,12 @@ pub struct BenchArgs {
     /// board: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
     #[arg(long)]
     pub keep: Option<std::path::PathBuf>,
+    /// recall: how many processing steps lie between the faulty lot and the finished goods.
+    #[arg(long, default_value_t = 7)]
+    pub tiers: u32,
+    /// recall: how many units are affected.
+    #[arg(long, default_value_t = 100_000)]
+    pub units: usize,
     /// Internal: data folder of a benchmark validator.
     #[arg(long, hide = true)]
     pub folder: Option<std::path::PathBuf>,
@@ -90,6 +97,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "import" => import::run(records),
         "order" => large_order::run(),
         "board" => board::run(bench),
+        "recall" => recall::run(bench),
         other => Err(UserError::new(ErrorCode::BenchUnknown).with("value", other)),
     }
 }

@@ -98,6 +98,14 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/milestone/shipments", 500.0),
         at_most("/milestone/sign_ms", 1_000.0),
     ]),
+    ("recall", Fast("recall --tiers 7 --units 100000"), &[
+        at_least("/items/units", 100_000.0),
+        at_least("/items/exact", 1.0),
+        at_most("/items/seconds", 2.0),
+        at_least("/series/units", 100_000.0),
+        at_least("/series/exact", 1.0),
+        at_most("/series/seconds", 2.0),
+    ]),
     // A record that affects five systems against a plain one; a credit score; checking a declaration of 200 lines.
     ("systems", Release("rooms"), &[
         at_most("/ratio", 2.0),
