@@ -191,6 +191,7 @@ error_codes! {
     GrantUnknownFirm = "grant-unknown-firm",
     ImpactAmbiguous = "impact.ambiguous",
     ImpactDay = "impact.day",
+    ImpactNoIndex = "impact.no-index",
     ImpactNoScope = "impact.no-scope",
     ImpactNotGoods = "impact.not-goods",
     ImpactWindow = "impact.window",

@@ -1,7 +1,7 @@
 //! Reply types of goods traces and label scans.
 
 use serde::Serialize;
-use systems::shared::goods::Quantity;
+use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
 use ts_rs::TS;
 
@@ -32,17 +32,39 @@ pub struct Trace {
     pub nodes: Vec<TraceNode>,
     /// From input to output.
     pub edges: Vec<TraceEdge>,
-    /// Nodes were left out because there are more than 500.
+    /// Nodes were left out because there are more than 1,000.
     pub cut: bool,
 }
 
 /// A node.
 #[derive(Clone, Debug, Serialize, TS)]
+#[ts(optional_fields)]
 pub struct TraceNode {
     /// Its table row.
     pub row: Row,
     /// Distance from the traced subject: negative towards the raw material, positive towards the buyer.
     pub step: i32,
+    /// The maker of goods, or the consignee of a shipment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub firm: Option<TraceFirm>,
+    /// The consignor of a shipment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sender: Option<TraceFirm>,
+    /// Where goods were made, or where a shipment goes; ISO 3166-1 alpha-2.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The day on which goods were made, or on which a shipment left or is to leave: `2026-11-03`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub day: Option<String>,
+}
+
+/// A firm in a trace.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct TraceFirm {
+    /// The did:key of a party, or the subject of a partner.
+    pub id: String,
+    /// Its name.
+    pub name: LocalText,
 }
 
 /// An edge.

@@ -6,6 +6,13 @@ use ledger::Party;
 use node::{RowPage, RowQuery};
 use systems::view::Row;
 
+/// Waits until the tables show all that is confirmed now; false if they never will, as on a validator without views.
+pub(crate) fn catch_up(workspace: &Workspace) -> bool {
+    let (_, target) = workspace.node.views_progress();
+    workspace.node.wait_for_views();
+    workspace.node.views_progress().0 >= target
+}
+
 /// The most recently changed rows of these types.
 pub(crate) fn newest_rows(workspace: &Workspace, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>> {
     let query = RowQuery {

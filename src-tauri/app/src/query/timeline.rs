@@ -16,7 +16,7 @@ use systems::shared::entitlement::field_scope;
 use systems::shared::goods::LocalText;
 use systems::shared::reservation::{self, is_reservation};
 use systems::view::CommittedRecord;
-use systems::{Alliance, BlockContext, Payload, State};
+use systems::{Alliance, BlockContext, KindId, Payload, State};
 
 /// Records fetched per query.
 const PAGE_SIZE: u32 = 500;
@@ -97,6 +97,13 @@ pub(crate) fn history(workspace: &Workspace, subject: &Subject) -> Result<Vec<De
             };
         }
     }
+}
+
+/// Like [`history`] for goods, with all their records of some kinds, however many there are.
+pub(crate) fn history_of_kinds(workspace: &Workspace, goods: &Subject, kinds: &[KindId]) -> Result<Vec<DecodedRecord>> {
+    let stored = workspace.node.history_of_kinds(goods, kinds)?.into_iter();
+    let records = stored.map(|stored| decode_whole(workspace, stored));
+    fold_reservations(workspace, records.collect::<Result<_>>()?)
 }
 
 /// The record that has bound a reservation.

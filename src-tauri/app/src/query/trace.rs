@@ -1,16 +1,19 @@
 //! Builds the upstream and downstream trace graph of goods from states and records.
 
-use super::names;
 use super::timeline::{self, DecodedRecord};
-use crate::api::{SharedInput, Trace, TraceEdge, TraceNode};
+use super::{disclosed, making, names, rows};
+use crate::api::{SharedInput, Trace, TraceEdge, TraceFirm, TraceNode};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
+use crate::records::subjects::parse_payload;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use systems::Payload;
-use systems::shared::goods::{Quantity, Unit};
+use systems::shared::context::type_of;
+use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::shared::reservation::expand;
+use systems::shared::state_parts::StoredPlace;
+use systems::{KindId, Payload, State};
 
 /// Maximum nodes in a graph: a full shipment, and as many again.
 const MAX_NODES: usize = 1_000;
@@ -100,58 +103,61 @@ fn has_prefix(subject: &Subject, prefix: &str) -> bool {
     subject.as_str().starts_with(prefix)
 }
 
-fn history_flows(workspace: &Workspace, subject: &Subject, predicate: impl Fn(&Flow) -> bool) -> Result<Vec<Flow>> {
-    if !["lot:", "item:", "shipment:"]
-        .iter()
-        .any(|prefix| has_prefix(subject, prefix))
-    {
-        return Ok(Vec::new());
-    }
-    Ok(timeline::history(workspace, subject)?
-        .iter()
-        .flat_map(record_flows)
-        .filter(predicate)
-        .collect())
-}
-
 /// Returns the flows one step upstream, towards the raw material.
 fn incoming_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
-    history_flows(workspace, subject, |flow| flow.to == *subject)
+    let records = match type_of(subject) {
+        "shipment" => timeline::history_of_kinds(workspace, subject, &[KindId::Packed])?,
+        "lot" | "item" => {
+            let founding = workspace.node.history(subject, 0, 1)?.pop();
+            Vec::from_iter(founding.map(|one| timeline::decode_whole(workspace, one)).transpose()?)
+        }
+        _ => Vec::new(),
+    };
+    let flows = records.iter().flat_map(record_flows);
+    Ok(flows.filter(|flow| flow.to == *subject).collect())
 }
 
 /// Returns the flows one step downstream, towards the buyer. A lot's serialised items are too many to draw, so they are
 /// counted towards their shipments.
 fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+    const USES: [KindId; 4] = [
+        KindId::Processed,
+        KindId::InputsReserved,
+        KindId::Packed,
+        KindId::PackingReserved,
+    ];
+    if !matches!(type_of(subject), "lot" | "item") {
+        return Ok(Vec::new());
+    }
     if workspace.node.disclosed_goods(subject)?.is_some() {
         return flows_of_withheld(workspace, subject);
     }
-    let all = history_flows(workspace, subject, |flow| flow.from == *subject)?;
-    let (to_items, mut flows): (Vec<Flow>, Vec<Flow>) = all.into_iter().partition(|flow| has_prefix(&flow.to, "item:"));
-    let pieces: BTreeSet<Subject> = to_items.into_iter().map(|flow| flow.to).collect();
-    let mut shipments = BTreeSet::new();
-    for piece in &pieces {
-        match workspace.node.entry(piece)? {
-            // The state names only the latest shipment, which is the only one for an item with two records.
-            Some(entry) if entry.count <= 2 => {
-                shipments.extend(
-                    entry
-                        .state
-                        .links()
-                        .into_iter()
-                        .filter(|link| has_prefix(link, "shipment:")),
-                );
-            }
-            _ => shipments.extend(outgoing_flows(workspace, piece)?.into_iter().map(|flow| flow.to)),
-        }
-    }
-    for shipment in &shipments {
-        let packed = incoming_flows(workspace, shipment)?
-            .into_iter()
-            .filter(|flow| pieces.contains(&flow.from));
-        flows.extend(packed.map(|flow| Flow {
+    let records = timeline::history_of_kinds(workspace, subject, &USES)?;
+    let flows = records.iter().flat_map(record_flows);
+    let mut flows: Vec<Flow> = flows.filter(|flow| flow.from == *subject).collect();
+    if matches!(workspace.try_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.items > 0) {
+        flows.extend(flows_of_items(workspace, subject)?.into_iter().map(|flow| Flow {
             from: subject.clone(),
             ..flow
         }));
+    }
+    Ok(flows)
+}
+
+/// Returns the flows from a lot's items to their shipments. Only without an index is each item read.
+fn flows_of_items(workspace: &Workspace, lot: &Subject) -> Result<Vec<Flow>> {
+    let mut flows = Vec::new();
+    if rows::catch_up(workspace) {
+        let items = BTreeSet::from_iter(workspace.node.derived_from(lot)?);
+        for shipment in workspace.node.shipments_of_items(lot)? {
+            let packed = incoming_flows(workspace, &shipment)?.into_iter();
+            flows.extend(packed.filter(|flow| has_prefix(&flow.from, "item:") && items.contains(&flow.from)));
+        }
+        return Ok(flows);
+    }
+    let made = timeline::history_of_kinds(workspace, lot, &[KindId::SerialMade])?;
+    for flow in made.iter().flat_map(record_flows) {
+        flows.extend(outgoing_flows(workspace, &flow.to)?);
     }
     Ok(flows)
 }
@@ -230,6 +236,57 @@ impl Graph<'_> {
     }
 }
 
+fn trace_firm(workspace: &Workspace, who: &PartyRef) -> Result<TraceFirm> {
+    Ok(TraceFirm {
+        id: names::id_of(who),
+        name: names::display_name(workspace, who)?,
+    })
+}
+
+fn country_of(place: &StoredPlace) -> Option<String> {
+    place.locode.as_deref()?.get(..2).map(str::to_owned)
+}
+
+fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<TraceNode> {
+    let mut node = TraceNode {
+        row: names::row(workspace, subject)?,
+        step,
+        firm: None,
+        sender: None,
+        country: None,
+        day: None,
+    };
+    let (time, origin, place) = match workspace.try_state(subject)?.as_deref() {
+        Some(State::Lot(lot)) => (lot.at, lot.origin.clone(), country_of(&lot.place)),
+        Some(State::Serial(item)) => (item.at, None, country_of(&item.place)),
+        Some(State::Shipment(shipment)) => {
+            let transport = node.row.transport.as_ref();
+            let named = transport.and_then(|transport| transport.destination.country.clone());
+            node.country = named.or_else(|| country_of(&shipment.destination));
+            node.day = transport.map(|transport| transport.date.clone());
+            node.firm = Some(trace_firm(workspace, &shipment.consignee)?);
+            node.sender = Some(trace_firm(workspace, &shipment.consignor)?);
+            return Ok(node);
+        }
+        _ => return Ok(node),
+    };
+    let founding = workspace.node.history(subject, 0, 1)?.pop();
+    let founding = founding.and_then(|stored| parse_payload(&stored.record));
+    let maker = making::maker(subject, founding.as_ref());
+    node.firm = maker.as_ref().map(|maker| trace_firm(workspace, maker)).transpose()?;
+    if let (Some(firm), Some(goods)) = (&mut node.firm, disclosed::view(workspace, subject)?) {
+        firm.name = goods.maker;
+    }
+    node.day = Some(making::made_on(time, founding.as_ref()).to_string());
+    let named = match &founding {
+        Some(Payload::Processed(step)) => step.place.country.clone(),
+        Some(Payload::SerialMade(made)) => made.place.country.clone(),
+        _ => None,
+    };
+    node.country = origin.or(place).or(named);
+    Ok(node)
+}
+
 fn trace_edge(flow: Flow) -> TraceEdge {
     let shared = (flow.lots > 1).then(|| SharedInput {
         quantity: flow.quantity.clone(),
@@ -244,7 +301,7 @@ fn trace_edge(flow: Flow) -> TraceEdge {
     }
 }
 
-/// Returns the graph around a subject in both directions.
+/// Returns the graph around a subject in both directions, with all its nodes if `is_whole`.
 pub(crate) fn trace(workspace: &Workspace, subject: &str, is_whole: bool) -> Result<Trace> {
     let subject = parse_subject(subject)?;
     if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
@@ -261,10 +318,7 @@ pub(crate) fn trace(workspace: &Workspace, subject: &str, is_whole: bool) -> Res
     graph.walk(&subject, 1)?;
     let mut nodes = Vec::with_capacity(graph.steps.len());
     for (subject, step) in &graph.steps {
-        nodes.push(TraceNode {
-            row: names::row(workspace, subject)?,
-            step: *step,
-        });
+        nodes.push(trace_node(workspace, subject, *step)?);
     }
     nodes.sort_by(|a, b| a.step.cmp(&b.step).then_with(|| a.row.subject.cmp(&b.row.subject)));
     Ok(Trace {

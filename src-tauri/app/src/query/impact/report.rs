@@ -10,8 +10,8 @@ use crate::api::{
 };
 use crate::core::convert::any_language;
 use crate::error::Result;
-use crate::query::names;
 use crate::query::serials::{self, local_part};
+use crate::query::{making, names};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use systems::State;
@@ -185,7 +185,7 @@ impl<'a> Report<'a> {
             goods,
             own,
             tier: lot.tier,
-            made: state.map(|state| Snapshot::made_on(state, lot.founding.as_ref()).to_string()),
+            made: state.map(|state| making::made_on(state.at, lot.founding.as_ref()).to_string()),
             whole: lot.is_whole,
             quantity: quantity(at.values().copied().fold(used, i64::saturating_add)),
             stock: at_stage(ImpactStage::Stock),

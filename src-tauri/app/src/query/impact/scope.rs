@@ -4,17 +4,18 @@ use super::snapshot::{Snapshot, link};
 use crate::api::RecallScope;
 use crate::core::convert::parse_subject;
 use crate::error::{ErrorCode, Result};
+use crate::query::making;
 use crate::query::names::subject_of;
 use chrono::NaiveDate;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
 use systems::shared::context::type_of;
 use systems::shared::places::localised_name;
 use systems::shared::reservation::expand;
 use systems::shared::state_parts::StoredPlace;
 use systems::view::RowFilter;
-use systems::{Payload, State};
 
 /// The goods with which a recall starts.
 #[derive(Default)]
@@ -101,12 +102,8 @@ impl Conditions {
         }
         let founding = lot.as_ref().map(|lot| snapshot.founding(subject, lot));
         let founding = founding.transpose()?.flatten();
-        let made = lot.as_ref().map(|lot| Snapshot::made_on(lot, founding.as_ref()));
-        let named_maker = match &founding {
-            Some(Payload::LotMade(record)) => record.maker.as_ref().map(subject_of),
-            _ => None,
-        };
-        let maker = named_maker.or_else(|| subject.owner().map(|owner| Subject::party(&owner)));
+        let made = lot.as_ref().map(|lot| making::made_on(lot.at, founding.as_ref()));
+        let maker = making::maker(subject, founding.as_ref()).as_ref().map(subject_of);
         let mut arrivals = receipts.get(subject).cloned().unwrap_or_default();
         // A lot that we entered on its maker's behalf, without a shipment, came in on its own date.
         if arrivals.is_empty() && snapshot.is_ours(subject) {

@@ -1,18 +1,19 @@
 //! Reads goods and shipments with the whole outbox applied.
 
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{ErrorCode, Result};
+use crate::query::making::local_day;
+use crate::query::rows;
 use crate::records::parts;
 use crate::records::subjects::parse_payload;
 use chrono::NaiveDate;
-use ledger::{Party, Record, Subject, Time};
-use node::calendar::{day_of, day_of_event};
+use ledger::{Party, Record, Subject};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::context::type_of;
-use systems::shared::goods::{EventTime, PartyRef};
+use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::supply_chain::state::LotState;
 use systems::{Entry, KindId, Payload, State};
@@ -34,13 +35,6 @@ pub(super) fn link<'a>(links: &'a [Subject], type_name: &str) -> Option<&'a Subj
     links.iter().find(|link| type_of(link) == type_name)
 }
 
-/// The day of an event where it happened. A correction may have changed its time, which the state then has.
-fn local_day(event: Option<&EventTime>, time: Time) -> NaiveDate {
-    let Some(event) = event else { return day_of(time) };
-    let zone = event.zone.clone();
-    day_of_event(&EventTime { time, zone })
-}
-
 impl<'a> Snapshot<'a> {
     pub(super) fn new(workspace: &'a Workspace) -> Result<Self> {
         // In this order, or a record that is confirmed in between would be in neither.
@@ -52,7 +46,10 @@ impl<'a> Snapshot<'a> {
         }
         let mut pending = workspace.node.pending_entries()?;
         pending.retain(|subject, _| waiting.contains_key(subject));
-        workspace.node.wait_for_views();
+        // An index that lags would hide affected goods.
+        if !rows::catch_up(workspace) {
+            return Err(ErrorCode::ImpactNoIndex.into());
+        }
         let mut snapshot = Self {
             workspace,
             us: workspace.party(),
@@ -144,16 +141,6 @@ impl<'a> Snapshot<'a> {
         let founding = records.find(|record| record.id() == lot.founded);
         let payload = founding.as_ref().and_then(parse_payload);
         Ok(payload.map(|payload| parts::join(self.workspace, payload, &[])))
-    }
-
-    /// The day on which a lot was made.
-    pub(super) fn made_on(lot: &LotState, founding: Option<&Payload>) -> NaiveDate {
-        let event = match founding {
-            Some(Payload::LotMade(made)) => Some(&made.at),
-            Some(Payload::Processed(step)) => Some(&step.at),
-            _ => None,
-        };
-        local_day(event, lot.at)
     }
 
     /// A subject's records of one kind with their authors, oldest first; closing records are not joined.
