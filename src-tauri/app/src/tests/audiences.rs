@@ -58,6 +58,40 @@ fn search(text: &str) -> Value {
     json!({ "call": "search", "text": text, "limit": 5 })
 }
 
+fn impact(goods: &str) -> Value {
+    json!({ "call": "recall-impact", "scope": { "subjects": [goods] } })
+}
+
+/// The holder, shipment, quantity and serials of each line of an impact that has a shipment.
+fn shipped(impact: &Value) -> Vec<Value> {
+    let mut found = Vec::new();
+    for holder in impact["holders"].as_array().unwrap() {
+        let lines = holder["lines"].as_array().unwrap().iter();
+        for line in lines.filter(|line| line["shipment"].is_object()) {
+            let (name, number) = (&holder["name"]["en"], &line["shipment"]["number"]);
+            found.push(json!([name, number, line["quantity"]["value"], line["serials"]]));
+        }
+    }
+    found
+}
+
+/// A recall names all customers, also those of a packing that no validator has confirmed.
+fn assert_recall_names_customers(seller: &Machine, buyer: &str, [wire, plain]: [&String; 2]) {
+    let expected = [
+        json!(["Operator 1", "S-RIVAL", 300, []]),
+        json!(["Rheinlicht", "S-1", 11, ["SN1"]]),
+    ];
+    assert_eq!(shipped(&seller.call(impact(wire))), expected);
+    ship(seller, "S-3", buyer, &[(plain, 7)]);
+    let found = seller.call(impact(plain));
+    let expected = [json!(["Rheinlicht", "S-2", 5, []]), json!(["Rheinlicht", "S-3", 7, []])];
+    assert_eq!(shipped(&found), expected, "{found:#}");
+    assert_eq!(
+        json!([found["lots"][0]["stock"], found["unconfirmed"]]),
+        json!([pieces(488), true])
+    );
+}
+
 fn watched(home: &Value) -> Vec<&str> {
     let entries = home["watch"].as_array().unwrap().iter();
     entries.map(|entry| entry["code"].as_str().unwrap()).collect()
@@ -93,6 +127,14 @@ fn assert_goods_are_shown(buyer: &Machine, [lot, item, shipment]: [&String; 3]) 
     let edges = trace["edges"].as_array().unwrap();
     assert_eq!((edges.len(), &edges[0]["to"]), (1, &json!(shipment)), "{trace:#}");
     assert_eq!(edges[0]["quantity"], pieces(11));
+    let made = &trace["nodes"][0];
+    assert_eq!(
+        json!([made["firm"]["name"]["en"], made["country"]]),
+        json!(["Minghui", "CN"])
+    );
+    buyer.wait_until(&impact(lot), "a recall finds our goods alone", |found| {
+        shipped(found) == [json!(["Rheinlicht", "S-1", 11, ["SN1"]])]
+    });
     let draft = json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" });
     buyer.wait_until(&draft, "the declaration has the goods", |draft| {
         let lines = &draft["body"]["declaration"]["lines"];
@@ -180,6 +222,10 @@ fn buyer_sees_withheld_goods_and_hidden_recall_and_seller_prints_offline() {
     for shipment in [&first, &second] {
         assert_eq!(packing_list(&seller, shipment)["addressee"]["en"], "Rheinlicht");
     }
+    // A validator holds every record, and is still shown only its own part.
+    network.validators[0].wait_until(&impact(&wire), "the validator's own goods", |found| {
+        shipped(found) == [json!(["Operator 1", "S-RIVAL", 300, []])]
+    });
     let recall = json!({ "about": [wire], "hazard": "serious", "reason": { "en": "WIRE-77 melts" },
         "instruction": { "en": "Return it" } });
     seller.sign("supply-chain.recalled.1", recall, json!({}));
@@ -204,6 +250,7 @@ fn buyer_sees_withheld_goods_and_hidden_recall_and_seller_prints_offline() {
     }
     let export = json!({ "call": "export", "subject": lot, "as": "evidence", "for": "public" });
     assert_eq!(call_error_code(seller.app(), export), "export-unreachable");
+    assert_recall_names_customers(&seller, &buyer.party, [&wire, &plain]);
     buyer.stop();
     std::fs::remove_file(buyer.folder.0.join("views.db")).unwrap();
     buyer.start();

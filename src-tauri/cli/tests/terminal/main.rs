@@ -9,6 +9,7 @@ mod feeds;
 mod maintenance;
 mod print;
 mod tables;
+mod trace;
 
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};

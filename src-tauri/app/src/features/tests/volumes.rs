@@ -96,6 +96,10 @@ fn shipment_of_500_lots_with_a_lot_of_200_inputs_is_read_whole() {
         (length(&trace["nodes"]), &trace["nodes"][2]["row"]["subject"]),
         (3, &json!(factory.shipment))
     );
+    let impact = firm.call(json!({ "call": "recall-impact", "scope": { "subjects": [inputs[199]] } }));
+    let amounts = |lot: &Value| json!([lot["stock"]["value"], lot["used"]["value"], lot["packed"]["value"]]);
+    let lots = Vec::from_iter(impact["lots"].as_array().unwrap().iter().map(amounts));
+    assert_eq!(lots, [json!([9, 1, 0]), json!([6, 0, 4])], "{impact:#}");
     let events = exported(firm, &kit, "epcis");
     assert!(events.contains("L-199") && events.contains("CTN0001") && events.contains("CTN1000"));
     let workspace = firm.app().workspace().unwrap();

@@ -8,6 +8,8 @@ mod reach;
 mod report;
 mod scope;
 mod snapshot;
+#[cfg(test)]
+mod tests;
 
 use crate::api::{RecallImpact, RecallScope};
 use crate::core::workspace::Workspace;
