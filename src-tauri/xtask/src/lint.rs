@@ -23,12 +23,14 @@ pub fn source_steps() -> Vec<Step> {
         ("rustfmt", "cargo fmt --all -- --check"),
     ];
     let step = |(name, line)| Step::new(name, StepKind::Check, Cmd::new(line, 60));
-    checks.map(step).into()
+    let python = |(name, line)| Step::new(name, StepKind::Check, setup::python(line));
+    let python = [("ruff", "-m ruff check"), ("mypy", "-m mypy")].map(python);
+    checks.map(step).into_iter().chain(python).collect()
 }
 
 /// Returns whether all checks passed.
 pub fn run() -> Result<bool> {
-    setup::prepare(Level::Window)?;
+    setup::prepare(Level::Tests)?;
     let sources = step::run_parallel(source_steps());
     let start = Instant::now();
     let rejected = rejected_npm_packages(&paths::read_json("ui/package-lock.json")?, &paths::read("deny.toml")?)?;

@@ -1,4 +1,4 @@
-//! Installs what is missing on this machine (system packages, npm packages) and builds the UI.
+//! Installs what is missing on this machine (system, npm and Python packages) and builds the UI.
 
 use std::{fs, path::Path, time::SystemTime};
 
@@ -20,9 +20,11 @@ enum Probe {
     /// `pkg-config` knows this library.
     Library(&'static str),
     File(&'static str),
+    /// Python can import this module.
+    Module(&'static str),
 }
 
-use Probe::{File, Library, Program};
+use Probe::{File, Library, Module, Program};
 
 /// The package's name in Debian, followed by its name in Ubuntu where that differs, and its probe.
 type Package = (&'static [&'static str], Probe);
@@ -39,6 +41,7 @@ const PACKAGES: &[(Level, Package)] = &[
     (Level::Tests, (&["chromium", "chromium-browser"], Program(&["chromium", "chromium-browser", "google-chrome"]))),
     (Level::Tests, (&["chromium-driver", "chromium-chromedriver"], Program(&["chromedriver"]))),
     (Level::Tests, (&["python3"], Program(&["python3"]))),
+    (Level::Tests, (&["python3-venv"], Module("ensurepip"))),
     (Level::Tests, (&["python3-jsonschema"], File("/usr/lib/python3/dist-packages/jsonschema/__init__.py"))),
     (Level::Tests, (&["python3-yaml"], File("/usr/lib/python3/dist-packages/yaml/__init__.py"))),
     (Level::Tests, (&["faketime"], Program(&["faketime"]))),
@@ -58,6 +61,9 @@ pub fn prepare(level: Level) -> Result {
         check_node()?;
         install_npm_packages()?;
         build_ui()?;
+    }
+    if level >= Level::Tests {
+        install_python_packages()?;
     }
     Ok(())
 }
@@ -95,6 +101,7 @@ fn missing_packages(packages: &[Package]) -> String {
     let missing = packages.iter().filter(|(_, probe)| match probe {
         Program(names) => !names.iter().any(|name| paths::is_installed(name)),
         Library(name) => Cmd::new("pkg-config --exists", 1).arg(name).read().is_err(),
+        Module(name) => Cmd::new("python3 -c", 1).arg(format!("import {name}")).read().is_err(),
         File(path) => !Path::new(path).exists(),
     });
     let names = missing.filter_map(|(names, _)| if is_ubuntu { names.last() } else { names.first() });
@@ -122,6 +129,24 @@ fn install_npm_packages() -> Result {
     println!("installing npm packages");
     Cmd::new("npm --prefix ui ci --no-audit --no-fund", 15).read()?;
     paths::write(&paths::repo(stamp), lock.as_bytes())
+}
+
+/// Makes the virtual environment `target/python` if the requirements changed since the last installation.
+fn install_python_packages() -> Result {
+    let (list, stamp) = ("tests/python/requirements.txt", "target/python/requirements.stamp");
+    let wanted = paths::read(list)?;
+    if paths::read(stamp).is_ok_and(|installed| installed == wanted) {
+        return Ok(());
+    }
+    println!("installing Python packages");
+    Cmd::new("python3 -m venv --clear target/python", 5).read()?;
+    python("-m pip install --quiet --requirement").arg(list).read()?;
+    paths::write(&paths::repo(stamp), wanted.as_bytes())
+}
+
+/// The Python of `target/python` with these arguments.
+pub fn python(arguments: &str) -> Cmd {
+    Cmd::program(paths::repo("target/python/bin/python"), 15).args(arguments.split(' '))
 }
 
 /// Builds the UI if a source is newer than the output. `verify.html` tells a real build from the placeholder that
