@@ -155,6 +155,8 @@ error_codes! {
     ExportNoMandate = "export-no-mandate",
     ExportNoVerifier = "export-no-verifier",
     ExportOne = "export-one",
+    ExportUntpIncomplete = "export-untp-incomplete",
+    ExportUntpSubject = "export-untp-subject",
     ExportUnreachable = "export-unreachable",
     FeedsBadHeader = "feeds.bad-header",
     FeedsBadInterval = "feeds.bad-interval",

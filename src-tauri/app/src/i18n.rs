@@ -109,6 +109,7 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "receiving",
     "tracking",
     "trains",
+    "untp",
     "waybills",
     "capture",
     "conformity",

@@ -184,7 +184,8 @@ export function exportFormats(type: string, migrated = false): string[] {
   if (type === "record") return ["credential", ...(migrated ? ["first-evidence"] : [])];
   if (type === "party" || type === "partner") return ["evidence", "credential"];
   if (type === "shipment") return ["evidence", "epcis", "dcsa", "efti", "credential", "anchor"];
-  return ["evidence", ...(EPCIS_TYPES.includes(type) ? ["epcis"] : []), "credential", "anchor"];
+  const passport = ORIGIN_PROOF_TYPES.includes(type) ? ["untp"] : [];
+  return ["evidence", ...(EPCIS_TYPES.includes(type) ? ["epcis"] : []), ...passport, "credential", "anchor"];
 }
 
 /** The export menu: evidence, EPCIS, a W3C credential or the network's anchor. */

@@ -10,6 +10,8 @@ use crate::error::{ErrorCode, Result, UserError};
 use crate::query::timeline::{self, DecodedRecord};
 use crate::query::{evidence, views};
 use crate::records::compose::Signer;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::disclosure::Disclosure;
 use ledger::{Hash, Party, PublicKey, Subject, canonical};
 use serde_json::{Value, json};
@@ -60,8 +62,7 @@ pub(super) fn for_disclosure(workspace: &Workspace, bytes: &[u8]) -> Result<Vec<
         "audience": statement.audience,
         "facts": facts,
     });
-    let enclosed = json!({ "id": data_url(bytes), "type": "DisclosureEvidence" });
-    issue(workspace, claims, Some(enclosed))
+    issue(workspace, claims, Some(bytes))
 }
 
 fn data_url(evidence: &[u8]) -> String {
@@ -99,38 +100,78 @@ fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Re
     }))
 }
 
-fn issue(workspace: &Workspace, claims: Value, enclosed: Option<Value>) -> Result<Vec<u8>> {
+/// The key that signs for us, with the `evidence` entries for it and for an enclosed disclosure.
+pub(super) fn issuer(workspace: &Workspace, disclosure: Option<&[u8]>) -> Result<(PublicKey, Vec<Value>)> {
     let identity = workspace.identity();
-    let issuer = Signer::new(workspace, &identity).key()?.public();
+    let key = Signer::new(workspace, &identity).key()?.public();
+    let mut evidence = vec![mandate_evidence(workspace, &identity.party, &key)?];
+    evidence.extend(disclosure.map(|bytes| json!({ "id": data_url(bytes), "type": "DisclosureEvidence" })));
+    Ok((key, evidence))
+}
+
+/// The present time in whole seconds.
+pub(super) fn now(workspace: &Workspace) -> String {
     let now = workspace.clock.now().to_string();
-    let seconds = format!("{}Z", now.get(..19).unwrap_or(&now));
-    let mandate = mandate_evidence(workspace, &identity.party, &issuer)?;
+    format!("{}Z", now.get(..19).unwrap_or(&now))
+}
+
+/// The canonical bytes of a credential or a part of it.
+pub(super) fn to_bytes(value: &Value) -> Result<Vec<u8>> {
+    canonical::to_bytes_within(value, MAX_DEPTH).map_err(|error| ErrorCode::BadText.with("what", error))
+}
+
+fn issue(workspace: &Workspace, claims: Value, disclosure: Option<&[u8]>) -> Result<Vec<u8>> {
+    let (key, evidence) = issuer(workspace, disclosure)?;
     let mut document = json!({
         "@context": JSON_LD_CONTEXT,
         "type": ["VerifiableCredential"],
-        "issuer": issuer,
-        "validFrom": seconds,
-        "evidence": Vec::from_iter(std::iter::once(mandate).chain(enclosed)),
+        "issuer": key,
+        "validFrom": now(workspace),
+        "evidence": evidence,
     });
     document["credentialSubject"] = claims;
+    with_proof(workspace, document)
+}
+
+/// Adds an `eddsa-jcs-2022` proof to a credential.
+pub(super) fn with_proof(workspace: &Workspace, mut document: Value) -> Result<Vec<u8>> {
+    let signer = Signer::new(workspace, &workspace.identity());
+    let key = signer.key()?.public();
     // The proof repeats the context: VC-DI-EDDSA 1.0, section 3.3.1.
     let mut proof = json!({
-        "@context": JSON_LD_CONTEXT,
+        "@context": document["@context"],
         "type": "DataIntegrityProof",
         "cryptosuite": "eddsa-jcs-2022",
-        "created": seconds,
+        "created": document["validFrom"],
         "proofPurpose": "assertionMethod",
-        "verificationMethod": format!("{issuer}#{}", issuer.multibase()),
+        "verificationMethod": key_id(&key),
     });
-    let bytes = |value: &Value| {
-        canonical::to_bytes_within(value, MAX_DEPTH).map_err(|error| ErrorCode::BadText.with("what", error))
-    };
     let signed = [
-        *Hash::of(&bytes(&proof)?).as_bytes(),
-        *Hash::of(&bytes(&document)?).as_bytes(),
+        *Hash::of(&to_bytes(&proof)?).as_bytes(),
+        *Hash::of(&to_bytes(&document)?).as_bytes(),
     ];
-    let signature = Signer::new(workspace, &identity).key()?.sign(&signed.concat());
+    let signature = signer.key()?.sign(&signed.concat());
     proof["proofValue"] = json!(format!("z{}", bs58::encode(signature).into_string()));
     document["proof"] = proof;
-    bytes(&document)
+    to_bytes(&document)
+}
+
+/// The one verification method of a `did:key`.
+pub(super) fn key_id(key: &PublicKey) -> String {
+    format!("{key}#{}", key.multibase())
+}
+
+/// Envelops a credential in a JSON Web Signature (Securing Verifiable Credentials using JOSE and COSE, section 3.1.1).
+pub(super) fn enveloped(workspace: &Workspace, document: &Value, key_id: &str) -> Result<Vec<u8>> {
+    let header = json!({ "alg": "EdDSA", "cty": "vc", "kid": key_id, "typ": "vc+jwt" });
+    let [header, payload] = [to_bytes(&header)?, to_bytes(document)?].map(|part| URL_SAFE_NO_PAD.encode(part));
+    let signed = format!("{header}.{payload}");
+    let signature = Signer::new(workspace, &workspace.identity())
+        .key()?
+        .sign(signed.as_bytes());
+    to_bytes(&json!({
+        "@context": [JSON_LD_CONTEXT[0]],
+        "id": format!("data:application/vc+jwt,{signed}.{}", URL_SAFE_NO_PAD.encode(signature)),
+        "type": "EnvelopedVerifiableCredential",
+    }))
 }

@@ -1,4 +1,4 @@
-//! Exports files for third parties: evidence, the anchor, EPCIS, DCSA, eFTI and verifiable credentials.
+//! Exports files for third parties: evidence, the anchor, EPCIS, DCSA, eFTI, product passports and other credentials.
 
 pub(crate) mod audience;
 mod credential;
@@ -8,6 +8,7 @@ pub(crate) mod pdf;
 #[cfg(test)]
 mod tests;
 mod transport;
+mod untp;
 
 pub(crate) use disclosure::DisclosureScan;
 
@@ -43,6 +44,9 @@ pub(crate) fn export(
 ) -> Result<ExportReply> {
     if matches!(kind, "dcsa" | "efti") && audience.is_none_or(audience::is_full) {
         return transport::export(workspace, subject.as_deref(), kind);
+    }
+    if matches!(kind, "untp" | "untp-jose") && audience.is_none_or(|wanted| wanted == "public") {
+        return untp::export(workspace, subject.as_deref(), kind == "untp-jose");
     }
     let (name, content) = match audience.filter(|wanted| !audience::is_full(wanted)) {
         Some(wanted) => build_for_audience(workspace, (subject, record), kind, wanted)?,
@@ -188,7 +192,8 @@ fn build_file(
 }
 
 fn unknown_format(kind: &str) -> UserError {
-    let expected = "evidence, first-evidence, epcis, credential, vc, customs-data, dcsa, efti, anchor, verifier";
+    let expected =
+        "evidence, first-evidence, epcis, credential, vc, customs-data, dcsa, efti, untp, untp-jose, anchor, verifier";
     let error = ErrorCode::UnknownChoice.at("as");
     error.with("value", kind).with("expected", expected)
 }

@@ -12,7 +12,7 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 /// Whether the outside library accepts each of them.
-fn verify_externally(credentials: &[Value]) -> Vec<bool> {
+pub(super) fn verify_externally(credentials: &[Value]) -> Vec<bool> {
     let script = concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/../../ui/src/verify/tests/verify-credentials.mjs"
@@ -29,7 +29,7 @@ fn export_call(subject: &Value, record: &Value, form: &str) -> Value {
     json!({ "call": "export", "subject": subject, "record": record, "as": form })
 }
 
-fn exported_bytes(app: &App, call: Value) -> Vec<u8> {
+pub(super) fn exported_bytes(app: &App, call: Value) -> Vec<u8> {
     STANDARD
         .decode(call_ok(app, call)["content"].as_str().unwrap())
         .unwrap()

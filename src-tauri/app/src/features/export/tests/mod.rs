@@ -2,3 +2,4 @@
 
 mod credentials;
 mod disclosures;
+mod untp;
