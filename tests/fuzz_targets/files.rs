@@ -36,6 +36,16 @@ pub fn fuzz_temperatures(bytes: &[u8]) {
     }
 }
 
+/// Reads plots of land, whose export must be readable again, and a pack of conformity rules.
+pub fn fuzz_conformity(bytes: &[u8]) {
+    for feature in fuzzing::rewrite_plots(&String::from_utf8_lossy(bytes)) {
+        assert_eq!(fuzzing::rewrite_plots(&feature).len(), 1, "{feature}");
+    }
+    if let Some(pack) = fuzzing::parse_conformity_pack(bytes) {
+        assert!(pack.rules.iter().all(|rule| pack.markets.contains_key(&rule.market)));
+    }
+}
+
 /// Reads a DCSA message; its texts become single lines that fit a record.
 pub fn fuzz_dcsa(bytes: &[u8]) {
     for event in fuzzing::parse_dcsa(bytes).unwrap_or_default() {

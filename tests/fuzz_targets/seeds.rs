@@ -43,6 +43,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "lines" => order_line_seeds(),
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),
+        "conformity" => conformity_seeds(),
         "dcsa" => dcsa_seeds(),
         "picture" => picture_seeds(),
         "sheet" => import_file_seeds(),
@@ -318,6 +319,15 @@ fn temperature_seeds() -> Vec<Vec<u8>> {
         "Zeitzone;UTC+01:00\nDatum;Uhrzeit;Temperatur [°F]\n04.03.2025;01:00;41,0\n05.03.2025;01:00;14,0",
         r#"{"eventTime":"2025-03-05T00:00:00Z","sensorElementList":[{"sensorReport":[{"type":"Temperature","value":5,"uom":"CEL"}]}]}"#,
         r#"<EPCIS><sensorMetadata time="2025-03-05T00:00:00Z"/><sensorReport type="Temperature" value="5" uom="CEL"/></EPCIS>"#,
+    ];
+    files.map(|file| file.as_bytes().to_vec()).to_vec()
+}
+
+fn conformity_seeds() -> Vec<Vec<u8>> {
+    let files = [
+        include_str!("../../assets/rules/conformity.json"),
+        "22.012345, 100.798765, 3.5\n22,112345;100,898765",
+        r#"{"type":"Feature","properties":{"Area":5},"geometry":{"type":"Polygon","coordinates":[[[1,1],[2,1],[2,2],[1,1]]]}}"#,
     ];
     files.map(|file| file.as_bytes().to_vec()).to_vec()
 }

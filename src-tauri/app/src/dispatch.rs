@@ -14,6 +14,7 @@ use crate::core::{backup, daily_backup, drafts, saved_views, settings};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::billing;
 use crate::features::bulk;
+use crate::features::conformity;
 use crate::features::connection;
 use crate::features::export;
 use crate::features::export_declaration;
@@ -487,6 +488,21 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::ContractTemplates { order } => to_json(contracts::clause_templates(&*workspace()?, &order)?),
         Call::ContractClause { order, clause } => to_json(contracts::clause_text(&*workspace()?, &order, &clause)?),
         Call::ContractReplay { contract, height } => to_json(contracts::replay(&*workspace()?, &contract, height)?),
+        Call::Conformity { query } => to_json(crate::query::conformity::report(&*workspace()?, &query)?),
+        Call::ConformityRules {} => to_json(crate::query::conformity::rules::load(&*workspace()?)?.0),
+        Call::ConformityChange { input } => to_json(conformity::change(&*workspace()?, *input)?),
+        Call::SupplierClaims { subject } => to_json(conformity::claims::page(&*workspace()?, &subject)?),
+        Call::SupplierClaimSave { subject, input } => {
+            to_json(conformity::claims::save(&*workspace()?, &subject, *input)?)
+        }
+        Call::SupplierClaimsSend { lot, to } => to_json(conformity::claims::send(&*workspace()?, &lot, &to)?),
+        Call::SupplierClaimsExport {
+            subject,
+            format,
+            language,
+        } => to_json(conformity::export_claims(&*workspace()?, &subject, format, &language)?),
+        Call::Tickets { subject } => to_json(conformity::tickets::list(&*workspace()?, subject.as_deref())?),
+        Call::TicketSave { ticket } => to_json(conformity::tickets::save(&*workspace()?, &ticket)?),
         Call::Grants {} => to_json(grants::grants_page(&*workspace()?)?),
         Call::Credit { about } => to_json(credit::credit_page(&*workspace()?, &about)?),
         Call::Promise {

@@ -47,6 +47,20 @@ pub fn parse_label(text: &str) -> Option<Vec<(String, String)>> {
     crate::reference::gs1::Label::parse(text).map(|label| label.elements)
 }
 
+/// Reads plots of land and writes each as a GeoJSON feature; none if they are refused.
+#[must_use]
+pub fn rewrite_plots(text: &str) -> Vec<String> {
+    use crate::features::conformity::plots;
+    let all = plots::parse(text).unwrap_or_default();
+    all.iter().map(|plot| plots::feature(plot, None, "CN")).collect()
+}
+
+/// Reads a pack of conformity rules; none if it is refused.
+#[must_use]
+pub fn parse_conformity_pack(bytes: &[u8]) -> Option<crate::api::ConformityPack> {
+    crate::query::conformity::rules::parse_pack(bytes).ok()
+}
+
 /// Reads a DCSA message; none if it is refused or something else.
 #[must_use]
 pub fn parse_dcsa(bytes: &[u8]) -> Option<Vec<crate::api::StatusEvent>> {

@@ -2,6 +2,7 @@
 
 mod applications;
 mod client;
+mod conformity;
 mod contract;
 mod credit;
 mod customs;
@@ -146,6 +147,8 @@ enum Command {
     Recall(recall::RecallArgs),
     /// Import the status of shipments unattended, from a watched folder and from carriers' DCSA endpoints.
     Feeds(feeds::FeedsArgs),
+    /// Check that goods have the certificates that a market requires; suppliers' claims.
+    Conformity(conformity::ConformityArgs),
     /// Create or join a network, list its validators, and vote.
     Network {
         #[command(subcommand)]
@@ -351,6 +354,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Recall(args) => recall::run(context, &args),
         Command::Passport { command } => passport::run(context, &command),
         Command::Feeds(args) => feeds::run(context, &args),
+        Command::Conformity(args) => conformity::run(context, &args),
         Command::Network { command } => network::run(context, command),
         Command::Documents { command } => documents::run(context, &command),
         Command::Erase(args) => erasure::erase(context, &args),

@@ -16,6 +16,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     passport-save passport-journey passport-publish \
     feeds-check feed-folder feed-save feed-remove \
     sscc-save \
+    conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
     status-resolve \
     count-scan count-change count-sign \
     temperature-save \
@@ -135,6 +136,10 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "usual-packing", "product": subject }),
     ]);
     calls.extend([
+        json!({ "call": "conformity", "query": { "subjects": [subject] } }),
+        json!({ "call": "supplier-claims", "subject": subject }),
+        json!({ "call": "supplier-claims-export", "subject": subject, "format": "geojson", "language": "en" }),
+        json!({ "call": "tickets", "subject": subject }),
         json!({ "call": "billing", "subject": subject }),
         json!({ "call": "customer-account", "subject": subject }),
         json!({ "call": "billing-draft", "input": { "about": subject } }),

@@ -147,6 +147,15 @@ export interface Replies {
   "count-preview": G.ReceiptPreview;
   "count-sign": G.SignResult;
   receipts: G.ReceivingPage;
+  conformity: G.ConformityReport;
+  "conformity-rules": G.ConformityRules;
+  "conformity-change": G.SignResult;
+  "supplier-claims": G.SupplierClaims;
+  "supplier-claim-save": G.SignResult;
+  "supplier-claims-send": G.Done;
+  "supplier-claims-export": G.GeneratedFile;
+  tickets: G.ServiceTicketLine[];
+  "ticket-save": G.SignResult;
   "usual-packing": G.UsualPacking | null;
   "set-usual-packing": G.SignResult;
   "order-draft": G.OrderDraft;

@@ -1035,6 +1035,56 @@ pub enum Call {
         /// Details that only that client needs; none: the last ones used.
         particulars: Option<Box<Particulars>>,
     },
+    /// Whether goods have the certificates that a market requires. → [`ConformityReport`]
+    Conformity {
+        /// The goods, market and day.
+        query: ConformityQuery,
+    },
+    /// The rule pack in use. → [`ConformityRules`]
+    ConformityRules {},
+    /// Sign a change to certificates or rules. → [`SignResult`]
+    ConformityChange {
+        /// The change.
+        input: Box<ConformityChange>,
+    },
+    /// The suppliers' claims of goods and their inputs, and what is missing. → [`SupplierClaims`]
+    SupplierClaims {
+        /// A product, lot or item.
+        subject: String,
+    },
+    /// Sign or withdraw a claim. → [`SignResult`]
+    SupplierClaimSave {
+        /// Our product or lot.
+        subject: String,
+        /// The claim.
+        input: Box<SupplierClaimInput>,
+    },
+    /// Send the sealed claims of a lot to a firm that we have shipped it to. → [`Done`]
+    SupplierClaimsSend {
+        /// The lot.
+        lot: String,
+        /// The customer's did:key.
+        to: String,
+    },
+    /// The claims as a file for the buyer. → [`GeneratedFile`]
+    SupplierClaimsExport {
+        /// A product or lot.
+        subject: String,
+        /// Which file.
+        format: SupplierClaimsFormat,
+        /// `en`, `zh` or `de`.
+        language: String,
+    },
+    /// Our warranty claims and service tickets. → `ServiceTicketLine[]`
+    Tickets {
+        /// A product, lot or item; null for all.
+        subject: Option<String>,
+    },
+    /// Sign a ticket or its next version. → [`SignResult`]
+    TicketSave {
+        /// The ticket.
+        ticket: Box<ServiceTicket>,
+    },
     /// Status events that conflict with what is signed or have no shipment. → [`StatusProblems`](super::StatusProblems)
     StatusProblems {},
     /// Deal with such events. → [`StatusProblems`](super::StatusProblems)

@@ -74,6 +74,7 @@ fn render_bindings() -> String {
     visit!(StatusProblems, ShipmentStatus);
     visit!(PaperOptions, GeneratedFile);
     visit!(PassportStatus, PassportSite);
+    visit!(ConformityReport, ConformityRules, SupplierClaims, ServiceTicketLine);
     visit!(FeedsPage);
     visit!(TransportOptions);
     // Types of private fields.

@@ -5,6 +5,7 @@ pub(crate) mod billing;
 pub(crate) mod captured;
 pub(crate) mod catalog;
 pub(crate) mod codes;
+pub(crate) mod conformity;
 pub(crate) mod consignment;
 pub(crate) mod disclosed;
 pub(crate) mod disclosures;

@@ -3,13 +3,14 @@
 
 use super::enclosed::EnclosedFields;
 use super::goods::{self, Goods, country_of, creating_record_id};
-use crate::api::{DeclarationDetails, View};
+use crate::api::{CertificateTerms, DeclarationDetails, View};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
 use crate::query::{names, packing, timeline, views};
 use crate::records::private::read_private_field;
+use crate::records::publications;
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
 use systems::Payload;
@@ -434,6 +435,14 @@ fn load_certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certi
             _ => {}
         }
     }
+    let copies = publications::read::<CertificateTerms>(workspace, goods)?.into_values();
+    found.extend(copies.map(|copy| Certificate {
+        number: Some(copy.number),
+        standard: Some(copy.standard),
+        from: copy.valid_from,
+        until: copy.valid_until,
+        ..Certificate::default()
+    }));
     for known in &mut found {
         if known.number.as_ref().is_some_and(|number| revoked.contains(number)) {
             known.revoked = Some(true);
