@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests")]
 
+mod conformity;
 mod credit;
 mod customs;
 mod erasure;

@@ -1,1 +1,420 @@
-//! Tests certificates, claims and tickets.
+//! Tests certificates, suppliers' claims and tickets, for a firm alone and in an alliance.
+
+use super::plots;
+use crate::core::convert::{decode_base64, encode_base64};
+use crate::testing::network::{Machine, TestNetwork};
+use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, test_profile};
+use serde_json::{Value, json};
+
+const OUTLINE: &str = r#"{"type":"Feature","properties":{"ProductionPlace":"勐腊 \"7\"","Area":12.5},"geometry":
+    {"type":"Polygon","coordinates":[[[101.5,-0.25],[101.6,-0.25],[101.6,0.1234567],[101.5,-0.25]]]}}"#;
+
+fn solo() -> Machine {
+    let folder = TestFolder::new();
+    Machine::new(app_with_firm(&folder), folder)
+}
+
+fn time(firm: &Machine, days: i64) -> ledger::Time {
+    firm.app()
+        .workspace()
+        .unwrap()
+        .clock
+        .now()
+        .plus_millis(days * DAY_MILLIS)
+}
+
+fn day(firm: &Machine, days: i64) -> String {
+    node::calendar::day_of(time(firm, days)).to_string()
+}
+
+fn at(firm: &Machine, days: i64) -> Value {
+    json!({ "time": time(firm, days), "zone": "+00:00" })
+}
+
+fn sign(firm: &Machine, kind: &str, body: Value) {
+    firm.sign(&format!("{kind}.1"), body, json!({}));
+    firm.wait_until_sent();
+}
+
+fn product(firm: &Machine, number: &str, hs: Option<&str>) {
+    let body = json!({ "number": number, "name": { "en": number }, "unit": "H87", "hs": hs });
+    sign(firm, "supply-chain.product-defined", body);
+}
+
+/// A lot of 100 pieces, made from one piece of each input.
+fn lot(firm: &Machine, number: &str, product: &str, inputs: &[&str]) -> String {
+    let mut made = json!({ "number": number, "product": firm.subject("product", product), "quantity": pieces(100) });
+    let (place, at) = (place("Ningbo", "CNNBO"), at(firm, -20));
+    if inputs.is_empty() {
+        (made["place"], made["at"], made["origin"]) = (place, at, json!("CN"));
+        sign(firm, "supply-chain.lot-made", made);
+    } else {
+        let inputs: Value = inputs
+            .iter()
+            .map(|lot| json!({ "lot": lot, "quantity": pieces(1) }))
+            .collect();
+        let body = json!({ "inputs": inputs, "outputs": [made], "place": place, "at": at });
+        sign(firm, "supply-chain.processed", body);
+    }
+    firm.subject("lot", number)
+}
+
+fn ship(firm: &Machine, number: &str, lot: &str, consignee: Value) -> String {
+    let (from, shipment) = (place("Ningbo", "CNNBO"), firm.subject("shipment", number));
+    let legs = json!([{ "from": from, "to": place("Hamburg", "DEHAM"), "mode": "vessel", "arrives": time(firm, 40) }]);
+    let plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": consignee, "legs": legs });
+    sign(firm, "logistics.shipment-planned", plan);
+    let packages = json!([{ "mark": "1", "kind": "CT", "contents": [{ "subject": lot, "quantity": pieces(10) }] }]);
+    let packed = json!({ "shipment": shipment, "packages": packages, "place": from, "at": at(firm, -15) });
+    sign(firm, "logistics.packed", packed);
+    shipment
+}
+
+fn change(input: Value) -> Value {
+    json!({ "call": "conformity-change", "input": input })
+}
+
+fn certify(firm: &Machine, standard: &str, from: Option<i64>, until: Option<i64>) {
+    let [from, until] = [from, until].map(|days| days.map(|days| day(firm, days)));
+    let terms =
+        json!({ "standard": standard, "number": "R 50", "issuer": "TÜV", "valid_from": from, "valid_until": until });
+    firm.call(change(
+        json!({ "change": "certificate", "goods": ["Lamp"], "terms": terms, "attached": [] }),
+    ));
+}
+
+fn query(subject: &str) -> Value {
+    json!({ "call": "conformity", "query": { "subjects": [subject] } })
+}
+
+fn column(list: &Value, pointer: &str) -> Value {
+    let entries = list.as_array().unwrap().iter();
+    entries
+        .map(|one| one.pointer(pointer).cloned().unwrap_or_default())
+        .collect()
+}
+
+/// The status of the first goods in the first market, and the state of each requirement.
+fn states(report: &Value) -> Value {
+    let market = &report["goods"][0]["markets"][0];
+    json!([market["status"], column(&market["requirements"], "/state")])
+}
+
+fn is_on_home(firm: &Machine, list: &str, code: &str) -> bool {
+    let codes = column(&firm.call(json!({ "call": "home" }))[list], "/code");
+    codes.as_array().unwrap().contains(&json!(code))
+}
+
+#[test]
+fn a_lamp_is_conforming_only_while_it_has_its_certificates() {
+    let firm = solo();
+    product(&firm, "Lamp", Some("940521"));
+    product(&firm, "Sheet", Some("630231"));
+    let lamp = || states(&firm.call(query("Lamp")));
+    assert_eq!(states(&firm.call(query("Sheet"))), json!(["not-assessed", []]));
+    assert_eq!(lamp(), json!(["not-conforming", ["missing", "missing", "missing"]]));
+
+    certify(&firm, "EN60598-1:2021, EN IEC 55015", Some(-300), Some(30));
+    certify(&firm, "ROHS检测报告", None, Some(-1));
+    assert_eq!(lamp(), json!(["not-conforming", ["expiring", "expiring", "expired"]]));
+    assert!(is_on_home(&firm, "now", "conformity-lost") && is_on_home(&firm, "watch", "conformity-ending"));
+    certify(&firm, "ROHS检测报告", None, None);
+    assert_eq!(lamp(), json!(["conforming", ["expiring", "expiring", "valid"]]));
+    let mut last_day = query("Lamp");
+    last_day["query"]["day"] = json!(day(&firm, 30));
+    assert_eq!(states(&firm.call(last_day))[0], "conforming");
+
+    // The shipment arrives after the expiry.
+    sign(
+        &firm,
+        "parties.partner-named",
+        json!({ "number": "K", "profile": test_profile() }),
+    );
+    let customer = json!({ "partner": firm.subject("partner", "K") });
+    let shipment = ship(&firm, "S1", &lot(&firm, "批次7", "Lamp", &[]), customer);
+    let on_arrival = states(&firm.call(query(&shipment)));
+    assert_eq!(on_arrival, json!(["not-conforming", ["expired", "expired", "valid"]]));
+
+    // A successor ends the warning only if it leaves no gap.
+    certify(&firm, "LVD", Some(31), Some(900));
+    certify(&firm, "EMC", Some(33), Some(900));
+    assert_eq!(lamp(), json!(["conforming", ["valid", "expiring", "valid"]]));
+    firm.call(change(
+        json!({ "change": "exempt", "product": "Lamp", "rule": "eu-emc", "reason": "No electronics" }),
+    ));
+    assert!(!is_on_home(&firm, "now", "conformity-lost") && !is_on_home(&firm, "watch", "conformity-ending"));
+    let report = firm.call(query("Lamp"));
+    let mut certificates = report["goods"][0]["certificates"].as_array().unwrap().iter();
+    let rohs = certificates.find(|one| one["terms"]["valid_until"].is_null()).unwrap();
+    firm.call(change(
+        json!({ "change": "withdraw", "goods": "Lamp", "key": rohs["key"] }),
+    ));
+    assert_eq!(lamp(), json!(["not-conforming", ["valid", "exempt", "missing"]]));
+}
+
+#[test]
+fn the_rules_can_be_replaced() {
+    let firm = solo();
+    product(&firm, "Sheet", Some("630231"));
+    let mut pack = firm.call(json!({ "call": "conformity-rules" }))["pack"].take();
+    let load = |pack: &Value| change(json!({ "change": "pack", "file": encode_base64(pack.to_string().as_bytes()) }));
+    firm.call(load(&pack));
+    (pack["rules"][0]["hs"], pack["rules"][0]["from"]) = (json!(["63"]), json!(day(&firm, 10)));
+    firm.call(load(&pack));
+    assert_eq!(
+        states(&firm.call(query("Sheet"))),
+        json!(["not-assessed", ["upcoming"]])
+    );
+    pack["rules"][0]["hs"] = json!(["63.02"]);
+    assert_eq!(call_error_code(firm.app(), load(&pack)), "conformity.pack-rule");
+    assert_eq!(call_error_code(firm.app(), load(&json!([]))), "conformity.pack-file");
+    let mut later = query("Sheet");
+    later["query"]["day"] = json!(day(&firm, 10));
+    assert_eq!(
+        states(&firm.call(later.clone())),
+        json!(["not-conforming", ["missing"]])
+    );
+    later["query"]["market"] = json!("US");
+    assert_eq!(states(&firm.call(later.clone())), json!(["not-assessed", []]));
+    later["query"]["market"] = json!("Mars");
+    assert_eq!(call_error_code(firm.app(), later), "conformity.market");
+    firm.call(change(json!({ "change": "pack", "file": null })));
+    assert_eq!(states(&firm.call(query("Sheet"))), json!(["not-assessed", []]));
+}
+
+#[test]
+fn plots_are_read_exactly_or_refused() {
+    let typed = plots::parse("纬度\t经度\n22,012345\t100,798765\t3,5\n-0.500001，9.250000\n").unwrap();
+    assert_eq!(typed[0].points, [(100_798_765, 22_012_345)]);
+    let second = plots::feature(&typed[1], None, "GA");
+    assert!(second.contains("[9.250000,-0.500001]"), "{second}");
+    let outline = plots::parse(OUTLINE).unwrap();
+    assert_eq!(outline[0].points[2], (101_600_000, 123_457));
+    assert_eq!(
+        plots::parse(&plots::feature(&outline[0], Some("A"), "CN")).unwrap(),
+        outline
+    );
+    for (text, code) in [
+        ("100.798765, 22.012345", "plot"),
+        ("22.01, 100.79", "plot"),
+        ("22.012345, 100.798765, 4.1", "plot-large"),
+        (
+            r#"{"type":"Polygon","coordinates":[[[1,1],[2,1],[2,2],[1,2]]]}"#,
+            "plot",
+        ),
+        (r#"{"type":"FeatureCollection","features":[]}"#, "no-plots"),
+        ("22.012345, 100.798765\n".repeat(5_001).as_str(), "too-many-plots"),
+    ] {
+        assert_eq!(plots::parse(text).unwrap_err().code, format!("supplier-claim.{code}"));
+    }
+}
+
+fn claim_plots(firm: &Machine, lot: &str, locations: &str) {
+    let claim = json!({ "declared_by": "Mengla Forestry", "country": "CN", "from": "2026-01-01", "until": "2026-03-31",
+        "deforestation_free": true, "plots": [] });
+    let input = json!({ "plots": { "claim": claim, "locations": locations } });
+    firm.call(json!({ "call": "supplier-claim-save", "subject": lot, "input": input }));
+    firm.wait_until_sent();
+}
+
+fn claims(lot: &str) -> Value {
+    json!({ "call": "supplier-claims", "subject": lot })
+}
+
+/// The gaps of one kind, each as its number and whether it is only unsent.
+fn gaps(page: &Value, kind: &str) -> Value {
+    let all = page["gaps"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|gap| gap["kind"] == kind);
+    all.map(|gap| json!([gap["goods"]["number"], gap["unsent"]])).collect()
+}
+
+fn export(firm: &Machine, lot: &str, format: &str) -> Vec<u8> {
+    let file =
+        firm.call(json!({ "call": "supplier-claims-export", "subject": lot, "format": format, "language": "de" }));
+    decode_base64(file["content"].as_str().unwrap(), "content").unwrap()
+}
+
+fn exported_plots(firm: &Machine, lot: &str) -> usize {
+    let file: Value = serde_json::from_slice(&export(firm, lot, "geojson")).unwrap();
+    file["features"].as_array().unwrap().len()
+}
+
+#[test]
+fn gaps_name_the_inputs_that_lack_a_claim() {
+    let firm = solo();
+    for (number, hs) in [
+        ("Table", Some("940360")),
+        ("Oak", Some("440791")),
+        ("Screw", Some("731812")),
+        ("Pine", None),
+    ] {
+        product(&firm, number, hs);
+    }
+    let [oak, screws, pine] = ["Oak", "Screw", "Pine"].map(|name| lot(&firm, &format!("{name}-1"), name, &[]));
+    let tables = lot(&firm, "T-1", "Table", &[&oak, &pine, &screws]);
+    assert_eq!(
+        gaps(&firm.call(claims(&tables)), "plots"),
+        json!([["Oak-1", false], ["Pine-1", false]])
+    );
+    claim_plots(&firm, &oak, OUTLINE);
+    let page = firm.call(claims(&tables));
+    assert_eq!(gaps(&page, "plots"), json!([["Pine-1", false]]));
+    assert_eq!(
+        (gaps(&page, "emissions"), gaps(&page, "packaging")),
+        (json!([]), json!([["T-1", false]]))
+    );
+    assert_eq!(
+        gaps(&firm.call(claims(&screws)), "emissions"),
+        json!([["Screw-1", false]])
+    );
+
+    let save =
+        |subject: &str, input: Value| json!({ "call": "supplier-claim-save", "subject": subject, "input": input });
+    let emissions = |direct: &str| json!({ "emissions": { "installation": "Haiyan", "year": 2026, "direct": direct, "default_values": false } });
+    assert_eq!(
+        call_error_code(firm.app(), save(&screws, emissions("1875"))),
+        "supplier-claim.figure"
+    );
+    firm.call(save(&screws, emissions("1.875")));
+    let parts = json!([{ "material": "paper", "grams": "820" }]);
+    firm.call(save(
+        "Table",
+        json!({ "packaging": { "parts": parts, "within_limits": true } }),
+    ));
+    claim_plots(&firm, &pine, "22.012345, 100.798765\n22.112345, 100.898765");
+    let page = firm.call(claims(&tables));
+    assert_eq!(page["gaps"], json!([]));
+    assert_eq!(
+        column(&page["lines"], "/goods/number"),
+        json!(["Table", "Oak-1", "Pine-1", "Screw-1"])
+    );
+    assert_eq!(exported_plots(&firm, &tables), 3);
+    assert!(export(&firm, &tables, "xlsx").starts_with(b"PK"));
+
+    // Public evidence has the figures of the inputs, and nothing that leads to a supplier.
+    let evidence =
+        firm.call(json!({ "call": "export", "subject": tables, "record": null, "as": "evidence", "for": "public" }));
+    let evidence = String::from_utf8(decode_base64(evidence["content"].as_str().unwrap(), "content").unwrap()).unwrap();
+    assert!(evidence.contains(r#""direct":"1.875""#) && evidence.contains("claim/plots"));
+    assert_eq!(evidence.matches("claim-digest").count(), 1, "only that of the product");
+    assert!(
+        !["Mengla", "Haiyan", "100798765"]
+            .iter()
+            .any(|secret| evidence.contains(secret))
+    );
+    firm.call(save(&oak, json!({ "withdraw": "plots" })));
+    assert_eq!(gaps(&firm.call(claims(&tables)), "plots"), json!([["Oak-1", false]]));
+}
+
+#[test]
+fn a_buyer_gets_plots_and_certificates_and_sees_a_revocation() {
+    let network = TestNetwork::new(1);
+    let (maker, buyer) = (
+        network.join("Toys", "CN", "exporter"),
+        network.join("Hansa", "DE", "buyer"),
+    );
+    let certifier = network.join("Lab", "DE", "inspector");
+    product(&maker, "Train", Some("950300"));
+    product(&maker, "Beech", Some("440792"));
+    let beech = lot(&maker, "B-1", "Beech", &[]);
+    // More than one mail holds.
+    let many: Vec<String> = (0..600).map(|n| format!("22.{n:06}, 100.798765")).collect();
+    claim_plots(&maker, &beech, &many.join("\n"));
+    let trains = lot(&maker, "T-1", "Train", &[&beech]);
+    let certified = json!({ "number": "C-1", "standard": "EN 71-3:2019", "holder": maker.party,
+        "scope": [maker.subject("product", "Train")], "valid_from": time(&maker, -5), "valid_until": time(&maker, 400) });
+    sign(&certifier, "marketplace.certified", certified);
+    let send = |to: &Machine| json!({ "call": "supplier-claims-send", "lot": trains, "to": to.party });
+    ship(&maker, "S1", &trains, json!({ "party": buyer.party }));
+    assert_eq!(
+        call_error_code(maker.app(), send(&certifier)),
+        "supplier-claim.recipient"
+    );
+
+    let is = |status: &'static str| move |report: &Value| report["goods"][0]["markets"][0]["status"] == status;
+    buyer.wait_until(&query(&trains), "the certificate", is("conforming"));
+    let page = buyer.wait_until(&claims(&trains), "the figures", |page| {
+        page["lines"][0]["figures"][0]["count"] == 600
+    });
+    assert_eq!(page["lines"][0]["details"], json!(null));
+    maker.wait_until(&send(&buyer), "the mail", |_| true);
+    assert_eq!(maker.call(claims(&trains))["customers"][0]["sent"], true);
+    let page = buyer.wait_until(&claims(&trains), "the plots", |page| {
+        page["lines"][0]["details"].is_object()
+    });
+    assert_eq!(page["lines"].as_array().unwrap().len(), 1);
+    assert!(!page.to_string().contains("B-1"), "{page}");
+    assert_eq!(exported_plots(&buyer, &trains), 600);
+
+    // What was sent no longer counts once the claim has changed.
+    claim_plots(&maker, &beech, OUTLINE);
+    assert_eq!(maker.call(claims(&trains))["customers"][0]["sent"], false);
+    let revoked = json!({ "certificate": certifier.subject("certificate", "C-1"), "reason": "Lead" });
+    sign(&certifier, "marketplace.certificate-revoked", revoked);
+    let report = buyer.wait_until(&query(&trains), "the revocation", is("not-conforming"));
+    assert_eq!(states(&report), json!(["not-conforming", ["revoked"]]));
+    assert_eq!(column(&buyer.call(claims(&trains))["lines"], "/details"), json!([null]));
+    let terms = json!({ "standard": "EN 71", "number": "C-1", "issuer": "Lab" });
+    maker.call(change(
+        json!({ "change": "certificate", "goods": ["Train"], "terms": terms, "attached": [] }),
+    ));
+    maker.wait_until(&query("Train"), "the copy is revoked too", |report| {
+        column(&report["goods"][0]["certificates"], "/validity") == json!(["revoked", "revoked"])
+    });
+}
+
+#[test]
+fn the_term_of_a_ticket_runs_from_the_delivery_and_is_never_guessed() {
+    let firm = solo();
+    product(&firm, "Lamp", None);
+    let lamps = lot(&firm, "L-1", "Lamp", &[]);
+    let series = json!({ "count": 50, "range": { "prefix": "A", "first": 1, "digits": 3 } });
+    sign(
+        &firm,
+        "supply-chain.series-made",
+        json!({ "lot": lamps, "series": series }),
+    );
+    sign(
+        &firm,
+        "parties.partner-named",
+        json!({ "number": "K", "profile": test_profile() }),
+    );
+    let shipment = ship(&firm, "S1", &lamps, json!({ "partner": firm.subject("partner", "K") }));
+    let mut ticket = json!({ "id": "", "revision": 0, "goods": lamps, "serial": "A051", "warranty_months": 24,
+        "reported": day(&firm, 0), "problem": ["Flickers\nwhen warm"], "status": "open", "resolution": [] });
+    let save = |ticket: &Value| json!({ "call": "ticket-save", "ticket": ticket });
+    assert_eq!(call_error_code(firm.app(), save(&ticket)), "ticket.serial");
+    ticket["serial"] = json!("A050");
+    firm.call(save(&ticket));
+    let only = || {
+        let mut lines = firm.call(json!({ "call": "tickets", "subject": "Lamp" }));
+        assert_eq!(lines.as_array().unwrap().len(), 1);
+        lines[0].take()
+    };
+    assert_eq!(only()["covered"], json!(null));
+    assert!(is_on_home(&firm, "now", "tickets-open"));
+
+    let departed =
+        json!({ "shipment": shipment, "place": place("Ningbo", "CNNBO"), "at": at(&firm, -10), "mode": "vessel" });
+    sign(&firm, "logistics.departed", departed);
+    let mut there =
+        json!({ "shipment": shipment, "place": place("Hamburg", "DEHAM"), "at": at(&firm, -3), "mode": "vessel" });
+    sign(&firm, "logistics.arrived", there.clone());
+    there.as_object_mut().unwrap().remove("mode");
+    sign(&firm, "logistics.delivered", there);
+    assert_eq!(only()["covered"], true);
+
+    let mut ticket = only()["ticket"].take();
+    (ticket["delivered"], ticket["status"]) = (json!("2020-02-29"), json!("rejected"));
+    firm.call(save(&ticket));
+    assert_eq!(
+        (only()["covered"].take(), only()["term_ends"].take()),
+        (json!(false), json!("2022-02-28"))
+    );
+    assert_eq!(call_error_code(firm.app(), save(&ticket)), "ticket.changed");
+    assert!(!is_on_home(&firm, "now", "tickets-open"));
+}
