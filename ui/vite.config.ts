@@ -7,8 +7,8 @@ import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 
 /**
- * Removes only the assets of the previous app build. `verify.html` in the same folder comes from a separate build
- * (`vite.verify.config.ts`) and must survive.
+ * Removes only the assets of the previous app build. `verify.html` and `passport.html` in the same folder come from
+ * separate builds (`vite.verify.config.ts`) and must survive.
  */
 function cleanAssets(): Plugin {
   let assets = "";

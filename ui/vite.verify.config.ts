@@ -1,4 +1,4 @@
-// Vite configuration of the standalone verifier, built as a single HTML file or as a Node script.
+// Vite configuration of the standalone verifier and the passport page, each a single HTML file, and of the Node script.
 
 import { createHash } from "node:crypto";
 import { defineConfig, type Plugin } from "vite";
@@ -10,9 +10,9 @@ function cspHashSource(text: string): string {
 
 /**
  * Inlines the script and style so that the page is one file that works from disk, with a policy that forbids loading or
- * sending anything else.
+ * sending anything else. Only the passport may reach its own site.
  */
-function singleFilePlugin(): Plugin {
+function singleFilePlugin(file: string): Plugin {
   return {
     name: "sealroad-one-file",
     enforce: "post",
@@ -25,16 +25,17 @@ function singleFilePlugin(): Plugin {
         else continue;
         delete bundle[name];
       }
-      const page = bundle["verify.html"];
-      if (page?.type !== "asset") throw new Error("verify.html was not built");
+      const page = bundle[file];
+      if (page?.type !== "asset") throw new Error(`${file} was not built`);
       if (scripts.length !== 1) throw new Error(`one script was expected, not ${scripts.length}`);
-      page.source = inlineAssets(String(page.source), scripts.join(""), styles.join(""));
+      const reach = file === "passport.html" ? "'self'" : "'none'";
+      page.source = inlineAssets(String(page.source), scripts.join(""), styles.join(""), reach);
     },
   };
 }
 
-function inlineAssets(page: string, script: string, style: string): string {
-  const policy = `default-src 'none'; img-src data:; script-src ${cspHashSource(script)}; style-src ${cspHashSource(style)}; base-uri 'none'; form-action 'none'`;
+function inlineAssets(page: string, script: string, style: string, reach: string): string {
+  const policy = `default-src 'none'; img-src data:; script-src ${cspHashSource(script)}; style-src ${cspHashSource(style)}; base-uri 'none'; connect-src ${reach}; form-action ${reach}`;
   const bare = page
     .replace(/\s*<script\b[^>]*src=[^>]*><\/script>/g, "")
     .replace(/\s*<link\b[^>]*rel="(?:stylesheet|modulepreload)"[^>]*>/g, "");
@@ -48,15 +49,16 @@ function inlineAssets(page: string, script: string, style: string): string {
     .replace("</body>", () => `<script type="module">${script}</script>\n</body>`);
 }
 
-/** `--mode cli` builds the same verifier for Node, as `dist-verify/cli.js`. */
-export default defineConfig(({ mode }) =>
-  mode === "cli"
+/** `--mode passport` builds the passport page, and `--mode cli` the verifier for Node, as `dist-verify/cli.js`. */
+export default defineConfig(({ mode }) => {
+  const file = mode === "passport" ? "passport.html" : "verify.html";
+  return mode === "cli"
     ? {
         build: { ssr: "src/verify/cli.ts", outDir: "dist-verify", target: "node20", copyPublicDir: false },
         ssr: { noExternal: true },
       }
     : {
-        plugins: [singleFilePlugin()],
+        plugins: [singleFilePlugin(file)],
         build: {
           outDir: "dist",
           emptyOutDir: false,
@@ -64,7 +66,7 @@ export default defineConfig(({ mode }) =>
           target: "es2022",
           modulePreload: false,
           cssCodeSplit: false,
-          rolldownOptions: { input: "verify.html" },
+          rolldownOptions: { input: file },
         },
-      },
-);
+      };
+});

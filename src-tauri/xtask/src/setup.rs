@@ -153,10 +153,11 @@ pub fn python(arguments: &str) -> Cmd {
 /// `build.rs` writes.
 fn build_ui() -> Result {
     let modified = |path: &Path| -> Option<SystemTime> { path.metadata().ok()?.modified().ok() };
-    let [app, verifier] = ["ui/dist/index.html", "ui/dist/verify.html"].map(|file| modified(&paths::repo(file)));
+    let pages = ["index", "verify", "passport"].map(|page| modified(&paths::repo(&format!("ui/dist/{page}.html"))));
+    let oldest = pages.into_iter().min().flatten();
     let is_output = |name: &str| name == "node_modules" || name.starts_with("dist");
     let sources = ["ui", "locales"].map(|dir| paths::walk(&paths::repo(dir), is_output));
-    if sources.iter().flatten().any(|file| modified(file) > app.min(verifier)) {
+    if sources.iter().flatten().any(|file| modified(file) > oldest) {
         println!("building the UI");
         Cmd::new("npm --prefix ui run build", 10).read()?;
     }

@@ -9,9 +9,9 @@ type Messages = Record<string, string>;
 export const LANGUAGES = { en: "en-GB", zh: "zh-CN", de: "de-DE" } as const;
 export type Language = keyof typeof LANGUAGES;
 
-/** The catalogue's files, without those that only the core or the standalone verifier page reads. */
+/** The catalogue's files, without those that only the core or the standalone pages read. */
 const CATALOGUE_FILES = import.meta.glob<Messages>(
-  ["../../../locales/*/*.json", "!../../../locales/*/{cli,customs-checks,import-report,pdf,verifier}.json"],
+  ["../../../locales/*/*.json", "!../../../locales/*/{cli,customs-checks,import-report,passport-page,pdf,verifier}.json"],
   { import: "default" },
 );
 

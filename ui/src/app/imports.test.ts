@@ -31,7 +31,7 @@ function findViolations(path: string, text: string): string[] {
     if (path.startsWith("components/map/") && target.startsWith("../../assets/reference/")) continue;
     // The verifier page uses the same place names as the app; that list imports no code.
     if (path.startsWith("verify/page/") && target === "shared/places") continue;
-    if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/verifier\.json$/.test(target)) continue;
+    if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/(verifier|passport-page)\.json$/.test(target)) continue;
     // Tests render the whole app and share fixtures, but those of the verifier stand alone as it does.
     if (isTestCode(path) && layer !== "verify" && (layer === "test" || to === "app" || isTestCode(target))) continue;
     if (isTestCode(target) || !ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);

@@ -1,0 +1,47 @@
+// The data that the application puts into the passport page (protocol, section 36). None of it is trusted: the evidence
+// is verified, and proofs and the picture are checked against it.
+
+import type { LocalText } from "../page/values";
+
+/** A leaf of a list of serial numbers with its audit path, in hex. */
+export type LeafProof = { readonly id: string; readonly index: number; readonly path: readonly string[] };
+
+export type PagePlace = {
+  readonly name: LocalText;
+  readonly point: { readonly lat_e6: number; readonly lon_e6: number } | null;
+};
+
+/** What `sealroad passport serve` says beyond the evidence. */
+export type ServerReport = {
+  readonly is_copied: boolean;
+  readonly alarms: readonly string[];
+  readonly asks_code: boolean;
+  readonly code_result: string | null;
+  readonly first_day: string | null;
+};
+
+export type PageData = {
+  readonly evidence?: string | null;
+  readonly base_url?: string | null;
+  readonly url?: string | null;
+  readonly picture?: string;
+  readonly places?: Readonly<Record<string, PagePlace>>;
+  readonly headings?: Readonly<Record<string, LocalText>>;
+  readonly serial?: string | null;
+  readonly proofs?: readonly LeafProof[];
+  readonly has_list_files?: boolean;
+  readonly has_item_files?: boolean;
+  readonly server?: ServerReport | null;
+};
+
+/** Fetches a file of the page's own site as text; null if the site does not have it. Throws if it cannot be reached. */
+export type FetchFile = (path: string) => Promise<string | null>;
+
+/** Damaged data reads as evidence that fails its check. */
+export function readPageData(text: string): PageData {
+  try {
+    return JSON.parse(text) ?? {};
+  } catch {
+    return { evidence: "{" };
+  }
+}

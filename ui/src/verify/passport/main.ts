@@ -1,0 +1,111 @@
+// Entry point of the passport page: verifies the embedded evidence, answers the label and renders the result.
+
+import "./passport.css";
+import { element } from "../page/dom";
+import { type Language, preferredLanguage } from "../page/i18n";
+import { loadNetworks, readNetwork, saveNetworks } from "../page/networks";
+import { type Answer, answerLabel } from "./answer";
+import { codeView, isConfirmed, recallView, summaryView, verdictView } from "./answer-view";
+import { checksView } from "./checks-view";
+import { type FetchFile, readPageData } from "./data";
+import { aboutView, certificatesView, claimsView, contactsView, materialsView, warningsView } from "./details-view";
+import { journeyView } from "./journey-view";
+import { paragraph } from "./parts";
+import { confirmingDomain, type Trust } from "./trust";
+import { Words } from "./words";
+
+const LANGUAGE_NAMES = { en: "EN", zh: "中文", de: "DE" } as const;
+/** How long the first rendering waits for the DID document, in milliseconds. */
+const DOMAIN_WAIT = 700;
+/** A trust file is a few kilobytes. */
+const MAX_ANCHOR_BYTES = 1_048_576;
+
+const data = readPageData(document.getElementById("passport-data")?.textContent ?? "{}");
+const address = new URL(location.href);
+const root = document.body.appendChild(element("div", { id: "passport" }));
+let words = new Words(preferredLanguage(navigator.languages));
+let networks = loadNetworks();
+let domain: string | null = null;
+
+/** Some hosts serve a directory's page without the closing slash. */
+const fetchFile: FetchFile = async (path) => {
+  const directory = `${address.origin}${address.pathname.replace(/\/(index\.html)?$/, "")}/`;
+  const reply = await fetch(new URL(path, directory), { cache: "no-cache" });
+  // Object stores answer 403 for a file that they do not have.
+  if (reply.status === 404 || reply.status === 403) return null;
+  if (!reply.ok) throw new Error(`status ${reply.status}`);
+  return reply.text();
+};
+
+function languageSwitch(answer: Answer): HTMLElement {
+  const buttons = Object.entries(LANGUAGE_NAMES).map(([language, name]) => {
+    const state = { id: `language-${language}`, lang: language, "aria-pressed": String(language === words.language) };
+    const button = element("button", { type: "button", ...state }, name);
+    button.addEventListener("click", () => {
+      words = new Words(language as Language);
+      render(answer);
+      document.getElementById(state.id)?.focus();
+    });
+    return button;
+  });
+  return element("nav", { "aria-label": words.text("language") }, ...buttons);
+}
+
+function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
+  const { goods, verdict, serial } = answer;
+  if (goods === null) {
+    const label = paragraph(serial && `${words.text("number.serial")} ${serial.slice(0, 40)}`, "soft");
+    return [element("section", { class: "card" }, element("h2", {}, words.text("advice")), paragraph(words.text(`advice.${answer.why}`)), label)];
+  }
+  const view = { words, goods, data };
+  const pin = async (file: File) => {
+    const read = readNetwork(new Uint8Array(await file.slice(0, MAX_ANCHOR_BYTES).arrayBuffer()));
+    if (read?.genesis.network !== goods.evidence.head.network) return false;
+    networks = [...networks, read];
+    saveNetworks(networks);
+    render(answer);
+    scrollTo(0, 0);
+    return true;
+  };
+  // Certificates and journey would lend credit to a label that is not the maker's.
+  const details = verdict === "unknown" ? [] : [warningsView, aboutView, journeyView, materialsView, certificatesView, claimsView];
+  return [
+    ...goods.recalls.map((recall) => recallView(view, recall)),
+    summaryView(view, answer),
+    verdict === "unknown" ? null : codeView(words, data.server),
+    ...details.map((section) => section(view)),
+    contactsView(view),
+    checksView(view, trust, pin),
+  ];
+}
+
+function render(answer: Answer): void {
+  const pinned = networks.find((one) => one.genesis.network === answer.goods?.evidence.head.network);
+  const trust = { domain, network: pinned?.genesis.name ?? null };
+  document.documentElement.lang = words.tag;
+  document.title = [words.local(answer.goods?.name), words.text("title")].filter(Boolean).join(" · ");
+  Object.assign(root.dataset, { verdict: answer.verdict, why: answer.why, confirmed: isConfirmed(trust) });
+  const bar = element("div", { class: "bar" }, element("span", {}, words.text("title")), languageSwitch(answer));
+  root.replaceChildren(
+    element("header", {}, bar, verdictView(words, answer, trust, data.server)),
+    element("main", {}, ...sections(answer, trust)),
+    element("footer", {}, words.text("footer")),
+  );
+}
+
+async function start(): Promise<void> {
+  // A host's error page is this page without evidence. The lot's own page may know the serial number.
+  const [, lot, serial] = /^(.*\/01\/\d{14}\/10\/[^/]+)\/21\/([^/]+)/.exec(address.pathname) ?? [];
+  if (lot && !data.evidence && !data.server && address.protocol !== "file:") return location.replace(`${address.origin}${lot}/?s=${serial}`);
+  const answer = await answerLabel(data, address, fetchFile);
+  const confirming = answer.goods && confirmingDomain(answer.goods, data.base_url ?? "", address, fetchFile);
+  domain = await Promise.race([confirming, new Promise<null>((done) => setTimeout(done, DOMAIN_WAIT, null))]);
+  render(answer);
+  performance.mark("answered");
+  if (domain === (await confirming)) return;
+  domain = await confirming;
+  render(answer);
+}
+
+// Data of an unexpected shape must not leave a blank page.
+start().catch(() => render({ verdict: "unknown", why: "altered", goods: null, serial: null, also: [] }));

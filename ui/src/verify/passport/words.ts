@@ -1,0 +1,57 @@
+// The passport page's messages and formats in the reader's language.
+
+import de from "../../../../locales/de/passport-page.json";
+import en from "../../../../locales/en/passport-page.json";
+import zh from "../../../../locales/zh/passport-page.json";
+import type { Language } from "../page/i18n";
+import type { LocalText } from "../page/values";
+
+const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
+const TAGS = { en: "en-GB", zh: "zh-Hans", de: "de" } as const;
+const DAY_MILLIS = 86_400_000;
+
+export class Words {
+  readonly language: Language;
+  readonly tag: string;
+
+  constructor(language: Language) {
+    this.language = language;
+    this.tag = TAGS[language];
+  }
+
+  /** A message with its placeholders filled in; empty if there is none. */
+  text(key: string, values: Readonly<Record<string, string | number>> = {}): string {
+    return MESSAGES[this.language][key]?.replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? "")) ?? "";
+  }
+
+  /** The owner's text in the reader's language, or else in any. */
+  local(text: LocalText | null | undefined): string | null {
+    return text?.[this.language] ?? text?.en ?? text?.de ?? text?.zh ?? null;
+  }
+
+  country(code: string | null): string | null {
+    if (code === null || !/^[A-Z]{2}$/.test(code)) return null;
+    return new Intl.DisplayNames(this.tag, { type: "region" }).of(code) ?? code;
+  }
+
+  /** The day of a time or date, `offset` minutes east of UTC; empty if it is neither. */
+  day(time: string | null, offset = 0): string {
+    const date = new Date(Date.parse(time ?? "") + offset * 60_000);
+    const style = { day: "numeric", month: "short", year: "numeric", timeZone: "UTC" } as const;
+    return Number.isNaN(date.getTime()) ? "" : date.toLocaleDateString(this.tag, style);
+  }
+
+  /** How long ago a time was, by the reader's clock. */
+  age(time: string): string {
+    const days = Math.max(0, Math.floor((Date.now() - Date.parse(time)) / DAY_MILLIS));
+    return days === 0 ? this.text("age.today") : new Intl.RelativeTimeFormat(this.tag).format(-days, "day");
+  }
+
+  /** A decimal number, which stays text. */
+  decimal(text: string | null): string {
+    return this.language === "de" ? (text ?? "").replace(".", ",") : (text ?? "");
+  }
+}
+
+/** Joins the parts that are not empty. */
+export const joined = (...parts: readonly (string | null | undefined | false)[]) => parts.filter(Boolean).join(" · ");
