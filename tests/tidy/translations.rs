@@ -66,7 +66,11 @@ pub mod unique_keys {
     use std::collections::BTreeSet;
 
     /// Files that are read alone.
-    const STANDALONE_FILES: [&str; 3] = ["locales/en/customs-checks.json", "locales/en/passport-page.json", "locales/en/verifier.json"];
+    const STANDALONE_FILES: [&str; 3] = [
+        "locales/en/customs-checks.json",
+        "locales/en/passport-page.json",
+        "locales/en/verifier.json",
+    ];
 
     pub const BAD: Example = &[
         ("locales/en/common.json", r#"{"a":"Sign"}"#),

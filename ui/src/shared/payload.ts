@@ -25,5 +25,11 @@ export function viewOf<T extends View["type"]>(detail: Detail | null | undefined
   return detail?.view.type === type ? (detail.view as Extract<View, { type: T }>) : null;
 }
 
+/** The i18n keys of a record's name, best first. A publication is named by its topic, if that is known. */
+export function kindKeys(record: Payload): string[] {
+  const key = `kinds.${kindOf(record)}`;
+  return record.kind === "supply-chain.published.1" ? [`${key}.${record.body.topic.split(/[/:]/)[0]}`, key] : [key];
+}
+
 /** The translated name of a record's kind. */
-export const kindName = (t: TFunction, record: Payload) => t(`kinds.${kindOf(record)}`, record.kind);
+export const kindName = (t: TFunction, record: Payload) => t(kindKeys(record), record.kind);

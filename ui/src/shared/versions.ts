@@ -1,7 +1,7 @@
 // Finds the versions of a product, partner or shipment and the differences between two of them.
 
 import type { Detail, JsonValue, Payload, TimelineEntry } from "../api/generated";
-import { type Body, bodyOf, kindOf } from "./payload";
+import { type Body, bodyOf, kindKeys, kindOf } from "./payload";
 
 /** Maps each creating kind to the kind that amends it. */
 const AMENDED_BY: Record<string, string> = {
@@ -31,10 +31,10 @@ export function previousVersions(entries: TimelineEntry[]): Map<string, Payload>
   return previous;
 }
 
-/** The i18n key of a record's title. An amendment that changes the status is titled after the new status. */
-export function titleKey(payload: Payload, previous?: Payload): string {
+/** The i18n keys of a record's title. An amendment that changes the status is titled after the new status. */
+export function titleKey(payload: Payload, previous?: Payload): string[] {
   const changed = previous && statusOf(previous) !== statusOf(payload);
-  return `kinds.${kindOf(payload)}${changed ? `.${statusOf(payload)}` : ""}`;
+  return changed ? [`kinds.${kindOf(payload)}.${statusOf(payload)}`] : kindKeys(payload);
 }
 
 /** The status that a subject can be given now, if any. */

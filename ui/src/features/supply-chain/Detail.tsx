@@ -26,6 +26,7 @@ import { TariffCode } from "../../shared/Tariff";
 import { TimelineSection } from "../../shared/Timeline";
 import { UsualPackingSection } from "../../shared/UsualPacking";
 import { DisclosedDetail } from "./DisclosedDetail";
+import { PassportSection } from "./Passport";
 import { TraceView } from "./Trace";
 
 function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
@@ -162,6 +163,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
         <GoodsFacts detail={detail} />
       </DetailTop>
       {view.type === "product" && <UsualPackingSection view={view} />}
+      <PassportSection subject={row.subject} owner={view.owner} />
       <Inspections inspections={view.inspections} names={names} />
       {view.type !== "product" && <TraceView subject={row.subject} full={full} />}
       <TimelineSection detail={detail} />

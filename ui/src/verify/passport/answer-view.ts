@@ -13,9 +13,11 @@ import { joined, type Words } from "./words";
 /** Materials that are named on the first screen. */
 const FIRST_MATERIALS = 3;
 
+export const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
+
 export const isConfirmed = (trust: Trust) => trust.domain !== null || trust.network !== null;
 
-export function trustText(words: Words, { domain, network }: Trust): string {
+function trustText(words: Words, { domain, network }: Trust): string {
   if (domain !== null) return words.text("trust.domain", { domain });
   return network === null ? words.text("trust.none") : words.text("trust.network", { network });
 }
@@ -56,7 +58,7 @@ export function recallView(view: View, recall: Json): HTMLElement {
     element("h2", {}, icon("recalled"), joined(words.text("recall"), heading)),
     paragraph(words.local(instruction) ?? words.text("recall.ask"), "instruction"),
     paragraph(cause),
-    paragraph(instruction !== null && !instruction[words.language] && words.text("recall.untranslated"), "soft"),
+    paragraph(instruction && !instruction[words.language] && words.text("recall.untranslated"), "soft"),
   );
 }
 
@@ -116,8 +118,13 @@ export function codeView(words: Words, server?: ServerReport | null): HTMLElemen
     "form",
     { method: "post" },
     element("input", { name: "code", placeholder: "XXXX-XXXX", "aria-label": words.text("section.code"), ...typing }),
-    element("input", { name: "zone", type: "hidden", value: Intl.DateTimeFormat().resolvedOptions().timeZone ?? "" }),
+    element("input", { name: "zone", type: "hidden", value: timeZone() }),
     element("button", { class: "action" }, words.text("code.check")),
   );
+  // Entering one's own code twice is no alarm, so a second buyer has to say that the code was still covered.
+  if (server.code_result === "again" && !server.is_copied) {
+    const box = element("input", { type: "checkbox", name: "new", value: "1", required: "" });
+    form.prepend(element("label", {}, box, words.text("code.just-uncovered")));
+  }
   return card(words, "code", paragraph(words.text("code.how"), "soft"), form);
 }

@@ -5,7 +5,7 @@ import { element } from "../page/dom";
 import { type Language, preferredLanguage } from "../page/i18n";
 import { loadNetworks, readNetwork, saveNetworks } from "../page/networks";
 import { type Answer, answerLabel } from "./answer";
-import { codeView, isConfirmed, recallView, summaryView, verdictView } from "./answer-view";
+import { codeView, isConfirmed, recallView, summaryView, timeZone, verdictView } from "./answer-view";
 import { checksView } from "./checks-view";
 import { type FetchFile, readPageData } from "./data";
 import { aboutView, certificatesView, claimsView, contactsView, materialsView, warningsView } from "./details-view";
@@ -89,7 +89,7 @@ function render(answer: Answer): void {
   root.replaceChildren(
     element("header", {}, bar, verdictView(words, answer, trust, data.server)),
     element("main", {}, ...sections(answer, trust)),
-    element("footer", {}, words.text("footer")),
+    element("footer", {}, paragraph(data.server && words.text("counted")), words.text("footer")),
   );
 }
 
@@ -97,6 +97,11 @@ async function start(): Promise<void> {
   // A host's error page is this page without evidence. The lot's own page may know the serial number.
   const [, lot, serial] = /^(.*\/01\/\d{14}\/10\/[^/]+)\/21\/([^/]+)/.exec(address.pathname) ?? [];
   if (lot && !data.evidence && !data.server && address.protocol !== "file:") return location.replace(`${address.origin}${lot}/?s=${serial}`);
+  if (data.server && !data.server.code_result) {
+    // The time zone gives the sighting its country. The answer does not depend on it.
+    const query = `${address.search}${address.search ? "&" : "?"}zone=${encodeURIComponent(timeZone())}`;
+    fetch(address.origin + address.pathname + query).catch(() => undefined);
+  }
   const answer = await answerLabel(data, address, fetchFile);
   const confirming = answer.goods && confirmingDomain(answer.goods, data.base_url ?? "", address, fetchFile);
   domain = await Promise.race([confirming, new Promise<null>((done) => setTimeout(done, DOMAIN_WAIT, null))]);

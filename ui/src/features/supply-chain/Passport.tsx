@@ -1,0 +1,111 @@
+// The passport section of our products, lots and items: edit it, save it as a file, publish it, and see if it is current.
+
+import { Checkbox } from "@mantine/core";
+import { useState } from "react";
+import type { PassportShipment } from "../../api/generated";
+import { useCall, useCallMutation, useRefreshingMutation } from "../../api/hooks";
+import { ButtonRow, Facts, Hint, SecondaryButton, Section, Warning } from "../../components/Blocks";
+import { saveFile } from "../../components/FileDrop";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { Dialog } from "../../shared/controls";
+import { useLocale } from "../../shared/format";
+import { PublishPassport } from "../../shared/PublishPassport";
+import { useSession } from "../../shared/session";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { PassportEditor } from "./PassportEditor";
+
+function JourneyChoice({ lot, shipments }: { lot: string; shipments: PassportShipment[] }) {
+  const { t, f } = useLocale();
+  const choose = useRefreshingMutation<"passport-journey">();
+  const shown = shipments.filter((one) => one.is_shown).map((one) => one.subject);
+  return (
+    <details data-testid="passport-journey">
+      <summary>
+        {t("passport.journey")} ({f.number(shown.length)}/{f.number(shipments.length)})
+      </summary>
+      <Checkbox.Group
+        aria-label={t("passport.journey")}
+        description={t("passport.journey-why")}
+        value={shown}
+        onChange={(chosen) => choose.mutate({ call: "passport-journey", lot, shipments: chosen })}
+      >
+        {shipments.map(({ subject, number, from, to }) => (
+          <Checkbox
+            key={subject}
+            mt={6}
+            value={subject}
+            disabled={choose.isPending}
+            label={`${number} · ${f.local(from)} → ${f.local(to)}`}
+          />
+        ))}
+      </Checkbox.Group>
+      <ErrorBanner error={choose.error} />
+    </details>
+  );
+}
+
+export function PassportSection({ subject, owner }: { subject: string; owner: string }) {
+  const { t, f } = useLocale();
+  const isOurs = useSession().party === owner;
+  const [dialog, setDialog] = useState<"edit" | "publish" | null>(null);
+  const status = useCall({ call: "passport", subject }, { enabled: isOurs }).data;
+  const file = useCallMutation<"passport-file">(({ name, content }) => saveFile(name, content));
+  if (!isOurs || !status) return null;
+  const { published, product, shipments } = status;
+  const close = () => setDialog(null);
+  return (
+    <Section title={t("passport.title")} id="passport">
+      <div className="sr-stack">
+        {published?.outdated && <Warning role="status">{t(`passport.outdated.${published.outdated}`)}</Warning>}
+        {published ? (
+          <Facts
+            items={[
+              [t("passport.address"), published.url],
+              [t("passport.written"), f.stamp(published.time)],
+            ]}
+          />
+        ) : (
+          <Hint>{t("passport.why")}</Hint>
+        )}
+        <WhenUnlocked>
+          {subject.startsWith("lot:") && shipments.length > 0 && <JourneyChoice lot={subject} shipments={shipments} />}
+          <ButtonRow>
+            <SecondaryButton
+              variant={published?.outdated ? "filled" : "default"}
+              onClick={() => setDialog("publish")}
+              data-testid="passport-publish-open"
+            >
+              {t(published ? "passport.update-open" : "passport.publish-open")}
+            </SecondaryButton>
+            <SecondaryButton
+              loading={file.isPending}
+              onClick={() => file.mutate({ call: "passport-file", subject, serial: null })}
+              data-testid="passport-file"
+            >
+              {t("passport.save-file")}
+            </SecondaryButton>
+            {product && (
+              <SecondaryButton onClick={() => setDialog("edit")} data-testid="passport-edit">
+                {t("passport.edit")}
+              </SecondaryButton>
+            )}
+          </ButtonRow>
+        </WhenUnlocked>
+        {file.data && <Hint role="status">{t("passport.file-saved", { name: file.data.name })}</Hint>}
+        <ErrorBanner error={file.error} />
+      </div>
+      <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
+        <PublishPassport subject={subject} />
+      </Dialog>
+      <Dialog
+        opened={dialog === "edit"}
+        onClose={close}
+        title={t("passport.edit-title")}
+        size="xl"
+        closeOnClickOutside={false}
+      >
+        {product && <PassportEditor product={product} status={status} close={close} />}
+      </Dialog>
+    </Section>
+  );
+}

@@ -1,0 +1,66 @@
+// Writes the passport of goods as a static site, and says what to upload.
+
+import { Button, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { errorMessage } from "../api/errors";
+import type { PassportStatus } from "../api/generated";
+import { useCall, useRefreshingMutation } from "../api/hooks";
+import { ButtonRow, Hint, Paragraph, Warning } from "../components/Blocks";
+import { saveFile } from "../components/FileDrop";
+import { ErrorBanner } from "./CallStatus";
+import { useLocale } from "./format";
+
+function PublishFields({ subject, status }: { subject: string; status: PassportStatus }) {
+  const { t } = useLocale();
+  const [typedUrl, setBaseUrl] = useState<string | null>(null);
+  const [folder, setFolder] = useState(status.folder ?? "");
+  const baseUrl = typedUrl ?? status.base_url ?? "";
+  const publish = useRefreshingMutation<"passport-publish">();
+  const { data: site, error, variables: sent } = publish;
+  const run = () =>
+    publish.mutate(
+      { call: "passport-publish", subject, outdated: true, base_url: baseUrl, out: folder },
+      { onSuccess: ({ archive }) => archive && saveFile(archive.name, archive.content) },
+    );
+  const errorAt = (field: string) => error?.field === field && errorMessage(t, error);
+  const target = { name: site?.archive?.name ?? sent?.out, url: status.base_url };
+  return (
+    <div className="sr-stack">
+      <Hint>{t("passport.publish-why")}</Hint>
+      <TextInput
+        label={t("passport.base-url")}
+        description={t("passport.base-url-why")}
+        value={baseUrl}
+        onChange={(event) => setBaseUrl(event.currentTarget.value)}
+        error={errorAt("base_url")}
+        data-testid="passport-base-url"
+      />
+      <TextInput
+        label={t("passport.folder")}
+        description={t("passport.folder-why")}
+        value={folder}
+        onChange={(event) => setFolder(event.currentTarget.value)}
+        error={errorAt("out")}
+        data-testid="passport-folder"
+      />
+      {!errorAt("base_url") && !errorAt("out") && <ErrorBanner error={error} />}
+      {site && (
+        <Paragraph role="status" data-testid="passport-written">
+          <strong>{t(site.archive ? "passport.upload-zip" : "passport.upload-folder", target)}</strong>
+        </Paragraph>
+      )}
+      {site?.needs_error_page && <Warning>{t("passport.needs-error-page")}</Warning>}
+      <ButtonRow>
+        <Button onClick={run} loading={publish.isPending} variant={site && "default"} data-testid="passport-publish">
+          {t(folder.trim() ? "passport.publish-folder" : "passport.publish-zip")}
+        </Button>
+      </ButtonRow>
+    </div>
+  );
+}
+
+/** `subject` is one of our products, lots or items. */
+export function PublishPassport({ subject }: { subject: string }) {
+  const status = useCall({ call: "passport", subject });
+  return status.data ? <PublishFields subject={subject} status={status.data} /> : <ErrorBanner error={status.error} />;
+}
