@@ -23,6 +23,7 @@ use crate::features::lists;
 use crate::features::packing;
 use crate::features::papers;
 use crate::features::passport;
+use crate::features::recall;
 use crate::features::receiving;
 use crate::features::sales;
 use crate::features::sealed;
@@ -176,6 +177,28 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::Open { subject } => to_json(detail::open(&*workspace()?, &subject)?),
         Call::Trace { subject, whole } => to_json(trace::trace(&*workspace()?, &subject, whole == Some(true))?),
         Call::RecallImpact { scope } => to_json(impact::impact(&*workspace()?, &scope)?),
+        Call::RecallTemplates {} => to_json(recall::templates::templates(&*workspace()?)?),
+        Call::RecallPreview { scope } => to_json(recall::page::preview(&*workspace()?, &scope)?),
+        Call::RecallList { scope, language } => to_json(recall::files::spreadsheet(&*workspace()?, &scope, &language)?),
+        Call::RecallReview { scope, terms, notice } => {
+            to_json(recall::review(&*workspace()?, &scope, &terms, notice.as_deref())?)
+        }
+        Call::RecallCases {} => to_json(recall::page::list(&*workspace()?)?),
+        Call::RecallCase { id } => to_json(recall::page::open(&*workspace()?, &id)?),
+        Call::RecallPaper {
+            id,
+            paper,
+            customer,
+            language,
+        } => {
+            let choice = (customer.as_deref(), language.as_deref());
+            to_json(recall::files::paper(&*workspace()?, &id, paper, choice)?)
+        }
+        Call::RecallProgress { id, holder, progress } => {
+            to_json(recall::save_progress(&*workspace()?, &id, &holder, &progress)?)
+        }
+        Call::RecallEnd { id, note, withdrawn } => to_json(recall::review_end(&*workspace()?, &id, &note, withdrawn)?),
+        Call::RecallAllow { shipment, allowed } => to_json(recall::allow_shipment(&*workspace()?, &shipment, allowed)?),
         Call::Parties {} => to_json(views::party_views(&*workspace()?)?),
         Call::ErasePreview { subject, contact } => {
             to_json(sealed::preview_erasure(&*workspace()?, &subject, contact.as_deref())?)

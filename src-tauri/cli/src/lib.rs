@@ -143,7 +143,7 @@ enum Command {
     },
     /// Show what goods were made from and where they went.
     Trace(trace::TraceArgs),
-    /// Find every lot, unit and holder that faulty goods have reached.
+    /// Find every lot, unit and holder that faulty goods have reached, and recall them.
     Recall(recall::RecallArgs),
     /// Import the status of shipments unattended, from a watched folder and from carriers' DCSA endpoints.
     Feeds(feeds::FeedsArgs),

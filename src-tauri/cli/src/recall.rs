@@ -1,14 +1,28 @@
-//! `sealroad recall`: lists what a recall reaches.
+//! `sealroad recall`: lists what a recall reaches, or signs the recall and writes its letters.
 
 use super::client::Client;
 use super::trace::{quantity_text, resolve};
 use super::{CliContext, maintenance, print_output};
 use crate::output::outln;
-use app::Result;
-use app::api::{ImpactHolder, RecallImpact, RecallScope};
-use app::core::convert::in_language;
+use app::api::{ImpactHolder, RecallImpact, RecallPage, RecallScope, RecallTemplate};
+use app::core::convert::{decode_base64, in_language};
+use app::core::files::write_file;
+use app::{ErrorCode, Result};
 use clap::Args;
-use serde_json::json;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+/// The codes of the call `recall-templates`.
+const RISKS: [&str; 8] = [
+    "shock",
+    "fire",
+    "chemical",
+    "choking",
+    "contamination",
+    "injury",
+    "requirements",
+    "quality",
+];
 
 /// Arguments of `recall`.
 #[derive(Debug, Args)]
@@ -32,8 +46,26 @@ pub(super) struct RecallArgs {
     #[arg(long)]
     received: bool,
     /// List the affected lots and their holders, and sign nothing.
-    #[arg(long, required = true)]
+    #[arg(long, conflicts_with_all = ["risk", "letters"])]
     dry_run: bool,
+    /// The risk, which sets the hazard and standard texts in three languages.
+    #[arg(long, value_parser = RISKS, required_unless_present = "dry_run")]
+    risk: Option<String>,
+    /// Your own reason instead of the standard one. It becomes public.
+    #[arg(long, value_name = "TEXT", requires = "risk")]
+    reason: Option<String>,
+    /// Your own instructions for holders instead of the standard ones. They become public.
+    #[arg(long, value_name = "TEXT", requires = "risk")]
+    instruction: Option<String>,
+    /// A free telephone number or a web address for questions.
+    #[arg(long, value_name = "TEXT", requires = "risk")]
+    contact: Option<String>,
+    /// Write a letter for each customer into this ZIP file.
+    #[arg(long, value_name = "FILE.zip")]
+    letters: Option<PathBuf>,
+    /// Write who has how much to this workbook.
+    #[arg(long, value_name = "FILE.xlsx")]
+    list: Option<PathBuf>,
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -57,10 +89,60 @@ impl RecallArgs {
 
 /// Runs the command.
 pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
-    let (client, _copy) = maintenance::open_existing(context)?;
+    let (client, _copy) = match args.dry_run {
+        true => maintenance::open_existing(context)?,
+        false => (Client::open_unlocked(context)?, None),
+    };
     let scope = args.scope(&client)?;
     let impact: RecallImpact = client.call_as(json!({ "call": "recall-impact", "scope": scope }))?;
-    print_output(&impact, args.json, |impact| print_impact(context, impact))
+    if let Some(path) = &args.list {
+        let call = json!({ "call": "recall-list", "scope": scope, "language": context.language.tag() });
+        save(&client, call, path)?;
+    }
+    if args.dry_run {
+        return print_output(&impact, args.json, |impact| print_impact(context, impact));
+    }
+    let terms = terms(context, &client, args)?;
+    let prepared = client.call(json!({ "call": "recall-review", "scope": scope, "terms": terms }))?;
+    client.call(json!({ "call": "sign", "review": prepared["review"]["review"], "draft": null }))?;
+    let page: RecallPage = client.call_as(json!({ "call": "recall-case", "id": prepared["id"] }))?;
+    // Printed first, so that a file that cannot be written does not hide that the recall is signed.
+    let code = print_output(&page, args.json, |page| {
+        print_impact(context, &impact);
+        context.print("recall.signed", &[("number", &page.summary.number)]);
+    })?;
+    if let Some(path) = args.letters.as_ref().filter(|_| !page.holdings.customers.is_empty()) {
+        save(
+            &client,
+            json!({ "call": "recall-paper", "id": prepared["id"], "paper": "letters" }),
+            path,
+        )?;
+    }
+    Ok(code)
+}
+
+fn save(client: &Client, call: Value, path: &Path) -> Result<()> {
+    let file = client.call(call)?;
+    write_file(
+        path,
+        &decode_base64(file["content"].as_str().unwrap_or_default(), "content")?,
+    )
+}
+
+/// The standard terms of the risk, with the user's own texts in the CLI's language.
+fn terms(context: &CliContext, client: &Client, args: &RecallArgs) -> Result<Value> {
+    let templates: Vec<RecallTemplate> = client.call_as(json!({ "call": "recall-templates" }))?;
+    let template = templates.into_iter().find(|one| Some(&one.risk) == args.risk.as_ref());
+    let mut terms = json!(template.ok_or_else(|| ErrorCode::UnknownChoice.at("risk"))?.terms);
+    for (name, text) in [("reason", &args.reason), ("instruction", &args.instruction)] {
+        if let Some(text) = text {
+            terms[name] = json!({ context.language.tag(): text });
+        }
+    }
+    if let Some(contact) = &args.contact {
+        terms["contact"] = json!(contact);
+    }
+    Ok(terms)
 }
 
 /// The message of a variant that is serialised as a code.

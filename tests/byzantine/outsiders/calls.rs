@@ -17,6 +17,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     feeds-check feed-folder feed-save feed-remove \
     sscc-save \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
+    recall-review recall-progress recall-end recall-allow \
     status-resolve \
     count-scan count-change count-sign \
     temperature-save \
@@ -67,6 +68,8 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         "applications",
         "bank-accounts",
         "trains",
+        "recall-cases",
+        "recall-templates",
     ];
     let mut calls = Vec::from(pages.map(|call| json!({ "call": call })));
     calls.extend(
@@ -107,6 +110,10 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
     let mut calls = vec![
         json!({ "call": "open", "subject": subject }),
         json!({ "call": "trace", "subject": subject }),
+        json!({ "call": "recall-preview", "scope": { "subjects": [subject] } }),
+        json!({ "call": "recall-list", "scope": { "subjects": [subject] }, "language": "en" }),
+        json!({ "call": "recall-case", "id": subject }),
+        json!({ "call": "recall-paper", "id": subject, "paper": "report" }),
         json!({ "call": "recall-impact", "scope": { "subjects": [subject] } }),
         json!({ "call": "temperature", "subject": subject }),
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),

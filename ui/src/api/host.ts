@@ -23,6 +23,16 @@ export interface Replies {
   open: G.Detail;
   trace: G.Trace;
   "recall-impact": G.RecallImpact;
+  "recall-templates": G.RecallTemplate[];
+  "recall-preview": G.RecallHoldings;
+  "recall-list": G.GeneratedFile;
+  "recall-review": G.RecallReview;
+  "recall-cases": G.RecallSummary[];
+  "recall-case": G.RecallPage;
+  "recall-paper": G.GeneratedFile;
+  "recall-progress": G.SignResult;
+  "recall-end": G.Review;
+  "recall-allow": G.SignResult;
   parties: G.PartyView[];
   "erase-preview": G.ErasurePreview;
   erase: G.ErasureLine[];

@@ -196,6 +196,78 @@ pub enum Call {
         /// The faulty goods.
         scope: RecallScope,
     },
+    /// The terms proposed for common risks. → `RecallTemplate[]`
+    RecallTemplates {},
+    /// The impact of a recall by holder, as its page will show it. → [`RecallHoldings`]
+    RecallPreview {
+        /// The faulty goods.
+        scope: RecallScope,
+    },
+    /// The impact of a recall as a workbook. → [`GeneratedFile`]
+    RecallList {
+        /// The faulty goods.
+        scope: RecallScope,
+        /// `en`, `zh` or `de`.
+        language: String,
+    },
+    /// Prepare a recall for `sign`, which also sends its notices. → [`RecallReview`]
+    RecallReview {
+        /// The faulty goods.
+        scope: RecallScope,
+        /// What holders are told.
+        terms: RecallTerms,
+        /// The id of the supplier's notice that it acknowledges and passes on.
+        #[serde(default)]
+        #[ts(optional)]
+        notice: Option<String>,
+    },
+    /// Our recalls and the notices to acknowledge, newest first. → `RecallSummary[]`
+    RecallCases {},
+    /// A recall or notice with its holders. → [`RecallPage`]
+    RecallCase {
+        /// Its id or number.
+        id: String,
+    },
+    /// The letters, the notice for consumers or the report of a recall. → [`GeneratedFile`]
+    RecallPaper {
+        /// Its id or number.
+        id: String,
+        /// Which.
+        paper: RecallPaper,
+        /// For letters: only the one to this holder.
+        #[serde(default)]
+        #[ts(optional)]
+        customer: Option<String>,
+        /// `en`, `zh` or `de`; without it, each customer's for letters and otherwise English.
+        #[serde(default)]
+        #[ts(optional)]
+        language: Option<String>,
+    },
+    /// Replace what we have entered about a holder. → [`SignResult`]
+    RecallProgress {
+        /// The recall's id or number.
+        id: String,
+        /// A customer's id, or our own.
+        holder: String,
+        /// Its progress.
+        progress: RecallProgress,
+    },
+    /// Prepare the end of a recall for `sign`. → [`Review`]
+    RecallEnd {
+        /// Its id or number.
+        id: String,
+        /// The cause and the measures taken, or why it was unfounded; 1–1,000 code points.
+        note: String,
+        /// True releases the goods; otherwise they stay recalled.
+        withdrawn: bool,
+    },
+    /// Let a shipment carry recalled goods, for disposal or as a return. → [`SignResult`]
+    RecallAllow {
+        /// The shipment.
+        shipment: String,
+        /// False blocks it again.
+        allowed: bool,
+    },
     /// Parties and partners for pick lists. → `PartyView[]`
     Parties {},
     /// What erasing a person would destroy, and who holds copies. → [`ErasurePreview`]

@@ -49,7 +49,7 @@ fn render_bindings() -> String {
     visit!(PlaceMatch, PlaceLocation, ShipmentOutlook);
     visit!(Session, Home, SearchResults, TariffLine, Rows, Detail, Trace);
     visit!(SavedView, RowEdits);
-    visit!(RecallImpact);
+    visit!(RecallImpact, RecallPage, RecallReview, RecallTemplate);
     visit!(Draft, Done, CheckResult, Review, SignResult, RecordDetail);
     visit!(Blocks, Records, Verdict, PinnedNetwork, ExportReply);
     visit!(AudienceChoices, ImportPreview, ImportProgress, Fsck);

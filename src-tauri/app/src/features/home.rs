@@ -52,6 +52,7 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
     messages::add_home_entries(workspace, &mut home)?;
     mailbox::add_home_entry(workspace, &mut home)?;
     super::feeds::add_home_entry(workspace, &mut home)?;
+    super::recall::page::add_home_entries(workspace, &mut home)?;
     let unsent = workspace.node.outbox()?;
     if let Some(oldest) = unsent.first() {
         let time = Some(oldest.claimed().to_string());

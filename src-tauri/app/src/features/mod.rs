@@ -24,6 +24,7 @@ pub(crate) mod packing;
 pub(crate) mod papers;
 pub(crate) mod passport;
 pub(crate) mod production;
+pub(crate) mod recall;
 pub(crate) mod receiving;
 pub(crate) mod record_effects;
 pub mod review;

@@ -10,7 +10,7 @@ use crate::core::device;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{sealed, sign};
+use crate::features::{recall, sealed, sign};
 use ledger::{DoubleVote, Subject};
 use std::sync::Weak;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
@@ -72,9 +72,9 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
         let news = (indexed_height, workspace.network().map(node::Network::exchange_version));
         if ticks.is_multiple_of(REPORT_STAGGER_TICKS) || last_news != Some(news) {
             last_news = Some(news);
-            let caught_up = sealed::catch_up(&workspace);
+            let caught_up = sealed::catch_up(&workspace).and(recall::mail::catch_up(&workspace));
             if !std::mem::replace(&mut sharing_failed, caught_up.is_err()) {
-                warn_on_error("exchange profiles and erasures", caught_up);
+                warn_on_error("exchange profiles, erasures and recalls", caught_up);
             }
         }
         ticks = ticks.wrapping_add(1);

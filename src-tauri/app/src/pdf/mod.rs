@@ -21,6 +21,7 @@ mod letterhead;
 mod page;
 mod penalties;
 mod picture;
+pub(crate) mod recall;
 #[cfg(test)]
 mod tests;
 pub(crate) mod trade;

@@ -19,6 +19,7 @@ pub mod names;
 pub(crate) mod numbering;
 pub(crate) mod packing;
 pub(crate) mod pending;
+pub(crate) mod recall_cases;
 pub(crate) mod recalls;
 pub(crate) mod receiving;
 pub(crate) mod rows;

@@ -1,6 +1,7 @@
 //! Supply chain use cases: products, lots, items and their recalls.
 
 mod actions;
+pub(crate) mod blocking;
 pub(crate) mod epcis;
 pub(crate) mod home;
 mod sign_preview;
@@ -9,7 +10,9 @@ mod tests;
 
 use super::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
-use crate::error::Result;
+use crate::core::workspace::Workspace;
+use crate::error::{Result, UserError};
+use ledger::Record;
 use systems::Payload;
 
 /// The supply chain system.
@@ -18,6 +21,10 @@ pub(super) struct SupplyChain;
 impl BusinessSystem for SupplyChain {
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         actions::available_actions(view, viewer)
+    }
+
+    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+        blocking::find_blocked(workspace, payload, earlier)
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {

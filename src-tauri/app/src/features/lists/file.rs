@@ -12,7 +12,7 @@ const MAX_CELL_CHARS: usize = 32_767;
 
 /// A typed cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Cell {
+pub(crate) enum Cell {
     Empty,
     Text(String),
     /// Digits with a decimal point.
@@ -31,14 +31,14 @@ impl Cell {
 }
 
 /// A list to be written.
-pub(super) struct Sheet {
-    pub(super) title: String,
-    pub(super) headers: Vec<String>,
-    pub(super) rows: Vec<Vec<Cell>>,
+pub(crate) struct Sheet {
+    pub(crate) title: String,
+    pub(crate) headers: Vec<String>,
+    pub(crate) rows: Vec<Vec<Cell>>,
 }
 
 /// A workbook with a frozen header and a filter.
-pub(super) fn xlsx(sheet: &Sheet) -> Result<Vec<u8>, XlsxError> {
+pub(crate) fn xlsx(sheet: &Sheet) -> Result<Vec<u8>, XlsxError> {
     let mut book = Workbook::new();
     let worksheet = book.add_worksheet();
     let name: String = sheet.title.chars().take(31).collect();

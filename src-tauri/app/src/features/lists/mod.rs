@@ -5,7 +5,7 @@ mod board_tests;
 mod columns;
 pub(crate) mod edit;
 mod facts;
-mod file;
+pub(crate) mod file;
 #[cfg(test)]
 mod tests;
 

@@ -10,7 +10,7 @@ mod tests;
 
 pub(crate) use build::build;
 pub(crate) use options::options;
-pub(crate) use set::whole_set;
+pub(crate) use set::{whole_set, zip_files};
 
 use super::export::pdf::{EmbeddedEvidence, export_pdf};
 use super::export::{DisclosureScan, export_reply};

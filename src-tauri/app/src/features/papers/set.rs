@@ -63,7 +63,7 @@ pub(crate) fn whole_set(workspace: &Workspace, shipment: &str, language: Option<
 }
 
 /// The files are compressed already. Equal names are numbered.
-fn zip_files(files: Vec<(String, Vec<u8>)>) -> zip::result::ZipResult<Vec<u8>> {
+pub(crate) fn zip_files(files: Vec<(String, Vec<u8>)>) -> zip::result::ZipResult<Vec<u8>> {
     let (mut archive, mut taken) = (ZipWriter::new(Cursor::new(Vec::new())), BTreeSet::new());
     for (name, content) in files {
         let (stem, extension) = name.split_at(name.rfind('.').unwrap_or(name.len()));

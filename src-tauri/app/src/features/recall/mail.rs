@@ -1,0 +1,304 @@
+//! Sends and reads the sealed mail of recalls: notices to direct customers, and their answers, which hold only totals.
+
+use super::{holdings, page};
+use crate::api::{RecallAnswer, RecallHolding, RecallHoldings, RecallPage, RecallStatus, RecallTerms, RecallTotals};
+use crate::business::supply_chain::blocking::resolved;
+use crate::core::convert::{parse_subject, saturating_u32};
+use crate::core::workspace::Workspace;
+use crate::error::Result;
+use crate::query::recall_cases::{self as cases, Case};
+use crate::query::serials;
+use crate::records::details::other_parties;
+use ledger::{Hash, Party, Record, Subject, Time};
+use node::Network;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
+
+const NOTICE_TOPIC: &str = "supply-chain.recall-notice";
+const ANSWER_TOPIC: &str = "supply-chain.recall-answer";
+/// Local store namespace of the hash of what this device last had to say, by topic, recipient and recall.
+const SENT_NAMESPACE: &str = "recall-mail-sent";
+/// With the longest texts, this many still fit in one mail.
+const LINES_PER_MAIL: usize = 80;
+/// The least pause between two rounds in the background.
+const ROUND_PAUSE: Duration = Duration::from_secs(1);
+
+#[derive(Serialize, Deserialize)]
+struct NoticeBody {
+    recall: String,
+    number: String,
+    status: RecallStatus,
+    terms: RecallTerms,
+    /// Goods, each with the shipment that took them to the recipient.
+    lines: Vec<(Subject, Subject)>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct AnswerBody {
+    recall: String,
+    totals: RecallTotals,
+}
+
+/// A supplier's recall, joined from its mails.
+pub(super) struct Notice {
+    pub(super) id: String,
+    pub(super) from: Party,
+    /// The supplier's id for it.
+    recall: String,
+    pub(super) number: String,
+    pub(super) status: RecallStatus,
+    pub(super) since: Time,
+    pub(super) terms: RecallTerms,
+    pub(super) goods: BTreeSet<Subject>,
+}
+
+/// Whether a shipment comes to us, and `from` takes part in it. Any member can send mail that names any shipment.
+fn is_from_supplier(workspace: &Workspace, shipment: &Subject, from: &Party) -> Result<bool> {
+    let state = workspace.pending_state(shipment)?;
+    let consignee = state.and_then(|state| Some(resolved(workspace, state.shipment()?.consignee.clone())));
+    Ok(consignee == Some(PartyRef::Party(workspace.party())) && other_parties(workspace, shipment)?.contains(from))
+}
+
+/// The notices to our firm about goods that their senders have shipped to it, oldest first.
+pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
+    let (us, mut notices) = (workspace.party(), Vec::<Notice>::new());
+    for mail in node::read_mail(&workspace.local_store, NOTICE_TOPIC)? {
+        let body = NoticeBody::deserialize(&mail.body).ok();
+        let Some(mut body) = body.filter(|body| mail.from != us && body.status != RecallStatus::Received) else {
+            continue;
+        };
+        body.lines.truncate(LINES_PER_MAIL);
+        let mut goods = BTreeSet::new();
+        for (one, shipment) in body.lines {
+            let is_known = matches!(type_of(&one), "lot" | "item")
+                && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.state(&one).is_some());
+            if is_known && is_from_supplier(workspace, &shipment, &mail.from)? {
+                goods.insert(one);
+            }
+        }
+        let id = Hash::of(format!("{} {}", mail.from, body.recall).as_bytes()).to_string();
+        match notices.iter_mut().find(|notice| notice.id == id) {
+            Some(notice) => {
+                (notice.status, notice.terms) = (body.status, body.terms);
+                notice.goods.extend(goods);
+            }
+            None if goods.is_empty() => {}
+            None => notices.push(Notice {
+                id,
+                from: mail.from,
+                recall: body.recall,
+                number: body.number,
+                status: body.status,
+                since: mail.sent,
+                terms: body.terms,
+                goods,
+            }),
+        }
+    }
+    Ok(notices)
+}
+
+/// The newest answers to our recalls, by recall and firm.
+pub(super) struct Answers(BTreeMap<(String, Party), RecallTotals>);
+
+impl Answers {
+    pub(super) fn read(workspace: &Workspace) -> Result<Self> {
+        let (us, mut answers) = (workspace.party(), BTreeMap::new());
+        for mail in node::read_mail(&workspace.local_store, ANSWER_TOPIC)? {
+            if let Some(AnswerBody { recall, totals }) =
+                AnswerBody::deserialize(&mail.body).ok().filter(|_| mail.from != us)
+            {
+                // Summing drops what is no valid quantity.
+                let totals = RecallTotals {
+                    in_stock: holdings::by_unit(&totals.in_stock),
+                    sent_on: holdings::by_unit(&totals.sent_on),
+                    recovered: holdings::by_unit(&totals.recovered),
+                    acknowledged: totals.acknowledged.min(totals.firms),
+                    ..totals
+                };
+                answers.insert((recall, mail.from), totals);
+            }
+        }
+        Ok(Self(answers))
+    }
+
+    /// What a holder has reported about a recall.
+    pub(super) fn of(&self, workspace: &Workspace, recall: &str, holder: &str) -> Option<&RecallTotals> {
+        self.0.get(&(recall.to_owned(), party_of(workspace, holder)?))
+    }
+}
+
+/// The party to which a holder's mail goes.
+pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Option<Party> {
+    let linked = || workspace.state(&holder.parse().ok()?)?.linked_party();
+    holder.parse().ok().or_else(linked).filter(|_| workspace.is_alliance())
+}
+
+/// What we report to the supplier.
+fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
+    let customers = &holdings.customers;
+    let beyond = || customers.iter().filter_map(|customer| customer.reported.as_ref());
+    let sum = |direct: usize, of: fn(&RecallTotals) -> u32| {
+        beyond()
+            .map(of)
+            .fold(saturating_u32(direct as u64), u32::saturating_add)
+    };
+    let answered = customers.iter().filter(|one| one.answer != RecallAnswer::Awaited);
+    // What a customer reports includes what we have entered for it.
+    let entered = customers
+        .iter()
+        .filter(|one| one.reported.as_ref().is_none_or(|all| all.recovered.is_empty()));
+    let entered = entered.chain([&holdings.own]).flat_map(|one| &one.amounts);
+    let recovered = entered
+        .map(|amount| &amount.recovered)
+        .chain(beyond().flat_map(|one| &one.recovered));
+    RecallTotals {
+        closed,
+        in_stock: holdings::by_unit(holdings.own.lines.iter().map(|line| &line.quantity)),
+        sent_on: holdings::by_unit(
+            customers
+                .iter()
+                .flat_map(|one| &one.amounts)
+                .map(|amount| &amount.affected),
+        ),
+        firms: sum(customers.len(), |one| one.firms),
+        acknowledged: sum(answered.count(), |one| one.acknowledged),
+        recovered: holdings::by_unit(recovered),
+    }
+}
+
+/// The goods that a notice names: whole lots, and the items that are affected without their lot.
+fn notice_lines(
+    workspace: &Workspace,
+    page: &RecallPage,
+    customers: &[&RecallHolding],
+) -> Result<Vec<(Subject, Subject)>> {
+    let mut items = BTreeMap::new();
+    for item in page
+        .scope
+        .subjects
+        .iter()
+        .filter(|subject| subject.starts_with("item:"))
+    {
+        let item = parse_subject(item)?;
+        if let Some((lot, serial)) = serials::unit_of(workspace, &item)? {
+            items.insert((lot.to_string(), serial), item);
+        }
+    }
+    let (partial, mut found) = (page.holdings.partial_lots(), BTreeSet::new());
+    for line in customers.iter().flat_map(|customer| &customer.lines) {
+        let Some(shipment) = &line.shipment else { continue };
+        let (lot, shipment) = (&line.goods.lot, parse_subject(&shipment.subject)?);
+        if partial.contains(lot) {
+            let held = line
+                .serials
+                .iter()
+                .filter_map(|serial| items.get(&(lot.clone(), serial.clone())));
+            found.extend(held.map(|item| (item.clone(), shipment.clone())));
+        } else {
+            found.insert((parse_subject(lot)?, shipment));
+        }
+    }
+    Ok(found.into_iter().collect())
+}
+
+fn notice_bodies(case: &Case, lines: &[(Subject, Subject)]) -> Vec<Value> {
+    let body = |lines: &[(Subject, Subject)]| {
+        json!(NoticeBody {
+            recall: case.details.id.clone(),
+            number: case.details.number.clone(),
+            status: case.status(),
+            terms: case.details.terms.clone(),
+            lines: lines.to_vec(),
+        })
+    };
+    lines.chunks(LINES_PER_MAIL).map(body).collect()
+}
+
+/// Sends these mails unless this device sent the same last time. Comparing with what the firm's other devices sent
+/// would let two that know different things answer each other for ever.
+fn send_if_changed(
+    (workspace, network): (&Workspace, &Network),
+    (topic, to, recall): (&str, Party, &str),
+    bodies: Vec<Value>,
+) -> Result<()> {
+    let (key, hash) = (
+        format!("{topic} {to} {recall}"),
+        json!(Hash::of(json!(bodies).to_string().as_bytes())),
+    );
+    if workspace.local_store.get(SENT_NAMESPACE, &key)?.as_ref() == Some(&hash) {
+        return Ok(());
+    }
+    for body in bodies {
+        network.send_mail(&[to], topic, body)?;
+    }
+    Ok(workspace.local_store.put(SENT_NAMESPACE, &key, &hash)?)
+}
+
+/// Sends what has changed about our recalls. One that has ended is dealt with once more, and then left alone.
+fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
+    let cases = cases::all(workspace)?;
+    if cases.is_empty() {
+        return Ok(());
+    }
+    let (notices, answers) = (notices(workspace)?, Answers::read(workspace)?);
+    for case in cases {
+        let (id, status) = (&case.details.id, case.status());
+        if workspace.local_store.get(SENT_NAMESPACE, id)? == Some(json!(status)) {
+            continue;
+        }
+        let page = page::of_case(workspace, &case, &notices, &answers)?;
+        let mut recipients: BTreeMap<Party, Vec<&RecallHolding>> = BTreeMap::new();
+        for customer in &page.holdings.customers {
+            if let Some(party) = party_of(workspace, &customer.id) {
+                recipients.entry(party).or_default().push(customer);
+            }
+        }
+        for (party, customers) in recipients {
+            let bodies = notice_bodies(&case, &notice_lines(workspace, &page, &customers)?);
+            send_if_changed((workspace, network), (NOTICE_TOPIC, party, id), bodies)?;
+        }
+        if let Some(notice) = notices.iter().find(|one| Some(&one.id) == case.details.notice.as_ref()) {
+            let body = json!(AnswerBody {
+                recall: notice.recall.clone(),
+                totals: totals(&page.holdings, status != RecallStatus::Open),
+            });
+            send_if_changed((workspace, network), (ANSWER_TOPIC, notice.from, id), vec![body])?;
+        }
+        if status != RecallStatus::Open {
+            workspace.local_store.put(SENT_NAMESPACE, id, &json!(status))?;
+        }
+    }
+    Ok(())
+}
+
+/// When the next round in the background may begin. Its lock keeps two rounds from sending the same.
+#[derive(Default)]
+struct NextRound(Mutex<Option<Instant>>);
+
+/// Sends the notices and answers that records just signed here call for.
+pub(crate) fn on_signed(workspace: &Workspace, records: &[Record]) -> Result<()> {
+    let Some(network) = workspace.network().filter(|_| records.iter().any(cases::is_stored_by)) else {
+        return Ok(());
+    };
+    let next = workspace.extension::<NextRound>();
+    let _exclusive = next.0.lock();
+    send_changes(workspace, network)
+}
+
+/// Passes on new totals and shipments, taking at most a twentieth of the time.
+pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
+    let next = workspace.extension::<NextRound>();
+    let (mut next, started) = (next.0.lock(), Instant::now());
+    let Some(network) = workspace.network().filter(|_| next.is_none_or(|due| started >= due)) else {
+        return Ok(());
+    };
+    let sent = send_changes(workspace, network);
+    *next = Some(Instant::now() + ROUND_PAUSE.max(started.elapsed() * 20));
+    sent
+}
