@@ -14,6 +14,8 @@ const PATTERNS: [u32; 106] = [
     114_311, 411_113, 411_311, 113_141, 114_131, 311_141, 411_131, 211_412, 211_214, 211_232,
 ];
 const STOP_PATTERN: u32 = 2_331_112;
+const CODE_C: usize = 99;
+const CODE_B: usize = 100;
 const FNC1: usize = 102;
 const START_B: usize = 104;
 const START_C: usize = 105;
@@ -30,11 +32,26 @@ pub(super) struct Barcode {
 }
 
 impl Barcode {
-    /// The GS1-128 symbol of an SSCC, whose application identifier is 00.
-    pub(super) fn sscc(sscc: &str) -> Option<Self> {
-        let pairs = (0..sscc.len()).step_by(2).map(|at| sscc.get(at..at + 2)?.parse().ok());
-        let start = [START_C, FNC1, 0].map(Some);
-        Self::of(start.into_iter().chain(pairs).collect::<Option<_>>()?)
+    /// The GS1-128 symbol of an element string with ASCII 29 as its separator; `None` unless the rest is printable ASCII.
+    pub(super) fn gs1(elements: &str) -> Option<Self> {
+        let (mut values, mut rest, mut in_pairs) = (vec![START_C, FNC1], elements.as_bytes(), true);
+        while let [byte, after @ ..] = rest {
+            let digits = rest.iter().take_while(|one| one.is_ascii_digit()).count();
+            // Changing to code set C pays from four digits on.
+            let pairs = digits >= 2 && (in_pairs || (digits >= 4 && digits.is_multiple_of(2)));
+            if *byte != 0x1d && pairs != in_pairs {
+                values.push(if pairs { CODE_C } else { CODE_B });
+                in_pairs = pairs;
+            }
+            values.push(match *byte {
+                0x1d => FNC1,
+                _ if pairs => usize::from((byte - b'0') * 10 + (after.first()? - b'0')),
+                b' '..=b'~' => usize::from(byte - b' '),
+                _ => return None,
+            });
+            rest = after.get(usize::from(pairs)..)?;
+        }
+        Self::of(values)
     }
 
     /// A text in code set B; `None` unless it is printable ASCII.

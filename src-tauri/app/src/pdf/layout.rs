@@ -4,6 +4,8 @@ use super::columns::{Margins, PlacedPicture, WrappedCell, column_edges, offset, 
 use super::fonts::FontSet;
 use super::page::{Align, Cell, Paper, Section, SectionKind, Sheet, Style};
 
+/// Points in a millimetre.
+pub(super) const MM: f32 = 72.0 / 25.4;
 const REPORT: Margins = Margins::of(Paper::Report);
 /// The QR code at the top right of a report's first page: left edge, top edge, side length.
 pub(super) const QR_BOX: [f32; 3] = [REPORT.right - 66.0, REPORT.top, 66.0];

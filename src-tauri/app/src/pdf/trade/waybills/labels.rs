@@ -6,12 +6,10 @@ use crate::api::LabelStock;
 use crate::error::{ErrorCode, Result};
 use crate::pdf::code128::{Barcode, QUIET_ZONE};
 use crate::pdf::fonts::FontSet;
-use crate::pdf::layout::{Page, TextLine};
+use crate::pdf::layout::{MM, Page, TextLine};
 use crate::pdf::page::{Cell, Paper, Sheet, Style};
 use crate::pdf::writer::{self, Paginated, PdfMetadata};
 
-/// Points in a millimetre.
-const MM: f32 = 72.0 / 25.4;
 /// What a label needs, in millimetres. It fits a quarter of A4 and a roll of 100 × 150.
 const LABEL: [f32; 2] = [100.0, 148.0];
 const MARGIN: f32 = 5.0;
@@ -89,7 +87,7 @@ impl Canvas<'_> {
 
     fn barcode(&mut self, code: &LabelCode) {
         let (barcode, digits) = match code {
-            LabelCode::Sscc(sscc) => (Barcode::sscc(sscc), format!("(00) {sscc}")),
+            LabelCode::Sscc(sscc) => (Barcode::gs1(&format!("00{sscc}")), format!("(00) {sscc}")),
             LabelCode::Plain(mark) => (Barcode::text(mark), mark.clone()),
         };
         if let Some(barcode) = barcode {
