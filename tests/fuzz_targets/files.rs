@@ -28,6 +28,13 @@ pub fn fuzz_label(bytes: &[u8]) {
     }
 }
 
+/// Reads a list of serial numbers or a product label; a range begins with exactly the number that was typed.
+pub fn fuzz_serials(bytes: &[u8]) {
+    for (first, serial) in fuzzing::parse_serials(bytes) {
+        assert!(first.is_none_or(|first| first == serial), "{serial}");
+    }
+}
+
 /// Reads a temperature logger's file.
 pub fn fuzz_temperatures(bytes: &[u8]) {
     for series in fuzzing::parse_temperatures(bytes).unwrap_or_default() {

@@ -74,6 +74,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "lines", description: "order lines pasted from a spreadsheet or a mail", max_len: 4 * KIB, max_memory: 16 * MIB, run: files::fuzz_order_lines },
     Target { name: "temperatures", description: "a temperature logger's file: CSV, XLSX, EPCIS", max_len: 8 * KIB, max_memory: 512 * MIB, run: files::fuzz_temperatures },
     Target { name: "conformity", description: "plots of land, a pack of conformity rules", max_len: 16 * KIB, max_memory: 16 * MIB, run: files::fuzz_conformity },
+    Target { name: "serials", description: "a list of serial numbers, or a product label", max_len: 4 * KIB, max_memory: 64 * MIB, run: files::fuzz_serials },
     Target { name: "dcsa", description: "a carrier's tracking events", max_len: 16 * KIB, max_memory: 16 * MIB, run: files::fuzz_dcsa },
     Target { name: "picture", description: "a logo, stamp or signature", max_len: 8 * KIB, max_memory: 128 * MIB, run: files::fuzz_picture },
     Target { name: "sheet", description: "a file to import: CSV, XLSX, EPCIS", max_len: 32 * KIB, max_memory: 512 * MIB, run: files::fuzz_sheet },

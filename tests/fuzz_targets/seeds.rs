@@ -44,6 +44,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),
         "conformity" => conformity_seeds(),
+        "serials" => serial_seeds(),
         "dcsa" => dcsa_seeds(),
         "picture" => picture_seeds(),
         "sheet" => import_file_seeds(),
@@ -348,6 +349,16 @@ fn dcsa_seeds() -> Vec<Vec<u8>> {
     let retraction = serde_json::json!({ "eventID": "1", "isRetracted": true });
     let messages = [vec![&departure], vec![&departure, &retraction]];
     Vec::from(messages.map(|events| serde_json::json!({ "events": events }).to_string().into_bytes()))
+}
+
+fn serial_seeds() -> Vec<Vec<u8>> {
+    let texts = [
+        "序列号\nSN0001\nSN0002\n",
+        "No.;Serial number\n1;\"K;9\"\n",
+        "https://brand.example/l/3f9a1c-2026_2F11/?s=A%2F1",
+        "/01/09521000000018/10/L7/21/S5/index.html",
+    ];
+    texts.map(|text| text.as_bytes().to_vec()).to_vec()
 }
 
 fn label_seeds() -> Vec<Vec<u8>> {

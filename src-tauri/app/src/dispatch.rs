@@ -34,6 +34,7 @@ use crate::features::{
     detail, direct_exchange, home, import, ledger_pages, mailbox, messages, migrate, record_effects, review, search,
     trusted_networks, verify,
 };
+use crate::features::{labels, serials, shipped_serials};
 use crate::features::{notes, production};
 use crate::lifecycle::app::App;
 use crate::lifecycle::recover::{self, RecoveryRequest};
@@ -290,6 +291,31 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::TransportOptions { shipment } => to_json(waybills::options(&*workspace()?, &shipment)?),
         Call::ReportCustomers {} => to_json(waybills::status::customers(&*workspace()?)?),
         Call::StatusReport(request) => to_json(waybills::status::report(&*workspace()?, &request)?),
+        Call::Serials { subject, draft } => to_json(serials::page(&*workspace()?, &subject, draft == Some(true))?),
+        Call::SerialsIssue {
+            subject,
+            source,
+            dry_run,
+        } => to_json(serials::issue(
+            &*workspace()?,
+            &subject,
+            &source,
+            dry_run == Some(true),
+        )?),
+        Call::SerialsWithdraw {
+            subject,
+            series,
+            reason,
+        } => to_json(serials::withdraw(&*workspace()?, &subject, &series, &reason)?),
+        Call::SerialCheck { subject, serial } => to_json(serials::check(&*workspace()?, &subject, &serial)?),
+        Call::ShipmentSerials { shipment } => to_json(shipped_serials::lines(&*workspace()?, &shipment)?),
+        Call::ShipmentSerialsSave { shipment, text } => {
+            to_json(shipped_serials::save(&*workspace()?, &shipment, &text)?)
+        }
+        Call::Labels { request } => to_json(labels::print(&*workspace()?, &request)?),
+        Call::LabelPreview { request, sample } => {
+            to_json(labels::preview(&*workspace()?, &request, sample.as_deref())?)
+        }
         Call::SsccSettings {} => to_json(waybills::sscc::settings(&*workspace()?)?),
         Call::SsccSave { settings, take_over } => {
             to_json(waybills::sscc::save(&*workspace()?, settings, take_over == Some(true))?)

@@ -61,6 +61,19 @@ pub fn parse_conformity_pack(bytes: &[u8]) -> Option<crate::api::ConformityPack>
     crate::query::conformity::rules::parse_pack(bytes).ok()
 }
 
+/// Reads bytes as a file of serial numbers, as a product label and as a base URL, and returns each serial number after
+/// the start of the range that it would begin.
+#[must_use]
+pub fn parse_serials(bytes: &[u8]) -> Vec<(Option<String>, String)> {
+    use crate::query::label_address::{LabelData, parse_base_url};
+    let text = String::from_utf8_lossy(bytes);
+    let _base_url = parse_base_url(&text);
+    let mut serials = import::serial_list::from_file(bytes).unwrap_or_default();
+    serials.extend(LabelData::parse(&text).and_then(|label| label.serial));
+    let first = |serial: &String| crate::query::serials::range_from(serial).map(|range| range.serial(0));
+    serials.into_iter().map(|serial| (first(&serial), serial)).collect()
+}
+
 /// Reads a DCSA message; none if it is refused or something else.
 #[must_use]
 pub fn parse_dcsa(bytes: &[u8]) -> Option<Vec<crate::api::StatusEvent>> {

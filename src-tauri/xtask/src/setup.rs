@@ -48,6 +48,7 @@ const PACKAGES: &[(Level, Package)] = &[
     (Level::Tests, (&["strace"], Program(&["strace"]))),
     (Level::Tests, (&["poppler-utils"], Program(&["pdftoppm"]))),
     (Level::Tests, (&["zbar-tools"], Program(&["zbarimg"]))),
+    (Level::Tests, (&["dmtx-utils"], Program(&["dmtxread"]))),
     (Level::Tests, (&["iproute2"], Program(&["ip"]))),
 ];
 

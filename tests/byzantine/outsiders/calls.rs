@@ -16,6 +16,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     passport-save passport-journey passport-publish \
     feeds-check feed-folder feed-save feed-remove \
     sscc-save \
+    serials-issue serials-withdraw shipment-serials-save labels \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
     recall-review recall-progress recall-end recall-allow \
     status-resolve \
@@ -141,6 +142,10 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "status-log", "shipment": subject }),
         json!({ "call": "shipped", "order": subject }),
         json!({ "call": "usual-packing", "product": subject }),
+        json!({ "call": "serials", "subject": subject, "draft": true }),
+        json!({ "call": "serial-check", "subject": subject, "serial": "1" }),
+        json!({ "call": "shipment-serials", "shipment": subject }),
+        json!({ "call": "label-preview", "request": { "subject": subject, "base_url": "a.example" } }),
     ]);
     calls.extend([
         json!({ "call": "conformity", "query": { "subjects": [subject] } }),

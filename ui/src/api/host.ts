@@ -60,6 +60,14 @@ export interface Replies {
   "transport-options": G.TransportOptions;
   "report-customers": string[];
   "status-report": G.GeneratedFile;
+  serials: G.SerialsPage;
+  "serials-issue": G.SeriesLine;
+  "serials-withdraw": G.SignResult;
+  "serial-check": G.SerialCheck;
+  "shipment-serials": G.ShippedSerialsLine[];
+  "shipment-serials-save": G.ShippedSerialsLine[];
+  labels: G.LabelFile;
+  "label-preview": G.LabelDrawing;
   "sscc-settings": G.SsccSettings;
   "sscc-save": G.SsccSettings;
   passport: G.PassportStatus;

@@ -452,6 +452,65 @@ pub enum Call {
     ReportCustomers {},
     /// Make the status report for one customer. → [`GeneratedFile`]
     StatusReport(StatusReportRequest),
+    /// The serial numbers of a product, lot or item, and what its labels need. → [`SerialsPage`]
+    Serials {
+        /// The subject, or our lot or article number.
+        subject: String,
+        /// Also propose the first number of a new range.
+        #[ts(optional)]
+        draft: Option<bool>,
+    },
+    /// Sign a series of serial numbers for our lot. → [`SeriesLine`]
+    SerialsIssue {
+        /// The lot.
+        subject: String,
+        /// The numbers.
+        source: SerialSource,
+        /// Only check them.
+        #[ts(optional)]
+        dry_run: Option<bool>,
+    },
+    /// Withdraw a series. → [`SignResult`]
+    SerialsWithdraw {
+        /// The lot.
+        subject: String,
+        /// The record that made it.
+        series: String,
+        /// Why.
+        reason: String,
+    },
+    /// Whether a lot has a serial number. → [`SerialCheck`]
+    SerialCheck {
+        /// The lot.
+        subject: String,
+        /// The serial number.
+        serial: String,
+    },
+    /// The serial numbers that we have entered for a shipment. → [`ShippedSerialsLine`]`[]`
+    ShipmentSerials {
+        /// The shipment.
+        shipment: String,
+    },
+    /// Replace them. → [`ShippedSerialsLine`]`[]`
+    ShipmentSerialsSave {
+        /// The shipment.
+        shipment: String,
+        /// On each line a scanned label, a serial number or `FIRST..LAST`; the last two may follow `LOT: `.
+        text: String,
+    },
+    /// Make a file of product labels. → [`LabelFile`]
+    Labels {
+        /// Which, and how.
+        request: LabelRequest,
+    },
+    /// Draw the first of them; it signs nothing. → [`LabelDrawing`]
+    LabelPreview {
+        /// Which, and how.
+        request: LabelRequest,
+        /// A serial number to show instead of the first.
+        #[ts(optional)]
+        sample: Option<String>,
+    },
     /// How this computer numbers SSCCs. → [`SsccSettings`]
     SsccSettings {},
     /// Change that. → [`SsccSettings`]

@@ -77,6 +77,7 @@ fn render_bindings() -> String {
     visit!(ConformityReport, ConformityRules, SupplierClaims, ServiceTicketLine);
     visit!(FeedsPage);
     visit!(TransportOptions);
+    visit!(SerialsPage, SerialCheck, ShippedSerialsLine, LabelFile, LabelDrawing);
     // Types of private fields.
     collector.visit::<Prices>();
     collector.visit::<Money>();

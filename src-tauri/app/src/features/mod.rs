@@ -14,6 +14,7 @@ pub(crate) mod export_declaration;
 pub(crate) mod feeds;
 pub(crate) mod home;
 pub mod import;
+pub(crate) mod labels;
 pub(crate) mod ledger_pages;
 pub(crate) mod lists;
 pub(crate) mod mailbox;
@@ -32,6 +33,8 @@ pub(crate) mod sales;
 pub mod sample;
 pub(crate) mod sealed;
 pub(crate) mod search;
+pub(crate) mod serials;
+pub(crate) mod shipped_serials;
 pub(crate) mod sign;
 pub(crate) mod temperature;
 #[cfg(test)]

@@ -5,6 +5,7 @@ use krilla::geom::Point;
 use krilla::surface::Surface;
 use krilla::text::{Font, GlyphId, KrillaGlyph};
 use rust_embed::Embed;
+use rustybuzz::ttf_parser::OutlineBuilder;
 use rustybuzz::{Direction, Script, ShapePlan, UnicodeBuffer, script};
 use std::borrow::Cow;
 use std::sync::LazyLock;
@@ -133,6 +134,15 @@ impl FontSet {
     /// The sum of a line's advances. Shaping adds at most a negligible amount, and is much slower.
     pub(super) fn unshaped_width(&self, text: &str, size: f32) -> f32 {
         text.chars().map(|character| self.advance(character)).sum::<f32>() * size
+    }
+
+    /// Traces a character's outline, and returns the units in its em and its advance in ems.
+    pub(super) fn trace(&self, character: char, outline: &mut dyn OutlineBuilder) -> (f32, f32) {
+        let font = self.font_for(character).unwrap_or(&self.0[0]);
+        if let Some(glyph) = font.shaper.glyph_index(character) {
+            font.shaper.outline_glyph(glyph, outline);
+        }
+        (font.units_per_em(), self.advance(character))
     }
 
     /// Draws a line at the given position.

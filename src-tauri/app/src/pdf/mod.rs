@@ -16,6 +16,7 @@ pub(crate) mod export_declaration;
 mod fonts;
 mod form;
 mod format;
+pub(crate) mod labels;
 mod layout;
 mod letterhead;
 mod page;

@@ -22,6 +22,8 @@ pub(super) enum Style {
     Compact,
     /// Emphasised text in a form's boxes.
     CompactStrong,
+    /// Black text on a product label: its size in half points, and whether it is bold.
+    Label(u8, bool),
 }
 
 impl Style {
@@ -34,6 +36,7 @@ impl Style {
             Self::Strong | Self::Plain => 9.0,
             Self::Compact | Self::CompactStrong => 8.0,
             Self::Muted => 7.5,
+            Self::Label(half_points, _) => half_points as f32 / 2.0,
         }
     }
 
@@ -45,12 +48,13 @@ impl Style {
             Self::Heading => 16.0,
             Self::Strong | Self::Plain => 12.5,
             Self::Muted | Self::Compact | Self::CompactStrong => 10.5,
+            Self::Label(..) => self.size() * 1.3,
         }
     }
 
     /// Each font has one weight, so bold is simulated by stroking the glyphs.
     pub(super) const fn is_bold(self) -> bool {
-        !matches!(self, Self::Plain | Self::Muted | Self::Compact)
+        !matches!(self, Self::Plain | Self::Muted | Self::Compact | Self::Label(_, false))
     }
 }
 

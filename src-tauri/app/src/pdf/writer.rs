@@ -247,7 +247,12 @@ fn draw_text(
         if let Some(place) = line.position {
             tagged.entry(place).or_default().push(id);
         }
-        let fill = grey_fill(if line.style == Style::Muted { 92 } else { 24 });
+        let fill = grey_fill(match line.style {
+            Style::Muted => 92,
+            // A thermal printer would dither grey.
+            Style::Label(..) => 0,
+            _ => 24,
+        });
         surface.set_stroke(line.style.is_bold().then(|| Stroke {
             paint: fill.paint.clone(),
             width: line.style.size() * 0.03,

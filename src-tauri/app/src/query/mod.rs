@@ -29,6 +29,7 @@ pub(crate) mod serial_warnings;
 pub(crate) mod serials;
 pub(crate) mod shipment_map;
 pub mod shipments;
+pub(crate) mod shipped_serials;
 pub(crate) mod timeline;
 pub(crate) mod trace;
 pub(crate) mod tracking;

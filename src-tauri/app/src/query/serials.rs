@@ -11,11 +11,12 @@ use crate::reference::gs1::escape;
 use ledger::{Hash, Subject};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
+use std::collections::HashSet;
 use std::sync::Arc;
 use systems::projection::AttestedSeries;
 use systems::shared::annotation::Annotation;
 use systems::shared::context::type_of;
-use systems::supply_chain::records::{MAX_SERIALS, SerialSeries};
+use systems::supply_chain::records::{MAX_RANGE_DIGITS, MAX_SERIALS, SerialRange, SerialSeries};
 use systems::{KindId, Payload, State};
 
 /// Crockford's base 32, which has no I, L, O or U to misread.
@@ -251,4 +252,105 @@ pub(crate) fn is_hidden_code(workspace: &Workspace, lot: &Subject, serial: &str,
     };
     let (typed, secrets) = (digest(typed), code_secrets(workspace, lot)?);
     Ok(secrets.iter().any(|secret| digest(&secret.code(serial)) == typed))
+}
+
+/// The range that begins with a serial number; `None` unless that ends in a digit.
+pub(crate) fn range_from(first: &str) -> Option<SerialRange> {
+    let digits = first
+        .bytes()
+        .rev()
+        .take_while(u8::is_ascii_digit)
+        .take(MAX_RANGE_DIGITS.into());
+    let (prefix, number) = first.split_at_checked(first.len() - digits.count())?;
+    Some(SerialRange {
+        prefix: prefix.to_owned(),
+        first: number.parse().ok()?,
+        digits: u8::try_from(number.len()).ok()?,
+    })
+}
+
+/// The range that consists of these serial numbers, in any order, if there is one. They must be distinct.
+pub(crate) fn range_of(serials: &[String]) -> Option<SerialRange> {
+    let range = range_from(serials.iter().min_by_key(|serial| (serial.len(), *serial))?)?;
+    let count = u32::try_from(serials.len()).ok()?;
+    let is_whole = serials.iter().all(|serial| range.position(serial, count).is_some());
+    is_whole.then_some(range)
+}
+
+/// The serial numbers of a lot's items that are not void, in order.
+pub(crate) fn item_numbers(workspace: &Workspace, lot: &Subject) -> Result<Vec<String>> {
+    let mut found = Vec::new();
+    if matches!(state(workspace, lot)?.as_deref(), Some(State::Lot(lot)) if lot.items > 0) {
+        for item in workspace.node.derived_from(lot)? {
+            if matches!(state(workspace, &item)?.as_deref(), Some(State::Serial(item)) if !item.void) {
+                found.extend(unit_of(workspace, &item)?.map(|(_, serial)| serial));
+            }
+        }
+    }
+    found.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
+    Ok(found)
+}
+
+/// One of these serial numbers that a lot of the product has already, with that lot. Lists that are not on this computer
+/// are not compared.
+fn first_taken(
+    workspace: &Workspace,
+    product: &Subject,
+    new: &HashSet<&str>,
+    with_items: bool,
+) -> Result<Option<(String, Subject)>> {
+    let is_new = |serial: &String| new.contains(serial.as_str());
+    for lot in lots_of(workspace, product)? {
+        if lot.owner() != Some(workspace.party()) {
+            continue;
+        }
+        let items = with_items.then(|| item_numbers(workspace, &lot)).transpose()?;
+        let mut taken = items.into_iter().flatten().find(is_new);
+        for SerialSeries { count, range, root } in series(workspace, &lot)?.into_iter().map(|one| one.series) {
+            taken = match (range, root) {
+                _ if taken.is_some() => break,
+                (Some(range), _) if count as usize > new.len() => {
+                    let first = new.iter().filter_map(|serial| range.position(serial, count)).min();
+                    first.map(|position| range.serial(position))
+                }
+                (Some(range), _) => (0..count).map(|position| range.serial(position)).find(is_new),
+                (None, Some(root)) => list(workspace, &lot, &root)?
+                    .and_then(|list| list.serials().find(|serial| new.contains(*serial)).map(str::to_owned)),
+                (None, None) => None,
+            };
+        }
+        let is_void = || matches!(workspace.state(&lot).as_deref(), Some(State::Lot(lot)) if lot.void);
+        if let Some(serial) = taken.filter(|_| !is_void()) {
+            return Ok(Some((serial, lot)));
+        }
+    }
+    Ok(None)
+}
+
+/// Refuses serial numbers that the product has already.
+pub(crate) fn require_unused(
+    workspace: &Workspace,
+    product: &Subject,
+    new: &HashSet<&str>,
+    with_items: bool,
+) -> Result<()> {
+    let Some((serial, lot)) = first_taken(workspace, product, new, with_items)? else {
+        return Ok(());
+    };
+    let error = ErrorCode::SerialsTaken.at("serial").with("value", serial);
+    Err(error.with("lot", ledger::ids::decode(local_part(&lot))))
+}
+
+/// Notes that labels of a product or lot have been made, so that its address is in strangers' hands.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Labelled {}
+
+impl Details for Labelled {
+    const NAME: &'static str = "labelled";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// Whether we have made labels of a product or lot.
+pub(crate) fn is_labelled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    Ok(!DetailsReader::new(workspace)?.versions::<Labelled>(goods)?.is_empty())
 }

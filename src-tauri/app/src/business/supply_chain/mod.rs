@@ -12,6 +12,7 @@ use super::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
+use crate::query::serials;
 use ledger::Record;
 use systems::Payload;
 
@@ -24,6 +25,12 @@ impl BusinessSystem for SupplyChain {
     }
 
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+        // The rules refuse a second item with a serial number, but do not look into series.
+        if let Payload::SerialMade(item) = payload
+            && let Err(error) = serials::require_unused(workspace, &item.product, &[item.serial.as_str()].into(), false)
+        {
+            return Ok(Some(error));
+        }
         blocking::find_blocked(workspace, payload, earlier)
     }
 

@@ -37,6 +37,7 @@ mod route;
 mod rows;
 mod run;
 mod schedule;
+pub(crate) mod serial_list;
 mod shipment;
 pub(crate) mod status;
 mod status_layout;

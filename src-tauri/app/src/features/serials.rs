@@ -1,0 +1,307 @@
+//! Issues, lists, checks and withdraws the serial numbers of a lot (protocol section 35).
+
+use super::import::serial_list;
+use super::review;
+use crate::api::{SerialCheck, SerialSource, SerialsPage, SeriesLine, SignResult};
+use crate::attachments::attach;
+use crate::core::convert::{decode_base64, encode_base64, saturating_u32};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result};
+use crate::query::label_address::{self, Address, is_gs1_value};
+use crate::query::serial_list::{self as proofs, SerialList};
+use crate::query::serials::{self, CODE_ALPHABET, CodeSecret, Made};
+use crate::query::shipped_serials;
+use crate::records::compose::PrivateValues;
+use crate::records::details::{self, DetailsReader};
+use ledger::{Hash, Subject};
+use parking_lot::Mutex;
+use serde_json::json;
+use std::collections::HashSet;
+use systems::shared::context::type_of;
+use systems::supply_chain::records::{
+    MAX_SERIAL_LENGTH, MAX_SERIALS, SerialRange, SerialSeries, SeriesMade, serial_id,
+};
+use systems::supply_chain::state::LotState;
+use systems::{KindId, Payload, RuleSet, State};
+
+/// Characters of a random serial number: 60 bits.
+const RANDOM_LENGTH: usize = 12;
+/// Proposed for a product's first range. The letters keep a spreadsheet from dropping the zeros.
+const FIRST_SERIAL: &str = "SN000001";
+
+/// Held from comparing new serial numbers until they are signed.
+#[derive(Default)]
+struct Issuing(Mutex<()>);
+
+/// The product, lot or item with this subject, or our lot or else product with this number.
+pub(super) fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
+    let ours = ["lot", "product"].map(|kind| Subject::owned(kind, &workspace.party(), text).ok());
+    for goods in text
+        .parse::<Subject>()
+        .ok()
+        .into_iter()
+        .chain(ours.into_iter().flatten())
+    {
+        let is_goods = matches!(type_of(&goods), "product" | "lot" | "item");
+        if is_goods && serials::state(workspace, &goods)?.is_some() {
+            return Ok(goods);
+        }
+    }
+    Err(ErrorCode::UnknownSubject.at("subject").with("value", text))
+}
+
+fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
+    match serials::state(workspace, lot)?.as_deref() {
+        Some(State::Lot(state)) => Ok(state.clone()),
+        _ => Err(ErrorCode::SerialsNeedLot.at("subject")),
+    }
+}
+
+/// The serial numbers of goods. A draft also proposes the next range, which reads all lots of the product.
+pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Result<SerialsPage> {
+    let goods = find_goods(workspace, subject)?;
+    let lot_of_item = serials::unit_of(workspace, &goods)?.filter(|_| type_of(&goods) == "item");
+    let address = Address::of(workspace, lot_of_item.as_ref().map_or(&goods, |(lot, _)| lot))?;
+    let is_ours = goods.owner() == Some(workspace.party());
+    let secrets = DetailsReader::new(workspace)?.versions::<CodeSecret>(&address.goods)?;
+    let mut page = SerialsPage {
+        subject: goods.to_string(),
+        is_digital_link: address.is_gs1(),
+        gtin: address.gtin,
+        base_url: label_address::base_url(workspace).unwrap_or_default(),
+        hidden_codes: !secrets.is_empty(),
+        ..SerialsPage::default()
+    };
+    if type_of(&goods) != "lot" {
+        return Ok(page);
+    }
+    let state = lot_state(workspace, &goods)?;
+    for one in serials::series(workspace, &goods)? {
+        let mut line = line_of(&one.series, Some(one.record));
+        line.can_withdraw = is_ours && state.series.as_ref().is_some_and(|all| all.can_withdraw(&one.record));
+        page.series.push(line);
+    }
+    let in_series: u64 = page.series.iter().map(|line| u64::from(line.count)).sum();
+    page.serials = saturating_u32(in_series + state.items);
+    page.can_issue = is_ours && workspace.node.rule_status().current >= RuleSet::Two;
+    let free = state.units().map(|units| units.saturating_sub(state.serials()));
+    page.free = free.filter(|_| is_ours).map(saturating_u32);
+    page.next = is_draft.then(|| next_serial(workspace, &goods)).transpose()?;
+    Ok(page)
+}
+
+fn line_of(series: &SerialSeries, record: Option<Hash>) -> SeriesLine {
+    let serial = |position: u32| series.range.as_ref().map(|range| range.serial(position));
+    SeriesLine {
+        record: record.map(|record| record.to_string()),
+        count: series.count,
+        first: serial(0),
+        last: serial(series.count.saturating_sub(1)),
+        can_withdraw: record.is_some(),
+    }
+}
+
+/// The number after all that have the prefix of the lot's last range, or else of the product's newest.
+fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
+    let product = serials::product_of(workspace, lot)?;
+    let lots = product
+        .map(|product| serials::lots_of(workspace, &product))
+        .transpose()?;
+    let mut ends = Vec::new();
+    for other in lots.into_iter().flatten().filter(|other| other.owner() == lot.owner()) {
+        let state = lot_state(workspace, &other)?;
+        let mut runs: Vec<(Option<SerialRange>, u32)> = Vec::new();
+        runs.extend(
+            serials::item_numbers(workspace, &other)?
+                .last()
+                .map(|last| (serials::range_from(last), 1)),
+        );
+        runs.extend((serials::series(workspace, &other)?.into_iter()).map(|one| (one.series.range, one.series.count)));
+        for (range, count) in runs {
+            ends.extend(range.map(|range| ((other == *lot, state.at), range.first + u64::from(count), range)));
+        }
+    }
+    let Some((_, _, newest)) = ends.iter().max_by_key(|(age, ..)| *age) else {
+        return Ok(FIRST_SERIAL.to_owned());
+    };
+    let alike = ends.iter().filter(|(.., range)| range.prefix == newest.prefix);
+    let next = SerialRange {
+        first: alike.map(|(_, end, _)| *end).max().unwrap_or(1),
+        ..newest.clone()
+    };
+    Ok(next.serial(0))
+}
+
+fn check_count(count: usize) -> Result<u32> {
+    let valid = u32::try_from(count)
+        .ok()
+        .filter(|count| (1..=MAX_SERIALS).contains(count));
+    valid.ok_or_else(|| ErrorCode::SerialsCount.at("count").with("most", MAX_SERIALS))
+}
+
+fn random_serials(count: usize) -> Result<Vec<String>> {
+    let (mut seen, mut serials) = (HashSet::new(), Vec::with_capacity(count));
+    while serials.len() < count {
+        for bytes in node::random::<{ 256 * RANDOM_LENGTH }>()?.chunks(RANDOM_LENGTH) {
+            let serial: String = bytes
+                .iter()
+                .map(|byte| char::from(CODE_ALPHABET[usize::from(byte % 32)]))
+                .collect();
+            // A spreadsheet would round one that reads as a number.
+            if serial.parse::<f64>().is_err() && seen.insert(serial.clone()) {
+                serials.push(serial);
+            }
+        }
+    }
+    serials.truncate(count);
+    Ok(serials)
+}
+
+fn read_source(workspace: &Workspace, lot: &Subject, source: &SerialSource) -> Result<Vec<String>> {
+    match source {
+        SerialSource::Range { first, count } => {
+            let count = check_count(*count as usize)?;
+            let first = first.clone().map_or_else(|| next_serial(workspace, lot), Ok)?;
+            let range = serials::range_from(first.trim()).filter(|_| first.trim().chars().count() <= MAX_SERIAL_LENGTH);
+            let range = range.ok_or_else(|| ErrorCode::SerialsFirst.at("first").with("value", excerpt(&first)))?;
+            Ok((0..count).map(|position| range.serial(position)).collect())
+        }
+        SerialSource::Random(count) => random_serials(check_count(*count as usize)? as usize),
+        SerialSource::Text(text) => serial_list::from_text(text),
+        SerialSource::File(file) => serial_list::from_file(&decode_base64(file, "file")?),
+    }
+}
+
+/// As much of a user's text as an error shows.
+pub(super) fn excerpt(text: &str) -> String {
+    text.chars().take(60).collect()
+}
+
+/// Refuses what cannot be a serial number of this lot, and any that would occur twice.
+fn check_serials(workspace: &Workspace, lot: &Subject, list: &[String]) -> Result<()> {
+    let has_gtin = Address::of(workspace, lot)?.gtin.is_some();
+    let mut seen = HashSet::with_capacity(list.len());
+    for serial in list {
+        let is_text = (1..=MAX_SERIAL_LENGTH).contains(&serial.chars().count())
+            && serial.trim() == serial
+            && !serial.contains(char::is_control);
+        let code = match () {
+            () if !is_text => ErrorCode::SerialsInvalid,
+            () if has_gtin && !is_gs1_value(serial) => ErrorCode::SerialsNotGs1,
+            () if !seen.insert(serial.as_str()) => ErrorCode::SerialsTwice,
+            () => continue,
+        };
+        return Err(code.at("list").with("value", excerpt(serial)));
+    }
+    let product = serials::product_of(workspace, lot)?;
+    product.map_or(Ok(()), |product| {
+        serials::require_unused(workspace, &product, &seen, true)
+    })
+}
+
+/// Signs one new series of a lot; a dry run only checks it.
+pub(crate) fn issue(workspace: &Workspace, subject: &str, source: &SerialSource, dry_run: bool) -> Result<SeriesLine> {
+    let lot = find_goods(workspace, subject)?;
+    lot_state(workspace, &lot)?;
+    add_series(workspace, &lot, &read_source(workspace, &lot, source)?, dry_run)
+}
+
+/// Signs these serial numbers as one series of our lot: a range if they are one, and otherwise a list.
+pub(crate) fn issue_list(workspace: &Workspace, lot: &Subject, list: Vec<String>) -> Result<SeriesLine> {
+    add_series(workspace, lot, &list, false)
+}
+
+fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], dry_run: bool) -> Result<SeriesLine> {
+    let issuing = workspace.extension::<Issuing>();
+    let _guard = issuing.0.lock();
+    let count = check_count(list.len())?;
+    check_serials(workspace, lot, list)?;
+    let range = serials::range_of(list);
+    let text = range.is_none().then(|| list.join("\n") + "\n");
+    let root = text.clone().map(|text| SerialList::new(lot, text).root());
+    let series = SerialSeries { count, range, root };
+    let payload = Payload::SeriesMade(SeriesMade {
+        lot: lot.clone(),
+        series: series.clone(),
+    });
+    let problems = review::check(workspace, payload.clone(), PrivateValues::new())?.problems;
+    if let Some(problem) = problems.into_iter().next() {
+        return Err(problem);
+    }
+    let signed = match root.zip(text) {
+        _ if dry_run => None,
+        Some((root, text)) => Some(sign_with_list(workspace, lot, payload, &root, &text)?),
+        None => Some(review::sign_changes(workspace, vec![(payload, PrivateValues::new())])?),
+    };
+    let record = signed.and_then(|signed| signed.records.first()?.0.parse().ok());
+    let mut line = line_of(&series, record);
+    line.first = line.first.or_else(|| list.first().cloned());
+    Ok(line)
+}
+
+fn sign_with_list(
+    workspace: &Workspace,
+    lot: &Subject,
+    series: Payload,
+    root: &Hash,
+    text: &str,
+) -> Result<SignResult> {
+    if workspace.is_sample() {
+        return Err(ErrorCode::SerialsSample.into());
+    }
+    let carrier = Payload::SupplyChainAnnotated(details::annotation(workspace, lot, false)?);
+    let (name, content) = (serials::list_file_name(root), encode_base64(text.as_bytes()));
+    let file = attach::attach(workspace, &name, "text/plain", &content)?;
+    let private = [PrivateValues::new(), PrivateValues::new()];
+    let prepared = review::review(workspace, &[series, carrier], vec![file.id], &private)?;
+    review::sign(workspace, &prepared.review, None)
+}
+
+/// Withdraws a series: its serial numbers were never made, and may be issued again.
+pub(crate) fn withdraw(workspace: &Workspace, subject: &str, record: &str, reason: &str) -> Result<SignResult> {
+    let lot = find_goods(workspace, subject)?;
+    // The same correction of another record would void the lot.
+    require_series(workspace, &lot, record)?;
+    let body = json!({ "about": lot, "record": record, "reason": "did-not-occur", "note": reason.trim() });
+    let payload = json!({ "kind": KindId::GoodsCorrected.text(), "body": body });
+    let payload = serde_json::from_value(payload).map_err(|error| ErrorCode::BadCall.with("what", error))?;
+    review::sign_changes(workspace, vec![(payload, PrivateValues::new())])
+}
+
+/// The series of a lot that this record made.
+pub(super) fn require_series(workspace: &Workspace, lot: &Subject, record: &str) -> Result<SerialSeries> {
+    let mut all = serials::series(workspace, lot)?.into_iter();
+    let found = all.find(|one| one.record.to_string() == record).map(|one| one.series);
+    found.ok_or_else(|| ErrorCode::SerialsNoSeries.at("series").with("value", excerpt(record)))
+}
+
+/// Whether a lot has a serial number, with the proofs of that.
+pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Result<SerialCheck> {
+    let (lot, serial) = (find_goods(workspace, subject)?, serial.trim());
+    lot_state(workspace, &lot)?;
+    let made = serials::made(workspace, &lot, serial)?;
+    let mut check = SerialCheck {
+        made: (made != Made::Undecided).then(|| made.is_made()),
+        ..SerialCheck::default()
+    };
+    match made {
+        Made::InSeries(record) => check.series = Some(record.to_string()),
+        Made::AsItem(item) => check.item = Some(item.to_string()),
+        Made::Never | Made::Undecided => {}
+    }
+    for one in serials::series(workspace, &lot)? {
+        let Some(root) = one.series.root else { continue };
+        let leaves = serials::list(workspace, &lot, &root)?.map(|list| list.prove(serial));
+        // A list whose length is not the signed count proves nothing.
+        let is_sound =
+            |leaves: &Vec<_>| proofs::verify(&root, one.series.count, &serial_id(&lot, serial), leaves).is_some();
+        check.proofs.extend(
+            leaves
+                .filter(is_sound)
+                .map(|leaves| (one.record.to_string(), json!(leaves))),
+        );
+    }
+    let shipments = shipped_serials::shipments_of(workspace, &lot, serial)?;
+    check.shipments = shipments.iter().map(ToString::to_string).collect();
+    Ok(check)
+}

@@ -1,0 +1,59 @@
+//! Reads which serial numbers went into a shipment. They are known only if somebody has entered them.
+
+use super::serials::{range_from, range_of};
+use crate::core::workspace::Workspace;
+use crate::error::Result;
+use crate::records::details::{self, Details};
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+
+/// For each lot, runs of consecutive serial numbers: the first and how many.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct ShippedSerials {
+    pub(crate) lots: Vec<(Subject, Vec<(String, u32)>)>,
+}
+
+impl Details for ShippedSerials {
+    const NAME: &'static str = "serials";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+}
+
+/// The serial numbers of a run.
+pub(crate) fn expand((first, count): &(String, u32)) -> Vec<String> {
+    match range_from(first) {
+        Some(range) => (0..*count).map(|position| range.serial(position)).collect(),
+        None => vec![first.clone()],
+    }
+}
+
+/// Distinct serial numbers as runs.
+pub(crate) fn runs_of(mut serials: Vec<String>) -> Vec<(String, u32)> {
+    serials.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
+    let runs = serials.chunk_by(|one, next| range_of(&[one.clone(), next.clone()]).is_some());
+    runs.map(|run| (run[0].clone(), run.len() as u32)).collect()
+}
+
+/// The serial numbers that we have entered for a shipment, by lot.
+pub(crate) fn shipped(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Subject, Vec<String>>> {
+    let entered: ShippedSerials = details::read(workspace, shipment)?.unwrap_or_default();
+    let lots = entered.lots.into_iter();
+    Ok(lots
+        .map(|(lot, runs)| (lot, runs.iter().flat_map(expand).collect()))
+        .collect())
+}
+
+/// The shipments for which we have entered a unit.
+pub(crate) fn shipments_of(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Vec<Subject>> {
+    let mut found = Vec::new();
+    for shipment in workspace.node.derived_from(lot)? {
+        if shipment.as_str().starts_with("shipment:")
+            && (shipped(workspace, &shipment)?.get(lot)).is_some_and(|all| all.iter().any(|one| one == serial))
+        {
+            found.push(shipment);
+        }
+    }
+    Ok(found)
+}
