@@ -15,6 +15,7 @@ mod grants;
 mod import_export;
 mod keys;
 mod keys_output;
+mod labels;
 mod mailbox;
 mod maintenance;
 mod migrate;
@@ -136,6 +137,13 @@ enum Command {
     Export(import_export::ExportArgs),
     /// Write a trade or transport document as PDF or XLSX, or all of a shipment's as ZIP.
     Print(print::PrintArgs),
+    /// Write labels for a product, a lot or its units, as PDF, ZPL or CSV.
+    Labels(labels::LabelsArgs),
+    /// Issue, list, check and withdraw the serial numbers of a lot.
+    Serials {
+        #[command(subcommand)]
+        command: labels::SerialsCommand,
+    },
     /// Make product passports: web pages that verify goods in the reader's browser.
     Passport {
         #[command(subcommand)]
@@ -353,6 +361,8 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Trace(args) => trace::run(context, &args),
         Command::Recall(args) => recall::run(context, &args),
         Command::Passport { command } => passport::run(context, &command),
+        Command::Labels(args) => labels::labels(context, &args),
+        Command::Serials { command } => labels::serials(context, &command),
         Command::Feeds(args) => feeds::run(context, &args),
         Command::Conformity(args) => conformity::run(context, &args),
         Command::Network { command } => network::run(context, command),

@@ -7,6 +7,7 @@ mod credit;
 mod customs;
 mod erasure;
 mod feeds;
+mod labels;
 mod maintenance;
 mod print;
 mod tables;
