@@ -172,6 +172,7 @@ error_codes! {
     ExportNoEvents = "export-no-events",
     ExportNoMandate = "export-no-mandate",
     ExportNoVerifier = "export-no-verifier",
+    ExportNotXml = "export-not-xml",
     ExportOne = "export-one",
     ExportUntpIncomplete = "export-untp-incomplete",
     ExportUntpSubject = "export-untp-subject",

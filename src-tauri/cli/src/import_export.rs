@@ -126,7 +126,7 @@ pub(super) struct ExportArgs {
     /// The format; defaults to evidence. The anchor covers the whole network and needs neither subject nor record.
     /// `credential` is a W3C Verifiable Credential; `vc` is the same for a subject, and the signed record itself for a
     /// record.
-    #[arg(long = "as", value_parser = ["evidence", "epcis", "credential", "vc", "customs-data", "dcsa", "efti", "untp", "untp-jose", "anchor"])]
+    #[arg(long = "as", value_parser = ["evidence", "epcis", "epcis-xml", "epcis-xml-1.2", "credential", "vc", "customs-data", "dcsa", "efti", "untp", "untp-jose", "anchor"])]
     kind: Option<String>,
     /// Whom evidence or a credential is for: `public`, or a party or partner by id or name. Suppliers and other customers
     /// are then withheld. Defaults to `full`, which withholds nothing.

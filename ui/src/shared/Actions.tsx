@@ -175,6 +175,7 @@ function ActionBar(props: ActionsProps) {
 
 /** Subject types besides shipments that have EPCIS events. */
 const EPCIS_TYPES = ["product", "lot", "item", "event"];
+const EPCIS_FORMATS = ["epcis", "epcis-xml", "epcis-xml-1.2"];
 
 /** Subject types for which a buyer may want a proof of origin. */
 const ORIGIN_PROOF_TYPES = ["lot", "item"];
@@ -183,9 +184,9 @@ const ORIGIN_PROOF_TYPES = ["lot", "item"];
 export function exportFormats(type: string, migrated = false): string[] {
   if (type === "record") return ["credential", ...(migrated ? ["first-evidence"] : [])];
   if (type === "party" || type === "partner") return ["evidence", "credential"];
-  if (type === "shipment") return ["evidence", "epcis", "dcsa", "efti", "credential", "anchor"];
+  if (type === "shipment") return ["evidence", ...EPCIS_FORMATS, "dcsa", "efti", "credential", "anchor"];
   const passport = ORIGIN_PROOF_TYPES.includes(type) ? ["untp"] : [];
-  return ["evidence", ...(EPCIS_TYPES.includes(type) ? ["epcis"] : []), ...passport, "credential", "anchor"];
+  return ["evidence", ...(EPCIS_TYPES.includes(type) ? EPCIS_FORMATS : []), ...passport, "credential", "anchor"];
 }
 
 /** The export menu: evidence, EPCIS, a W3C credential or the network's anchor. */

@@ -260,6 +260,8 @@ fn awaited_fields(workspace: &Workspace, record: &Record, entry: &TimelineEntry)
 pub(crate) fn reveal_private_fields(entry: &mut TimelineEntry, private: PrivateValues) {
     entry.private_closed.retain(|name| !private.contains_key(name));
     entry.private = private;
+    // It is compressed; an export shows it.
+    entry.private.remove(crate::records::captured::WHOLE_FIELD);
     if let (Some(_), Ok(author)) = (sealed::profile_of(&entry.payload), entry.party.parse()) {
         sealed::open(&mut entry.payload, &author, &entry.private);
         entry.private.retain(|name, _| !sealed::is_sealed_field(name));

@@ -69,7 +69,7 @@ function FilePicker({
         id="import-drop"
         title={t("import.drop")}
         button={t("import.choose")}
-        accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.htm,.html,.json,.jsonld"
+        accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.htm,.html,.json,.jsonld,.xml"
         onFile={onFile}
       >
         <p className="sr-soft sr-drop-hint">{t(`import.hint.${as ?? "guess"}`)}</p>

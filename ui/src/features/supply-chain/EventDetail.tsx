@@ -191,6 +191,7 @@ export function EventDetail({ detail }: DetailProps) {
         <EventFacts view={view} names={names} />
       </DetailTop>
       <Section title={t("epcis.goods")}>
+        {view.extensions.includes("urn:sealroad:excerptOf") && <Hint>{t("epcis.excerpt")}</Hint>}
         <EventGoods goods={view.goods} names={names} />
       </Section>
       <IdentifierList title={t("epcis.documents")} vocabulary="documents-of" items={view.documents} names={names} />

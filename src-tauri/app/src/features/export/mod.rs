@@ -4,6 +4,7 @@ pub(crate) mod audience;
 mod credential;
 mod disclosure;
 mod efti;
+mod epcis_xml;
 pub(crate) mod pdf;
 #[cfg(test)]
 mod tests;
@@ -47,6 +48,10 @@ pub(crate) fn export(
     }
     if matches!(kind, "untp" | "untp-jose") && audience.is_none_or(|wanted| wanted == "public") {
         return untp::export(workspace, subject.as_deref(), kind == "untp-jose");
+    }
+    if let Some(schema) = epcis_xml::schema(kind).filter(|_| audience.is_none_or(audience::is_full)) {
+        let (name, json) = build_file(workspace, subject, record, "epcis")?;
+        return epcis_xml::export(workspace, &name, &json, schema);
     }
     let (name, content) = match audience.filter(|wanted| !audience::is_full(wanted)) {
         Some(wanted) => build_for_audience(workspace, (subject, record), kind, wanted)?,
@@ -192,8 +197,8 @@ fn build_file(
 }
 
 fn unknown_format(kind: &str) -> UserError {
-    let expected =
-        "evidence, first-evidence, epcis, credential, vc, customs-data, dcsa, efti, untp, untp-jose, anchor, verifier";
+    let expected = "evidence, first-evidence, epcis, epcis-xml, epcis-xml-1.2, credential, vc, customs-data, \
+        dcsa, efti, untp, untp-jose, anchor, verifier";
     let error = ErrorCode::UnknownChoice.at("as");
     error.with("value", kind).with("expected", expected)
 }

@@ -1,15 +1,19 @@
-//! Reads EPCIS files as other systems write them: JSON or XML, with harmless deviations.
+//! EPCIS files as other systems write and read them: JSON or XML, with harmless deviations.
 //!
 //! The rules of the ledger accept strict EPCIS 2.0 JSON only, so everything is converted to that first.
 
 mod lenient;
 mod members;
+#[cfg(test)]
+pub(crate) mod tests;
 mod whole;
 mod xml_read;
 mod xml_tree;
+mod xml_write;
 
 pub(crate) use members::{object, text, to_text, values};
 pub(crate) use whole::{WholeEvent, canonical_id};
+pub(crate) use xml_write::{Schema, write as write_xml};
 
 use std::collections::BTreeSet;
 use systems::supply_chain::formats::epcis::{EpcisError, Expected, Json, LenientParse, parse_lenient};
