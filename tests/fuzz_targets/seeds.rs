@@ -45,6 +45,8 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "temperatures" => temperature_seeds(),
         "conformity" => conformity_seeds(),
         "serials" => serial_seeds(),
+        "epcis" => super::epcis::document_seeds(),
+        "epcis-query" => super::epcis::query_seeds(),
         "dcsa" => dcsa_seeds(),
         "picture" => picture_seeds(),
         "sheet" => import_file_seeds(),

@@ -100,3 +100,25 @@ pub fn is_signed_erasure_mail(body: &serde_json::Value, network: Hash) -> bool {
     Signed::<Request>::deserialize(body).is_ok_and(|request| request.is_signed_for(network))
         || Signed::<Receipt>::deserialize(body).is_ok_and(|receipt| receipt.is_signed_for(network))
 }
+
+/// Reads an EPCIS file, and returns each event's JSON with the number of events in its XML 1.2 and 2.0.
+#[must_use]
+pub fn round_trip_epcis(bytes: &[u8]) -> Vec<(String, Vec<usize>)> {
+    use crate::reference::epcis::{Schema, WholeEvent, read, write_xml};
+    let again = |event: &WholeEvent, schema| {
+        let xml = write_xml(&[event.json()], schema, false, "2026-01-01T00:00:00Z").ok()?;
+        Some(read(xml.as_bytes()).count)
+    };
+    let one = |(_, event): (u32, WholeEvent)| {
+        let counts = [Schema::V1, Schema::V2].map(|schema| again(&event, schema));
+        (event.text, counts.into_iter().flatten().collect::<Vec<_>>())
+    };
+    read(bytes).events.into_iter().map(one).collect()
+}
+
+/// Whether the first event of an EPCIS file matches a query string; none if either is refused.
+#[must_use]
+pub fn match_epcis_query(query: &str, file: &[u8]) -> Option<bool> {
+    let (_, event) = crate::reference::epcis::read(file).events.into_iter().next()?;
+    crate::features::epcis_api::matches_query(query, &event, ledger::Time::from_millis(1_800_000_000_000).ok()?)
+}

@@ -29,6 +29,7 @@ mod recall;
 mod record_effects;
 mod repair;
 mod serve;
+mod serve_epcis;
 mod story;
 mod trace;
 mod validator;

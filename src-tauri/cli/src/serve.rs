@@ -39,7 +39,7 @@ const MAX_CONNECTIONS: usize = 128;
 /// Timeout for the headers of the next request. The connection is then closed, and a browser opens another.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(30);
 /// Timeout for a request body; 96 MiB over loopback take about a second.
-const BODY_TIMEOUT: Duration = Duration::from_secs(60);
+pub(super) const BODY_TIMEOUT: Duration = Duration::from_secs(60);
 /// Back-off after a failed `accept`.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
@@ -63,8 +63,8 @@ const FAVICON: &str = "favicon.ico";
 struct UiAssets;
 
 #[derive(Clone)]
-struct ServerState {
-    app: Arc<App>,
+pub(super) struct ServerState {
+    pub(super) app: Arc<App>,
     token: Arc<str>,
     events: broadcast::Sender<Value>,
 }
@@ -128,6 +128,7 @@ async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLi
     let router = Router::new()
         .route("/call", post(handle_call))
         .route("/events", get(stream_events))
+        .merge(super::serve_epcis::routes())
         .fallback(get(serve_asset))
         .layer(middleware::from_fn_with_state(address, guard_host_and_origin))
         .with_state(state);
@@ -232,7 +233,7 @@ async fn guard_host_and_origin(
 }
 
 /// Compares the token in constant time.
-fn is_valid_token(state: &ServerState, presented: &str) -> bool {
+pub(super) fn is_valid_token(state: &ServerState, presented: &str) -> bool {
     let (presented, token) = (presented.as_bytes(), state.token.as_bytes());
     presented.len() == token.len() && presented.iter().zip(token).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }

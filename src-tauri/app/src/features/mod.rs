@@ -9,6 +9,7 @@ pub(crate) mod connection;
 pub(crate) mod dcsa;
 pub(crate) mod detail;
 pub(crate) mod direct_exchange;
+pub mod epcis_api;
 pub(crate) mod export;
 pub(crate) mod export_declaration;
 pub(crate) mod feeds;

@@ -5,6 +5,7 @@
 mod conformity;
 mod credit;
 mod customs;
+mod epcis;
 mod erasure;
 mod feeds;
 mod labels;

@@ -1,6 +1,7 @@
 //! Imports spreadsheets and EPCIS files: parses them into records, validates those, then signs them in batches.
 
 mod amend;
+pub(crate) mod capture;
 mod cells;
 mod container;
 mod context;
