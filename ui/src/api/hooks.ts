@@ -13,6 +13,10 @@ const LEDGER_CALLS = [
   "trains",
   "open",
   "trace",
+  "recall-preview",
+  "recall-templates",
+  "recall-cases",
+  "recall-case",
   "paper-options",
   "letterhead",
   "passport",
@@ -139,6 +143,8 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "record",
           "open",
           "status-problems",
+          "recall-cases",
+          "recall-case",
         ]
       : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });

@@ -38,6 +38,7 @@ const ENTRY_STATES: Record<string, string> = {
   recall: "recalled",
   "recall-inherited": "recalled",
   "recall-hidden": "recalled",
+  "recall-received": "recalled",
   "recall-unknown": "recall-unknown",
   shortage: "shortage",
   damage: "damage",
@@ -51,6 +52,7 @@ const isQuotation = (entry: HomeEntry) => entry.code === "answer-owed" && entry.
 
 function entryUrl(entry: HomeEntry): string | null {
   if (entry.draft) return routeUrl(["draft", entry.draft]);
+  if (entry.values.recall) return routeUrl(["recall", entry.values.recall]);
   const subject = entry.subject ?? entry.row?.subject;
   if (subject) return subjectUrl(subject);
   const { conveyance, run } = entry.values;

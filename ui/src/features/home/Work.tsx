@@ -27,11 +27,12 @@ const PRODUCT = {
   href: formUrl("supply-chain.product-defined"),
 };
 const LOT = { why: "lot", label: "actions.supply-chain.lot-made", href: formUrl("supply-chain.lot-made") };
+const RECALL = { why: "recall", label: "actions.supply-chain.recalled", href: formUrl("supply-chain.recalled") };
 const PARTNER = { why: "partner", label: "actions.parties.partner-named", href: formUrl("parties.partner-named") };
 const LETTERHEAD = { why: "letterhead", label: "home.letterhead", href: routeUrl(["settings"]) };
 
 const WORK = {
-  orders: { tasks: [ORDER, LOT], firstSteps: [PRODUCT, LETTERHEAD, ORDER, LOT] },
+  orders: { tasks: [ORDER, LOT, RECALL], firstSteps: [PRODUCT, LETTERHEAD, ORDER, LOT] },
   shipments: { tasks: [SHIPMENT], firstSteps: [PARTNER, SHIPMENT] },
 };
 

@@ -1,4 +1,4 @@
-// The goods page, with tabs for products, lots and serialised items.
+// The goods page, with tabs for products, lots, serialised items and recalls.
 
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../api/generated";
@@ -10,6 +10,7 @@ import { PageTabs } from "../../shared/PageTabs";
 import { navigate } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { GoodsDetail } from "./Detail";
+import { RecallList } from "./recall/List";
 
 const TABS = ["products", "lots", "items"] as const;
 const STATUS_FILTERS = ["all", "recalled", "single-sourced"];
@@ -25,8 +26,30 @@ const CREATE_KINDS: Record<(typeof TABS)[number], string> = {
   items: "supply-chain.serial-made",
 };
 
+function GoodsTabs({ tab }: { tab: string }) {
+  return (
+    <PageTabs tabs={[...TABS, "recalls"]} tab={tab} labelPrefix="tables" open={(next) => navigate(["goods", next])} />
+  );
+}
+
+function RecallsPage() {
+  const { t } = useTranslation();
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("goods.title")}>
+        <WhenUnlocked>
+          <CreateButton kind="supply-chain.recalled" />
+        </WhenUnlocked>
+      </PageHead>
+      <GoodsTabs tab="recalls" />
+      <RecallList />
+    </PageFrame>
+  );
+}
+
 export function GoodsPage(props: { tab: string }) {
   const { t } = useTranslation();
+  if (props.tab === "recalls") return <RecallsPage />;
   const tab = TABS.find((name) => name === props.tab) ?? "lots";
   return (
     <PageFrame layout="list">
@@ -37,7 +60,7 @@ export function GoodsPage(props: { tab: string }) {
           <CreateMenu kinds={["supply-chain.processed", "supply-chain.inspected", "supply-chain.recalled"]} />
         </WhenUnlocked>
       </PageHead>
-      <PageTabs tabs={TABS} tab={tab} labelPrefix="tables" open={(next) => navigate(["goods", next])} />
+      <GoodsTabs tab={tab} />
       <SubjectList
         key={tab}
         table={tab satisfies Table}

@@ -1,6 +1,7 @@
 // Form definitions for products, lots and items. The fields mirror the record bodies of the supply chain system.
 
 import type { Detail } from "../../api/generated";
+import { lazyComponent } from "../../shared/feature";
 import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY, REASON } from "../../shared/form/commonFields";
@@ -208,6 +209,7 @@ const correctionForm: Form = {
 
 const recallForm: Form = {
   kind: "supply-chain.recalled",
+  Page: lazyComponent(async () => (await import("./recall/Form")).RecallFormPage),
   home: ["goods", "lots"],
   fields: [
     { path: "about", type: "subjects", from: ["lots", "items", "products"] },

@@ -7,11 +7,15 @@ import { forms } from "./forms";
 
 const GoodsPage = lazyComponent(async () => (await import("./Page")).GoodsPage);
 const GoodsDetail = lazyComponent(async () => (await import("./Detail")).GoodsDetail);
+const RecallCasePage = lazyComponent(async () => (await import("./recall/Page")).RecallCasePage);
 const EventDetail = lazyComponent(async () => (await import("./EventDetail")).EventDetail);
 
 export const supplyChain = {
-  pages: { goods: ({ id }) => createElement(GoodsPage, { tab: id }) },
+  pages: {
+    recall: ({ id }) => createElement(RecallCasePage, { key: id, id }),
+    goods: ({ id }) => createElement(GoodsPage, { tab: id }),
+  },
   details: { product: GoodsDetail, lot: GoodsDetail, item: GoodsDetail, disclosed: GoodsDetail, event: EventDetail },
   forms,
-  nav: { name: "goods", path: ["goods", "lots"], icon: IconBox },
+  nav: { name: "goods", path: ["goods", "lots"], icon: IconBox, subpages: ["recall"] },
 } satisfies Feature;

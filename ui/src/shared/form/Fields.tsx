@@ -240,7 +240,7 @@ function FieldInput(props: FieldsProps & { field: Field }) {
   const { t } = useLocale();
   const { field } = props;
   const path = `${props.prefix ?? ""}${field.path}`;
-  const label = t(labelKeys(props.kind, field, path)) + (field.type === "grams" ? " (kg)" : "");
+  const label = (field.labelText ?? t(labelKeys(props.kind, field, path))) + (field.type === "grams" ? " (kg)" : "");
   if (field.type === "list") return <ListField {...props} path={path} label={label} />;
   if (field.type === "group") return <GroupField {...props} path={path} label={label} />;
   const value = props.values[field.path];

@@ -143,6 +143,16 @@ const IRREGULAR_TABLES: Record<string, Table> = {
 };
 const tableOf = (row: Row) => IRREGULAR_TABLES[row.type] ?? (`${row.type}s` as Table);
 
+/** The owner's number in a subject, for one whose row is not at hand. */
+function numberIn(subject: string): string {
+  const number = subject.slice(subject.lastIndexOf(":") + 1);
+  try {
+    return decodeURIComponent(number);
+  } catch {
+    return number;
+  }
+}
+
 interface SubjectControl extends FieldControl {
   from: readonly Table[];
   known: Row[];
@@ -164,8 +174,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   const data = [...all.values()]
     .filter((r) => c.from.includes(tableOf(r)))
     .map((row) => ({ value: row.subject, label: label(row) }));
-  if (value && !data.some((d) => d.value === value))
-    data.push({ value, label: value.slice(value.lastIndexOf(":") + 1) });
+  if (value && !data.some((d) => d.value === value)) data.push({ value, label: numberIn(value) });
   return (
     <Select
       {...baseInputProps(c)}
@@ -205,7 +214,7 @@ export function SubjectsField(c: FieldControl & { from: readonly Table[]; known:
         const row = c.known.find((r) => r.subject === subject);
         return (
           <div key={subject} className="sr-line sr-picked">
-            <span>{row ? label(row) : subject.slice(subject.lastIndexOf(":") + 1)}</span>
+            <span>{row ? label(row) : numberIn(subject)}</span>
             <ActionIcon
               variant="subtle"
               size="sm"

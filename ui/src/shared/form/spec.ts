@@ -75,6 +75,8 @@ export interface Field {
   path: string;
   /** The label's i18n key, if it does not follow from the path. */
   label?: string;
+  /** The label itself, where it names the user's own data. */
+  labelText?: string;
   type: FieldType;
   optional?: boolean;
   /** The field is shown only if this returns true; otherwise `fixed` may supply its member. */
