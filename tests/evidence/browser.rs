@@ -45,7 +45,6 @@ impl Chromium {
     }
 
     /// Like `open`, but emulates the screen of a small phone.
-    #[allow(dead_code, reason = "only the window's tests use it")]
     pub async fn open_mobile(file: &Path, profile: &Path) -> Result<Self> {
         let metrics = json!({"width": 375, "height": 667, "pixelRatio": 2, "touch": false});
         Self::open_with(file, profile, json!({"mobileEmulation": {"deviceMetrics": metrics}})).await
@@ -76,6 +75,12 @@ impl Chromium {
             .await?;
         page.goto(&format!("file://{}", file.display())).await?;
         Ok(Self { page, _driver: driver })
+    }
+
+    /// Goes to another address.
+    #[allow(dead_code, reason = "the window's tests do not use it")]
+    pub async fn visit(&self, address: &str) -> Result<()> {
+        Ok(self.page.goto(address).await?)
     }
 
     /// Waits for an element that matches the selector.

@@ -118,6 +118,11 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/p50_ms", 1.0),
         at_most("/p50_ms", 300.0),
     ]),
+    ("passport", Shell("cargo test --workspace --test evidence -- --nocapture printed_label"), &[
+        at_most("/bytes", 300_000.0),
+        at_least("/answered_ms", 1.0),
+        at_most("/answered_ms", 1_000.0),
+    ]),
     ("idle-window", Shell(
         "set -- --package sealroad --package sealroad-desktop --profile fast
          cargo build \"$@\" --bins --example empty-window &&

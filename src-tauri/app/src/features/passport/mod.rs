@@ -8,6 +8,8 @@ pub(crate) mod page;
 pub(crate) mod published;
 pub(crate) mod site;
 mod site_files;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use did::did_document;
 pub(crate) use page::{PageData, render};

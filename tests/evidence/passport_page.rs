@@ -1,0 +1,266 @@
+//! Tests the way from a printed label to a phone: `zbarimg` reads the label, Python's plain web server hosts the
+//! published folder on loopback, and Chromium opens the address at the size of a phone.
+
+use std::error::Error;
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use app::core::convert::decode_base64;
+use app::{App, Options};
+use ledger::{Party, Subject};
+use node::{Clock, SystemClock};
+use serde_json::{Value, json};
+
+use crate::browser::Chromium;
+use crate::processes::{ProcessGroup, TempFolder};
+
+type TestResult<T = ()> = Result<T, Box<dyn Error>>;
+
+const GTIN: &str = "06901234567892";
+/// Would end the data, run a script and break an attribute, if it were not text.
+const HOSTILE: &str = r#"Lamp </script><img src=x onerror="document.title='owned'"> $& <!--"#;
+/// One pixel.
+const PICTURE: &str =
+    "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
+
+/// A firm alone, with a web host for its passports.
+struct Factory {
+    app: App,
+    party: Party,
+    base_url: String,
+    _host: ProcessGroup,
+    folder: TempFolder,
+}
+
+impl Factory {
+    fn new() -> TestResult<Self> {
+        let folder = TempFolder::new("passport")?;
+        fs::create_dir_all(folder.path().join("site"))?;
+        let mut command = Command::new("python3");
+        command.args(["-u", "-m", "http.server", "--bind", "127.0.0.1", "0"]);
+        command.current_dir(folder.path().join("site"));
+        let mut host = ProcessGroup::start(command.stdout(Stdio::piped()).stderr(Stdio::null()))?;
+        let mut line = String::new();
+        BufReader::new(host.take_stdout()?).read_line(&mut line)?;
+        let port = line.split(' ').nth(5).ok_or("the web server names no port")?;
+        let data = Some(folder.path().join("data"));
+        let app = App::open(Options { data }).unwrap();
+        let profile = json!({ "name": { "en": "Minghui Lighting" }, "country": "CN", "identifiers": [],
+            "roles": ["exporter"], "visibility": "listed" });
+        let session = app.call(json!({ "call": "set-up", "profile": profile, "passphrase": "correct horse" }));
+        Ok(Self {
+            party: serde_json::from_value(session.unwrap()["party"].clone())?,
+            app,
+            base_url: format!("http://127.0.0.1:{port}"),
+            _host: host,
+            folder,
+        })
+    }
+
+    #[track_caller]
+    fn call(&self, request: Value) -> Value {
+        let reply = self.app.call(request.clone());
+        reply.unwrap_or_else(|error| panic!("{request}: {error}"))
+    }
+
+    fn subject(&self, kind: &str, number: &str) -> Subject {
+        Subject::owned(kind, &self.party, number).unwrap()
+    }
+
+    fn sign(&self, kind: &str, body: Value) {
+        let payload = json!({ "kind": format!("supply-chain.{kind}.1"), "body": body });
+        let review = self.call(json!({ "call": "review", "payloads": [payload] }));
+        self.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    }
+
+    /// A product and a lot of it, made in Ningbo from `input` if there is one.
+    fn make(&self, mut product: Value, number: &str, input: Option<&Subject>) -> Subject {
+        let subject = self.subject("product", product["number"].as_str().unwrap());
+        product["unit"] = json!("H87");
+        self.sign("product-defined", product);
+        let quantity = json!({ "value": 2000, "scale": 0, "unit": "H87" });
+        let output = json!({ "number": number, "product": subject, "quantity": quantity });
+        match input {
+            Some(lot) => {
+                let inputs = json!([{ "lot": lot, "quantity": quantity }]);
+                self.sign(
+                    "processed",
+                    here_and_now(json!({ "inputs": inputs, "outputs": [output] })),
+                );
+            }
+            None => self.sign("lot-made", here_and_now(output)),
+        }
+        self.subject("lot", number)
+    }
+
+    fn publish(&self, subject: Option<&Subject>) {
+        let out = self.folder.path().join("site");
+        self.call(
+            json!({ "call": "passport-publish", "subject": subject, "outdated": true,
+            "base_url": self.base_url, "out": out }),
+        );
+    }
+
+    fn save(&self, file: &Value, name: &str) -> TestResult<PathBuf> {
+        let path = self.folder.path().join(name);
+        fs::write(&path, decode_base64(file["content"].as_str().unwrap(), "").unwrap())?;
+        Ok(path)
+    }
+
+    /// Prints the first label of a lot and returns what an independent decoder reads from it.
+    fn scan_label(&self, lot: &Subject) -> TestResult<String> {
+        let request = json!({ "subject": lot, "base_url": self.base_url, "count": 1 });
+        self.save(
+            &self.call(json!({ "call": "labels", "request": request }))["file"],
+            "labels.pdf",
+        )?;
+        let script = "pdftoppm -r 200 -gray -singlefile labels.pdf page && zbarimg --nodbus -q --raw page.pgm";
+        let mut decoder = Command::new("sh");
+        let output = decoder.args(["-c", script]).current_dir(self.folder.path()).output()?;
+        assert!(output.status.success(), "{output:?}");
+        Ok(String::from_utf8(output.stdout)?.trim().to_owned())
+    }
+}
+
+fn here_and_now(mut body: Value) -> Value {
+    body["place"] = json!({ "name": "Ningbo", "country": "CN", "locode": "CNNBO" });
+    body["at"] = json!({ "time": SystemClock.now(), "zone": "+08:00" });
+    body
+}
+
+/// Opens an address and returns `verdict/why`.
+async fn answer(phone: &Chromium, address: &str) -> TestResult<String> {
+    phone.visit(address).await?;
+    let root = phone.find("#passport[data-verdict]").await?;
+    let (verdict, why) = (root.attr("data-verdict").await?, root.attr("data-why").await?);
+    Ok(format!("{}/{}", verdict.unwrap_or_default(), why.unwrap_or_default()))
+}
+
+fn file_url(path: &Path) -> String {
+    format!("file://{}", path.display())
+}
+
+#[tokio::test]
+async fn printed_label_opens_its_passport_on_a_phone() -> TestResult {
+    let factory = Factory::new()?;
+    let driver = factory.make(json!({ "number": "D", "name": { "en": "LED driver" } }), "D-7", None);
+    let lamp = json!({ "number": "L", "name": { "en": HOSTILE }, "gtin": GTIN });
+    let lot = factory.make(lamp, "A1", Some(&driver));
+    let plain = factory.make(
+        json!({ "number": "P", "name": { "zh": "台灯" } }),
+        "2026/11-批次7",
+        None,
+    );
+    let list: Vec<String> = (0..600).map(|number| format!("R{}X", number * 7)).collect();
+    for (lot, source) in [
+        (&lot, json!({ "range": { "first": "SN0001", "count": 500 } })),
+        (&plain, json!({ "text": list.join("\n") })),
+    ] {
+        factory.call(json!({ "call": "serials-issue", "subject": lot, "source": source }));
+    }
+    let product = factory.subject("product", "L");
+    factory.sign(
+        "serial-made",
+        here_and_now(json!({ "serial": "ITEM1", "product": product, "lot": lot })),
+    );
+    let content = json!({ "about": { "en": [HOSTILE] }, "maker": { "online": "javascript:alert(1)" } });
+    factory.call(json!({ "call": "passport-save", "product": product, "content": content, "picture": PICTURE }));
+    let warnings = json!({ "copied": ["SN0002"], "destroyed": ["SN0003"] });
+    let published = json!({ "about": lot, "topic": "serial-warnings/0", "value": warnings, "travels": false });
+    factory.sign("published", published);
+    let (label, plain_label) = (factory.scan_label(&lot)?, factory.scan_label(&plain)?);
+    factory.publish(Some(&lot));
+    factory.publish(Some(&plain));
+
+    let page = factory.folder.path().join(format!("site/01/{GTIN}/10/A1/index.html"));
+    let phone = Chromium::open_mobile(&page, &factory.folder.path().join("profile")).await?;
+    let lot_url = format!("{}/01/{GTIN}/10/A1", factory.base_url);
+    assert_eq!(label, format!("{lot_url}/21/SN0001"));
+    assert_eq!(answer(&phone, &label).await?, "genuine/unit");
+    check_first_screen(&phone, fs::metadata(&page)?.len()).await?;
+    for (address, expected) in [
+        (lot_url.clone(), "genuine/lot"),
+        (format!("{lot_url}/21/SN0002"), "copied/copied"),
+        (format!("{lot_url}/21/SN0003"), "destroyed/destroyed"),
+        (format!("{lot_url}/21/ITEM1"), "genuine/unit"),
+        (format!("{lot_url}/?s=SN0501"), "unknown/no-serial"),
+        (format!("{}/404.html", factory.base_url), "unknown/no-record"),
+        (plain_label.replace("R0X", "R4193X"), "genuine/unit"),
+        (plain_label.replace("R0X", "R1X"), "unknown/no-serial"),
+        (plain_label, "genuine/unit"),
+    ] {
+        assert_eq!(answer(&phone, &address).await?, expected, "{address}");
+    }
+    check_mailed_file(&factory, &phone, &plain).await?;
+
+    let text = json!({ "en": "Overheats" });
+    factory.sign(
+        "recalled",
+        json!({ "about": [driver], "hazard": "serious", "reason": text, "instruction": text }),
+    );
+    factory.publish(None);
+    // Another query than before, since the browser may keep a page.
+    assert_eq!(
+        answer(&phone, &format!("{lot_url}/21/SN0500")).await?,
+        "recalled/recalled"
+    );
+    assert!(phone.text(".recall").await?.contains("LED driver"));
+    phone.close().await
+}
+
+async fn check_first_screen(phone: &Chromium, bytes: u64) -> TestResult {
+    phone.find("#passport[data-confirmed=true]").await?;
+    assert!(phone.text("#trust").await?.contains("127.0.0.1"));
+    let script = "return performance.getEntriesByName('answered')[0].startTime";
+    // `cargo xtask bench passport` reads this line.
+    println!(
+        "\n{}",
+        json!({ "bytes": bytes, "answered_ms": phone.run_script(script).await? })
+    );
+    assert!(bytes < 300_000, "{bytes}");
+    for (language, genuine, place) in [
+        ("zh", "正品", "宁波"),
+        ("de", "Echt", "Ningbo"),
+        ("en", "Genuine", "Ningbo"),
+    ] {
+        phone.find(&format!("#language-{language}")).await?.click().await?;
+        assert_eq!(phone.text("#verdict").await?, genuine);
+        assert!(phone.text("#fact-place").await?.starts_with(place));
+        let fits = "return document.querySelector('.summary').getBoundingClientRect().bottom <= innerHeight
+            && document.documentElement.scrollWidth <= 375";
+        assert_eq!(phone.run_script(fits).await?, true, "{language}");
+    }
+    assert_eq!(phone.text("#fact-maker").await?, "Minghui Lighting");
+    assert_eq!(phone.text("#fact-materials").await?, "LED driver");
+    assert_eq!(phone.text("#name").await?, HOSTILE);
+    assert_eq!(phone.text("#about p").await?, HOSTILE);
+    assert_eq!((phone.count("img").await?, phone.count(".picture img").await?), (1, 1));
+    assert_eq!(phone.count("#contacts a").await?, 0);
+    Ok(())
+}
+
+/// A file proves its serial number alone, has no source until its network is pinned, and shows nothing once altered.
+async fn check_mailed_file(factory: &Factory, phone: &Chromium, lot: &Subject) -> TestResult {
+    let file = factory.call(json!({ "call": "passport-file", "subject": lot, "serial": "R14X" }));
+    let file = factory.save(&file, "mailed.html")?;
+    assert_eq!(answer(phone, &file_url(&file)).await?, "genuine/unit");
+    phone.find("#passport[data-confirmed=false]").await?;
+    let anchor = factory.call(json!({ "call": "export", "subject": null, "record": null, "as": "anchor" }));
+    phone
+        .upload("add-anchor", &factory.save(&anchor, "anchor.json")?)
+        .await?;
+    phone.find("#passport[data-confirmed=true]").await?;
+    let html = fs::read_to_string(&file)?;
+    for (from, to, expected) in [
+        ("R14X", "R15X", "unknown/no-serial"),
+        ("Minghui", "Mingxui", "unknown/altered"),
+    ] {
+        let altered = file.with_file_name(format!("{to}.html"));
+        fs::write(&altered, html.replace(from, to))?;
+        assert_eq!(answer(phone, &file_url(&altered)).await?, expected);
+    }
+    assert_eq!(phone.count(".summary").await?, 0);
+    Ok(())
+}
