@@ -35,6 +35,7 @@ pub mod sample;
 pub(crate) mod sealed;
 pub(crate) mod search;
 pub(crate) mod serials;
+mod series;
 pub(crate) mod shipped_serials;
 pub(crate) mod sign;
 pub(crate) mod temperature;

@@ -2,36 +2,29 @@
 
 use super::import::serial_list;
 use super::review;
+use super::series::{add_series, check_count, excerpt, line_of};
 use crate::api::{SerialCheck, SerialSource, SerialsPage, SeriesLine, SignResult};
-use crate::attachments::attach;
-use crate::core::convert::{decode_base64, encode_base64, saturating_u32};
+use crate::core::convert::{decode_base64, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::query::label_address::{self, Address, is_gs1_value};
-use crate::query::serial_list::{self as proofs, SerialList};
+use crate::query::label_address::{self, Address};
+use crate::query::serial_list as proofs;
 use crate::query::serials::{self, CODE_ALPHABET, CodeSecret, Made};
 use crate::query::shipped_serials;
 use crate::records::compose::PrivateValues;
-use crate::records::details::{self, DetailsReader};
-use ledger::{Hash, Subject};
-use parking_lot::Mutex;
+use crate::records::details::DetailsReader;
+use ledger::Subject;
 use serde_json::json;
 use std::collections::HashSet;
 use systems::shared::context::type_of;
-use systems::supply_chain::records::{
-    MAX_SERIAL_LENGTH, MAX_SERIALS, SerialRange, SerialSeries, SeriesMade, serial_id,
-};
+use systems::supply_chain::records::{MAX_SERIAL_LENGTH, SerialRange, SerialSeries, serial_id};
 use systems::supply_chain::state::LotState;
-use systems::{KindId, Payload, RuleSet, State};
+use systems::{KindId, RuleSet, State};
 
 /// Characters of a random serial number: 60 bits.
 const RANDOM_LENGTH: usize = 12;
 /// Proposed for a product's first range. The letters keep a spreadsheet from dropping the zeros.
 const FIRST_SERIAL: &str = "SN000001";
-
-/// Held from comparing new serial numbers until they are signed.
-#[derive(Default)]
-struct Issuing(Mutex<()>);
 
 /// The product, lot or item with this subject, or our lot or else product with this number.
 pub(super) fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
@@ -90,17 +83,6 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
     Ok(page)
 }
 
-fn line_of(series: &SerialSeries, record: Option<Hash>) -> SeriesLine {
-    let serial = |position: u32| series.range.as_ref().map(|range| range.serial(position));
-    SeriesLine {
-        record: record.map(|record| record.to_string()),
-        count: series.count,
-        first: serial(0),
-        last: serial(series.count.saturating_sub(1)),
-        can_withdraw: record.is_some(),
-    }
-}
-
 /// The number after all that have the prefix of the lot's last range, or else of the product's newest.
 fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
     let product = serials::product_of(workspace, lot)?;
@@ -130,13 +112,6 @@ fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
         ..newest.clone()
     };
     Ok(next.serial(0))
-}
-
-fn check_count(count: usize) -> Result<u32> {
-    let valid = u32::try_from(count)
-        .ok()
-        .filter(|count| (1..=MAX_SERIALS).contains(count));
-    valid.ok_or_else(|| ErrorCode::SerialsCount.at("count").with("most", MAX_SERIALS))
 }
 
 fn random_serials(count: usize) -> Result<Vec<String>> {
@@ -172,89 +147,11 @@ fn read_source(workspace: &Workspace, lot: &Subject, source: &SerialSource) -> R
     }
 }
 
-/// As much of a user's text as an error shows.
-pub(super) fn excerpt(text: &str) -> String {
-    text.chars().take(60).collect()
-}
-
-/// Refuses what cannot be a serial number of this lot, and any that would occur twice.
-fn check_serials(workspace: &Workspace, lot: &Subject, list: &[String]) -> Result<()> {
-    let has_gtin = Address::of(workspace, lot)?.gtin.is_some();
-    let mut seen = HashSet::with_capacity(list.len());
-    for serial in list {
-        let is_text = (1..=MAX_SERIAL_LENGTH).contains(&serial.chars().count())
-            && serial.trim() == serial
-            && !serial.contains(char::is_control);
-        let code = match () {
-            () if !is_text => ErrorCode::SerialsInvalid,
-            () if has_gtin && !is_gs1_value(serial) => ErrorCode::SerialsNotGs1,
-            () if !seen.insert(serial.as_str()) => ErrorCode::SerialsTwice,
-            () => continue,
-        };
-        return Err(code.at("list").with("value", excerpt(serial)));
-    }
-    let product = serials::product_of(workspace, lot)?;
-    product.map_or(Ok(()), |product| {
-        serials::require_unused(workspace, &product, &seen, true)
-    })
-}
-
 /// Signs one new series of a lot; a dry run only checks it.
 pub(crate) fn issue(workspace: &Workspace, subject: &str, source: &SerialSource, dry_run: bool) -> Result<SeriesLine> {
     let lot = find_goods(workspace, subject)?;
     lot_state(workspace, &lot)?;
     add_series(workspace, &lot, &read_source(workspace, &lot, source)?, dry_run)
-}
-
-/// Signs these serial numbers as one series of our lot: a range if they are one, and otherwise a list.
-pub(crate) fn issue_list(workspace: &Workspace, lot: &Subject, list: Vec<String>) -> Result<SeriesLine> {
-    add_series(workspace, lot, &list, false)
-}
-
-fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], dry_run: bool) -> Result<SeriesLine> {
-    let issuing = workspace.extension::<Issuing>();
-    let _guard = issuing.0.lock();
-    let count = check_count(list.len())?;
-    check_serials(workspace, lot, list)?;
-    let range = serials::range_of(list);
-    let text = range.is_none().then(|| list.join("\n") + "\n");
-    let root = text.clone().map(|text| SerialList::new(lot, text).root());
-    let series = SerialSeries { count, range, root };
-    let payload = Payload::SeriesMade(SeriesMade {
-        lot: lot.clone(),
-        series: series.clone(),
-    });
-    let problems = review::check(workspace, payload.clone(), PrivateValues::new())?.problems;
-    if let Some(problem) = problems.into_iter().next() {
-        return Err(problem);
-    }
-    let signed = match root.zip(text) {
-        _ if dry_run => None,
-        Some((root, text)) => Some(sign_with_list(workspace, lot, payload, &root, &text)?),
-        None => Some(review::sign_changes(workspace, vec![(payload, PrivateValues::new())])?),
-    };
-    let record = signed.and_then(|signed| signed.records.first()?.0.parse().ok());
-    let mut line = line_of(&series, record);
-    line.first = line.first.or_else(|| list.first().cloned());
-    Ok(line)
-}
-
-fn sign_with_list(
-    workspace: &Workspace,
-    lot: &Subject,
-    series: Payload,
-    root: &Hash,
-    text: &str,
-) -> Result<SignResult> {
-    if workspace.is_sample() {
-        return Err(ErrorCode::SerialsSample.into());
-    }
-    let carrier = Payload::SupplyChainAnnotated(details::annotation(workspace, lot, false)?);
-    let (name, content) = (serials::list_file_name(root), encode_base64(text.as_bytes()));
-    let file = attach::attach(workspace, &name, "text/plain", &content)?;
-    let private = [PrivateValues::new(), PrivateValues::new()];
-    let prepared = review::review(workspace, &[series, carrier], vec![file.id], &private)?;
-    review::sign(workspace, &prepared.review, None)
 }
 
 /// Withdraws a series: its serial numbers were never made, and may be issued again.

@@ -1,7 +1,7 @@
 //! Enters which serial numbers of our lots went into a shipment, typed, pasted or scanned.
 
 use super::review::sign_changes;
-use super::serials::excerpt;
+use super::series::excerpt;
 use crate::api::{ShippedSerialsLine, View};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;

@@ -5,7 +5,8 @@ mod tests;
 
 use super::papers::file_name;
 use super::review::sign_changes;
-use super::serials::{excerpt, find_goods, require_series};
+use super::serials::{find_goods, require_series};
+use super::series::excerpt;
 use crate::api::{GeneratedFile, LabelDrawing, LabelFile, LabelFormat, LabelRequest, LabelSymbol};
 use crate::core::convert::{in_language, parse_language};
 use crate::core::workspace::Workspace;
