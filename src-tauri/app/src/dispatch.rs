@@ -200,6 +200,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         }
         Call::RecallEnd { id, note, withdrawn } => to_json(recall::review_end(&*workspace()?, &id, &note, withdrawn)?),
         Call::RecallAllow { shipment, allowed } => to_json(recall::allow_shipment(&*workspace()?, &shipment, allowed)?),
+        Call::Epc { id } => to_json(crate::query::events::page::page(&*workspace()?, &id)?),
         Call::Parties {} => to_json(views::party_views(&*workspace()?)?),
         Call::ErasePreview { subject, contact } => {
             to_json(sealed::preview_erasure(&*workspace()?, &subject, contact.as_deref())?)

@@ -116,6 +116,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "recall-case", "id": subject }),
         json!({ "call": "recall-paper", "id": subject, "paper": "report" }),
         json!({ "call": "recall-impact", "scope": { "subjects": [subject] } }),
+        json!({ "call": "epc", "id": subject }),
         json!({ "call": "temperature", "subject": subject }),
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),
         json!({ "call": "audiences", "subject": subject }),

@@ -17,6 +17,7 @@ const LEDGER_CALLS = [
   "recall-templates",
   "recall-cases",
   "recall-case",
+  "epc",
   "paper-options",
   "letterhead",
   "passport",

@@ -22,6 +22,7 @@ export interface Replies {
   list: G.Rows;
   open: G.Detail;
   trace: G.Trace;
+  epc: G.EpcPage;
   "recall-impact": G.RecallImpact;
   "recall-templates": G.RecallTemplate[];
   "recall-preview": G.RecallHoldings;

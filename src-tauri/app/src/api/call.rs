@@ -268,6 +268,11 @@ pub enum Call {
         /// False blocks it again.
         allowed: bool,
     },
+    /// The EPCIS events of goods or a container, and what is in it now. → [`EpcPage`]
+    Epc {
+        /// The subject of a lot or item, or an EPC URI or GS1 Digital Link.
+        id: String,
+    },
     /// Parties and partners for pick lists. → `PartyView[]`
     Parties {},
     /// What erasing a person would destroy, and who holds copies. → [`ErasurePreview`]

@@ -97,7 +97,8 @@ pub struct ImpactLot {
 /// A firm that has affected goods, had them, or is about to get them.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct ImpactHolder {
-    /// The did:key of a party, or the subject of a partner.
+    /// The did:key of a party or the subject of a partner; else the GLN or URI of a destination in EPCIS events, or
+    /// `unnamed`.
     pub id: String,
     /// Its name.
     pub name: LocalText,
@@ -219,4 +220,8 @@ pub enum GapCode {
     VoidedOutput,
     /// Our goods came back through a firm that we did not send them to, so one of our customers has that much less.
     UnknownSender,
+    /// Only EPCIS events connect a lot with an affected input, and what it used of that still counts as stock.
+    LinkedByEvents,
+    /// Goods of a lot were shipped according to EPCIS events, which may repeat a shipment or give no quantity.
+    ShippedByEvents,
 }

@@ -76,6 +76,7 @@ fn render_bindings() -> String {
     visit!(PassportStatus, PassportSite);
     visit!(ConformityReport, ConformityRules, SupplierClaims, ServiceTicketLine);
     visit!(FeedsPage);
+    visit!(EpcPage);
     visit!(TransportOptions);
     visit!(SerialsPage, SerialCheck, ShippedSerialsLine, LabelFile, LabelDrawing);
     // Types of private fields.

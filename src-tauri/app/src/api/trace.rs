@@ -74,7 +74,7 @@ pub struct TraceEdge {
     pub from: String,
     /// Subject.
     pub to: String,
-    /// The quantity over all records; null if the input is shared.
+    /// The quantity over all records; null if the input is shared, or if only EPCIS events give the edge.
     pub quantity: Option<systems::shared::goods::Quantity>,
     /// The input of a processing step with several output lots.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -4,12 +4,33 @@ use crate::api::SearchResults;
 use crate::core::convert::{check_limit, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::query::codes::{self, normalize_query, parse_query};
+use crate::query::codes::{self, ParsedQuery, normalize_query, parse_query};
+use crate::query::events::page::find_container;
 use crate::query::names;
 use crate::reference::gs1::{self, Label};
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::view::Row;
+
+/// Adds the container that only EPCIS events describe, and the lots in it, whose recalls a scan shows.
+fn add_container(
+    workspace: &Workspace,
+    query: &ParsedQuery,
+    (rows, exact): (&mut Vec<Row>, &mut Option<String>),
+    known: &mut Vec<Subject>,
+) -> Result<()> {
+    let number = Some(query.text.as_str()).filter(|_| query.read_as == "container");
+    if let Some(found) = find_container(workspace, query.label.as_ref(), number)? {
+        // A shipment of the ledger comes first.
+        let is_first = rows.first().is_none_or(|row| row.r#type != "shipment");
+        if is_first {
+            *exact = Some(found.row.subject.clone());
+        }
+        known.extend(found.lots);
+        rows.insert(usize::from(!is_first), found.row);
+    }
+    Ok(())
+}
 
 /// Searches by free text, number, code, scanned label or record id.
 pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults> {
@@ -61,6 +82,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
             resolved.known.push(parse_subject(&row.subject)?);
         }
     }
+    add_container(workspace, &query, (&mut rows, &mut exact), &mut resolved.known)?;
     rows.truncate(limit as usize);
     Ok(SearchResults {
         rows,

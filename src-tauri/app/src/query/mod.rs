@@ -10,6 +10,7 @@ pub(crate) mod consignment;
 pub(crate) mod disclosed;
 pub(crate) mod disclosures;
 pub(crate) mod eta;
+pub(crate) mod events;
 pub(crate) mod evidence;
 pub(crate) mod impact;
 pub(crate) mod label_address;

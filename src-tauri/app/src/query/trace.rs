@@ -1,12 +1,13 @@
 //! Builds the upstream and downstream trace graph of goods from states and records.
 
+use super::events::links::EventLinks;
 use super::timeline::{self, DecodedRecord};
 use super::{disclosed, making, names, rows};
 use crate::api::{SharedInput, Trace, TraceEdge, TraceFirm, TraceNode};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::records::subjects::parse_payload;
+use crate::records::subjects::{creating_record, parse_payload};
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::shared::context::type_of;
@@ -195,6 +196,9 @@ struct Graph<'a> {
     steps: BTreeMap<Subject, i32>,
     /// The sum of all flows between two subjects.
     edges: BTreeMap<(Subject, Subject), Flow>,
+    events: &'a EventLinks,
+    /// The edges that only EPCIS events give, each with its event.
+    event_edges: BTreeMap<(Subject, Subject), Subject>,
     limit: usize,
     truncated: bool,
 }
@@ -214,6 +218,19 @@ impl Graph<'_> {
         }
     }
 
+    /// Queues a subject that is new; false if the graph has no place for it.
+    fn visit(&mut self, subject: &Subject, step: i32, queue: &mut VecDeque<(Subject, i32)>) -> bool {
+        if !self.steps.contains_key(subject) {
+            if self.steps.len() >= self.limit {
+                self.truncated = true;
+                return false;
+            }
+            self.steps.insert(subject.clone(), step);
+            queue.push_back((subject.clone(), step));
+        }
+        true
+    }
+
     /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
     fn walk(&mut self, start: &Subject, direction: i32) -> Result<()> {
         let mut queue = VecDeque::from([(start.clone(), 0)]);
@@ -221,15 +238,22 @@ impl Graph<'_> {
         while let Some((subject, step)) = queue.pop_front() {
             for flow in next(self.workspace, &subject)? {
                 let neighbour = if direction < 0 { &flow.from } else { &flow.to };
-                if !self.steps.contains_key(neighbour) {
-                    if self.steps.len() >= self.limit {
-                        self.truncated = true;
-                        continue;
-                    }
-                    self.steps.insert(neighbour.clone(), step + direction);
-                    queue.push_back((neighbour.clone(), step + direction));
+                if self.visit(neighbour, step + direction, &mut queue) {
+                    self.add(flow);
                 }
-                self.add(flow);
+            }
+            let events = self.events;
+            let links = if direction < 0 {
+                events.inputs(&subject)
+            } else {
+                events.outputs(&subject)
+            };
+            for link in links {
+                let neighbour = if direction < 0 { &link.from } else { &link.to };
+                if self.visit(neighbour, step + direction, &mut queue) {
+                    self.event_edges
+                        .insert((link.from.clone(), link.to.clone()), link.event.clone());
+                }
             }
         }
         Ok(())
@@ -307,8 +331,11 @@ pub(crate) fn trace(workspace: &Workspace, subject: &str, is_whole: bool) -> Res
     if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
     }
+    let events = EventLinks::load(workspace)?;
     let mut graph = Graph {
         workspace,
+        events: &events,
+        event_edges: BTreeMap::new(),
         steps: BTreeMap::from([(subject.clone(), 0)]),
         edges: BTreeMap::new(),
         limit: if is_whole { usize::MAX } else { MAX_NODES },
@@ -321,9 +348,19 @@ pub(crate) fn trace(workspace: &Workspace, subject: &str, is_whole: bool) -> Res
         nodes.push(trace_node(workspace, subject, *step)?);
     }
     nodes.sort_by(|a, b| a.step.cmp(&b.step).then_with(|| a.row.subject.cmp(&b.row.subject)));
+    let mut edges: Vec<TraceEdge> = graph.edges.into_values().map(trace_edge).collect();
+    for ((from, to), event) in graph.event_edges {
+        edges.extend(creating_record(workspace, &event)?.map(|record| TraceEdge {
+            from: from.to_string(),
+            to: to.to_string(),
+            quantity: None,
+            shared: None,
+            record: record.id().to_string(),
+        }));
+    }
     Ok(Trace {
         nodes,
-        edges: graph.edges.into_values().map(trace_edge).collect(),
+        edges,
         cut: graph.truncated,
     })
 }

@@ -4,6 +4,7 @@ use super::scope::Faulty;
 use super::snapshot::Snapshot;
 use crate::api::GapCode;
 use crate::error::Result;
+use crate::query::events::links::EventLinks;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::Payload;
@@ -31,6 +32,8 @@ pub(super) struct Reach {
     /// The lots whose records name an affected lot of ours as an input, and which so inherit its recall.
     pub(super) inheriting: BTreeSet<Subject>,
     pub(super) gaps: BTreeSet<(GapCode, Subject)>,
+    /// What only EPCIS events know.
+    pub(super) events: EventLinks,
 }
 
 impl Reach {
@@ -57,7 +60,10 @@ impl Reach {
 
 /// Walks breadth-first, so a lot that several paths lead to is visited once, at its lowest tier.
 pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
-    let mut reach = Reach::default();
+    let mut reach = Reach {
+        events: EventLinks::load(snapshot.workspace)?,
+        ..Reach::default()
+    };
     let mut seen = faulty.lots.clone();
     let mut queue: VecDeque<(Subject, u32)> = seen.iter().map(|lot| (lot.clone(), 0)).collect();
     while let Some((subject, tier)) = queue.pop_front() {
@@ -81,6 +87,13 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
             }
             if seen.insert(next.clone()) {
                 queue.push_back((next, tier + 1));
+            }
+        }
+        // These inherit no recall, so it must name them.
+        for link in reach.events.outputs(&subject) {
+            reach.gaps.insert((GapCode::LinkedByEvents, link.to.clone()));
+            if seen.insert(link.to.clone()) {
+                queue.push_back((link.to.clone(), tier + 1));
             }
         }
     }

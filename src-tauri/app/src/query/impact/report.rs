@@ -10,13 +10,16 @@ use crate::api::{
 };
 use crate::core::convert::any_language;
 use crate::error::Result;
+use crate::i18n::{Language, translate};
+use crate::query::events::event::amount_in;
+use crate::query::events::links::{EventDelivery, EventLinks};
 use crate::query::serials::{self, local_part};
 use crate::query::{making, names};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use systems::State;
 use systems::logistics::state::Stage;
-use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::shared::goods::{LocalText, PartyRef, Quantity, Unit};
 use systems::shared::places::localised_name;
 use systems::supply_chain::records::SerialSeries;
 use systems::view::Row;
@@ -69,6 +72,59 @@ fn totals(lines: &[ImpactLine]) -> Vec<ImpactTotal> {
     totals.collect()
 }
 
+/// The goods that EPCIS events sent to one destination. The latest event stands in for a shipment.
+fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consignor: String) -> ImpactLine {
+    let amount = delivery
+        .quantity
+        .as_ref()
+        .and_then(|quantity| amount_in(quantity, unit));
+    let [quantity, none] = [amount.unwrap_or_default(), 0].map(|amount| Quantity::from_millionths(amount, unit));
+    ImpactLine {
+        goods: goods.clone(),
+        stage: ImpactStage::Delivered,
+        shipment: Some(ImpactShipment {
+            subject: delivery.event.to_string(),
+            number: "EPCIS".to_owned(),
+            consignor,
+            reference: None,
+            orders: Vec::new(),
+            destination: destination_name(delivery.destination.as_deref()),
+            day: Some(node::calendar::day_of_event(&delivery.at).to_string()),
+            delivered: None,
+        }),
+        received: quantity.clone(),
+        returned: none.clone(),
+        passed_on: none.clone(),
+        used: none,
+        quantity,
+        serials: delivery.serials.clone(),
+    }
+}
+
+fn destination_name(destination: Option<&str>) -> LocalText {
+    let unnamed = |language| Some(translate(language, "mapping.no-destination", &[]));
+    match destination {
+        Some(gln) if !gln.contains(':') => LocalText::in_all_languages(&format!("GLN {gln}")),
+        Some(uri) => LocalText::in_all_languages(uri),
+        None => LocalText {
+            en: unnamed(Language::En),
+            zh: unnamed(Language::Zh),
+            de: unnamed(Language::De),
+        },
+    }
+}
+
+fn event_holder(destination: Option<String>, lines: Vec<ImpactLine>) -> ImpactHolder {
+    ImpactHolder {
+        name: destination_name(destination.as_deref()),
+        id: destination.unwrap_or_else(|| "unnamed".to_owned()),
+        country: None,
+        role: HolderRole::Customer,
+        totals: totals(&lines),
+        lines,
+    }
+}
+
 struct Report<'a> {
     snapshot: &'a Snapshot<'a>,
     balance: &'a Balance,
@@ -76,6 +132,9 @@ struct Report<'a> {
     /// Each holder's lines, and whether any of them is not a return.
     lines: BTreeMap<PartyRef, (Vec<ImpactLine>, bool)>,
     gaps: BTreeSet<(GapCode, Subject)>,
+    events: &'a EventLinks,
+    /// The lines of destinations in EPCIS events that are no firm of the ledger.
+    destinations: BTreeMap<Option<String>, Vec<ImpactLine>>,
 }
 
 impl<'a> Report<'a> {
@@ -140,6 +199,29 @@ impl<'a> Report<'a> {
         (state.consignee.clone(), stage)
     }
 
+    /// Adds a line for each destination that EPCIS events give a lot, and returns their sum.
+    fn add_event_deliveries(&mut self, subject: &Subject, lot: &ReachedLot, goods: &ImpactGoods, unit: Unit) -> i64 {
+        let (events, mut total) = (self.events, 0_i64);
+        for delivery in events.deliveries(subject).iter().filter(|_| lot.is_whole) {
+            let line = event_line(delivery, goods, unit, self.snapshot.us.to_string());
+            total = total.saturating_add(line.quantity.millionths_in(unit));
+            self.gaps.insert((GapCode::ShippedByEvents, subject.clone()));
+            match delivery.firm.clone() {
+                Some(firm) => {
+                    let (lines, is_customer) = self.lines.entry(firm).or_default();
+                    lines.push(line);
+                    *is_customer = true;
+                }
+                None => self
+                    .destinations
+                    .entry(delivery.destination.clone())
+                    .or_default()
+                    .push(line),
+            }
+        }
+        total
+    }
+
     /// Adds a lot's lines to their holders. None for another firm's lot that never came our way, unless it is faulty.
     fn add_lot(&mut self, subject: &Subject, lot: &ReachedLot) -> Result<Option<ImpactLot>> {
         let balance = self.balance;
@@ -155,16 +237,26 @@ impl<'a> Report<'a> {
         let (own, series) = (self.snapshot.is_ours(subject), self.series(subject, lot)?);
         let mut units: u64 = series.iter().filter(|_| own).map(|one| u64::from(one.count)).sum();
         let (mut at, mut used) = (BTreeMap::<ImpactStage, i64>::new(), 0_i64);
+        let mut sent = self.add_event_deliveries(subject, lot, &goods, unit.unwrap_or(Unit::H87));
+        at.insert(ImpactStage::Delivered, sent);
         for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
             let (holder, stage) = self.locate(shipment.as_ref(), account);
             let held = account.received - account.returned - account.passed_on - account.used;
+            // What only events shipped is still stock on the ledger.
+            let gone = if stage == ImpactStage::Stock {
+                sent.min(held).max(0)
+            } else {
+                0
+            };
+            let held = held - gone;
+            sent -= gone;
             let line = ImpactLine {
                 goods: goods.clone(),
                 stage,
                 shipment: shipment.as_ref().and_then(|one| self.shipments.get(one)).cloned(),
                 received: quantity(account.received),
                 returned: quantity(account.returned),
-                passed_on: quantity(account.passed_on),
+                passed_on: quantity(account.passed_on + gone),
                 used: quantity(account.used),
                 quantity: quantity(held),
                 serials: held_serials(account, product),
@@ -219,6 +311,8 @@ impl<'a> Report<'a> {
                 lines,
             });
         }
+        let destinations = std::mem::take(&mut self.destinations).into_iter();
+        holders.extend(destinations.map(|(destination, lines)| event_holder(destination, lines)));
         holders.sort_by_cached_key(|holder| (holder.role, any_language(&holder.name).to_lowercase()));
         Ok(holders)
     }
@@ -250,6 +344,8 @@ pub(super) fn build(
         balance,
         shipments: BTreeMap::new(),
         lines: BTreeMap::new(),
+        events: &reach.events,
+        destinations: BTreeMap::new(),
         gaps: reach.gaps.union(&balance.gaps).cloned().collect(),
     };
     for (subject, carrier) in &balance.shipments {
