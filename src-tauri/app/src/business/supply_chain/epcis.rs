@@ -1,7 +1,10 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
+use crate::core::convert::any_language;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::query::events::resolver::qualified_number;
+use crate::query::serials;
 use crate::query::timeline::DecodedRecord;
 use crate::reference::gs1::escape;
 use ledger::{Subject, SubjectParts};
@@ -10,7 +13,8 @@ use systems::logistics::records::{Package, Packed};
 use systems::shared::codes::normalise;
 use systems::shared::goods::{EventTime, Place, Quantity, Unit};
 use systems::supply_chain::formats::epcis::parse;
-use systems::supply_chain::records::{Inspected, SerialMade};
+use systems::supply_chain::records::{Inspected, SerialMade, SeriesMade};
+use systems::view::Row;
 use systems::{Payload, State};
 
 const JSON_LD_CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld";
@@ -18,6 +22,8 @@ const JSON_LD_CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/epcis-c
 const MAX_DOCUMENT_BYTES: usize = 64 * 1024 * 1024;
 /// Packages in one event of a shipment, so that the event stays within the size that an import takes.
 const PACKAGES_PER_EVENT: usize = 50;
+/// Serial numbers in one event of a series.
+const SERIALS_PER_EVENT: usize = 5_000;
 
 /// Builds a capture document from the records that map to events, and validates it by parsing it back.
 pub(crate) fn capture_document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String> {
@@ -64,29 +70,43 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
     };
     Ok(match &decoded.payload {
         Payload::LotMade(made) => {
-            let element = quantity_element(&epc_class(workspace, &own("lot", &made.number)?)?, &made.quantity);
-            vec![object_event(
-                &record,
-                "ADD",
-                "commissioning",
-                &made.at,
-                Some(&made.place),
-                json!({ "quantityList": [element] }),
-            )]
+            let lot = ExportedLot::of(workspace, &own("lot", &made.number)?, Some(&made.quantity))?;
+            let event = |lot: ExportedLot| {
+                let goods = json!({ "quantityList": [&lot.element] });
+                lot.describe(object_event(
+                    &record,
+                    "ADD",
+                    "commissioning",
+                    &made.at,
+                    Some(&made.place),
+                    goods,
+                ))
+            };
+            lot.map(event).into_iter().collect()
         }
-        Payload::SerialMade(made) => vec![serial_event(decoded, made)],
+        Payload::SerialMade(made) => {
+            let (event, lot) = (
+                serial_event(decoded, made),
+                ExportedLot::of(workspace, &made.lot, None)?,
+            );
+            lot.map(|lot| lot.describe(event)).into_iter().collect()
+        }
+        Payload::SeriesMade(made) => series_events(workspace, decoded, made)?,
         Payload::Processed(processed) => {
             let mut inputs = Vec::new();
             for input in &processed.inputs {
                 inputs.push(quantity_element(&epc_class(workspace, &input.lot)?, &input.quantity));
             }
-            let mut outputs = Vec::new();
+            let mut lots = Vec::new();
             for output in &processed.outputs {
-                outputs.push(quantity_element(
-                    &epc_class(workspace, &own("lot", &output.number)?)?,
-                    &output.quantity,
-                ));
+                lots.extend(ExportedLot::of(
+                    workspace,
+                    &own("lot", &output.number)?,
+                    Some(&output.quantity),
+                )?);
             }
+            let (outputs, described): (Vec<Value>, Vec<Value>) =
+                lots.into_iter().map(|lot| (lot.element, lot.description)).unzip();
             let mut event = base_event(
                 "TransformationEvent",
                 &record,
@@ -96,14 +116,113 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
             );
             merge_members(
                 &mut event,
-                json!({ "inputQuantityList": inputs, "outputQuantityList": outputs }),
+                json!({ "inputQuantityList": inputs, "outputQuantityList": outputs, "sealroad:goods": described }),
             );
-            vec![event]
+            Vec::from_iter((!outputs.is_empty()).then_some(event))
         }
         Payload::Packed(packed) => packing_events(workspace, &record, packed)?,
         Payload::Inspected(one) => vec![inspection_event(workspace, &record, one)?],
         other => movement_event(&record, other).into_iter().collect(),
     })
+}
+
+/// A lot as it is after its corrections, with what an import needs to create it.
+struct ExportedLot {
+    element: Value,
+    /// An element of `sealroad:goods`.
+    description: Value,
+    product: Option<Subject>,
+    gtin: Option<String>,
+}
+
+impl ExportedLot {
+    /// None for a void lot. `made` is the quantity in its record, which counts if its state is withheld.
+    fn of(workspace: &Workspace, lot: &Subject, made: Option<&Quantity>) -> Result<Option<Self>> {
+        let (class, entry) = (epc_class(workspace, lot)?, workspace.node.entry(lot)?);
+        let (quantity, origin) = match entry.as_ref().map(|entry| &*entry.state) {
+            Some(State::Lot(state)) if state.void => return Ok(None),
+            Some(State::Lot(state)) => (
+                Some(Quantity::from_millionths(state.made, state.unit)),
+                state.origin.clone(),
+            ),
+            _ => (made.cloned(), None),
+        };
+        let product = serials::product_of(workspace, lot)?;
+        let (name, gtin) = match product.as_ref().and_then(|product| workspace.state(product)).as_deref() {
+            Some(State::Product(product)) => (Some(any_language(&product.name).to_owned()), product.gtin.clone()),
+            _ => (None, None),
+        };
+        let members = [
+            ("class", Some(class.clone())),
+            ("lot", Some(lot_number(lot, gtin.as_deref()))),
+            ("article", product.as_ref().map(|one| Row::from_subject(one).number)),
+            ("gtin", gtin.clone()),
+            ("name", name),
+            ("origin", origin),
+        ];
+        let member = |(name, value): (&str, Option<String>)| Some((format!("sealroad:{name}"), json!(value?)));
+        Ok(Some(Self {
+            element: quantity.map_or_else(|| json!({ "epcClass": class }), |one| quantity_element(&class, &one)),
+            description: Value::Object(members.into_iter().filter_map(member).collect()),
+            product,
+            gtin,
+        }))
+    }
+
+    /// Adds the lot to an event that commissions it or its units.
+    fn describe(&self, mut event: Value) -> Value {
+        event["ilmd"] = json!({ "cbvmda:lotNumber": self.description["sealroad:lot"] });
+        if let Some(origin) = self.description.get("sealroad:origin") {
+            event["ilmd"]["cbvmda:countryOfOrigin"] = origin.clone();
+        }
+        event["sealroad:goods"] = json!([self.description]);
+        event
+    }
+}
+
+/// A lot's number, without the GTIN that an import adds to one that is taken.
+fn lot_number(lot: &Subject, gtin: Option<&str>) -> String {
+    let number = Row::from_subject(lot).number;
+    let plain = gtin.and_then(|gtin| number.strip_suffix(&qualified_number("", gtin)));
+    plain.unwrap_or(&number).to_owned()
+}
+
+/// The commissioning of a series' units, at the time of its record. None if it is withdrawn, or is another firm's list.
+fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMade) -> Result<Vec<Value>> {
+    let record = &decoded.stored.record;
+    let is_current = (serials::series(workspace, &made.lot)?.iter()).any(|one| one.record == record.id());
+    let is_readable = made.series.range.is_some() || *record.party() == workspace.party();
+    let Some(lot) = ExportedLot::of(workspace, &made.lot, None)?.filter(|_| is_current && is_readable) else {
+        return Ok(Vec::new());
+    };
+    let epc = |serial: &String| {
+        let link = |gtin: &String| normalise(&format!("https://id.gs1.org/01/{gtin}/21/{}", escape(serial)));
+        let item = || {
+            Some(subject_uri(&serials::item_subject(
+                &made.lot,
+                lot.product.as_ref()?,
+                serial,
+            )?))
+        };
+        lot.gtin.as_ref().and_then(link).or_else(item)
+    };
+    let at = EventTime {
+        time: record.claimed(),
+        zone: "+00:00".to_owned(),
+    };
+    let event = |serials: &[String]| {
+        let goods = json!({ "epcList": serials.iter().filter_map(epc).collect::<Vec<String>>() });
+        lot.describe(object_event(
+            &record.id().to_string(),
+            "ADD",
+            "commissioning",
+            &at,
+            None,
+            goods,
+        ))
+    };
+    let numbers = serials::numbers(workspace, &made.lot, &made.series)?;
+    Ok(numbers.chunks(SERIALS_PER_EVENT).map(event).collect())
 }
 
 /// The commissioning event of a serialised item.
@@ -276,15 +395,8 @@ fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
     };
     Ok(match (gtin, goods.parts()) {
         // A lot number that is too long for AI (10), or has other characters than it allows, has no Digital Link.
-        (
-            Some(gtin),
-            SubjectParts::Owned {
-                type_name: "lot",
-                local,
-                ..
-            },
-        ) => {
-            let number = escape(&ledger::ids::decode(local));
+        (Some(gtin), SubjectParts::Owned { type_name: "lot", .. }) => {
+            let number = escape(&lot_number(goods, Some(gtin.as_str())));
             normalise(&format!("https://id.gs1.org/01/{gtin}/10/{number}")).unwrap_or_else(|| subject_uri(goods))
         }
         (
