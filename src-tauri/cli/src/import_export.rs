@@ -57,6 +57,9 @@ pub(super) struct ImportArgs {
     /// Use the file's values even where they replace a manual correction or contradict a signed event.
     #[arg(long)]
     overwrite: bool,
+    /// Store the events of an EPCIS file, and create no products, lots or serial numbers from them.
+    #[arg(long)]
+    events_only: bool,
     /// Sign nothing, only report.
     #[arg(long)]
     dry_run: bool,
@@ -89,6 +92,7 @@ impl ImportArgs {
             formats: Some(formats.chain(mode).chain(weights).collect()),
             hidden_rows: Some(self.hidden_rows),
             overwrite_all: Some(self.overwrite),
+            events_only: Some(self.events_only),
             ..ImportOptions::default()
         }
     }
@@ -267,12 +271,30 @@ fn print_report(context: &CliContext, report: &Value) {
             &counts.each_ref().map(|(name, count)| (*name, count.as_str())),
         );
     }
+    if let Some(goods) = report.get("goods") {
+        print_goods(context, goods);
+    }
     for note in list_field(report, "notes") {
         outln!("{}", text_field(note, "reason"));
     }
     for problem in list_field(report, "refused").chain(list_field(report, "doubtful")) {
         let columns = ["row", "id", "field", "value", "reason"].map(|name| text_field(problem, name));
         outln!("  {}", columns.join("\t"));
+    }
+}
+
+/// Prints what EPCIS events come to, and each remark with the flag that answers it.
+fn print_goods(context: &CliContext, goods: &Value) {
+    let counts = ["products", "lots", "serials", "changed", "matched", "skipped"];
+    let counts = counts.map(|name| (name, text_field(goods, name)));
+    context.print(
+        "terminal.event-goods",
+        &counts.each_ref().map(|(name, count)| (*name, count.as_str())),
+    );
+    for line in list_field(goods, "lines").filter(|line| line["reason"].is_string()) {
+        let flag = line["option"].as_str().map(|option| format!("\t--set {option}=…"));
+        let columns = ["number", "product", "reason"].map(|name| text_field(line, name));
+        outln!("  {}{}", columns.join("\t"), flag.unwrap_or_default());
     }
 }
 
@@ -338,7 +360,14 @@ pub(super) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
         }
         call["for"] = json!(audience);
     }
-    let exported = client.call(call)?;
+    let exported = match client.call(call.clone()) {
+        // A list of serial numbers is stored encrypted.
+        Err(error) if error.code == ErrorCode::Locked => {
+            client.ensure_ready(context, false)?;
+            client.call(call)?
+        }
+        exported => exported?,
+    };
     let content = exported["content"].as_str().unwrap_or_default();
     context.save(&export.out, &decode_base64(content, "content")?)?;
     Ok(0)

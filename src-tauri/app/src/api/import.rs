@@ -56,6 +56,8 @@ pub struct ImportOptions {
     pub overwrite_all: Option<bool>,
     /// Corrected cells. The previewed values include them; the report is that of the file itself.
     pub corrections: Option<Vec<CorrectedCell>>,
+    /// Store the events of an EPCIS file, and create no products, lots or serial numbers from them.
+    pub events_only: Option<bool>,
     /// Language of the report; none: that of the settings.
     pub language: Option<String>,
 }
@@ -246,6 +248,10 @@ pub struct ImportReport {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub status: Option<Box<super::StatusReport>>,
+    /// For an EPCIS file: the products, lots and serial numbers that its events come to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub goods: Option<Box<super::EventGoodsReport>>,
 }
 
 /// A problem with a row.

@@ -1,10 +1,11 @@
 //! Imports EPCIS documents: validates each event and stores every valid one verbatim as its own record.
 //!
-//! A foreign event uses its own identifiers and is not mapped to our record kinds. The record holds the event's text
-//! with its document's JSON-LD context, so exporting it gives an event with the same hash.
+//! The record holds the event's text with its document's JSON-LD context, so exporting it gives an event with the same
+//! hash. Products and lots are made from the events in `event_goods`.
 
+use super::event_goods::{self, GoodsPlan};
 use super::rows::{Remark, ValidRow};
-use crate::api::ImportReport;
+use crate::api::{ImportOptions, ImportReport};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::i18n::Language;
@@ -65,6 +66,22 @@ pub(super) fn read(bytes: &[u8]) -> ParsedDocument {
         }
     }
     parsed
+}
+
+/// The goods that a document comes to; none if it has errors or the user wants its events alone.
+pub(super) fn plan_goods(
+    workspace: &Workspace,
+    document: &ParsedDocument,
+    options: &ImportOptions,
+    language: Language,
+) -> Result<Option<GoodsPlan>> {
+    if options.events_only == Some(true) || !document.errors.is_empty() {
+        return Ok(None);
+    }
+    let (us, events) = (workspace.party(), document.valid.iter().zip(&document.whole));
+    let events =
+        events.filter_map(|(row, (_, whole))| Some((created_subjects(&row.payload, &us).pop()?, &whole.summary)));
+    event_goods::plan(workspace, events.collect(), document.header.as_ref(), options, language).map(Some)
 }
 
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has

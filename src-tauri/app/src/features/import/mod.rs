@@ -12,6 +12,7 @@ mod dates;
 mod detect;
 mod documents;
 mod epcis;
+mod event_goods;
 mod existing;
 pub(crate) mod field_values;
 mod fields;

@@ -2,6 +2,7 @@
 
 use super::context::Context;
 use super::documents::{self, DocumentPlan};
+use super::event_goods::GoodsPlan;
 use super::existing::{self, ExistingRow};
 use super::fields::SheetKind;
 use super::rows::{self, Remark, SheetReader, ValidRow};
@@ -118,6 +119,8 @@ pub(super) struct ImportPlan {
     pub(super) existing: Vec<ExistingRow>,
     /// Partners, lots, orders or packing lists, which take the place of the above.
     pub(super) documents: Option<DocumentPlan>,
+    /// The products, lots and series that EPCIS events come to.
+    goods: Option<GoodsPlan>,
     /// Columns that can be read in more than one way.
     pub(super) questions: Vec<ImportQuestion>,
     /// The outcome, if everything ready is signed.
@@ -192,6 +195,7 @@ fn plan_records(
         ImportContent::Events(_) => (Vec::new(), 0),
         ImportContent::Epcis(bytes) => {
             let read = epcis::read(bytes);
+            plan.goods = epcis::plan_goods(workspace, &read, &file.options, language)?;
             report.refused.extend(
                 read.errors
                     .iter()
@@ -221,10 +225,20 @@ fn plan_records(
         plan.questions.extend(mode);
     }
     immutable_fields::explain_rejections(workspace, &plan.existing, language, &mut plan.report.refused)?;
-    if matches!(file.content, ImportContent::Epcis(_)) && epcis::reject_whole_document(&mut plan.report, language) {
-        plan.ready.clear();
+    if matches!(file.content, ImportContent::Epcis(_)) {
+        settle_document(&mut plan, language);
     }
     Ok(plan)
+}
+
+/// An EPCIS document with an event that the rules refuse gives neither events nor goods.
+fn settle_document(plan: &mut ImportPlan, language: Language) {
+    if epcis::reject_whole_document(&mut plan.report, language) {
+        plan.ready.clear();
+    }
+    let is_valid = plan.report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS);
+    plan.goods = plan.goods.take().filter(|_| is_valid);
+    plan.report.goods = plan.goods.as_ref().and_then(GoodsPlan::report);
 }
 
 fn plan_documents(
@@ -483,10 +497,24 @@ fn run_import(
         job.advance(batch.len(), refused);
         notify();
     }
+    finish_import(workspace, job, &file, plan.goods)
+}
+
+/// Signs the goods of an EPCIS file, whose events are stored by now, and remembers the file.
+fn finish_import(
+    workspace: &Workspace,
+    job: &ImportJob,
+    file: &ImportFile,
+    goods: Option<GoodsPlan>,
+) -> Result<&'static str> {
+    if let Some(mut goods) = goods {
+        goods.sign(workspace)?;
+        job.update_progress(|progress| progress.report.goods = goods.report());
+    }
     // If no row was imported, the file may be tried again with other options.
     let report = job.progress().report;
     if report.accepted > 0 || report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS) {
-        mark_imported(workspace, &file)?;
+        mark_imported(workspace, file)?;
     }
     // Wait for the indexes, so that the imported rows are visible once `done` is reported.
     workspace.node.wait_for_views();
