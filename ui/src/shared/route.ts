@@ -48,5 +48,8 @@ export function replaceRoute(parts: string[], query: Record<string, string | nul
   window.dispatchEvent(new HashChangeEvent("hashchange"));
 }
 
-export const subjectUrl = (subject: string): string => routeUrl(["subject", subject]);
+export const epcUrl = (id: string): string => routeUrl(["epc", id]);
+/** A search also finds containers that only EPCIS events name; they have a URI in place of a subject. */
+export const subjectUrl = (subject: string): string =>
+  /^(https|urn):/.test(subject) ? epcUrl(subject) : routeUrl(["subject", subject]);
 export const recordUrl = (id: string): string => routeUrl(["record", id]);

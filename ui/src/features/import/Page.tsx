@@ -12,6 +12,7 @@ import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { clearEndedImport } from "../../shared/importStore";
 import { navigate, useRoute } from "../../shared/route";
 import { LockedForm, WhenUnlocked } from "../../shared/Unlock";
+import { hasGoodsToSign } from "./EventGoods";
 import { Preview } from "./Preview";
 import { affectedRows } from "./Problems";
 import { ImportProgressPanel, resultListFor } from "./ProgressPanel";
@@ -89,11 +90,16 @@ function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirm
   const end = (last: ImportProgress) => {
     if (state.ended) return;
     client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== "import-progress" });
-    const { accepted, refused, status } = last.report;
-    if (props.confirmed && last.state === "done" && accepted >= started.expected) {
+    const { accepted, refused, status, goods } = last.report;
+    const isAsPreviewed = accepted >= started.expected && goods?.skipped === state.preview?.report.goods?.skipped;
+    if (props.confirmed && last.state === "done" && isAsPreviewed) {
       reset();
       change({ finished: { accepted, refused: affectedRows(refused).size } });
-      navigate(status?.conflicts || status?.unmatched ? ["status"] : resultListFor(as)[1]);
+      navigate(
+        status?.conflicts || status?.unmatched
+          ? ["status"]
+          : resultListFor(hasGoodsToSign(last.report) ? "lots" : as)[1],
+      );
     } else {
       change({ ended: true, started: { ...started, first: last } });
     }

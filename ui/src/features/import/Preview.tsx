@@ -6,6 +6,7 @@ import type { CorrectedCell, ImportOptions, ImportPreview, Mapping, RowProblem }
 import { Banner, ButtonRow } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 import { CommonValues } from "./CommonValues";
+import { EventGoods, hasGoodsToSign } from "./EventGoods";
 import { MappingGrid } from "./Mapping";
 import { affectedRows, countCorrectedRows, ImportProblems } from "./Problems";
 import { ImportQuestions } from "./Questions";
@@ -44,6 +45,11 @@ function RowCounts({ preview, correctedRows }: { preview: ImportPreview; correct
         ))}
     </ul>
   );
+}
+
+function startLabel({ as, report }: ImportPreview, count: number): string {
+  if (as !== "epcis") return "import.start";
+  return count === 0 && hasGoodsToSign(report) ? "mapping.start" : "import.start-events";
 }
 
 export function Preview(props: {
@@ -96,17 +102,18 @@ export function Preview(props: {
       <ButtonRow>
         <Button
           onClick={() => props.onStart(Math.max(readyCount, report.accepted + correctedRows))}
-          disabled={hasOpenQuestions || readyCount + correctedRows === 0}
+          disabled={hasOpenQuestions || (readyCount + correctedRows === 0 && !hasGoodsToSign(report))}
           loading={props.busy}
           data-testid="import-start"
         >
-          {t(preview.as === "epcis" ? "import.start-events" : "import.start", { count: readyCount })}
+          {t(startLabel(preview, readyCount), { count: readyCount })}
         </Button>
         <Button variant="default" onClick={props.onChooseAnotherFile}>
           {t("import.other")}
         </Button>
         {hasOpenQuestions && <span className="sr-warn">{t("import.answer-first")}</span>}
       </ButtonRow>
+      {preview.as === "epcis" && <EventGoods report={report} choices={props.choices} onChoose={onChoose} />}
       {values && <Conflicts values={values} onChoose={onChoose} />}
       {renderProblems(t("import.to-mend"), hasOpenQuestions ? uncoveredProblems(report.refused) : ownErrors)}
       {renderProblems(t("import.to-look"), uncoveredProblems(report.doubtful), true)}

@@ -8,6 +8,7 @@ import { ButtonRow } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { routeUrl } from "../../shared/route";
+import { EventGoodsTable } from "./EventGoods";
 import { ImportProblems } from "./Problems";
 
 /** The list that shows each import type. Other companies' events appear in the ledger, not in a goods table. */
@@ -84,6 +85,7 @@ export function ImportProgressPanel(props: {
           </Button>
         )}
       </ButtonRow>
+      {finished && current.report.goods && <EventGoodsTable goods={current.report.goods} />}
       {finished && current.report.refused.length > 0 && (
         <ImportProblems
           title={t("import.left")}

@@ -17,7 +17,7 @@ function OmittedCount({ count }: { count: number }) {
   return <SoftParagraph>{t("import.and-more", { count, total: f.number(count) })}</SoftParagraph>;
 }
 
-function ValuesGrid({
+export function ValuesGrid({
   title,
   id,
   actions,

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import type { Row, SearchResults } from "../../api/generated";
 import { call } from "../../api/host";
 import { Link, Soft } from "../../components/Blocks";
+import { ScannedContents } from "../../shared/Epcis";
 import { useLocale } from "../../shared/format";
 import { countUrl } from "../../shared/Receipts";
 import { subjectUrl } from "../../shared/route";
@@ -84,6 +85,7 @@ export function ScanPage({ sounds, initialCode }: { initialCode: string | null; 
       {scans.length > 0 && (
         <ScanCounter undo={() => setScans(scans.slice(1))}>{t("scan.so-far", { count: counted.size })}</ScanCounter>
       )}
+      <ScannedContents row={scans[0]?.row} />
       <ScanHistory scans={scans} />
     </div>
   );

@@ -26,6 +26,7 @@ import { TariffCode } from "../../shared/Tariff";
 import { TimelineSection } from "../../shared/Timeline";
 import { UsualPackingSection } from "../../shared/UsualPacking";
 import { DisclosedDetail } from "./DisclosedDetail";
+import { GoodsEvents } from "./Events";
 import { PassportSection } from "./Passport";
 import { TraceView } from "./Trace";
 
@@ -166,6 +167,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <PassportSection subject={row.subject} owner={view.owner} />
       <Inspections inspections={view.inspections} names={names} />
       {view.type !== "product" && <TraceView subject={row.subject} full={full} />}
+      {view.type !== "product" && <GoodsEvents subject={row.subject} />}
       <TimelineSection detail={detail} />
     </DetailPage>
   );

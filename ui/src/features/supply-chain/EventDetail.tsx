@@ -9,7 +9,6 @@ import {
   DetailTop,
   Facts,
   Hint,
-  Link,
   Mono,
   PageHead,
   Section,
@@ -18,47 +17,11 @@ import {
   UnfoldButton,
 } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
+import { EpcisIdentifier, useVocabularyTerm } from "../../shared/Epcis";
 import { formatDecimal, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
-import { subjectUrl } from "../../shared/route";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { Timeline } from "../../shared/Timeline";
-
-/** Translates a vocabulary term. A custom term is shown as the last segment of its URI. */
-function useVocabularyTerm() {
-  const { t } = useLocale();
-  return (list: string, term: string) => t(`epcis.${list}.${term}`, term.slice(term.search(/[^:/#]*$/)));
-}
-
-/**
- * The application identifier and value pairs of a canonical GS1 Digital Link (GS1 Digital Link URI Syntax 1.5); empty
- * for other URIs.
- */
-function parseDigitalLink(id: string): Array<[string, string]> {
-  const path = /^https:\/\/id\.gs1\.org((?:\/\d{2,4}\/[^/?#]+)+)$/.exec(id)?.[1];
-  const parts = path?.slice(1).split("/") ?? [];
-  return parts.flatMap((part, n) =>
-    n % 2 ? [[parts[n - 1] ?? "", decodeURIComponent(part)] as [string, string]] : [],
-  );
-}
-
-/** Shows a GS1 key by its parts and any other identifier verbatim, linked if the subject is known. */
-function EpcisIdentifier(props: { id: string; keys?: Array<[string, string]>; names: SubjectNames }) {
-  const { t, f } = useLocale();
-  const row = props.names[props.id];
-  const keys = props.keys?.length ? props.keys : parseDigitalLink(props.id);
-  const parts = keys.map(([ai, value]) => `${t(`epcis.ai.${ai}`, `(${ai})`)} ${value}`).join(" · ");
-  const text = parts || props.id;
-  if (!row) return <span title={props.id}>{text}</span>;
-  return (
-    <>
-      <Link href={subjectUrl(row.subject)} title={props.id}>
-        {f.local(row.name) || row.number}
-      </Link>{" "}
-      <Soft>{text}</Soft>
-    </>
-  );
-}
 
 /** Formats a decimal amount exactly in the user's locale. */
 function useFormatAmount() {
@@ -85,7 +48,7 @@ function EventGoods({ goods, names }: { goods: EventGoodsView[]; names: SubjectN
         <li key={`${one.role} ${one.id} ${n}`}>
           <Soft>{term("roles", one.role)}</Soft>
           <span>
-            <EpcisIdentifier id={one.id} keys={one.key} names={names} />
+            <EpcisIdentifier id={one.id} keys={one.key} row={names[one.id]} linked />
           </span>
           <span className="sr-num sr-right">{amount(one)}</span>
         </li>
@@ -114,7 +77,7 @@ function IdentifierList({
           <li key={one.kind + one.id}>
             <Soft title={one.kind}>{term(vocabulary, one.kind || "document")}</Soft>
             <span>
-              <EpcisIdentifier id={one.id} names={names} />
+              <EpcisIdentifier id={one.id} row={names[one.id]} />
             </span>
           </li>
         ))}
@@ -135,7 +98,7 @@ function prettyJson(text: string): string {
 function EventFacts({ view, names }: { view: EventView; names: SubjectNames }) {
   const { t, f } = useLocale();
   const term = useVocabularyTerm();
-  const locationLink = (id: string | null) => id && <EpcisIdentifier id={id} names={names} />;
+  const locationLink = (id: string | null) => id && <EpcisIdentifier id={id} row={names[id]} />;
   return (
     <Facts
       items={[

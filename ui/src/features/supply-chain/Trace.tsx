@@ -16,8 +16,10 @@ import { traceLines } from "./traceLines";
 /** Formats an edge's quantity. For a shared input, gives the total it is part of. */
 function useEdgeLabel(form: "trace-shared" | "trace-shared-short"): (edge: TraceEdge) => string {
   const { t, f } = useLocale();
-  return ({ quantity, shared }) =>
-    shared ? t(`goods.${form}`, { quantity: f.quantity(shared.quantity), lots: shared.lots }) : f.quantity(quantity);
+  return ({ quantity, shared }) => {
+    if (shared) return t(`goods.${form}`, { quantity: f.quantity(shared.quantity), lots: shared.lots });
+    return quantity ? f.quantity(quantity) : "EPCIS";
+  };
 }
 
 function useTraceGraph(trace: Trace, subject: string): { nodes: FlowNode[]; edges: FlowEdge[] } {

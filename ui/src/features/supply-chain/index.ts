@@ -8,11 +8,13 @@ import { forms } from "./forms";
 const GoodsPage = lazyComponent(async () => (await import("./Page")).GoodsPage);
 const GoodsDetail = lazyComponent(async () => (await import("./Detail")).GoodsDetail);
 const RecallCasePage = lazyComponent(async () => (await import("./recall/Page")).RecallCasePage);
+const EpcPage = lazyComponent(async () => (await import("./Events")).EpcPage);
 const EventDetail = lazyComponent(async () => (await import("./EventDetail")).EventDetail);
 
 export const supplyChain = {
   pages: {
     recall: ({ id }) => createElement(RecallCasePage, { key: id, id }),
+    epc: ({ id }) => createElement(EpcPage, { id, key: id }),
     goods: ({ id }) => createElement(GoodsPage, { tab: id }),
   },
   details: { product: GoodsDetail, lot: GoodsDetail, item: GoodsDetail, disclosed: GoodsDetail, event: EventDetail },
