@@ -250,6 +250,8 @@ function cannedLedgerReply(request: Call): unknown {
       return REPAIR_RESULT;
     case "sscc-settings":
       return { prefix: "", extension: 0, next: 1 };
+    case "passport":
+      return null;
     case "letterhead":
       return { logo: "", stamp: "", signature: "", signatory: "", contact: [], contract_terms: [] };
     case "audiences":

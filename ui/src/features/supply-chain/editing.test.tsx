@@ -111,9 +111,9 @@ it("compares versions by value and per subject", () => {
   expect([...previousVersions([definitionPayload, other, amendmentPayload(lamp)].map(timelineEntry)).values()]).toEqual(
     [definitionPayload],
   );
-  expect(titleKey(amendmentPayload(lamp), amendmentPayload(lamp, { lifecycle: "archived" }))).toBe(
+  expect(titleKey(amendmentPayload(lamp), amendmentPayload(lamp, { lifecycle: "archived" }))).toEqual([
     "kinds.supply-chain.product-amended.active",
-  );
+  ]);
 });
 
 const legs = [{ from: { name: "Xian" }, to: { name: "Duisburg" }, mode: "truck" }];

@@ -1,4 +1,4 @@
-// The data that the application puts into the passport page (protocol, section 36). None of it is trusted: the evidence
+// The data that the application puts into the passport page (protocol, section 37). None of it is trusted: the evidence
 // is verified, and proofs and the picture are checked against it.
 
 import type { LocalText } from "../page/values";

@@ -1,5 +1,5 @@
 //! Product passports: web pages that hold the public evidence of goods and verify it in the reader's browser
-//! (protocol section 36).
+//! (protocol section 37).
 
 pub(crate) mod content;
 pub(crate) mod did;

@@ -1,0 +1,56 @@
+// Tests how the passport page answers labels and finds its source. Chromium tests the whole page in `tests/evidence`.
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { Json } from "../canonical";
+import { answerLabel, readAddress } from "../passport/answer";
+import type { PageData } from "../passport/data";
+import { linkTarget } from "../passport/details-view";
+import { VerifiedGoods } from "../passport/goods";
+import { isInRange } from "../passport/serials";
+import { confirmingDomain } from "../passport/trust";
+
+const readFile = (name: string) => readFileSync(new URL(`files/${name}`, import.meta.url), "utf8");
+const evidence = readFile("piece-for-public.json");
+const object = (members: Record<string, Json>): Json => new Map(Object.entries(members));
+
+test("reads lot and serial number from both forms of address", () => {
+  const read = (path: string) => readAddress(new URL(path, "https://lamps.example"));
+  expect(read("/p/01/06901234567892/10/21/21/21")).toEqual({ lot: "21", serial: "21" });
+  expect(read("/l/3f9a1c-A/?from=app&s=%E7%81%AF+1")).toEqual({ lot: null, serial: "灯+1" });
+});
+
+test("a range has only the serial numbers as they are printed", () => {
+  const series = object({ count: 500, range: object({ prefix: "SN", first: 1, digits: 4 }) });
+  const serials = ["SN0001", "SN0500", "SN0000", "SN0501", "SN1", "SN00001", "XX0001", "SN1e02"];
+  expect(serials.filter((serial) => isInRange(series, serial))).toEqual(["SN0001", "SN0500"]);
+});
+
+test("evidence proves nothing for another lot or serial number, or once altered", async () => {
+  const why = async (data: PageData, path = "/") => (await answerLabel(data, new URL(path, "https://a.example"), async () => null)).why;
+  expect(await why({ evidence }, "/01/06901234567892/10/OTHER")).toBe("no-record");
+  expect(await why({ evidence }, "/?s=OTHER")).toBe("no-serial");
+  expect(await why({ evidence: evidence.replace('"void":false', '"void":true') })).toBe("altered");
+  // Full evidence has no attested list of recalls.
+  expect(await why({ evidence: readFile("lot.json") })).toBe("altered");
+});
+
+test("only the page's own secure host confirms the source", async () => {
+  const goods = VerifiedGoods.verify(evidence);
+  if (goods === null) throw new Error("the evidence is refused");
+  const firm = `urn:sealroad:${goods.evidence.head.network}:${goods.owner}`;
+  const confirm = (address: string, named = firm) => {
+    const document = JSON.stringify({ id: "did:web:lamps.example:p", alsoKnownAs: [named] });
+    return confirmingDomain(goods, "https://lamps.example/p", new URL(address), async (path) => (path === "/p/did.json" ? document : null));
+  };
+  expect(await confirm("https://www.lamps.example/p/l/A/")).toBe("www.lamps.example");
+  expect(await confirm("https://lamps.example/p/l/A/", `${firm}x`)).toBeNull();
+  for (const address of ["https://copy.example/p/l/A/", "http://lamps.example/p/l/A/", "https://lamps.example/uploads/", "file:///p/a.html"]) {
+    expect(await confirm(address), address).toBeNull();
+  }
+});
+
+test("links only plain addresses", () => {
+  const texts = ["care@lamps.example", "lamps.example/care", "javascript:alert(1)", "https://lamps.example@other.example"];
+  expect(texts.map(linkTarget)).toEqual(["mailto:care@lamps.example", "https://lamps.example/care", null, null]);
+});
