@@ -27,6 +27,8 @@ const LEDGER_CALLS = [
   "shipment-outlook",
   "receipts",
   "usual-packing",
+  "serials",
+  "shipment-serials",
   "conformity",
   "conformity-rules",
   "supplier-claims",

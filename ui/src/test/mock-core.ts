@@ -271,6 +271,9 @@ function cannedKeysReply(request: Call): unknown {
       return { notes: [], readers: [] };
     case "temperature":
       return { limits: null, series: [], incomplete: false, readers: [], file: null };
+    case "serials":
+      return { subject: request.subject, series: [], serials: 0 };
+    case "shipment-serials":
     case "status-log":
       return [];
     case "daily-backup":

@@ -25,6 +25,7 @@ import { RouteMap } from "./map/RouteMap";
 import { ShipmentOutlookLines } from "./Outlook";
 import { PackingSection } from "./packing/Section";
 import { RouteStrip } from "./Route";
+import { ShippedSerials } from "./ShippedSerials";
 import { StatusLog } from "./StatusLog";
 import { TemperatureSection } from "./temperature/Section";
 
@@ -222,6 +223,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
       </DetailTop>
       <ShipmentReceipts shipment={view.subject} />
       <PackingSection detail={detail} view={view} list={packing.data} />
+      <ShippedSerials shipment={view.subject} />
       <ShipmentInvoices subject={view.subject} />
       <ShipmentDeclarations view={view} names={names} />
       <Section title={t("shipments.route")} id="route">

@@ -27,6 +27,8 @@ import { TimelineSection } from "../../shared/Timeline";
 import { UsualPackingSection } from "../../shared/UsualPacking";
 import { DisclosedDetail } from "./DisclosedDetail";
 import { GoodsEvents } from "./Events";
+import { LabelsButton } from "./labels/Dialog";
+import { SeriesSection } from "./labels/Series";
 import { PassportSection } from "./Passport";
 import { TraceView } from "./Trace";
 
@@ -155,7 +157,11 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <StateRow>
         <RowStates row={row} />
       </StateRow>
-      <Actions detail={detail} later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined} />
+      <Actions
+        detail={detail}
+        before={<LabelsButton subject={row.subject} owner={view.owner} />}
+        later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined}
+      />
       <DetailTop>
         <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
@@ -163,6 +169,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         <GoodsFacts detail={detail} />
       </DetailTop>
+      <SeriesSection subject={row.subject} owner={view.owner} />
       {view.type === "product" && <UsualPackingSection view={view} />}
       <PassportSection subject={row.subject} owner={view.owner} />
       <Inspections inspections={view.inspections} names={names} />

@@ -1,0 +1,125 @@
+// The dialog that issues serial numbers, saves their labels and leads on to publishing the passport.
+
+import { Button } from "@mantine/core";
+import { IconQrcode } from "@tabler/icons-react";
+import { useState } from "react";
+import type { LabelDrawing, SerialsPage } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton, SubmitForm } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { useLocale } from "../../../shared/format";
+import { PublishPassport } from "../../../shared/PublishPassport";
+import { useSession } from "../../../shared/session";
+import { PrintFields, SerialFields } from "./Fields";
+import { type LabelForm, useLabelForm } from "./useLabelForm";
+import "./labels.css";
+
+const MM_PER_HALF_POINT = 25.4 / 144;
+
+function LabelPicture({ drawing: { size, bars, lines, content } }: { drawing: LabelDrawing }) {
+  const { t } = useLocale();
+  return (
+    <>
+      <svg viewBox={`0 0 ${size.join(" ")}`} role="img" aria-label={t("labels.preview")} data-testid="labels-preview">
+        <path
+          shapeRendering="crispEdges"
+          d={bars.map(([at, [w, h]]) => `M${at.join(" ")}h${w}v${h}h${-w}z`).join("")}
+        />
+        {lines.map(({ at: [x, y], half_points, bold, text }) => (
+          <text key={y} x={x} y={y} fontSize={half_points * MM_PER_HALF_POINT} fontWeight={bold ? 600 : 400}>
+            {text}
+          </text>
+        ))}
+      </svg>
+      <Hint>{content}</Hint>
+    </>
+  );
+}
+
+function Saved({ form: { print, page }, onBack }: { form: LabelForm; onBack(): void }) {
+  const { t, f } = useLocale();
+  if (!print.data) return null;
+  const { count, file, next } = print.data;
+  return (
+    <div className="sr-stack">
+      <Paragraph role="status" data-testid="labels-saved">
+        <strong>{t("labels.saved", { total: f.number(count), name: file.name })}</strong>{" "}
+        {file.name.endsWith(".pdf") && t("labels.full-size")} {next && t("labels.more-follow", { next })}
+      </Paragraph>
+      <ButtonRow>
+        <SecondaryButton onClick={onBack} data-testid="labels-back">
+          {t("labels.back")}
+        </SecondaryButton>
+      </ButtonRow>
+      <h3 className="sr-labels-step">{t("labels.publish")}</h3>
+      <PublishPassport subject={page.subject} />
+    </div>
+  );
+}
+
+function LabelsForm({ page, series }: { page: SerialsPage; series?: string }) {
+  const { t } = useLocale();
+  const form = useLabelForm(page, series);
+  const { values, preview, issue, print } = form;
+  if (print.data) return <Saved form={form} onBack={print.reset} />;
+  const isIssuing = values.mode !== "existing" && values.mode !== "none";
+  const isDrawn = form.printer.format !== "csv";
+  const failed = issue.error ?? print.error;
+  return (
+    <SubmitForm className="sr-labels" onSubmit={form.submit}>
+      <div className="sr-labels-fields">
+        <SerialFields form={form} />
+        <PrintFields form={form} />
+      </div>
+      <div className="sr-stack sr-labels-preview">
+        {isDrawn && preview.data && !preview.error && <LabelPicture drawing={preview.data} />}
+        {page.gtin && !page.is_digital_link && <Hint>{t("labels.own-address")}</Hint>}
+        <ErrorBanner error={failed ?? (isDrawn ? preview.error : null)} />
+        {isIssuing && <Hint>{t(values.mode === "range" ? "labels.range-public" : "labels.list-private")}</Hint>}
+        <Button
+          type="submit"
+          loading={issue.isPending || print.isPending}
+          disabled={isDrawn && preview.isError}
+          data-testid="labels-save"
+        >
+          {t(isIssuing ? "labels.issue-and-save" : "labels.save")}
+        </Button>
+      </div>
+    </SubmitForm>
+  );
+}
+
+/** With `series`, it prints only the serial numbers that this record made. */
+export function LabelsDialog({ subject, series, onClose }: { subject: string; series?: string; onClose(): void }) {
+  const { t } = useLocale();
+  const { data, error, isFetching } = useCall({ call: "serials", subject, draft: true });
+  // The form starts from a fresh reply, and then stays through the refetches that it causes.
+  const [isReady, setReady] = useState(false);
+  if (data && !isFetching && !isReady) setReady(true);
+  return (
+    <Dialog opened onClose={onClose} title={t("labels.title")} size={900} closeOnClickOutside={false}>
+      {data && isReady ? <LabelsForm page={data} series={series} /> : <ErrorBanner error={error} />}
+    </Dialog>
+  );
+}
+
+export function LabelsButton({ subject, owner }: { subject: string; owner: string }) {
+  const { t } = useLocale();
+  const { locked, party } = useSession();
+  const [opened, setOpened] = useState(false);
+  if (locked || party !== owner) return null;
+  return (
+    <>
+      <SecondaryButton
+        size="sm"
+        leftSection={<IconQrcode size={14} />}
+        onClick={() => setOpened(true)}
+        data-testid="labels"
+      >
+        {t(subject.startsWith("lot:") ? "labels.open-lot" : "labels.title")}
+      </SecondaryButton>
+      {opened && <LabelsDialog subject={subject} onClose={() => setOpened(false)} />}
+    </>
+  );
+}

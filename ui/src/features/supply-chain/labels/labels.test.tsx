@@ -1,0 +1,62 @@
+// Tests the labels dialog.
+
+import { screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import type { Detail, SerialsPage } from "../../../api/generated";
+import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+
+const SUBJECT = `product:${ME}:A-1`;
+const RECORD = "1".repeat(64);
+const name = { en: "Lamp" };
+const DETAIL = {
+  row: { ...lotRow(0), subject: SUBJECT, type: "product", number: "A-1", name },
+  view: {
+    type: "product",
+    subject: SUBJECT,
+    owner: ME,
+    name,
+    unit: "H87",
+    net_grams: null,
+    inspections: [],
+    recalls: [],
+  },
+  names: {},
+  timeline: [],
+  actions: [],
+  inherited_recalls: [],
+} as unknown as Detail;
+const PAGE: SerialsPage = {
+  subject: `lot:${ME}:L-7`,
+  gtin: null,
+  is_digital_link: false,
+  base_url: null,
+  series: [],
+  serials: 0,
+  free: 500,
+  hidden_codes: false,
+  can_issue: true,
+  next: "SN000001",
+};
+
+it("issues serial numbers once, though printing them fails and is repeated", async () => {
+  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => DETAIL,
+    serials: () => PAGE,
+    "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
+    "serials-issue": () => ({ record: RECORD, count: 500, first: "SN000001", last: "SN000500", can_withdraw: true }),
+    labels: () => Promise.reject({ code: "labels.start", field: "start", values: { most: "24" }, retry: false }),
+  });
+  await userEvent.click(await screen.findByTestId("labels"));
+  await userEvent.type(await screen.findByTestId("labels-base-url"), "a.example");
+  expect(await axeViolations()).toEqual([]);
+  await userEvent.click(screen.getByTestId("labels-save"));
+  await screen.findByText(/from 1 to 24/);
+  await userEvent.click(screen.getByTestId("labels-save"));
+  await expect.poll(() => requestsOf(transport, "labels").length).toBe(2);
+  expect(requestsOf(transport, "serials-issue").map((one) => one.source)).toEqual([
+    { range: { first: "SN000001", count: 500 } },
+  ]);
+  expect(requestsOf(transport, "labels")[1]?.request).toMatchObject({ series: RECORD, base_url: "a.example" });
+});
