@@ -253,6 +253,14 @@ origin?: string,
  */
 product?: string, 
 /**
+ * What its owner has published, then what has travelled to a lot from its inputs.
+ */
+publications?: Array<AttestedPublication>, 
+/**
+ * A lot's series that are not withdrawn, oldest first.
+ */
+series?: Array<AttestedSeries>, 
+/**
  * The subject.
  */
 subject: string, 
@@ -350,6 +358,34 @@ since: string,
  * The standard of a revoked certificate.
  */
 standard?: string, };
+
+export type AttestedPublication = { 
+/**
+ * The kind of input that it has travelled from; none if it is about the shown goods.
+ */
+material?: AttestedMaterial, 
+/**
+ * Witnessed time of its block, unless it has travelled.
+ */
+since?: string, 
+/**
+ * What it is.
+ */
+topic: string, 
+/**
+ * The content, as its author wrote it. No rule has checked it.
+ */
+value: unknown, };
+
+export type AttestedSeries = { 
+/**
+ * The record that made it.
+ */
+record: string, 
+/**
+ * Its range, or the root of its list.
+ */
+series: SerialSeries, };
 
 export type AttestedSummary = { 
 /**
@@ -1123,7 +1159,15 @@ subject: string, } | { "call": "trace",
 /**
  * The subject.
  */
-subject: string, } | { "call": "parties", } | { "call": "erase-preview", 
+subject: string, 
+/**
+ * True for all nodes, however many.
+ */
+whole?: boolean, } | { "call": "recall-impact", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, } | { "call": "parties", } | { "call": "erase-preview", 
 /**
  * Our own party, or one of our partners.
  */
@@ -1317,7 +1361,39 @@ settings: SsccSettings,
 /**
  * Continue the numbers of an extension digit that another computer has used, which then issues no more.
  */
-take_over?: boolean, } | { "call": "letterhead", } | { "call": "letterhead-save", 
+take_over?: boolean, } | { "call": "passport", 
+/**
+ * The product or lot.
+ */
+subject: string, } | { "call": "passport-save", 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * All of it.
+ */
+content: PassportContent, 
+/**
+ * A new picture, base64, or empty to remove it. None: keep it.
+ */
+picture: string | null, } | { "call": "passport-journey", 
+/**
+ * The lot.
+ */
+lot: string, 
+/**
+ * Shipments of it.
+ */
+shipments: Array<string>, } | { "call": "passport-file", 
+/**
+ * A product, lot or item.
+ */
+subject: string, 
+/**
+ * One serial number of the lot.
+ */
+serial: string | null, } | { "call": "passport-publish" } & PassportSiteRequest | { "call": "letterhead", } | { "call": "letterhead-save", 
 /**
  * All of it.
  */
@@ -1890,7 +1966,55 @@ filing: string,
 /**
  * Details that only that client needs; none: the last ones used.
  */
-particulars: CebParticulars | null, } | { "call": "status-problems", } | { "call": "status-resolve", 
+particulars: CebParticulars | null, } | { "call": "conformity", 
+/**
+ * The goods, market and day.
+ */
+query: ConformityQuery, } | { "call": "conformity-rules", } | { "call": "conformity-change", 
+/**
+ * The change.
+ */
+input: ConformityChange, } | { "call": "supplier-claims", 
+/**
+ * A product, lot or item.
+ */
+subject: string, } | { "call": "supplier-claim-save", 
+/**
+ * Our product or lot.
+ */
+subject: string, 
+/**
+ * The claim.
+ */
+input: SupplierClaimInput, } | { "call": "supplier-claims-send", 
+/**
+ * The lot.
+ */
+lot: string, 
+/**
+ * The customer's did:key.
+ */
+to: string, } | { "call": "supplier-claims-export", 
+/**
+ * A product or lot.
+ */
+subject: string, 
+/**
+ * Which file.
+ */
+format: SupplierClaimsFormat, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, } | { "call": "tickets", 
+/**
+ * A product, lot or item; null for all.
+ */
+subject: string | null, } | { "call": "ticket-save", 
+/**
+ * The ticket.
+ */
+ticket: ServiceTicket, } | { "call": "status-problems", } | { "call": "status-resolve", 
 /**
  * The ids of their lines.
  */
@@ -2282,6 +2406,28 @@ clause: number,
  */
 certificates: Array<string>, };
 
+export type CertificateTerms = { 
+/**
+ * The standards, directives or scheme.
+ */
+standard: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Who issued it.
+ */
+issuer: string, 
+/**
+ * First day of validity, if it states one.
+ */
+valid_from: Day | null, 
+/**
+ * Last day of validity; null if it does not expire.
+ */
+valid_until: Day | null, };
+
 export type CertificateView = { 
 /**
  * Subject.
@@ -2475,6 +2621,20 @@ claim: string,
  */
 reason: DisputeReason, };
 
+export type ClaimRecipient = { 
+/**
+ * Its did:key.
+ */
+party: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * Whether it has been sent the present claims.
+ */
+sent: boolean, };
+
 export type ClaimStage = "open" | "due" | "disputed" | "met";
 
 export type ClaimStatus = "backed" | "own-word" | "unbacked" | "not-covered" | "early" | "expired" | "revoked" | "contradicted";
@@ -2504,6 +2664,28 @@ until: string | null,
  * The evidence covers only these lots; none: all of the product.
  */
 lots: Array<string>, };
+
+export type ClaimedGoods = { 
+/**
+ * The product or lot; null for what lies behind another firm's lot.
+ */
+subject: string | null, 
+/**
+ * Its number, or that of the other firm's lot.
+ */
+number: string, 
+/**
+ * Its product's name; may be empty.
+ */
+name: LocalText, 
+/**
+ * Its HS code.
+ */
+hs: string | null, 
+/**
+ * Whether it is an input of the goods asked about.
+ */
+is_input: boolean, };
 
 export type Clause = { 
 /**
@@ -2706,6 +2888,160 @@ ours: PendingRecordLine,
  * The record received from the peer.
  */
 theirs: PendingRecordLine, };
+
+export type ConformityChange = { "change": "certificate", 
+/**
+ * Our products or lots that it covers.
+ */
+goods: Array<string>, 
+/**
+ * What it says.
+ */
+terms: CertificateTerms, 
+/**
+ * The key of an entry that it corrects.
+ */
+replaces: string | null, 
+/**
+ * Its scans, which become an internal note on the first of the goods.
+ */
+attached: Array<string>, } | { "change": "withdraw", 
+/**
+ * The product or lot.
+ */
+goods: string, 
+/**
+ * The entry.
+ */
+key: string, } | { "change": "exempt", 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * The rule's id.
+ */
+rule: string, 
+/**
+ * Why; null makes it apply again.
+ */
+reason: string | null, } | { "change": "markets", 
+/**
+ * Markets of the pack.
+ */
+markets: Array<string>, } | { "change": "pack", 
+/**
+ * A [`ConformityPack`] as a JSON file, base64; null returns to the bundled one.
+ */
+file: string | null, };
+
+export type ConformityPack = { 
+/**
+ * The day of its last revision.
+ */
+edition: Day, 
+/**
+ * The countries of each market.
+ */
+markets: { [key in string]: Array<string> }, 
+/**
+ * The rules.
+ */
+rules: Array<ConformityRule>, };
+
+export type ConformityQuery = { 
+/**
+ * Products, lots or items, or one shipment, by id or our own number; none for all our active products.
+ */
+subjects: Array<string>, 
+/**
+ * A market or a country. Default: a shipment's destination, or else the firm's markets.
+ */
+market?: string, 
+/**
+ * Default: a shipment's expected arrival, or else today.
+ */
+day?: Day, };
+
+export type ConformityReport = { 
+/**
+ * The day.
+ */
+day: Day, 
+/**
+ * The edition of the rules.
+ */
+edition: Day, 
+/**
+ * The goods.
+ */
+goods: Array<GoodsConformity>, };
+
+export type ConformityRule = { 
+/**
+ * Its identifier, unique in the pack.
+ */
+id: string, 
+/**
+ * The market that requires it.
+ */
+market: string, 
+/**
+ * What is required.
+ */
+name: LocalText, 
+/**
+ * The law.
+ */
+source: string, 
+/**
+ * When it was compared with published sources; null if never.
+ */
+checked: Day | null, 
+/**
+ * First day in force.
+ */
+from: Day | null, 
+/**
+ * First day no longer in force.
+ */
+until: Day | null, 
+/**
+ * Prefixes of the HS codes that it covers; an empty one covers all goods that have a code.
+ */
+hs: Array<string>, 
+/**
+ * Prefixes that it leaves out.
+ */
+except: Array<string>, 
+/**
+ * A certificate meets it if its standard contains one of these. The first is proposed.
+ */
+standards: Array<string>, 
+/**
+ * The claim that it requires instead of a certificate.
+ */
+claim: SupplierClaimKind | null, };
+
+export type ConformityRules = { 
+/**
+ * The pack.
+ */
+pack: ConformityPack, 
+/**
+ * Whether the firm has loaded it in place of the bundled one.
+ */
+custom: boolean, 
+/**
+ * The edition of the bundled pack.
+ */
+bundled: Day, 
+/**
+ * The markets for which products are assessed.
+ */
+markets: Array<string>, };
+
+export type ConformityStatus = "conforming" | "not-conforming" | "not-assessed";
 
 export type ConnectionResult = { 
 /**
@@ -4245,7 +4581,7 @@ subject: string,
 number: string, 
 /**
  * None until a disclosure has arrived. An item has the origin, place and materials of its lot, and both have the
- * certificates of their product.
+ * certificates and publications of their product, after their own.
  */
 facts: AttestedGoods | null, 
 /**
@@ -4560,6 +4896,32 @@ consignee?: PaperParty,
  * Value of its goods in euros.
  */
 euros?: Decimal, };
+
+export type EmissionsClaim = { 
+/**
+ * Who declared it, if not the owner of the goods.
+ */
+declared_by: string | null, 
+/**
+ * Name and place of the installation.
+ */
+installation: string, 
+/**
+ * The reporting year.
+ */
+year: number, 
+/**
+ * Direct emissions, those of precursors included.
+ */
+direct: Decimal, 
+/**
+ * Indirect emissions, from electricity.
+ */
+indirect: Decimal | null, 
+/**
+ * Whether these are default values, not measured ones.
+ */
+default_values: boolean, };
 
 export type Enquired = { 
 /**
@@ -5649,6 +6011,8 @@ root: string,
  */
 faults: Array<Fault>, };
 
+export type GapCode = "incomplete" | "shortage" | "voided-output" | "unknown-sender";
+
 export type GeneratedFile = { 
 /**
  * Proposed name.
@@ -5667,6 +6031,28 @@ path: string | null,
  */
 size: number, };
 
+export type GoodsCertificate = { 
+/**
+ * What it says.
+ */
+terms: CertificateTerms, 
+/**
+ * The product or lot that it names.
+ */
+about: string, 
+/**
+ * Whether its issuer signed it; otherwise it was entered from paper.
+ */
+signed_by_issuer: boolean, 
+/**
+ * What names it in a [`ConformityChange`], if it is a publication.
+ */
+key: string | null, 
+/**
+ * Whether it holds on the day of the report.
+ */
+validity: Validity, };
+
 export type GoodsConfirmed = { 
 /**
  * The lot or item it is about.
@@ -5680,6 +6066,36 @@ record: string,
  * The partner entry that represents the author, if the record does not name the author's did:key.
  */
 partner?: string, };
+
+export type GoodsConformity = { 
+/**
+ * Its subject.
+ */
+subject: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Its product's subject.
+ */
+product: string, 
+/**
+ * Its product's name.
+ */
+name: LocalText, 
+/**
+ * Its product's HS code.
+ */
+hs: string | null, 
+/**
+ * The result in each market.
+ */
+markets: Array<MarketConformity>, 
+/**
+ * Its certificates and those of its product.
+ */
+certificates: Array<GoodsCertificate>, };
 
 export type GoodsCorrected = { 
 /**
@@ -5807,6 +6223,32 @@ instead?: Array<ReceivedLine>,
  * When it was counted.
  */
 at: EventTime, };
+
+export type GoodsRequirement = { 
+/**
+ * The rule's id.
+ */
+rule: string, 
+/**
+ * What it requires.
+ */
+name: LocalText, 
+/**
+ * The standard to propose for a new certificate.
+ */
+standard: string, 
+/**
+ * How it is met.
+ */
+state: RequirementState, 
+/**
+ * The last day of cover, or the first day of an upcoming rule.
+ */
+day: Day | null, 
+/**
+ * Why it does not apply.
+ */
+reason: string | null, };
 
 export type GoodsToShip = { 
 /**
@@ -6110,6 +6552,8 @@ export type Hazard = "serious" | "other" | "quality";
 
 export type Holder = "clerk" | "device" | "kit";
 
+export type HolderRole = "own" | "customer" | "supplier";
+
 export type Home = { 
 /**
  * Action required.
@@ -6186,6 +6630,218 @@ manufacturer?: string,
  * declared. On a listing, given only if it differs from the product's GTIN.
  */
 standard?: string, };
+
+export type ImpactGap = { 
+/**
+ * Which doubt; its message is `impact.gap.CODE`, with `{number}`.
+ */
+code: GapCode, 
+/**
+ * The lot or shipment.
+ */
+subject: string, 
+/**
+ * Its number.
+ */
+number: string, };
+
+export type ImpactGoods = { 
+/**
+ * The lot's subject.
+ */
+lot: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The product's subject; empty if it is not disclosed to us.
+ */
+product: string, 
+/**
+ * Its article number.
+ */
+article: string, 
+/**
+ * Its name.
+ */
+name: LocalText, };
+
+export type ImpactHolder = { 
+/**
+ * The did:key of a party, or the subject of a partner.
+ */
+id: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * ISO 3166-1 alpha-2.
+ */
+country: string | null, 
+/**
+ * What it is to us.
+ */
+role: HolderRole, 
+/**
+ * Its lines, added up for each product.
+ */
+totals: Array<ImpactTotal>, 
+/**
+ * One for each lot and shipment, and for our own stock of each lot.
+ */
+lines: Array<ImpactLine>, };
+
+export type ImpactLine = { 
+/**
+ * Which lot.
+ */
+goods: ImpactGoods, 
+/**
+ * Where the goods are.
+ */
+stage: ImpactStage, 
+/**
+ * The shipment; none for the stock of a lot that we made.
+ */
+shipment: ImpactShipment | null, 
+/**
+ * What the shipment carried, or what was made.
+ */
+received: Quantity, 
+/**
+ * Of that, sent back.
+ */
+returned: Quantity, 
+/**
+ * Sent on to another holder.
+ */
+passed_on: Quantity, 
+/**
+ * Processed.
+ */
+used: Quantity, 
+/**
+ * What remains with the holder, or is on its way there. It may be zero.
+ */
+quantity: Quantity, 
+/**
+ * The serial numbers of the items among it, sorted. Which serials of a series it holds is not on the ledger.
+ */
+serials: Array<string>, };
+
+export type ImpactLot = { 
+/**
+ * Which lot.
+ */
+goods: ImpactGoods, 
+/**
+ * It is ours, not a supplier's.
+ */
+own: boolean, 
+/**
+ * 0 for a faulty lot; otherwise the fewest processing steps from one.
+ */
+tier: number, 
+/**
+ * The day on which it was made.
+ */
+made: string | null, 
+/**
+ * False if only single items of it are affected.
+ */
+whole: boolean, 
+/**
+ * How much is affected: all that was made, or of another firm's lot all that was sent to us.
+ */
+quantity: Quantity, 
+/**
+ * With us, never sent out.
+ */
+stock: Quantity, 
+/**
+ * Processed into other lots, which are listed too.
+ */
+used: Quantity, 
+/**
+ * In shipments without a recorded departure.
+ */
+packed: Quantity, 
+/**
+ * In shipments under way.
+ */
+in_transit: Quantity, 
+/**
+ * With customers.
+ */
+delivered: Quantity, 
+/**
+ * Back with us, or back with the supplier.
+ */
+returned: Quantity, 
+/**
+ * Its series of serial numbers, unless only single items are affected.
+ */
+series: Array<SerialSeries>, 
+/**
+ * How many serial numbers are affected: those in the holders' lines, and all of the series of a lot of ours.
+ */
+units: number, };
+
+export type ImpactShipment = { 
+/**
+ * Its subject.
+ */
+subject: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The consignor: a did:key, or the subject of a partner.
+ */
+consignor: string, 
+/**
+ * The customer's reference.
+ */
+reference: string | null, 
+/**
+ * The numbers of its orders.
+ */
+orders: Array<string>, 
+/**
+ * Where its route ends.
+ */
+destination: LocalText, 
+/**
+ * The day of its departure, else of its packing.
+ */
+day: string | null, 
+/**
+ * The day of its delivery.
+ */
+delivered: string | null, };
+
+export type ImpactStage = "stock" | "packed" | "in-transit" | "delivered" | "returned";
+
+export type ImpactTotal = { 
+/**
+ * The product's subject.
+ */
+product: string, 
+/**
+ * Its article number.
+ */
+article: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * What it has or is about to get.
+ */
+quantity: Quantity, };
 
 export type ImportChange = { 
 /**
@@ -6996,6 +7652,20 @@ named: boolean, };
 
 export type LabelStock = "a4" | "thermal";
 
+export type LandPlot = { 
+/**
+ * Its name; may be empty.
+ */
+name: string, 
+/**
+ * Its area, if stated.
+ */
+hectares: Decimal | null, 
+/**
+ * Longitude and latitude in millionths of a degree: one point, or a closed ring.
+ */
+points: Array<[number, number]>, };
+
 export type LandedCost = { 
 /**
  * The goods.
@@ -7696,6 +8366,20 @@ columns: { [key in string]: string },
  * Field → value for every row.
  */
 defaults: { [key in string]: string }, };
+
+export type MarketConformity = { 
+/**
+ * The market, or a country that belongs to none.
+ */
+market: string, 
+/**
+ * The result.
+ */
+status: ConformityStatus, 
+/**
+ * The rules that cover the goods.
+ */
+requirements: Array<GoodsRequirement>, };
 
 export type Material = { 
 /**
@@ -8808,6 +9492,38 @@ count?: number, };
 
 export type PackageCondition = "good" | "damaged" | "foreign";
 
+export type PackagingClaim = { 
+/**
+ * Who declared it, if not the owner of the goods.
+ */
+declared_by: string | null, 
+/**
+ * Its materials.
+ */
+parts: Array<PackagingPart>, 
+/**
+ * Declared to be within the limits for substances of concern.
+ */
+within_limits: boolean, 
+/**
+ * The number of its declaration of conformity.
+ */
+declaration: string | null, };
+
+export type PackagingPart = { 
+/**
+ * `paper`, `plastic`, `wood`, `glass`, `steel`, `aluminium`, `composite` or `other`.
+ */
+material: string, 
+/**
+ * Its mass.
+ */
+grams: Decimal, 
+/**
+ * The share of recycled material.
+ */
+recycled_percent: Decimal | null, };
+
 export type Packed = { 
 /**
  * The shipment.
@@ -9764,6 +10480,146 @@ mandates: Array<MandateView>,
  */
 undisclosed?: boolean, };
 
+export type PassportChange = "recall" | "content";
+
+export type PassportContact = { 
+/**
+ * Its name.
+ */
+name: string, 
+/**
+ * Its postal address.
+ */
+address: string, 
+/**
+ * An e-mail address or a website.
+ */
+online: string, };
+
+export type PassportContent = { 
+/**
+ * What it is, and how to use and care for it.
+ */
+about: PassportText, 
+/**
+ * Warnings and safety information.
+ */
+warnings: PassportText, 
+/**
+ * The manufacturer.
+ */
+maker: PassportContact, 
+/**
+ * The responsible person in the EU.
+ */
+responsible: PassportContact, };
+
+export type PassportShipment = { 
+/**
+ * The subject.
+ */
+subject: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Where it begins.
+ */
+from: LocalText, 
+/**
+ * Where it ends.
+ */
+to: LocalText, 
+/**
+ * Whether the passport shows its route.
+ */
+is_shown: boolean, };
+
+export type PassportSite = { 
+/**
+ * The addresses of its passports.
+ */
+urls: Array<string>, 
+/**
+ * The number of files.
+ */
+files: number, 
+/**
+ * Whether a lot has too many serial numbers for a file each, so that the host must serve `404.html`.
+ */
+needs_error_page: boolean, 
+/**
+ * The archive, if no folder was given.
+ */
+archive: GeneratedFile | null, };
+
+export type PassportSiteRequest = { 
+/**
+ * A product, a lot, or an item for its lot; also the number of a lot or product.
+ */
+subject?: string, 
+/**
+ * Also write all published passports that are out of date.
+ */
+outdated?: boolean, 
+/**
+ * The address of the site; by default the firm's.
+ */
+base_url?: string, 
+/**
+ * The folder to write into, absolute. Without it the reply holds a ZIP archive.
+ */
+out?: string, };
+
+export type PassportStatus = { 
+/**
+ * The product that has the content; null if it is another firm's.
+ */
+product: string | null, 
+/**
+ * The content; until it is saved, a proposal.
+ */
+content: PassportContent, 
+/**
+ * Whether the content was saved.
+ */
+is_saved: boolean, 
+/**
+ * The picture, base64; empty if there is none.
+ */
+picture: string, 
+/**
+ * The base URL of its last publication, or else the firm's.
+ */
+base_url: string | null, 
+/**
+ * The folder into which a site was last published from this computer.
+ */
+folder: string | null, 
+/**
+ * Its last publication from this computer.
+ */
+published: PublishedPassport | null, 
+/**
+ * The shipments of a lot that its journey can show.
+ */
+shipments: Array<PassportShipment>, };
+
+export type PassportText = { 
+/**
+ * English.
+ */
+en: Array<string>, 
+/**
+ * Simplified Chinese.
+ */
+zh: Array<string>, 
+/**
+ * German.
+ */
+de: Array<string>, };
+
 export type PastedLine = { 
 /**
  * The product that its number, GTIN or, lacking both, its name identifies.
@@ -9820,7 +10676,7 @@ currencies: Array<string>,
  */
 total: string | null, };
 
-export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted };
+export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted };
 
 export type PaymentConfirmed = { 
 /**
@@ -10199,6 +11055,32 @@ text: string,
  */
 limit: number, };
 
+export type PlotsClaim = { 
+/**
+ * Who declared it, if not the owner of the goods.
+ */
+declared_by: string | null, 
+/**
+ * Country of production.
+ */
+country: string, 
+/**
+ * First day of production.
+ */
+from: Day, 
+/**
+ * Last day of production.
+ */
+until: Day, 
+/**
+ * Declared to be legally produced, on land not deforested after 2020.
+ */
+deforestation_free: boolean, 
+/**
+ * The plots; left out of pages and inputs.
+ */
+plots: Array<LandPlot>, };
+
 export type Point = { 
 /**
  * −90,000,000 … 90,000,000, north positive.
@@ -10526,6 +11408,38 @@ address: string,
  */
 user: string, };
 
+export type Published = { 
+/**
+ * The product or lot.
+ */
+about: string, 
+/**
+ * What it is, such as `passport`; 1–80 code points.
+ */
+topic: string, 
+/**
+ * The content; `null` withdraws the topic.
+ */
+value: unknown, 
+/**
+ * Whether statements also show it for the lots that are made from these goods, without naming them.
+ */
+travels: boolean, };
+
+export type PublishedPassport = { 
+/**
+ * Its address.
+ */
+url: string, 
+/**
+ * When it was written.
+ */
+time: string, 
+/**
+ * What has changed since; null if nothing.
+ */
+outdated: PassportChange | null, };
+
 export type Purpose = "trade" | "finance" | "guarantee";
 
 export type Quantity = { 
@@ -10639,6 +11553,54 @@ about: Array<string>,
  * Why, 1–1,000 code points.
  */
 reason: string, };
+
+export type RecallImpact = { 
+/**
+ * Our products, lots and items that a recall must name so that all our affected goods inherit it; sorted.
+ */
+about: Array<string>, 
+/**
+ * The faulty lots and all that were made from them, each once, by tier and number.
+ */
+lots: Array<ImpactLot>, 
+/**
+ * Who got them: we first, then the others by name.
+ */
+holders: Array<ImpactHolder>, 
+/**
+ * Where the records leave doubt.
+ */
+gaps: Array<ImpactGap>, 
+/**
+ * It takes records into account that are not confirmed yet.
+ */
+unconfirmed: boolean, };
+
+export type RecallScope = { 
+/**
+ * Any of these products, lots and items, ours or a supplier's. Without any: all lots that we made or received.
+ */
+subjects: Array<string>, 
+/**
+ * Made or delivered to us by this firm: a did:key, or the subject of a party or partner.
+ */
+supplier?: string, 
+/**
+ * Made at this place: a UN/LOCODE, a GLN or its name.
+ */
+site?: string, 
+/**
+ * The first day of the time window.
+ */
+from?: string, 
+/**
+ * Its last day.
+ */
+to?: string, 
+/**
+ * True if the window is that of our receipt of the goods; otherwise it is that of their making.
+ */
+received?: boolean, };
 
 export type RecallView = { 
 /**
@@ -10975,6 +11937,8 @@ current: boolean, };
 export type ReportCheck = "same" | "differs" | "other-block" | "unsure";
 
 export type RequiredInfo = "manufacturer" | "responsible" | "picture" | "warnings" | "fibres" | "tariff" | "gross-mass" | "manufacturer-number";
+
+export type RequirementState = "valid" | "expiring" | "upcoming" | "exempt" | "missing" | "early" | "expired" | "revoked";
 
 export type Reservation = { 
 /**
@@ -11719,6 +12683,34 @@ place: Place,
  */
 at: EventTime, };
 
+export type SerialRange = { 
+/**
+ * The text before the number; may be empty.
+ */
+prefix: string, 
+/**
+ * The first number.
+ */
+first: number, 
+/**
+ * The least digits of a number, 1–15. Shorter ones get leading zeros.
+ */
+digits: number, };
+
+export type SerialSeries = { 
+/**
+ * How many, 1–1,000,000.
+ */
+count: number, 
+/**
+ * Consecutive numbers.
+ */
+range?: SerialRange, 
+/**
+ * The root of the history tree over the [`serial_id`]s of a list, in ascending order.
+ */
+root?: string, };
+
 export type SerialView = { 
 /**
  * Subject.
@@ -11778,6 +12770,84 @@ count: number,
  * The root.
  */
 root: string, };
+
+export type SeriesMade = { 
+/**
+ * The lot.
+ */
+lot: string, 
+/**
+ * The serial numbers.
+ */
+series: SerialSeries, };
+
+export type ServiceTicket = { 
+/**
+ * Empty for a new one.
+ */
+id: string, 
+/**
+ * The version that is being changed; 0 for a new one.
+ */
+revision: number, 
+/**
+ * The lot or item.
+ */
+goods: string, 
+/**
+ * The unit's serial number, if it has one.
+ */
+serial: string | null, 
+/**
+ * The term of warranty; null for service without a claim.
+ */
+warranty_months: number | null, 
+/**
+ * When the fault was reported.
+ */
+reported: Day, 
+/**
+ * When the unit was delivered or sold, if a receipt shows it.
+ */
+delivered: Day | null, 
+/**
+ * Who reported it.
+ */
+customer: string | null, 
+/**
+ * What is wrong, as lines.
+ */
+problem: Array<string>, 
+/**
+ * Whether it is open.
+ */
+status: TicketStatus, 
+/**
+ * What was done, as lines.
+ */
+resolution: Array<string>, };
+
+export type ServiceTicketLine = { 
+/**
+ * The ticket.
+ */
+ticket: ServiceTicket, 
+/**
+ * The number of the lot or item.
+ */
+number: string, 
+/**
+ * Its product's name.
+ */
+name: LocalText, 
+/**
+ * Whether it was reported within the term; null without a claim, or if the deliveries do not decide it.
+ */
+covered: boolean | null, 
+/**
+ * The last day of the term, if the day of delivery is known.
+ */
+term_ends: Day | null, };
 
 export type Session = { 
 /**
@@ -12510,6 +13580,114 @@ changes: Array<RowFieldChange>, };
 
 export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unread";
 
+export type SupplierClaimGap = { 
+/**
+ * The goods that lack it.
+ */
+goods: ClaimedGoods, 
+/**
+ * Which claim.
+ */
+kind: SupplierClaimKind, 
+/**
+ * It was made, but the supplier has not sent its sealed part.
+ */
+unsent: boolean, };
+
+export type SupplierClaimInput = { "plots": { 
+/**
+ * The claim, without its plots.
+ */
+claim: PlotsClaim, 
+/**
+ * GeoJSON, or a line `latitude, longitude[, hectares]` for each plot; empty keeps the present ones.
+ */
+locations: string, } } | { "emissions": EmissionsClaim } | { "packaging": PackagingClaim } | { "withdraw": SupplierClaimKind };
+
+export type SupplierClaimKind = "plots" | "emissions" | "packaging";
+
+export type SupplierClaimLine = { 
+/**
+ * The goods.
+ */
+goods: ClaimedGoods, 
+/**
+ * What is public.
+ */
+figures: Array<SupplierFigures>, 
+/**
+ * What is sealed, if we have it.
+ */
+details: SupplierClaimSet | null, };
+
+export type SupplierClaimSet = { 
+/**
+ * Random, so that the published digest confirms no guess.
+ */
+salt: string, 
+/**
+ * Plots.
+ */
+plots: PlotsClaim | null, 
+/**
+ * Emissions.
+ */
+emissions: EmissionsClaim | null, 
+/**
+ * Packaging.
+ */
+packaging: PackagingClaim | null, };
+
+export type SupplierClaims = { 
+/**
+ * The claims, nearest goods first.
+ */
+lines: Array<SupplierClaimLine>, 
+/**
+ * What is missing.
+ */
+gaps: Array<SupplierClaimGap>, 
+/**
+ * The direct customers with a key, to whom the sealed parts can be sent.
+ */
+customers: Array<ClaimRecipient>, };
+
+export type SupplierClaimsFormat = "xlsx" | "geojson";
+
+export type SupplierFigures = { "kind": "plots", 
+/**
+ * Country of production.
+ */
+country: string, 
+/**
+ * How many plots.
+ */
+count: number, 
+/**
+ * As declared.
+ */
+deforestation_free: boolean, } | { "kind": "emissions", 
+/**
+ * Direct emissions.
+ */
+direct: Decimal, 
+/**
+ * Indirect emissions.
+ */
+indirect: Decimal | null, 
+/**
+ * Whether these are default values.
+ */
+default_values: boolean, } | { "kind": "packaging", 
+/**
+ * Its materials.
+ */
+parts: Array<PackagingPart>, 
+/**
+ * As declared.
+ */
+within_limits: boolean, };
+
 export type Table = "products" | "lots" | "items" | "shipments" | "parties" | "listings" | "certificates" | "orders" | "invoices" | "contracts" | "filings" | "inquiries" | "guarantees" | "finance";
 
 export type TariffLine = { 
@@ -12628,6 +13806,8 @@ readings: Array<[number, number]>,
  */
 excursions: Array<TemperatureExcursion>, };
 
+export type TicketStatus = "open" | "repaired" | "replaced" | "refunded" | "rejected";
+
 export type TimelineEntry = { 
 /**
  * RecordId.
@@ -12708,7 +13888,7 @@ nodes: Array<TraceNode>,
  */
 edges: Array<TraceEdge>, 
 /**
- * Nodes were left out because there are more than 500.
+ * Nodes were left out because there are more than 1,000.
  */
 cut: boolean, };
 
@@ -12734,6 +13914,16 @@ shared?: SharedInput,
  */
 record: string, };
 
+export type TraceFirm = { 
+/**
+ * The did:key of a party, or the subject of a partner.
+ */
+id: string, 
+/**
+ * Its name.
+ */
+name: LocalText, };
+
 export type TraceNode = { 
 /**
  * Its table row.
@@ -12742,7 +13932,23 @@ row: Row,
 /**
  * Distance from the traced subject: negative towards the raw material, positive towards the buyer.
  */
-step: number, };
+step: number, 
+/**
+ * The maker of goods, or the consignee of a shipment.
+ */
+firm?: TraceFirm, 
+/**
+ * The consignor of a shipment.
+ */
+sender?: TraceFirm, 
+/**
+ * Where goods were made, or where a shipment goes; ISO 3166-1 alpha-2.
+ */
+country?: string, 
+/**
+ * The day on which goods were made, or on which a shipment left or is to leave: `2026-11-03`.
+ */
+day?: string, };
 
 export type TradeFacts = { 
 /**
