@@ -1,7 +1,7 @@
 //! The UNTP Digital Product Passport 0.7.0 of a lot or unit, made from its public evidence (protocol section 10).
 
 use super::{DisclosureScan, credential, export_reply, file_name};
-use crate::api::ExportReply;
+use crate::api::{CertificateTerms, ExportReply};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
@@ -10,6 +10,7 @@ use crate::i18n::Language;
 use crate::query::disclosed::recall_view;
 use crate::query::label_address::{self, Address, LabelData};
 use crate::query::{disclosures, serials};
+use crate::records::publications;
 use crate::reference::tariff;
 use ledger::Subject;
 use ledger::disclosure::{Audience, Disclosure};
@@ -143,7 +144,9 @@ fn product(workspace: &Workspace, target: &Target, all: &AttestedFacts, goods: &
         false => (own_id(&target.lot, serial), (party.to_string(), english(&goods.maker))),
     };
     let heading = tariff::lookup(hs).map(|line| line.heading);
-    let certificates = certificate_claims(all, facts, &id);
+    let today = goods.as_of.map(|time| day_of(time).to_string());
+    let numbered = certificates(all, facts).into_iter().zip(1..);
+    let claims = Vec::from_iter(numbered.map(|(one, n)| claim(&one, &format!("{id}#claim-{n}"), today.as_deref())));
     Ok(without_nulls(json!({
         "type": ["Product"],
         "id": id,
@@ -165,7 +168,7 @@ fn product(workspace: &Workspace, target: &Target, all: &AttestedFacts, goods: &
         "producedAtFacility": facility(goods, facts, &target.lot),
         "productionDate": facts.at.as_ref().map(|at| day_of_event(at).to_string()),
         "countryOfProduction": { "countryCode": origin, "countryName": country_name(origin).and_then(|name| name.en) },
-        "performanceClaim": (!certificates.is_empty()).then_some(certificates),
+        "performanceClaim": (!claims.is_empty()).then_some(claims),
         "characteristics": characteristics(goods, facts),
     })))
 }
@@ -210,36 +213,78 @@ fn characteristics(goods: &DisclosedGoods, facts: &AttestedGoods) -> Value {
     })
 }
 
-/// A claim for each certificate that is not revoked, with its period of validity.
-fn certificate_claims(all: &AttestedFacts, facts: &AttestedGoods, product: &str) -> Vec<Value> {
-    let mut found = Vec::new();
-    for one in facts.certificates.iter().filter(|one| !one.revoked) {
+/// A certificate, whose description tells on whose authority it is stated.
+struct Certificate {
+    standard: String,
+    description: String,
+    valid_from: Option<String>,
+    valid_until: Option<String>,
+}
+
+/// The certificates that their issuers signed, those cited in inspections and the owner's copies; none that is revoked.
+fn certificates(all: &AttestedFacts, facts: &AttestedGoods) -> Vec<Certificate> {
+    let dated = |standard: &str, description, from, until| Certificate {
+        standard: standard.to_owned(),
+        description,
+        valid_from: Some(day_of(from).to_string()),
+        valid_until: Some(day_of(until).to_string()),
+    };
+    let (mut found, mut revoked) = (Vec::new(), Vec::new());
+    for one in &facts.certificates {
         let issuer = one.subject.owner().map(|party| all.firm_name(&PartyRef::Party(party)));
-        let number = Row::from_subject(&one.subject).number;
-        let text = format!(
-            "Certificate {number}, signed by {}",
-            english(&issuer.unwrap_or_default())
-        );
-        found.push((&one.standard, text, one.valid_from, one.valid_until));
+        let (number, issuer) = (Row::from_subject(&one.subject).number, issuer.unwrap_or_default());
+        let text = format!("Certificate {number}, signed by {}", english(&issuer));
+        match one.revoked {
+            true => revoked.push(number),
+            false => found.push(dated(&one.standard, text, one.valid_from, one.valid_until)),
+        }
     }
     let passed = facts.inspections.iter().filter(|one| one.outcome == Outcome::Passed);
-    for one in passed.filter_map(|one| one.certificate.as_ref()) {
+    let cited = passed.filter_map(|one| one.certificate.as_ref());
+    for one in cited.filter(|one| !revoked.contains(&one.number)) {
         let text = format!("Certificate {} of {}, cited in an inspection", one.number, one.issuer);
-        found.push((&one.standard, text, one.valid_from, one.valid_until));
+        found.push(dated(&one.standard, text, one.valid_from, one.valid_until));
     }
-    let claims = found.into_iter().enumerate().map(|(i, (standard, text, from, until))| {
-        let (id, from) = (format!("urn:sealroad:standard:{}", escape(standard)), day_of(from).to_string());
-        json!({
-            "type": ["Claim"],
-            "id": format!("{product}#claim-{}", i + 1),
-            "name": standard,
-            "description": text,
-            "referenceCriteria": [{ "type": ["Criterion"], "id": id, "name": standard }],
-            "claimDate": from,
-            "applicablePeriod": { "startDate": from, "endDate": day_of(until).to_string() },
-            "claimedPerformance": [{ "score": { "code": "certified" } }],
-            "conformityTopic": [{ "type": ["ConformityTopic"], "id": "urn:sealroad:topic:certification", "name": "Certification" }],
-        })
-    });
-    claims.collect()
+    let own = facts.publications.iter().filter(|one| one.material.is_none());
+    let copies = own.filter_map(publications::attested::<CertificateTerms>);
+    found.extend(
+        copies
+            .filter(|(_, one)| !revoked.contains(&one.number))
+            .map(|(_, one)| Certificate {
+                description: format!(
+                    "Certificate {} of {}, as stated by the brand owner",
+                    one.number, one.issuer
+                ),
+                standard: one.standard,
+                valid_from: one.valid_from.map(|day| day.to_string()),
+                valid_until: one.valid_until.map(|day| day.to_string()),
+            }),
+    );
+    found
+}
+
+/// A certificate as a claim that is made on `day`.
+fn claim(certificate: &Certificate, id: &str, day: Option<&str>) -> Value {
+    let standard = &certificate.standard;
+    let criterion = format!("urn:sealroad:standard:{}", escape(standard));
+    let period = certificate.valid_from.as_ref().zip(certificate.valid_until.as_ref());
+    let until = certificate
+        .valid_until
+        .as_ref()
+        .map(|day| format!("; valid until {day}"));
+    let (certified, name) = ("urn:sealroad:certification", "Certification");
+    json!({
+        "type": ["Claim"],
+        "id": id,
+        "name": standard,
+        "description": format!("{}{}", certificate.description, until.unwrap_or_default()),
+        "referenceCriteria": [{ "type": ["Criterion"], "id": criterion, "name": standard }],
+        "claimDate": certificate.valid_from.as_deref().or(day),
+        "applicablePeriod": period.map(|(from, until)| json!({ "startDate": from, "endDate": until })),
+        "claimedPerformance": [{
+            "metric": { "type": ["PerformanceMetric"], "id": certified, "name": name },
+            "score": { "code": "certified" },
+        }],
+        "conformityTopic": [{ "type": ["ConformityTopic"], "id": certified, "name": name }],
+    })
 }

@@ -68,6 +68,11 @@ fn make_goods(app: &App) -> impl Fn(&str, &str) -> String {
         "inspected",
         json!({ "about": lot, "outcome": "passed", "certificate": certificate, "at": at }),
     );
+    let paper = json!({ "standard": "RoHS", "number": "7", "issuer": "Lab", "valid_from": null, "valid_until": null });
+    put(
+        "published",
+        json!({ "about": own("product", "Lamp"), "topic": "certificate/1", "value": paper, "travels": false }),
+    );
     let text = json!({ "en": "Lead" });
     put(
         "recalled",
@@ -112,6 +117,7 @@ fn outside_validators_accept_passports_and_refuse_altered_ones() {
     let members = ["idGranularity", "modelNumber", "batchNumber", "itemNumber"].map(|name| &product[name]);
     assert_eq!(json!(members), json!(["item", "Lamp", "L1", "A0007"]));
     assert_eq!(product["performanceClaim"][0]["name"], "EN 60598-1");
+    assert_eq!(product["performanceClaim"][1]["name"], "RoHS");
     assert_eq!(product["characteristics"]["materials"][0]["hsCode"], "740721");
     assert_eq!(product["characteristics"]["recalls"][0]["hazard"], "serious");
     assert!(!product.to_string().contains("批次"), "{product}");
