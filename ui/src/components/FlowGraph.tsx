@@ -1,4 +1,4 @@
-// A left-to-right graph in SVG: one column per step, with labelled curves between the nodes.
+// A left-to-right graph in SVG: one column per step, with labelled arrows between the nodes.
 
 import type { KeyboardEvent, ReactNode } from "react";
 
@@ -9,6 +9,8 @@ export interface FlowNode {
   /** A short type label. */
   kind: string;
   number: string;
+  /** Further lines below the number. */
+  notes?: string[];
   mark?: ReactNode;
   tone: "plain" | "unverified" | "bad";
   self: boolean;
@@ -24,23 +26,40 @@ const NODE_BOX = { width: 180, height: 74, gapX: 72, gapY: 18 };
 /** Horizontal margin inside the SVG, because a scroll container drops its trailing padding. */
 const MARGIN = 16;
 
-function layOutNodes(nodes: FlowNode[]) {
+const NOTE_HEIGHT = 15;
+/** The room that an edge takes in a column that it crosses. */
+const LANE_HEIGHT = 4;
+const ARROW_LENGTH = 7;
+
+/** Places the boxes, and for each edge a lane in every column between its ends, so that it passes behind no box. */
+function layOut(nodes: FlowNode[], edges: FlowEdge[]) {
   const steps = [...new Set(nodes.map((n) => n.step))].sort((a, b) => a - b);
-  const columns = steps.map((step) => nodes.filter((n) => n.step === step));
-  const maxRows = Math.max(1, ...columns.map((c) => c.length));
-  const height = maxRows * (NODE_BOX.height + NODE_BOX.gapY) + NODE_BOX.gapY;
+  const columnOf = new Map(nodes.map((node) => [node.id, steps.indexOf(node.step)]));
+  const boxHeight = NODE_BOX.height + NOTE_HEIGHT * Math.max(0, ...nodes.map((node) => node.notes?.length ?? 0));
   const positions = new Map<string, NodePosition>();
+  const lanes = edges.map((): NodePosition[] => []);
+  const columns = steps.map((step, at) => {
+    const boxes = nodes.filter((node) => node.step === step);
+    const crosses = ({ from, to }: FlowEdge) => (columnOf.get(from) ?? at) < at && at < (columnOf.get(to) ?? at);
+    const crossing = lanes.filter((_, n) => crosses(edges[n] as FlowEdge));
+    const height = boxes.length * (boxHeight + NODE_BOX.gapY) + crossing.length * (LANE_HEIGHT + NODE_BOX.gapY);
+    return { boxes, crossing, height };
+  });
+  const height = Math.max(boxHeight, ...columns.map((column) => column.height)) + NODE_BOX.gapY;
   columns.forEach((column, at) => {
-    const free = height - column.length * (NODE_BOX.height + NODE_BOX.gapY) + NODE_BOX.gapY;
-    column.forEach((node, line) => {
-      positions.set(node.id, {
-        x: MARGIN + at * (NODE_BOX.width + NODE_BOX.gapX),
-        y: free / 2 + line * (NODE_BOX.height + NODE_BOX.gapY),
-      });
-    });
+    const x = MARGIN + at * (NODE_BOX.width + NODE_BOX.gapX);
+    let y = (height - column.height + NODE_BOX.gapY) / 2;
+    for (const node of column.boxes) {
+      positions.set(node.id, { x, y });
+      y += boxHeight + NODE_BOX.gapY;
+    }
+    for (const lane of column.crossing) {
+      lane.push({ x, y: y + LANE_HEIGHT / 2 });
+      y += LANE_HEIGHT + NODE_BOX.gapY;
+    }
   });
   const width = columns.length * NODE_BOX.width + Math.max(0, columns.length - 1) * NODE_BOX.gapX;
-  return { positions, height, width: 2 * MARGIN + width };
+  return { positions, lanes, boxHeight, height, width: 2 * MARGIN + width };
 }
 
 /** Display width of a text; a Chinese character counts as two letters. */
@@ -115,6 +134,7 @@ export function nextNodeIndex(positions: NodePosition[], from: NodePosition, key
 interface NodeBoxProps {
   node: FlowNode;
   at: NodePosition;
+  height: number;
   /** Whether this node is the graph's single tab stop. */
   isTabStop: boolean;
   open(): void;
@@ -143,8 +163,8 @@ function NodeBox(props: NodeBoxProps) {
       data-testid={`trace-${node.id}`}
     >
       {/* The accessible name, which also shows the untruncated text. */}
-      <title>{`${node.title}\n${node.kind} ${node.number}`}</title>
-      <rect width={NODE_BOX.width} height={NODE_BOX.height} rx="6" />
+      <title>{[node.title, `${node.kind} ${node.number}`, ...(node.notes ?? [])].join("\n")}</title>
+      <rect width={NODE_BOX.width} height={props.height} rx="6" />
       {wrapTwoLines(node.title, 20).map((line, n) => (
         <text key={n} x="12" y={24 + n * 17} className="sr-flow-title">
           {line}
@@ -152,6 +172,35 @@ function NodeBox(props: NodeBoxProps) {
       ))}
       <text x="12" y="61" className="sr-flow-under">
         {subtitleOf(node)}
+      </text>
+      {node.notes?.map((note, n) => (
+        <text key={n} x="12" y={61 + (n + 1) * NOTE_HEIGHT} className="sr-flow-under">
+          {truncateEnd(note, 27)}
+        </text>
+      ))}
+    </g>
+  );
+}
+
+/** An arrow from the right of one box through its lanes to the left of another; the positions are those of the middles. */
+function EdgeArrow(props: { edge: FlowEdge; from: NodePosition; lanes: NodePosition[]; to: NodePosition }) {
+  const { edge, from, lanes, to } = props;
+  const curve = (a: NodePosition, b: NodePosition) => {
+    const middle = (a.x + NODE_BOX.width + b.x) / 2;
+    return `C${middle},${a.y} ${middle},${b.y} ${b.x},${b.y}`;
+  };
+  const through = lanes.map((lane, n) => `${curve(lanes[n - 1] ?? from, lane)} h${NODE_BOX.width}`);
+  const last = curve(lanes.at(-1) ?? from, { x: to.x - ARROW_LENGTH, y: to.y });
+  const [lane] = lanes;
+  const label = lane
+    ? { x: lane.x + NODE_BOX.width / 2, y: lane.y }
+    : { x: (from.x + NODE_BOX.width + to.x) / 2, y: (from.y + to.y) / 2 };
+  return (
+    <g className={edge.unverified ? "sr-flow-edge sr-flow-unsure" : "sr-flow-edge"}>
+      <path d={`M${from.x + NODE_BOX.width},${from.y} ${through.join(" ")} ${last}`} />
+      <polygon points={`0,0 ${-ARROW_LENGTH},-4 ${-ARROW_LENGTH},4`} transform={`translate(${to.x},${to.y})`} />
+      <text x={label.x} y={label.y - 6} textAnchor="middle">
+        {edge.label}
       </text>
     </g>
   );
@@ -168,7 +217,7 @@ export function FlowGraph({
   edges: FlowEdge[];
   onOpen(id: string): void;
 }) {
-  const { positions, width, height } = layOutNodes(nodes);
+  const { positions, lanes, boxHeight, width, height } = layOut(nodes, edges);
   const places = nodes.map((node) => positions.get(node.id) ?? { x: 0, y: 0 });
   const first = Math.max(
     0,
@@ -186,19 +235,10 @@ export function FlowGraph({
         data-testid="trace-flow"
       >
         {edges.map((edge, n) => {
-          const a = positions.get(edge.from);
-          const b = positions.get(edge.to);
-          if (!a || !b) return null;
-          const [x1, y1, x2, y2] = [a.x + NODE_BOX.width, a.y + NODE_BOX.height / 2, b.x, b.y + NODE_BOX.height / 2];
-          const bend = (x2 - x1) / 2;
-          return (
-            <g key={n} className={edge.unverified ? "sr-flow-edge sr-flow-unsure" : "sr-flow-edge"}>
-              <path d={`M${x1},${y1} C${x1 + bend},${y1} ${x2 - bend},${y2} ${x2},${y2}`} />
-              <text x={(x1 + x2) / 2} y={(y1 + y2) / 2 - 5} textAnchor="middle">
-                {edge.label}
-              </text>
-            </g>
+          const [from, to] = [positions.get(edge.from), positions.get(edge.to)].map(
+            (box) => box && { x: box.x, y: box.y + boxHeight / 2 },
           );
+          return from && to && <EdgeArrow key={n} edge={edge} from={from} lanes={lanes[n] ?? []} to={to} />;
         })}
         {nodes.map((node, n) => {
           const at = places[n] as NodePosition;
@@ -207,6 +247,7 @@ export function FlowGraph({
               key={node.id}
               node={node}
               at={at}
+              height={boxHeight}
               isTabStop={n === first}
               open={() => onOpen(node.id)}
               neighbourIndex={(key) => nextNodeIndex(places, at, key)}

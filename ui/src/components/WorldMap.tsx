@@ -48,11 +48,24 @@ function drawPoints(points: MapPoint[], samples: Coordinates[], { project, space
   });
 }
 
+/** An arrowhead halfway along each way that is long enough to hold one. */
+function drawArrows(ways: MapWay[], { project }: MapCanvas) {
+  return ways.map(({ way, tone }, n) => {
+    const [a, b] = [along(way, 0.49), along(way, 0.51)].map((at) => at && project(at));
+    if (!a || !b || Math.hypot(b[0] - a[0], b[1] - a[1]) < 0.5) return null;
+    const degrees = (Math.atan2(b[1] - a[1], b[0] - a[0]) * 180) / Math.PI;
+    const transform = `translate(${(a[0] + b[0]) / 2},${(a[1] + b[1]) / 2}) rotate(${degrees})`;
+    return <polygon key={n} points="6,0 -6,-5 -6,5" transform={transform} className={`sr-map-arrow-${tone}`} />;
+  });
+}
+
 export function WorldMap(props: {
   label: string;
   points: MapPoint[];
   lines: MapLine<Coordinates>[];
   legend?: ReactNode;
+  /** Whether the lines show their direction. */
+  arrows?: boolean;
 }) {
   const { points, lines } = props;
   const findWay = useWayFinder(lines.some((line) => line.bySea));
@@ -69,7 +82,12 @@ export function WorldMap(props: {
   );
   return (
     <MapFrame label={props.label} places={points} ways={ways} legend={props.legend}>
-      {(canvas) => drawPoints(points, samples, canvas)}
+      {(canvas) => (
+        <>
+          {props.arrows && drawArrows(ways, canvas)}
+          {drawPoints(points, samples, canvas)}
+        </>
+      )}
     </MapFrame>
   );
 }

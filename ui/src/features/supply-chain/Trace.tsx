@@ -11,6 +11,8 @@ import { useLocale } from "../../shared/format";
 import { navigate, recordUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { TraceMap } from "./TraceMap";
+import { traceColumns } from "./traceColumns";
+import { useTraceFacts } from "./traceFacts";
 import { traceLines } from "./traceLines";
 
 /** Formats an edge's quantity. For a shared input, gives the total it is part of. */
@@ -26,17 +28,20 @@ function useTraceGraph(trace: Trace, subject: string): { nodes: FlowNode[]; edge
   const { t, f } = useLocale();
   const edgeLabel = useEdgeLabel("trace-shared-short");
   const unverifiedSubjects = new Set(trace.nodes.filter((n) => n.row.single_sourced).map((n) => n.row.subject));
-  const nodes = trace.nodes.map(
-    ({ row, step }): FlowNode => ({
+  const [factsOf, columns] = [useTraceFacts(), traceColumns(trace)];
+  const nodes = trace.nodes.map((node): FlowNode => {
+    const [{ row }, { firm, when }] = [node, factsOf(node)];
+    return {
       id: row.subject,
-      step,
+      step: columns.get(row.subject) ?? node.step,
       title: f.local(row.name) || row.number,
       kind: t(`types.${row.type}`),
       number: row.number,
+      notes: [firm, when].filter(Boolean),
       tone: row.status === "recalled" ? "bad" : row.single_sourced || row.recall_unknown ? "unverified" : "plain",
       self: row.subject === subject,
-    }),
-  );
+    };
+  });
   const edges = trace.edges.map((e) => ({
     from: e.from,
     to: e.to,
@@ -50,6 +55,13 @@ function TraceList(props: { trace: Trace; direction: -1 | 1; title: string }) {
   const { t, f } = useLocale();
   const edgeLabel = useEdgeLabel("trace-shared");
   const lines = traceLines(props.trace, props.direction);
+  const factsOf = useTraceFacts();
+  const facts = new Map(
+    props.trace.nodes.map((node) => {
+      const { firms, when } = factsOf(node);
+      return [node.row.subject, [firms, when].filter(Boolean).join(" · ")];
+    }),
+  );
   if (!lines.length) return null;
   return (
     <>
@@ -65,6 +77,7 @@ function TraceList(props: { trace: Trace; direction: -1 | 1; title: string }) {
             {totals.length > 0 && (
               <Soft>{t("goods.trace-total", { quantity: totals.map((total) => f.quantity(total)).join(" + ") })}</Soft>
             )}
+            <Soft>{facts.get(row.subject)}</Soft>
             {row.status !== "ok" && <StateChip state={row.status} />}
           </li>
         ))}

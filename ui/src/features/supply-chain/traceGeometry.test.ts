@@ -86,6 +86,19 @@ describe("traceGeometry", () => {
     expect(segments).toHaveLength(4);
   });
 
+  it("notes goods where they were made and shipments where they go", () => {
+    const { points } = traceGeometry(
+      TRACE,
+      details,
+      "cover",
+      (p) => p.name,
+      undefined,
+      (node) => node.row.subject,
+    );
+    const notes = points.flatMap((point) => (point.notes ? [`${point.name}: ${point.notes.join()}`] : []));
+    expect(notes).toEqual(["Spinner: yarn", "Mill: cover", "End: ship"]);
+  });
+
   it("counts goods without coordinates", () => {
     const nowhere = new Map([...details, ["cover", lotMadeAt("cover", { name: "Somewhere" })]]);
     expect(traceGeometry(TRACE, nowhere, "cover", (p) => p.name).missing).toBe(1);

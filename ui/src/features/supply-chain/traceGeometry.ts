@@ -1,6 +1,6 @@
 // Converts a trace into map points and lines, using the places named in its records.
 
-import type { Detail, Place, Trace } from "../../api/generated";
+import type { Detail, Place, Trace, TraceNode } from "../../api/generated";
 import type { MapLine, MapPoint } from "../../components/WorldMap";
 import { disclosedPlace } from "../../shared/DisclosedGoods";
 import { lastReachedIndex, pointOf, shipmentStops } from "../../shared/stops";
@@ -39,12 +39,35 @@ export function placesOf(detail: Detail): Place[] {
   return ends ? [ends.from] : [];
 }
 
+const keyOf = (at: { lat: number; lon: number } | null | undefined) => (at ? pointKey(at) : "");
+
+/** Lines below the name of a place; more are replaced by an ellipsis. */
+const MAX_NOTES = 3;
+
+/** Notes goods where they were made, and shipments where they go. */
+function addNotes(
+  trace: Trace,
+  details: Map<string, Detail>,
+  pointAt: (place: Place) => MapPoint | undefined,
+  noteFor: (node: TraceNode) => string,
+) {
+  for (const node of trace.nodes) {
+    const detail = details.get(node.row.subject);
+    const place = detail && placesOf(detail).at(-1);
+    const [point, note] = [place && pointAt(place), noteFor(node)];
+    if (!point || !note || point.notes?.includes(note)) continue;
+    const notes = point.notes ?? [];
+    point.notes = notes.length < MAX_NOTES ? [...notes, note] : [...notes.slice(0, MAX_NOTES), "…"];
+  }
+}
+
 export function traceGeometry(
   trace: Trace,
   details: Map<string, Detail>,
   self: string,
   nameFor: (place: Place) => string,
   locate: (place: Place) => Parameters<typeof pointOf>[0] = (place) => place,
+  noteFor: (node: TraceNode) => string = () => "",
 ): TraceGeometry {
   const points = new Map<string, MapPoint>();
   const lines = new Map<string, MapLine>();
@@ -88,5 +111,6 @@ export function traceGeometry(
   const shipped = successors.find((d) => d?.view.type === "shipment");
   const currentPlace = (shipped && endpointsOf(shipped)?.to) ?? ends?.to;
   if (currentPlace) addPoint(currentPlace, "now");
+  addNotes(trace, details, (place) => points.get(keyOf(pointOf(locate(place)))), noteFor);
   return { points: [...points.values()], lines: [...lines.values()], missing };
 }

@@ -1,8 +1,9 @@
-// Tests the flattening of a trace into list lines.
+// Tests the flattening of a trace into list lines and columns.
 
 import { describe, expect, it } from "vitest";
 import type { Trace } from "../../api/generated";
 import { lotRow } from "../../test/mock-core";
+import { traceColumns } from "./traceColumns";
 import { traceLines } from "./traceLines";
 
 const pieces = (value: number, scale = 0) => ({ value, scale, unit: "H87" as const });
@@ -46,5 +47,16 @@ describe("traceLines", () => {
       cut: false,
     };
     expect(traceLines(trace, -1)[1]?.totals).toEqual([pieces(35, 2)]);
+  });
+});
+
+describe("traceColumns", () => {
+  it("puts each node beyond all that it comes from, in both directions", () => {
+    const steps = { dye: -1, yarn: -1, fabric: 0, cover: 1, set: 1, S: 1 };
+    const ends = ["dye fabric", "dye yarn", "yarn fabric", "fabric S", "set S", "cover set", "fabric cover"];
+    const edges = ends.map((pair) => traceEdge(...(pair.split(" ") as [string, string]), 1));
+    const nodes = Object.entries(steps).map(([subject, step]) => traceNode(subject, step));
+    const columns = Object.fromEntries(traceColumns({ nodes, edges, cut: false }));
+    expect(columns).toEqual({ dye: -2, yarn: -1, fabric: 0, cover: 1, set: 2, S: 3 });
   });
 });
